@@ -156,6 +156,18 @@ const sentence = v.pipe(
 const switchedOn = v.exactOptional(v.literal(true));
 
 export const defineRequirementSchema = (factIds: readonly string[]): v.GenericSchema<unknown, SystemRequirement> =>
+  v.pipe(
+    defineRequirementFields(factIds),
+    v.transform(({ because, otherwise, ...entry }) => {
+      const reason = because === undefined ? otherwise && `; otherwise, ${otherwise}` : `, because ${because}`;
+      return reason === undefined ? entry : { condition: entry.text, ...entry, text: entry.text + reason };
+    }),
+  );
+
+/** A record gives the reason apart from the condition, so that a summary can leave it out. */
+type RequirementFields = SystemRequirement & { readonly because?: string; readonly otherwise?: string };
+
+const defineRequirementFields = (factIds: readonly string[]): v.GenericSchema<unknown, RequirementFields> =>
   v.strictObject({
     id,
     replaces: v.exactOptional(v.array(id)),
@@ -163,6 +175,9 @@ export const defineRequirementSchema = (factIds: readonly string[]): v.GenericSc
     designs: v.exactOptional(v.array(designOrPart)),
     fact: citeFact(factIds),
     text: sentence,
+    condition: v.exactOptional(sentence),
+    because: v.exactOptional(sentence),
+    otherwise: v.exactOptional(sentence),
     ifStated: v.exactOptional(
       v.record(
         v.pipe(

@@ -69,20 +69,21 @@
           designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
           unless: [practices.progress]
           fact: read-message
-          text: The consumer uses FetchMessage and CommitMessages, because ReadMessage commits before processing
+          text: The consumer uses FetchMessage and CommitMessages
+          because: ReadMessage commits before processing
         - id: reader-per-partition
           role: source
           designs: [stored-position]
           fact: no-seek
-          text: >-
-            ConsumerGroup gives each partition its own Reader, because one with a GroupID cannot seek; the topic id
-            comes from another client, or from your configuration
+          text: ConsumerGroup gives each partition its own Reader
+          because: one with a GroupID cannot seek; the topic id comes from another client, or from your configuration
         - id: other-producer
           role: source
           designs: [idempotent-producer, broker-transactions]
           unless: [producer.idempotent]
           fact: no-idempotence
-          text: The producer uses another client, because kafka-go has no idempotent producer
+          text: The producer uses another client
+          because: kafka-go has no idempotent producer
       facts:
         - official kafkaGo:
             read-message: In a group, ReadMessage commits the offset of the message that it returns.
@@ -148,9 +149,8 @@
           skipsFailures: true
           metBy: { path: source.deadLetters, is: [true] }
           fact: last-attempt
-          text: >-
-            The consumer has a dead_letter_queue, because Cloudflare Queues otherwise deletes a message after three
-            retries
+          text: The consumer has a dead_letter_queue
+          because: Cloudflare Queues otherwise deletes a message after three retries
           ifStated:
             source.deliveries: >-
               The consumer has a dead_letter_queue, because Cloudflare Queues otherwise deletes a message after delivery
@@ -168,9 +168,8 @@
       deliversTo: [queue, log]
       requires:
         - <<: *dead-letter-queue
-          text: >-
-            The subscription has dead-lettering, because Event Grid otherwise drops an event after 30 attempts or 24 h,
-            and at once after HTTP 400 or 413
+          text: The subscription has dead-lettering
+          because: Event Grid otherwise drops an event after 30 attempts or 24 h, and at once after HTTP 400 or 413
           ifStated:
             source.deliveries: &last-attempt >-
               The subscription has dead-lettering, because Event Grid otherwise drops an event after its last attempt,
@@ -256,9 +255,8 @@
         - id: replica
           replaces: &persistence [keys-are-persisted, append-only-file]
           fact: no-append-only-file
-          text: >-
-            ElastiCache has a replica with automatic failover, because it has no append-only file, so a failed node
-            otherwise loses its data
+          text: ElastiCache has a replica with automatic failover
+          because: it has no append-only file, so a failed node otherwise loses its data
       facts:
         - official elastiCacheApi:
             no-append-only-file: The settings appendonly and appendfsync are not supported.
@@ -279,7 +277,8 @@
         - id: replica
           replaces: *persistence
           fact: standard-tier
-          text: Memorystore has a replica (Standard Tier), because a failed node otherwise loses its recent writes
+          text: Memorystore has a replica (Standard Tier)
+          because: a failed node otherwise loses its recent writes
       facts:
         - official memorystore:
             standard-tier: The Standard Tier has replicas and automatic failover. Snapshots protect only older writes.
@@ -299,7 +298,8 @@
           isAboutKeys: true
           metBy: { path: inbox.eviction, is: [noeviction] }
           fact: eviction
-          text: Eviction stays off in Upstash, because a full database otherwise removes keys early
+          text: Eviction stays off in Upstash
+          because: a full database otherwise removes keys early
       facts:
         - official upstashDurability:
             block-storage: Persistence is always on, and stores every write in block storage too.
@@ -331,9 +331,8 @@
         - id: unindexed-time
           isAboutKeys: true
           fact: sequential-index
-          text: >-
-            The timestamp fields of the keys are exempt from indexing, because such an index limits a collection to 500
-            writes/s
+          text: The timestamp fields of the keys are exempt from indexing
+          because: such an index limits a collection to 500 writes/s
       facts:
         - official firestore:
             sequential-index: An indexed field whose values increase limits a collection to 500 writes/s.
@@ -348,8 +347,8 @@
           role: effect
           isAboutKeys: true
           fact: batch
-          text: >-
-            The key and your writes are in one batch(), which a duplicate key fails, because D1 has no other transaction
+          text: The key and your writes are in one batch(), which a duplicate key fails
+          because: D1 has no other transaction
         - id: size-limit
           isAboutKeys: true
           maxBytes: 10000000000
@@ -372,16 +371,14 @@
           role: effect
           designs: [keyed-inbox, unique-key]
           fact: one-partition
-          text: >-
-            Each dedup key is an item in your business container, with the partition key of its writes, because a
-            transaction cannot span containers or partitions
+          text: Each dedup key is an item in your business container, with the partition key of its writes
+          because: a transaction cannot span containers or partitions
         - id: default-ttl
           role: effect
           isAboutKeys: true
           fact: ttl
-          text: >-
-            The container's default TTL is -1, and only keys have a ttl, because without a default no key expires, and
-            any other one also expires your data
+          text: The container's default TTL is -1, and only keys have a ttl
+          because: without a default no key expires, and any other one also expires your data
       facts:
         - official cosmosBatch:
             one-partition: A transactional batch covers one logical partition of one container.
@@ -394,9 +391,8 @@
       traits: [elastic-storage]
       requires:
         - <<: *same-partition
-          text: >-
-            Each dedup key is an entity in your business table, with the PartitionKey of its writes, because a
-            transaction cannot span tables or partitions
+          text: Each dedup key is an entity in your business table, with the PartitionKey of its writes
+          because: a transaction cannot span tables or partitions
       facts:
         - official tableStorage:
             one-partition: A transaction covers entities of one table that have the same PartitionKey.
@@ -426,7 +422,8 @@
           role: effect
           designs: [natural-idempotence]
           fact: point-key
-          text: A point has the event time and no id tag, because its series and timestamp are its key
+          text: A point has the event time and no id tag
+          because: its series and timestamp are its key
       facts:
         - official influxDuplicates:
             point-key: A point is identified by its measurement, tags and timestamp.

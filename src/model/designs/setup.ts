@@ -18,11 +18,13 @@ export interface Setup extends Pick<
   SystemRequirement,
   'id' | 'role' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn'
 > {
+  /** What must hold, without the reason. */
+  readonly condition?: string;
   /** Undefined where only a code review can tell. */
   readonly holds: boolean | undefined;
   /** How the system drops messages, if the stated error rate shows that it does. */
   readonly skipping?: string | undefined;
-  /** Present if it concerns every database application. The summary leaves it out, and a short script has these words. */
+  /** Present if it concerns every database application. A short script has these words. */
   readonly brief?: string;
 }
 
@@ -75,7 +77,10 @@ function judgeSetup(profile: Profile, system: SystemTerms, requirement: SystemRe
   const { metBy, skipsFailures, fact, ifStated = {}, isBuiltIn } = requirement;
   const stated = Object.entries(ifStated).find(([path]) => isStated(profile, path))?.[1];
   const text = fillInputs(profile, stated ?? requirement.text);
-  const entry = { ...requirement, id: `${system.id}.${requirement.id}`, text };
+  const usual = fillInputs(profile, requirement.condition ?? text);
+  // A stated input can change the condition too, and not only its reason.
+  const condition = stated === undefined || text.startsWith(usual) ? usual : text;
+  const entry = { ...requirement, id: `${system.id}.${requirement.id}`, text, condition };
   if (isBuiltIn) return { ...entry, holds: true };
   if (metBy !== undefined && isStated(profile, metBy.path)) return { ...entry, holds: hasValue(profile, metBy) };
   if (skipsFailures !== true || !dropsFailures(profile, requirement)) return { ...entry, holds: undefined };
@@ -122,6 +127,7 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
       id: 'commits-survive-failover',
       role: 'effect',
       text,
+      condition: 'Commits survive a database crash or failover',
       holds: undefined,
       brief: 'commits that survive a failover',
     },

@@ -105,9 +105,11 @@ export interface SystemRequirement {
   readonly fact: string;
   /** One sentence without its period: what must hold, and what happens otherwise. */
   readonly text: string;
+  /** What a summary prints in place of `text`: usually its start, without the reason. */
+  readonly condition?: string;
   /** If `text` names a default: by the input that changes it, the template to use once the profile states that input. */
   readonly ifStated?: Readonly<Record<string, string>>;
-  /** The setting that meets it. The summary then has this under "Configure", in place of the sentence. */
+  /** The setting that meets it. The summary then has this in place of the sentence. */
   readonly setting?: string;
   /** The values of an input that meet it. Any other stated value breaks it. */
   readonly metBy?: Applicability;

@@ -220,11 +220,15 @@ export function renderSystemsJson(shown: System | readonly System[], { version }
     version,
     systems:
       'id' in shown
-        ? [{ ...omitInternal(shown), settings: settingsDocument(shown.id) }]
+        ? [{ ...omitInternal(shown), ...listRequired(shown), settings: settingsDocument(shown.id) }]
         : shown.map(({ id, name, summary, roles, hops }) => ({ id, name, summary, roles, hops, names: listWords(id) })),
   };
   return printJson(document);
 }
+
+/** The condition of a requirement is part of its text. */
+const listRequired = ({ requires }: System): Pick<System, 'requires'> | undefined =>
+  requires && { requires: requires.map(({ condition: _condition, ...entry }) => entry) };
 
 const omitInternal = ({
   traits: _traits,

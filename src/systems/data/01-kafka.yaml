@@ -206,9 +206,8 @@ systems:
         designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
         unless: [practices.progress]
         fact: commit-past-failure
-        text: >-
-          Only finished records are committed (enable.auto.commit=false), because auto-commit can skip and lose a
-          failed or buffered one
+        text: Only finished records are committed (enable.auto.commit=false)
+        because: auto-commit can skip and lose a failed or buffered one
       - &no-auto-commit
         id: no-auto-commit
         role: source
@@ -289,9 +288,8 @@ systems:
         role: effect
         designs: [broker-transactions]
         fact: abort-does-not-rewind
-        text: >-
-          The consumer seeks to its committed offsets after an abort, because the next commit would otherwise skip the
-          aborted records
+        text: The consumer seeks to its committed offsets after an abort
+        because: the next commit would otherwise skip the aborted records
     facts:
       - official kafka:
           implies-idempotence: A producer with a transactional.id is idempotent as well; the id has no default.
@@ -390,9 +388,8 @@ systems:
         role: producer
         designs: [stored-position]
         fact: guarantee-setting
-        text: >-
-          The Streams application that writes this topic uses exactly_once_v2, because by default a crash republishes
-          up to 30 s of output
+        text: The Streams application that writes this topic uses exactly_once_v2
+        because: by default a crash republishes up to 30 s of output
     facts:
       - official kafka:
           poll-interval: A stream thread that does not poll for max.poll.interval.ms = 300000 loses its tasks.
@@ -486,9 +483,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: delivery-limit
-        text: >-
-          The handler retries until the error ends, or dead-letters the record, because Kafka drops it after 5
-          deliveries by default
+        text: The handler retries until the error ends, or dead-letters the record
+        because: Kafka drops it after 5 deliveries by default
         ifStated:
           source.deliveries: >-
             The handler retries until the error ends, or dead-letters the record, because Kafka drops it after
@@ -547,9 +543,8 @@ systems:
         designs: [stored-position, broker-transactions]
         unless: [outbox.workerExactlyOnce]
         fact: worker-setting
-        text: >-
-          The Connect workers enable exactly.once.source.support, and the connector supports it; otherwise, a crash
-          republishes up to 60 s of records
+        text: The Connect workers enable exactly.once.source.support, and the connector supports it
+        otherwise: a crash republishes up to 60 s of records
         ifStated:
           outbox.flushInterval: >-
             The Connect workers enable exactly.once.source.support, and the connector supports it; otherwise, a crash
@@ -560,9 +555,8 @@ systems:
         onlyWith: [outbox.workerExactlyOnce]
         unless: [outbox.connectorExactlyOnce]
         fact: connector-setting
-        text: >-
-          The connector supports exactly-once delivery (exactly.once.support=required checks that); otherwise, a crash
-          republishes records
+        text: The connector supports exactly-once delivery (exactly.once.support=required checks that)
+        otherwise: a crash republishes records
     facts:
       - official kafka:
           worker-setting: >-
@@ -597,8 +591,8 @@ systems:
         exceptWhen: { path: outbox.store, is: [mysql, sqlserver, mongodb] }
         fact: slot-at-failover
         text: >-
-          On PostgreSQL, Debezium's slot is copied to the standby (slot.failover and synchronized_standby_slots, which
-          need version 17), because a new slot skips unpublished events
+          On PostgreSQL, Debezium's slot is copied to the standby (slot.failover and synchronized_standby_slots, which need version 17)
+        because: a new slot skips unpublished events
     facts:
       - official debezium:
           at-least-once: >-
@@ -669,9 +663,8 @@ systems:
       - id: retry-failed-record
         role: source
         fact: offset-store-trap
-        text: >-
-          A failed record is retried before any later offset is stored; otherwise, the commit moves past the record
-          and loses it
+        text: A failed record is retried before any later offset is stored
+        otherwise: the commit moves past the record and loses it
       - *no-auto-commit
     facts:
       - official librdkafkaSource:
@@ -743,9 +736,8 @@ systems:
       - id: rethrow-errors
         role: source
         fact: auto-resolve
-        text: >-
-          The handler awaits its writes and rethrows errors, because by default kafkajs commits the message, or the
-          whole batch, when it returns
+        text: The handler awaits its writes and rethrows errors
+        because: by default kafkajs commits the message, or the whole batch, when it returns
       - id: no-auto-commit
         role: source
         designs: [broker-transactions]
@@ -823,9 +815,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: error-handler
-        text: >-
-          The error handler retries until an outage ends, because Spring's default skips a record after 10 attempts,
-          which loses it
+        text: The error handler retries until an outage ends
+        because: Spring's default skips a record after 10 attempts, which loses it
         ifStated:
           consumer.retryLimit: >-
             The error handler dead-letters a record at its retry limit of {consumer.retryLimit}, because Spring
@@ -834,9 +825,8 @@ systems:
         role: source
         designs: [stored-position]
         fact: poll-after-seek
-        text: >-
-          After a seek, the listener ignores the rest of that poll, because Spring still delivers it, and applying it
-          skips the failed record
+        text: After a seek, the listener ignores the rest of that poll
+        because: Spring still delivers it, and applying it skips the failed record
     facts:
       - official springRebalance:
           pending-on-revoke: The container commits pending offsets when partitions are revoked.
@@ -882,7 +872,8 @@ systems:
     traits: [kafka-protocol]
     requires:
       - <<: *commit-finished-records
-        text: Only finished records are committed, because an automatic commit can skip and lose a failed one
+        text: Only finished records are committed
+        because: an automatic commit can skip and lose a failed one
       - id: safe-reads
         role: source
         fact: unsafe-reads

@@ -120,9 +120,8 @@ systems:
         role: source
         isAboutAcks: true
         fact: batch-deleted
-        text: >-
-          On Lambda, the handler throws or reports each failed message (ReportBatchItemFailures); otherwise, Lambda
-          deletes the message
+        text: On Lambda, the handler throws or reports each failed message (ReportBatchItemFailures)
+        otherwise: Lambda deletes the message
       - &resend-failed-entries
         id: resend-failed-entries
         role: producer
@@ -236,8 +235,8 @@ systems:
         isAboutAcks: true
         fact: ordered-failures
         text: >-
-          On Lambda, the handler stops at the first failure, and throws or reports it and all later ones
-          (ReportBatchItemFailures); otherwise, messages are lost or reordered
+          On Lambda, the handler stops at the first failure, and throws or reports it and all later ones (ReportBatchItemFailures)
+        otherwise: messages are lost or reordered
       - *resend-failed-entries
       - &fifo-batch { <<: *several-receives, fact: receives-batches }
     facts:
@@ -409,9 +408,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: skipped-batch
-        text: >-
-          With the KCL, processRecords retries errors itself, because the KCL skips the batch after an exception,
-          which loses its records
+        text: With the KCL, processRecords retries errors itself
+        because: the KCL skips the batch after an exception, which loses its records
       - id: resend-failed-records
         role: producer
         fact: partial-failure
@@ -486,9 +484,8 @@ systems:
       - id: report-failures
         role: source
         fact: batch-checkpointed
-        text: >-
-          The function throws or reports each failed record (ReportBatchItemFailures); otherwise, Lambda skips the
-          record
+        text: The function throws or reports each failed record (ReportBatchItemFailures)
+        otherwise: Lambda skips the record
     facts:
       - official lambdaStreams:
           retention: A stream keeps its records for 24 hours.
@@ -538,9 +535,8 @@ systems:
         role: source
         metBy: { path: source.deadLetters, is: [true] }
         fact: function-errors
-        text: >-
-          The target and any Lambda function each have a dead-letter queue; otherwise, EventBridge drops an event
-          after 24 h, and Lambda after three attempts
+        text: The target and any Lambda function each have a dead-letter queue
+        otherwise: EventBridge drops an event after 24 h, and Lambda after three attempts
         ifStated:
           horizons.redelivery: >-
             The target and any Lambda function each have a dead-letter queue; otherwise, EventBridge drops an event
@@ -606,9 +602,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: retry-policy
-        text: >-
-          The subscriber has a dead-letter queue, because by default EventBridge gives up on an event after 5 retries
-          or 5 min
+        text: The subscriber has a dead-letter queue
+        because: by default EventBridge gives up on an event after 5 retries or 5 min
         ifStated:
           source.deliveries: >-
             The subscriber has a dead-letter queue, because EventBridge gives up on an event after delivery

@@ -51,9 +51,8 @@ systems:
       - id: redeliver-failures
         role: source
         fact: function-not-retried
-        text: >-
-          The handler does not acknowledge a failed message, and any Cloud Function has retries enabled; otherwise,
-          one error loses it
+        text: The handler does not acknowledge a failed message, and any Cloud Function has retries enabled
+        otherwise: one error loses it
       - id: redelivery-after-ack
         role: source
         designs: [keyed-inbox, claim]

@@ -56,9 +56,8 @@ systems:
       - id: redrive-dead-letters
         role: source
         fact: delivery-count
-        text: >-
-          Someone redrives the dead-letter queue, because immediate retries use up the default of 10 deliveries even
-          in a short outage
+        text: Someone redrives the dead-letter queue
+        because: immediate retries use up the default of 10 deliveries even in a short outage
         ifStated:
           source.deliveries: >-
             Someone redrives the dead-letter queue, because immediate retries reach the delivery limit of
@@ -66,9 +65,8 @@ systems:
       - id: new-id-for-redrive
         role: producer
         fact: dropped-silently
-        text: >-
-          A redriven message gets a new MessageId, because duplicate detection silently drops the old one within its
-          window
+        text: A redriven message gets a new MessageId
+        because: duplicate detection silently drops the old one within its window
     facts:
       - official serviceBus:
           creation-only: >-
@@ -151,9 +149,9 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: checkpoint-after-error
-        text: >-
-          The handler retries errors itself, because the next checkpoint skips a failed event, and Azure Functions
-          checkpoints even after an exception
+        condition: Your handler retries its own errors, because a checkpoint skips a failed event
+        text: The handler retries errors itself
+        because: the next checkpoint skips a failed event, and Azure Functions checkpoints even after an exception
     facts:
       - official eventHubsTransactions:
           no-transactions: >-

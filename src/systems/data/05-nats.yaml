@@ -41,15 +41,13 @@ systems:
       - id: explicit-acknowledgement
         role: source
         fact: no-acknowledgement
-        text: >-
-          The consumer is durable and has AckPolicy explicit; otherwise, JetStream may never redeliver a failed
-          message
+        text: The consumer is durable and has AckPolicy explicit
+        otherwise: JetStream may never redeliver a failed message
       - id: survive-power-failure
         role: producer
         fact: sync-interval
-        text: >-
-          The stream has sync_interval always, or 3 replicas that cannot lose power together, because a power failure
-          loses up to 2 min of confirmed messages
+        text: The stream has sync_interval always, or 3 replicas that cannot lose power together
+        because: a power failure loses up to 2 min of confirmed messages
     facts:
       - official nats:
           window: duplicate_window defaults to 2 minutes, or to max_age if that is shorter.

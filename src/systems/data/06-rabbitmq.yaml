@@ -44,18 +44,16 @@ systems:
         role: source
         isAboutAcks: true
         fact: delivery-limit
-        text: >-
-          autoAck is off, and the queue has a dead-letter exchange; otherwise, a crash, a reject without requeue, or
-          20 redeliveries on a quorum queue lose the message
+        text: autoAck is off, and the queue has a dead-letter exchange
+        otherwise: a crash, a reject without requeue, or 20 redeliveries on a quorum queue lose the message
         ifStated:
           source.deliveries: >-
             autoAck is off, and the queue has a dead-letter exchange; otherwise, a crash, a reject without requeue, or
             the delivery limit of {source.deliveries} loses the message
       - id: publisher-confirms
         fact: unconfirmed-publish
-        text: >-
-          Publishers use confirms, persistent messages and a durable queue; otherwise, a broker restart silently loses
-          messages
+        text: Publishers use confirms, persistent messages and a durable queue
+        otherwise: a broker restart silently loses messages
     facts:
       - official rabbitmq:
           redelivered-flag: >-
@@ -135,15 +133,13 @@ systems:
       - id: resume-from-offset
         role: source
         fact: starts-at-next
-        text: >-
-          The consumer subscribes from its last offset, because the default, next, skips every message that was
-          published while it was down
+        text: The consumer subscribes from its last offset
+        because: the default, next, skips every message that was published while it was down
       - id: increasing-ids
         role: producer
         fact: out-of-order-loss
-        text: >-
-          A named producer sends its publishing ids in increasing order, because the broker confirms and drops a new
-          message with a lower id
+        text: A named producer sends its publishing ids in increasing order
+        because: the broker confirms and drops a new message with a lower id
     facts:
       - official rabbitmq:
           highest-id: The broker tracks the highest publishing id per producer name, with no time limit.

@@ -47,15 +47,13 @@ systems:
       - id: claim-pending-entries
         role: source
         fact: pending-entries
-        text: >-
-          A consumer runs XAUTOCLAIM regularly, because Redis never redelivers the pending entries of a crashed
-          consumer by itself
+        text: A consumer runs XAUTOCLAIM regularly
+        because: Redis never redelivers the pending entries of a crashed consumer by itself
       - id: republish-after-failover
         role: producer
         fact: asynchronous-replication
-        text: >-
-          Redis has appendonly yes or a replica, and the producer can republish recent entries, because a restart or
-          failover can lose an acknowledged XADD
+        text: Redis has appendonly yes or a replica, and the producer can republish recent entries
+        because: a restart or failover can lose an acknowledged XADD
     facts:
       - official redis:
           opt-in: XADD deduplicates only with IDMP (a producer id and message id) or IDMPAUTO.

@@ -61,16 +61,15 @@ systems:
         skipsFailures: true
         metBy: { path: practices.dropsFailedRecords, is: [false] }
         fact: failed-task
-        text: >-
-          The task retries temporary errors (autoretry_for) with @task(max_retries=None), because Celery
-          acknowledges and drops a failed task
+        text: The task retries temporary errors (autoretry_for) with @task(max_retries=None)
+        because: Celery acknowledges and drops a failed task
       - &short-countdown
         id: short-countdown
         role: source
         fact: long-countdown
         text: >-
-          Every countdown or ETA is shorter than the broker's timeout (visibility_timeout, or consumer_timeout on
-          RabbitMQ); otherwise, the task is delivered again
+          Every countdown or ETA is shorter than the broker's timeout (visibility_timeout, or consumer_timeout on RabbitMQ)
+        otherwise: the task is delivered again
       - &requeue-killed-task
         id: requeue-killed-task
         role: source
@@ -87,16 +86,15 @@ systems:
         metBy: { path: consumer.onTimeLimit, is: [requeue, soft-limit] }
         fact: hard-time-limit
         text: >-
-          task_acks_on_failure_or_timeout is false (Celery 5.5 or later), or a lower task_soft_time_limit triggers a
-          retry; otherwise, task_time_limit drops the task
+          task_acks_on_failure_or_timeout is false (Celery 5.5 or later), or a lower task_soft_time_limit triggers a retry
+        otherwise: task_time_limit drops the task
       - &interruptible-task
         id: interruptible-task
         role: source
         onlyWhen: { path: consumer.onTimeLimit, is: [soft-limit] }
         fact: blocked-in-driver
-        text: >-
-          Calls into C code, such as psycopg2 queries, have their own timeout, because the soft time limit cannot
-          interrupt them and the hard limit drops the task
+        text: Calls into C code, such as psycopg2 queries, have their own timeout
+        because: the soft time limit cannot interrupt them and the hard limit drops the task
       - &collect-tasks
         id: batch-fills
         role: source

@@ -93,9 +93,8 @@ systems:
       - id: reconcile-missed-events
         role: source
         fact: missed-events
-        text: >-
-          A job reconciles data and subscriptions through the Admin API, because Shopify stops retrying and deletes a
-          failing subscription
+        text: A job reconciles data and subscriptions through the Admin API
+        because: Shopify stops retrying and deletes a failing subscription
     facts:
       - official shopifyRetries:
           retries: A failed delivery is retried 8 times over 4 hours, with exponential backoff.
@@ -128,9 +127,8 @@ systems:
       - id: store-before-response
         role: source
         fact: bolt-responds-first
-        text: >-
-          The app stores each event and then responds, within 3 s, because Bolt by default responds first, which loses
-          the event after an error
+        text: The app stores each event and then responds, within 3 s
+        because: Bolt by default responds first, which loses the event after an error
     facts:
       - quoted slack:
           timeout: A delivery fails without a 2xx response within 3 s.
@@ -171,16 +169,14 @@ systems:
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: stored-response
-        text: >-
-          A retry waits for a request that still runs, or gets 409, and later gets its response; otherwise, the caller
-          may try a new key
+        text: A retry waits for a request that still runs, or gets 409, and later gets its response
+        otherwise: the caller may try a new key
       - id: compare-request
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: status-codes
-        text: >-
-          A known key with a different request body gets 422, because returning the first response would silently lose
-          that request
+        text: A known key with a different request body gets 422
+        because: returning the first response would silently lose that request
     facts:
       - official ietf:
           stored-response: A retry of a completed request gets the result of the first one.

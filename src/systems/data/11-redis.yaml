@@ -33,9 +33,9 @@ systems:
         role: effect
         designs: [keyed-inbox, natural-idempotence]
         fact: asynchronous-replication
-        text: >-
-          You can replay recent messages after a Redis failover, because replication is asynchronous and loses
-          acknowledged writes
+        condition: You replay recent messages after a Redis failover, which can lose writes
+        text: You can replay recent messages after a Redis failover
+        because: replication is asynchronous and loses acknowledged writes
       - &append-only-file
         id: append-only-file
         role: effect

@@ -36,15 +36,14 @@ systems:
         role: effect
         designs: [broker-transactions]
         fact: delivery-guarantee
-        text: >-
-          The sink uses DeliveryGuarantee.EXACTLY_ONCE with checkpointing, because both are off by default, so a
-          restart loses or repeats records
+        text: The sink uses DeliveryGuarantee.EXACTLY_ONCE with checkpointing
+        because: both are off by default, so a restart loses or repeats records
       - id: transaction-timeout
         unless: [producer.transactionTimeout]
         fact: safe-timeout
         text: >-
-          transaction.timeout.ms and the broker's maximum (15 min by default) exceed a checkpoint plus the longest
-          restart; otherwise, records are lost
+          transaction.timeout.ms and the broker's maximum (15 min by default) exceed a checkpoint plus the longest restart
+        otherwise: records are lost
     facts:
       - official flink:
           checkpoints: >-
@@ -97,9 +96,8 @@ systems:
       - id: idempotent-batch
         role: effect
         fact: batch-reruns
-        text: >-
-          Every write in foreachBatch is by key, because Spark runs a batch again after a failure, which repeats a
-          plain append
+        text: Every write in foreachBatch is by key
+        because: Spark runs a batch again after a failure, which repeats a plain append
     facts:
       - official spark:
           without-watermark: dropDuplicates without a watermark retains every id indefinitely.

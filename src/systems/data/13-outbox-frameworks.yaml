@@ -18,9 +18,8 @@ systems:
       - id: no-cursor
         role: producer
         fact: ids-out-of-order
-        text: >-
-          The relay selects unpublished rows, not ids above the last one, because ids commit out of order, so a cursor
-          skips events
+        text: The relay selects unpublished rows, not ids above the last one
+        because: ids commit out of order, so a cursor skips events
     facts:
       - derived:
           one-transaction: The business change and its event are written atomically in one transaction.
@@ -76,8 +75,8 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: per-endpoint
-        text: >-
-          Each endpoint calls UseEntityFrameworkOutbox; otherwise, it has no inbox and applies every duplicate
+        text: Each endpoint calls UseEntityFrameworkOutbox
+        otherwise: it has no inbox and applies every duplicate
     facts:
       - official massTransit:
           window: DuplicateDetectionWindow is 30 minutes, counted from the time of delivery.
@@ -124,9 +123,8 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: shared-session
-        text: >-
-          The outbox is enabled, and handlers write through its session, because a retry repeats a write on another
-          connection
+        text: The outbox is enabled, and handlers write through its session
+        because: a retry repeats a write on another connection
     facts:
       - official nServiceBus:
           window: With SQL, NHibernate and RavenDB up to 6, records are kept for 7 days and purged each minute.
@@ -170,9 +168,8 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: durable-only
-        text: >-
-          The endpoint is durable, and handlers use transactional middleware; otherwise, a redelivery repeats their
-          writes
+        text: The endpoint is durable, and handlers use transactional middleware
+        otherwise: a redelivery repeats their writes
     facts:
       - official wolverine:
           window: Durability.KeepAfterMessageHandling is 5 minutes.
@@ -212,8 +209,8 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: expiry
-        text: >-
-          Someone requeues failed messages, because CAP stops after 50 retries and deletes them 15 d later
+        text: Someone requeues failed messages
+        because: CAP stops after 50 retries and deletes them 15 d later
     facts:
       - official cap:
           at-least-once: Delivery is at-least-once, and consumers must be idempotent.

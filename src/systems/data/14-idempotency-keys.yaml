@@ -78,6 +78,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: automatic-key
+        condition: You derive the key from the message, and do not use the SDK's automatic key
         text: >-
           The key comes from the message, because the SDK's automatic key is new for each call, so a redelivery would
           charge again
@@ -150,9 +151,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: one-region
-        text: >-
-          Retries use the same regional endpoint, because Adyen does not compare keys across regions, so a failover
-          can charge twice
+        text: Retries use the same regional endpoint
+        because: Adyen does not compare keys across regions, so a failover can charge twice
     facts:
       - quoted adyen:
           key-window: The Idempotency-Key header is valid for 7 days or more from its first use.
@@ -174,9 +174,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: not-every-api
-        text: >-
-          The endpoint supports PayPal-Request-Id, because not every PayPal API does, and the others repeat the
-          operation
+        text: The endpoint supports PayPal-Request-Id
+        because: not every PayPal API does, and the others repeat the operation
     facts:
       - official paypal:
           window-by-api: Each API reference states how long it retains a PayPal-Request-Id.
@@ -201,9 +200,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: key-in-body
-        text: >-
-          The key is in the field idempotency_key of the request body, because a new value there creates a second
-          payment
+        text: The key is in the field idempotency_key of the request body
+        because: a new value there creates a second payment
     facts:
       - official square:
           key-retention: Square does not publish how long it keeps a key.
@@ -228,8 +226,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: changed-body
-        text: >-
-          A retry sends the same body, because TrueLayer rejects a changed one, and a new key would pay twice
+        text: A retry sends the same body
+        because: TrueLayer rejects a changed one, and a new key would pay twice
     facts:
       - official truelayer:
           key-window: Keys are kept for 30 days.
@@ -259,9 +257,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: body-not-compared
-        text: >-
-          Each operation has its own key, because Qonto returns the first response even for another body, which loses
-          the second operation
+        text: Each operation has its own key
+        because: Qonto returns the first response even for another body, which loses the second operation
     facts:
       - official qonto:
           key-window: Keys are kept for 30 minutes.
@@ -287,9 +284,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: header
-        text: >-
-          The key is sent as Request-Idempotency-Key, because PPRO accepts a request without that header and runs it
-          again
+        text: The key is sent as Request-Idempotency-Key
+        because: PPRO accepts a request without that header and runs it again
     facts:
       - official ppro:
           key-window: Keys are kept for 24 hours.
@@ -315,9 +311,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: key-scope
-        text: >-
-          The endpoint supports idempotency keys, and a retry uses the same one, because ePay runs any other call
-          again
+        text: The endpoint supports idempotency keys, and a retry uses the same one
+        because: ePay runs any other call again
     facts:
       - official epay:
           key-window: Keys are kept for 24 hours.
@@ -360,9 +355,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: header
-        text: >-
-          The key is sent as privy-idempotency-key, because Privy accepts a request without that header and runs it
-          again
+        text: The key is sent as privy-idempotency-key
+        because: Privy accepts a request without that header and runs it again
     facts:
       - official privy:
           key-window: Keys are kept for 24 hours.
@@ -383,9 +377,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: status-codes
-        text: >-
-          A 409 response is retried with the same key, because the first request can still fail, so acknowledging it
-          loses the message
+        text: A 409 response is retried with the same key
+        because: the first request can still fail, so acknowledging it loses the message
     facts:
       - official ietf:
           draft-status: These facts are from draft 07 (October 2025), which is not a standard.
@@ -420,9 +413,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: express
-        text: >-
-          The workflow is Standard, and the key is the name of its execution, because an Express or unnamed one starts
-          again for each duplicate
+        text: The workflow is Standard, and the key is the name of its execution
+        because: an Express or unnamed one starts again for each duplicate
     facts:
       - official awsApi:
           while-running: Starting an execution with the name and input of a running one returns the original response.
@@ -452,9 +444,8 @@ systems:
         role: effect
         designs: [provider-key]
         fact: token-window
-        text: >-
-          The transaction also puts the dedup key conditionally, because its token expires after 10 min, so a later
-          duplicate writes again
+        text: The transaction also puts the dedup key conditionally
+        because: its token expires after 10 min, so a later duplicate writes again
     facts:
       - official awsApi:
           token-window: ClientRequestToken makes the call idempotent until 10 minutes after the first one has completed.

@@ -93,9 +93,8 @@ systems:
         role: effect
         designs: [unique-key, upsert-by-key]
         fact: arrival-partitions
-        text: >-
-          The table is not partitioned by insertion time, because its unique index must then include that time, and
-          accepts every duplicate
+        text: The table is not partitioned by insertion time
+        because: its unique index must then include that time, and accepts every duplicate
     facts:
       - measured postgresMeasured:
           measured-inbox: >-
@@ -132,6 +131,7 @@ systems:
         designs: [keyed-inbox, narrow-key-check, unique-key, claim]
         unless: [inbox.table.columns, library]
         fact: default-collation
+        condition: The key column has a binary type or collation, so that ids which differ in case stay distinct
         text: >-
           The key column is binary, because the default collation takes ids that differ only in case for duplicates,
           which loses messages
@@ -170,9 +170,8 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: statement-rollback
-        text: >-
-          XACT_ABORT is ON, because by default a transaction can commit after a failed statement, which loses or
-          repeats the message
+        text: XACT_ABORT is ON
+        because: by default a transaction can commit after a failed statement, which loses or repeats the message
       - *binary-key
     facts:
       - official sqlserverTransactions:
@@ -201,9 +200,8 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: statement-rollback
-        text: >-
-          The handler rolls back after every error, because SQLite undoes only that statement, so a commit would store
-          the key without its writes
+        text: The handler rolls back after every error
+        because: SQLite undoes only that statement, so a commit would store the key without its writes
     facts:
       - measured sqliteMeasured:
           without-rowid: >-
@@ -237,15 +235,14 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: explicit-session
-        text: >-
-          The key is the _id or has a unique index, and every operation is given the session of the transaction;
-          otherwise, a retry repeats or loses the write
+        text: The key is the _id or has a unique index, and every operation is given the session of the transaction
+        otherwise: a retry repeats or loses the write
       - id: unique-filter
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-upserts
-        text: >-
-          The key is the _id or has a unique index, because concurrent deliveries otherwise each insert a document
+        text: The key is the _id or has a unique index
+        because: concurrent deliveries otherwise each insert a document
     facts:
       - official mongodbTransactions:
           transactions: >-
@@ -281,8 +278,8 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: not-idempotent
-        text: >-
-          The statement uses no counter, list append, now() or uuid(), because a duplicate applies those again
+        text: The statement uses no counter, list append, now() or uuid()
+        because: a duplicate applies those again
     facts:
       - official cassandraBatch:
           batch-isolation: A batch is isolated only if it writes to a single partition.

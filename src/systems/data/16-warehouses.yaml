@@ -24,16 +24,14 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: unmatched-rows
-        text: >-
-          One MERGE runs at a time, on one row per key (QUALIFY ROW_NUMBER), because Snowflake enforces no unique key
-          and inserts both rows
+        text: One MERGE runs at a time, on one row per key (QUALIFY ROW_NUMBER)
+        because: Snowflake enforces no unique key and inserts both rows
       - id: resume-after-token
         role: effect
         designs: [kept-by-the-sink]
         fact: offset-token
-        text: >-
-          Each partition reopens its Snowpipe Streaming channel and resumes after its offset token; otherwise,
-          replayed rows are inserted again
+        text: Each partition reopens its Snowpipe Streaming channel and resumes after its offset token
+        otherwise: replayed rows are inserted again
     facts:
       - official snowflake:
           copy-history: The function COPY_HISTORY looks back 14 days.
@@ -86,15 +84,14 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-merges
-        text: >-
-          One MERGE runs at a time, because no key is enforced, so two concurrent MERGEs can both insert the same key
+        text: One MERGE runs at a time
+        because: no key is enforced, so two concurrent MERGEs can both insert the same key
       - id: committed-stream
         role: effect
         designs: [kept-by-the-sink]
         fact: default-stream
-        text: >-
-          A restart resumes the same committed write stream at the matching row offset, because the default stream
-          appends replayed rows again
+        text: A restart resumes the same committed write stream at the matching row offset
+        because: the default stream appends replayed rows again
     facts:
       - official bigquery:
           default-stream: The default stream is at-least-once.
@@ -137,9 +134,8 @@ systems:
         role: effect
         designs: [kept-by-the-sink]
         fact: flink-checkpoint
-        text: >-
-          Snapshot expiry keeps the sink's last snapshot, because recovery can commit rows twice without the
-          checkpoint in it
+        text: Snapshot expiry keeps the sink's last snapshot
+        because: recovery can commit rows twice without the checkpoint in it
     facts:
       - official iceberg:
           atomic-snapshot: Snapshots are committed atomically.
@@ -179,16 +175,14 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-merges
-        text: >-
-          Every batch is merged, one at a time, because a retry (as of foreachBatch in Spark) repeats a plain append,
-          and a concurrent MERGE fails
+        text: Every batch is merged, one at a time
+        because: a retry (as of foreachBatch in Spark) repeats a plain append, and a concurrent MERGE fails
       - id: new-application-id
         role: effect
         designs: [kept-by-the-sink]
         fact: new-query-trap
-        text: >-
-          A new checkpoint gets a new txnAppId, because batch ids restart at zero, and Delta silently skips those
-          writes
+        text: A new checkpoint gets a new txnAppId
+        because: batch ids restart at zero, and Delta silently skips those writes
     facts:
       - official delta:
           transaction-version: Writes with txnAppId and an increasing txnVersion are idempotent.
@@ -222,14 +216,14 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: key-generation
-        text: >-
-          The table has your key as its record key, because Hudi otherwise generates a new one for every duplicate
+        text: The table has your key as its record key
+        because: Hudi otherwise generates a new one for every duplicate
       - id: same-partition
         role: effect
         designs: [natural-idempotence]
         fact: key-generation
-        text: >-
-          A resend has the same partition path, or the index is global, because Hudi otherwise stores both rows
+        text: A resend has the same partition path, or the index is global
+        because: Hudi otherwise stores both rows
     facts:
       - memory:
           upsert: An upsert matches on the record key, and the precombine field selects the version to keep.
@@ -261,16 +255,15 @@ systems:
         role: effect
         designs: [kept-by-the-sink]
         fact: reset-trap
-        text: >-
-          Nobody resets the Kafka or Kinesis supervisor, because a reset makes Druid skip records or count them twice
+        text: Nobody resets the Kafka or Kinesis supervisor
+        because: a reset makes Druid skip records or count them twice
       - id: start-at-earliest
         role: effect
         metBy: { path: consumer.offsetReset, is: [earliest, none] }
         designs: [kept-by-the-sink]
         fact: start-latest
-        text: >-
-          The supervisor sets useEarliestOffset (useEarliestSequenceNumber on Kinesis), because by default a new one
-          skips existing records
+        text: The supervisor sets useEarliestOffset (useEarliestSequenceNumber on Kinesis)
+        because: by default a new one skips existing records
     facts:
       - official druid:
           offsets-with-segments: The supervisor keeps the offsets, and ingestion is exactly-once.
@@ -321,17 +314,15 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: replaced-rows
-        text: >-
-          Queries use FINAL, and no materialized view aggregates the inserts, because plain queries and such views
-          count duplicates
+        text: Queries use FINAL, and no materialized view aggregates the inserts
+        because: plain queries and such views count duplicates
       - &stable-sorting-key
         id: stable-sorting-key
         role: effect
         designs: [natural-idempotence]
         fact: replaced-rows
-        text: >-
-          Every column that sorts, partitions or shards a row is set, and is the same in a resend; otherwise,
-          ClickHouse can merge different messages or keep a duplicate
+        text: Every column that sorts, partitions or shards a row is set, and is the same in a resend
+        otherwise: ClickHouse can merge different messages or keep a duplicate
     facts:
       - official clickhouse:
           window-count: replicated_deduplication_window defaults to 10000 blocks (100, then 1000, in earlier versions).

@@ -33,9 +33,8 @@ systems:
       - id: retry-failed-job
         role: source
         fact: no-retry
-        text: >-
-          Jobs have attempts and backoff, and you redrive the failed set, because by default one error or two crashes
-          leave a job unprocessed
+        text: Jobs have attempts and backoff, and you redrive the failed set
+        because: by default one error or two crashes leave a job unprocessed
         ifStated:
           source.deliveries: >-
             Jobs have a backoff, and you redrive the failed set, because the limit of {source.deliveries} on attempts,
@@ -44,8 +43,8 @@ systems:
         id: durable-broker
         role: source
         fact: snapshots-only
-        text: >-
-          The Redis of the queue has noeviction, and appendonly yes or a replica, because it otherwise loses waiting jobs
+        text: The Redis of the queue has noeviction, and appendonly yes or a replica
+        because: it otherwise loses waiting jobs
       - &collect-jobs
         id: batch-fills
         role: source
@@ -123,9 +122,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: attempts
-        text: >-
-          The address has a dead-letter-address, because Artemis otherwise drops a message after its last delivery, by
-          default the tenth
+        text: The address has a dead-letter-address
+        because: Artemis otherwise drops a message after its last delivery, by default the tenth
         ifStated:
           source.deliveries: >-
             The address has a dead-letter-address, because Artemis otherwise drops a message after delivery
@@ -135,9 +133,8 @@ systems:
         isAboutAcks: true
         unless: [practices.progress]
         fact: auto-acknowledge
-        text: >-
-          The session is transacted, because by default receive() acknowledges a message before it is processed, so a
-          crash loses it
+        text: The session is transacted
+        because: by default receive() acknowledges a message before it is processed, so a crash loses it
     facts:
       - official artemis:
           attempts: Without a dead-letter address, Artemis drops a message after 10 immediate deliveries.
@@ -161,22 +158,21 @@ systems:
       - id: keep-session
         role: source
         fact: session
-        text: >-
-          You use QoS 1 and a persistent session, and the broker stores the whole backlog of an outage, because it
-          drops messages beyond its queue limit
+        text: You use QoS 1 and a persistent session, and the broker stores the whole backlog of an outage
+        because: it drops messages beyond its queue limit
       - id: acknowledge-late
         role: source
         fact: listener
         text: >-
-          The client acknowledges only after your write, which many do not by default, and the handler retries errors
-          itself, because MQTT cannot requeue a message
+          The client acknowledges only after your write, which many do not by default, and the handler retries errors itself
+        because: MQTT cannot requeue a message
       - id: batch-fills
         role: source
         aboveBatch: 1
         fact: in-flight
         text: >-
-          The in-flight limit is at least {inbox.messagesPerTransaction} (Receive Maximum, and max_inflight_messages,
-          which is 20 on Mosquitto); otherwise, a batch never fills
+          The in-flight limit is at least {inbox.messagesPerTransaction} (Receive Maximum, and max_inflight_messages, which is 20 on Mosquitto)
+        otherwise: a batch never fills
     facts:
       - measured queuesMeasured:
           listener: >-

@@ -99,9 +99,8 @@ systems:
         role: effect
         designs: [keyed-inbox, unique-key]
         fact: one-transaction
-        text: >-
-          The dedup key and all writes of its message have the same partition or shard key; otherwise, they may not
-          commit together
+        text: The dedup key and all writes of its message have the same partition or shard key
+        otherwise: they may not commit together
     facts:
       - quoted vitessTransactions:
           one-transaction: By default, only a transaction within one shard is atomic.
@@ -117,9 +116,8 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: rollover
-        text: >-
-          A duplicate goes to the same index with the same routing, because a new index, as after a rollover, accepts
-          its id again
+        text: A duplicate goes to the same index with the same routing
+        because: a new index, as after a rollover, accepts its id again
       - &check-each-item
         id: check-each-item
         role: effect
