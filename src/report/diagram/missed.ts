@@ -49,6 +49,9 @@ export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefi
   const isComplete =
     sides.every((side) => side !== undefined && side.bound === undefined) ||
     (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
-  if (isComplete && (value > 0 || !isFailing(plan, verdict))) return { value, unit: 'msg/day' };
+  // A claim repeats an effect that is interrupted, so it misses none only if no interruption has an unknown rate.
+  const repeatsUnknown =
+    hasTable(designOf({ key }), 'claims') && uncounted.some((figure) => classifyCause(figure) === 'redelivery');
+  if (isComplete && (value > 0 || !(repeatsUnknown || isFailing(plan, verdict)))) return { value, unit: 'msg/day' };
   return value === 0 ? undefined : { value, unit: 'msg/day', bound: 'at-least' };
 }
