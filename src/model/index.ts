@@ -16,11 +16,12 @@ export { findInstance } from './inputs/prices.ts';
 export { excludesStore, findServiceFor } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';
 export {
+  describeJointLimit,
+  type DuplicateCause,
   findDelay,
   inputDelays,
   listCountedDelays,
   listDelayInputs,
-  describeJointLimit,
   nameBriefly,
   resendDelays,
 } from './delivery/delays.ts';
@@ -28,16 +29,17 @@ export { chooseClaim, markedBy, skipsClaimedRows, publishesOnly, usesOutbox } fr
 export { redeliversWithoutEnd } from './delivery/redelivery.ts';
 export { listDesignsNamed, nameChoice, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
-export { acknowledgesFirst } from './delivery/deliveries.ts';
+export { acknowledgesFirst, isQueue } from './delivery/deliveries.ts';
 export { describeKeyPeriods, lacksKeyRetention } from './designs/provider-key.ts';
 export { adviseKey, usesStableSourceId } from './designs/dedup-key.ts';
 export { listDesignNames, listSetup } from './designs/setup.ts';
 export { canLoseKeysInFailover } from './stores/product.ts';
-export { describeUpsert } from './designs/warehouse.ts';
-export { designMetrics, listTerms } from './designs/design-figures.ts';
+export { describeUpsert, limitsResends } from './designs/warehouse.ts';
+export { designFigure, designMetrics, listTerms } from './designs/design-figures.ts';
 export {
   type Design,
   findKeyTable,
+  hasSeparateKeys,
   hasTable,
   haveSameTables,
   ignoresDuplicates,
@@ -50,9 +52,9 @@ export {
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
-export { readsKafka } from './designs/log-conditions.ts';
+export { objectToOffsets, readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
-export { evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
+export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { inputNumber } from './evaluation/input-values.ts';
 export { commonFigures, sheetFor } from './evaluation/sheet.ts';
 export { isOfSelectedDesign } from './evaluation/worksheet.ts';
@@ -79,13 +81,24 @@ export {
 } from './results/headline.ts';
 export { compareDesigns, type DesignComparison } from './plan/comparison.ts';
 export { adviseInterval, keepsOwnDesign, planAdvised, proposeInterval } from './plan/advised.ts';
-export { type ComparedDesign } from './plan/compared-design.ts';
+export { type ComparedDesign, isPartitioned, needsEventTime } from './plan/compared-design.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
-export { type Expenses, isPerShard, type LoadMeasure } from './plan/expense.ts';
+export {
+  type Expenses,
+  isCheaper,
+  isPerShard,
+  type LoadMeasure,
+  needsFarLess,
+  needsLess,
+  readExpense,
+} from './plan/expense.ts';
 export { type Measure } from './recommend/clear-saving.ts';
-export { findLargeSaving, type LargeSaving } from './plan/large-saving.ts';
-export { findRival, type Rival } from './plan/rival.ts';
-export { describeBillGap, describeGains, isOnlySimpler, shortenInbox, weighRival } from './plan/trade-off.ts';
+export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
+export { listRivals } from './plan/rival.ts';
+export { findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
+export { listInstructions } from './plan/recommendation.ts';
+export { describeCleanup } from './plan/table-rationale.ts';
+export { tryValues } from './plan/trial.ts';
 export { isSimpler } from './designs/simplicity.ts';
 export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
@@ -181,3 +194,5 @@ export { knowsOnlyTimeout, missesOnlyTimeouts } from './delivery/unknown-delays.
 export { listCoveredDelays } from './plan/covered.ts';
 export { growingCounts } from './recommend/preset-counts.ts';
 export { followsWindow, shareWindow } from './tables/shared-window.ts';
+export { deliversOnce } from './delivery/loss.ts';
+export { idempotentProducer } from './designs/producing-side.ts';

@@ -192,8 +192,6 @@ export interface TableColumn {
   readonly oneUnit?: true;
   /** Prose that wraps in the width left by the other columns. */
   readonly prose?: true;
-  /** Its prose is only a few words, so its column can be narrower. */
-  readonly terse?: true;
   /** Makes the column optional. A terminal shows those that fit on one line, and prefers a higher priority. */
   readonly priority?: number;
 }

@@ -166,7 +166,10 @@ test.each(['', '--effect insert', '--set cost.existing.instance=db.t4g.micro'])(
   async (more) => {
     const argv = `--source sqs --database pg --throughput 290/s --cost aws-rds ${more}`.trim().split(' ');
     const { summary }: { summary: { cost: number } } = JSON.parse((await runInMemory([...argv, '--json'])).stdout);
-    const printed = /(?:→ .* |Cost +|costs )\$([\d.]+)/.exec((await runInMemory(argv)).stdout)?.[1];
+    const { stdout } = await runInMemory(argv);
+    // Below a table of whole bills, "Provision" has the price.
+    const printed = (/(?:adds|uses|accounts\s+for|costs)\s+\$(\d+(?:\.\d+)?)/.exec(stdout) ??
+      /→ .* \$([\d.]+)/.exec(stdout))?.[1];
     expect(Number(printed) / summary.cost).toBeCloseTo(1, 2);
   },
 );

@@ -32,10 +32,12 @@ it.each(presetNames())('the cards of %s have every sentence of the answer, with 
   for (const sentence of answer.parts.flatMap((part) =>
     part.kind === 'table' ? [] : [...part.sentences, ...((part.kind === 'statement' && part.steps) || [])],
   )) {
-    const words = plainText(sentence).replaceAll(
-      /--([a-z-]+)(?: [a-z-]+(?=[).]| --)| \d\w+)?/g,
-      (_flag, name: string) => resolveKey(name, readSourceKind(planned.profile)),
-    );
+    const words = plainText(sentence)
+      .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
+      .replaceAll(/--set ([\w.]+)=\S+/g, '$1')
+      .replaceAll(/--([a-z-]+)(?: [a-z-]+(?=[).,]|$)| \d\w+)?/g, (_flag, name: string) =>
+        resolveKey(name, readSourceKind(planned.profile)),
+      );
     // The heading of the card has the name of the design.
     const [, name] = /^Recommended: .(.*)/.exec(words) ?? [];
     expect(card).toContain(html`${name ?? words}`.text);
@@ -55,7 +57,7 @@ it('a number that the fix changes does not lead to the formula of the stated pla
 });
 
 const drawComparison = (planned: Plan): string =>
-  /Design rows .*? (?:Trade-off|Safe if) /.exec(
+  /Design rows .*? (?:Why|Safe if) /.exec(
     stripTags({ text: renderCard(planned, answerOf(planned)).text.replaceAll(/<\/t[dh]>/g, ' ') }),
   )?.[0] ?? '';
 
@@ -73,12 +75,15 @@ it("the comparison counts the producer's outbox for no design", () => {
   const words = drawComparison(planned);
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
   expect(answerOf(planned).comparison.advised?.figures.writes?.value).toBe(750);
-  expect(words).toMatch(/→ offsets \+ dedup table, .* 2\.\d+ GB [\d,]+ resends after/);
-  expect(words.match(/outbox/g)).toHaveLength(1);
+  expect(words).toMatch(/→ offsets \+ dedup table [\d,]+ 2\.\d+ GB [\d,]+ all 9 h 36 min/);
+  expect(words).not.toContain('outbox');
+  expect(stripTags(renderDetails(planned, answerOf(planned)))).toContain('Outbox 28,800,000 rows, 3.46 GB.');
 });
 
 it('keys that commit separately do not look safer than a claim', () => {
-  expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(/yours: .* losses in a crash.* repeats in a crash/);
+  expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(
+    /yours: .* 3 d\* .*claims .* 3 d\* \* Except in a crash/,
+  );
 });
 
 it("stored results claim no margin beyond the provider's key", () => {

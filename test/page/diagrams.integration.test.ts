@@ -36,8 +36,8 @@ it('opens with the answer on a phone, and unfolds the form for a link to a field
   const { page, close } = await openPlan(browser, preset, { viewport: { width: 390, height: 700 } });
   expect((await measure(page.locator('.key-figures'))).bottom).toBeLessThan(700);
   expect((await measure(page.locator('#answer table'))).right).toBeLessThan(360);
-  await page.locator('#answer').getByRole('link', { name: 'Resend window' }).click();
-  expect(await page.getByLabel('Resend window', { exact: true }).isVisible()).toBe(true);
+  await page.locator('#answer').getByRole('link', { name: 'Maximum upstream resend delay' }).click();
+  expect(await page.getByLabel('Maximum upstream resend delay', { exact: true }).isVisible()).toBe(true);
   await close();
 });
 

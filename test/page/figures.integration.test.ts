@@ -5,6 +5,7 @@ import { isUnit } from '../../src/gate/dimension.ts';
 import { parseQuantity } from '../../src/units/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runBuilt } from '../cli/built-program.ts';
+import { runInMemory } from '../cli/program.ts';
 import { sampleCases } from '../sample-cases.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures, shownNumbers } from './figures.ts';
@@ -21,11 +22,14 @@ describe('the figures of the page', () => {
     const plan = await commandLinePlan(['--preset', preset]);
     const opened = await openPlan(browser, ['--preset', preset]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
-    expect(await opened.page.locator('#answer').textContent()).toContain(
-      plan.review?.verdict === 'acceptable'
-        ? `Your design (${plan.review.name}) is correct`
-        : plan.recommendation.headline,
-    );
+    const answer = (await opened.page.locator('#answer').textContent())?.replaceAll(/\s+/g, ' ');
+    const { stdout } = await runInMemory(['plan', '--preset', preset]);
+    // The verdict's own line is followed by the steps, which have no number if there is only one.
+    const [, design = ''] = /^[✓→] .*\n((?: .*\n)+)/m.exec(stdout) ?? [];
+    const steps = design.split(/^ {2}\d\. /m).map((step) => step.replaceAll(/\s+/g, ' ').trim());
+    expect(steps.join('')).not.toBe('');
+    for (const step of steps) expect(answer).toContain(step);
+    if (plan.review?.verdict === 'acceptable') expect(answer).toContain(`Your design (${plan.review.name}) is correct`);
     for (const { rule, message } of plan.findings) {
       const finding = opened.page.locator('.finding', { hasText: rule });
       expect((await finding.textContent())?.replaceAll(/\s+/g, ' ')).toContain(message.slice(0, 20));

@@ -64,7 +64,7 @@ const listFilled = ({ profile }: Plan, id: string) =>
     origin.kind === 'system' && origin.system === id && typeof value !== 'object' ? [{ [path]: written }] : [],
   );
 
-/** The failures and risks of a plan with these values that the plan without them has neither as a finding nor under "Configure". */
+/** The failures and risks of a plan with these values that the plan without them has neither as a finding nor under "Safe if". */
 function listNewRisks(base: Plan, service: Service, values: Service) {
   const configured = new Set([
     ...base.selected.conditions.flatMap(({ setting, input }) => (setting === undefined ? [] : input)),

@@ -61,7 +61,7 @@ describe('Lambda on a stream', () => {
     async (setting) => {
       const { code, text } = await plan(`--source kinesis --set ${setting}`);
       expect(code).toBe(0);
-      expect(text).toMatch(/About 50 per crash.*Safe if The mapping has an on-failure destination/);
+      expect(text).toMatch(/About 50 per crash.*Safe if .*The mapping has an on-failure destination/);
     },
   );
 
@@ -150,14 +150,19 @@ describe('a long transaction', () => {
 describe('a database failover', () => {
   const inbox = '--source rabbitmq --database postgres --throughput 10/s';
   const requirement = /commits (?:that )?survive/i;
-  test.each(['plan --full', 'plan --format markdown', 'ddl', 'ddl --short', 'ddl --for mysql', 'ddl --effect insert'])(
-    'is in the output of %s',
-    async (command) => {
-      expect((await run(`${command} ${inbox}`)).text).toMatch(requirement);
-    },
-  );
+  test.each([
+    'plan',
+    'plan --full',
+    'plan --format markdown',
+    'ddl',
+    'ddl --short',
+    'ddl --for mysql',
+    'ddl --effect insert',
+  ])('is in the output of %s', async (command) => {
+    expect((await run(`${command} ${inbox}`)).text).toMatch(requirement);
+  });
 
-  test.each([`plan ${inbox}`, 'plan --full --preset payments-ledger', 'plan --full --preset sqs-fifo-to-dynamodb'])(
+  test.each(['plan --full --preset payments-ledger', 'plan --full --preset sqs-fifo-to-dynamodb'])(
     'is not in the output of %s',
     async (command) => {
       const { text } = await run(command);

@@ -17,10 +17,8 @@ async function print(command: string, service: Service) {
   return stdout.replaceAll(/^(?:--|\/\/|#) |[\\`]|&#8203;/gm, '').replaceAll(/\s+/g, ' ');
 }
 
-async function expectEverywhere(service: Service, text: string, setting?: string) {
-  expect((await print('plan', service)).split(setting === undefined ? 'Safe if' : 'Configure')[1]).toContain(
-    setting ?? text,
-  );
+async function expectEverywhere(service: Service, text: string, brief = text) {
+  expect((await print('plan', service)).split('Safe if')[1]).toContain(brief);
   expect(await print('plan --format markdown', service)).toContain(`- [ ] ${text}.`);
   expect(await print('ddl --for steps', service)).toContain(`Required: ${text}.`);
 }
@@ -90,7 +88,8 @@ describe.each(entries)('$id on $system.id', (entry) => {
         expect(await print(command, findService())).not.toContain(text);
     });
   else if (printed.includes(entry))
-    it('is in the summary, the checklist and the code', () => expectEverywhere(findService(), text, setting));
+    it('is in the summary, the checklist and the code', () =>
+      expectEverywhere(findService(), text, setting ?? entry.condition?.replace(/\{[\w.]+\}/, batch)));
 
   if (setting !== undefined)
     it('has a setting that --set accepts', async () => {
@@ -137,9 +136,9 @@ it.each(['postgres', 'postgres --short', 'mysql', 'redis', 'mongodb', 'dynamodb'
   },
 );
 
-it('leads "Safe if", and keeps the tick', async () => {
+it('is under "Safe if", and keeps the tick', async () => {
   expect(await print('plan', { source: 'spring-kafka', database: 'postgres', throughput: '20/s' })).toMatch(
-    /✓ .* Safe if The error handler retries/,
+    /✓ .* Safe if .* The error handler retries/,
   );
 });
 
@@ -207,17 +206,17 @@ describe('warehouses', () => {
 
   // 5,000 × 30 B is 12.96 GB a day.
   it.each(['bigquery', 'snowflake', 'delta', 'iceberg'])('%s has a MERGE that reads one window', async (database) => {
-    expect(await print('plan', { ...service, database })).toMatch(/last 7 d.* adds 389 GB .* reads 90.7 GB/);
+    expect(await print('plan', { ...service, database })).toMatch(/at most 7 d older.* adds 389 GB .* reads 90.7 GB/);
     const stated = await print('plan', { ...service, database, window: '1d' });
-    expect(stated).toMatch(/last 1 d.* adds 389 GB .* reads 13 GB/);
-    expect(stated).not.toMatch(/Not sized|Ignored|does not apply/);
+    expect(stated).toMatch(/at most 1 d older.* adds 389 GB .* reads 13 GB/);
+    expect(stated).not.toMatch(/not estimated|Ignored|does not apply/);
     // An update can concern a row of any age.
-    expect(await print('plan', { ...service, database, effect: 'upsert' })).not.toContain('limit each MERGE');
+    expect(await print('plan', { ...service, database, effect: 'upsert' })).not.toContain('Limit each MERGE');
   });
 
   it.each(['insert', 'upsert', 'versioned'])('ClickHouse is read with FINAL after each %s', async (effect) => {
     for (const database of ['clickhouse', 'clickhouse-replacing'])
-      expect(await print('plan', { ...service, database, effect })).toContain('Safe if Queries use FINAL');
+      expect(await print('plan', { ...service, database, effect })).toMatch(/Safe if .*Queries use FINAL/);
   });
 });
 

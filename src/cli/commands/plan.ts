@@ -2,7 +2,8 @@ import type { Profile } from '../../model/inputs.ts';
 import { listObjections, plan as planOf } from '../../model/index.ts';
 import { withUncertainty } from '../../model/explore.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
-import { command } from '../command.ts';
+import type { Invocation } from '../../report/answer/next.ts';
+import { command, type OrderedArguments } from '../command.ts';
 import {
   budgetFlags,
   gateFlag,
@@ -25,18 +26,29 @@ const output = {
     'Write to this file instead of standard output. Its extension selects the format, unless you set --format or write FORMAT=FILE, and .yaml saves a profile. Repeatable: several files are written in addition to standard output.',
 } as const;
 
+const inputFlags = { ...serviceFlags, ...profileFlags };
+
 /** The flags that do not describe the service. */
 const planFlags = { ...samplingFlags, ...budgetFlags, ...reportFlags('plan'), output, ...fullFlag, ...gateFlag };
 
-const listOwnFlags = (args: object): readonly string[] =>
-  Object.entries(args).flatMap(([name, value]) => (name in planFlags && value !== undefined ? `--${name}` : []));
+function describeInvocation(args: OrderedArguments & { readonly PROFILE: string | undefined }): Invocation {
+  const { PROFILE: profile, givenFlags = [] } = args;
+  const ownFlags = Object.entries(args).flatMap(([name, value]) =>
+    name in planFlags && value !== undefined ? `--${name}` : [],
+  );
+  const isGiven = ([name, value]: [string, unknown]): boolean =>
+    value === undefined || !(name in inputFlags) || givenFlags.some((flag) => flag.name === name);
+  // Standard input cannot be read again, and the parser does not list a flag that was given under another name.
+  if (profile?.startsWith('-') || !Object.entries(args).every(isGiven)) return { ownFlags };
+  const flags = givenFlags.filter(({ name }) => !(name in planFlags)).flatMap(({ name, text }) => [`--${name}`, text]);
+  return { ownFlags, words: [...(profile === undefined ? [] : [profile]), ...flags] };
+}
 
 /** `dedup-planner plan`: a profile in, a plan out. */
 export const plan = command({
   positionals: profilePositional,
   flags: {
-    ...serviceFlags,
-    ...profileFlags,
+    ...inputFlags,
     ...planFlags,
   },
   examples: [
@@ -76,7 +88,11 @@ export const plan = command({
           const { full = false } = args;
           const details = full || forms.some((form) => form !== 'text' && form !== 'markdown');
           const planned = withUncertainty(planOf(profile, { details, trials: details }), sampling);
-          return { ...(judge?.(planned) ?? { plan: planned, gate: undefined }), full, ownFlags: listOwnFlags(args) };
+          return {
+            ...(judge?.(planned) ?? { plan: planned, gate: undefined }),
+            full,
+            invocation: describeInvocation(args),
+          };
         },
         verdict: ({ plan: planned, gate }) => planVerdict(listObjections(planned.verdict), gate, args['fail-on']),
       },

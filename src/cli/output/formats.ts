@@ -6,6 +6,7 @@ import type { DirectoryDiff, Fleet, Gate, Plan, RuleDescription } from '../../mo
 import type { HeadlineSweep, Sensitivity, Sweep } from '../../model/explore.ts';
 import type { DdlOptions } from '../../ddl/schema.ts';
 import type { DdlTarget } from '../../ddl/targets.ts';
+import type { Invocation } from '../../report/answer/next.ts';
 import { renderText } from '../../report/plan/text.ts';
 import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { System } from '../../systems/index.ts';
@@ -22,8 +23,7 @@ export interface Documents {
     readonly plan: Plan;
     readonly gate: Gate | undefined;
     readonly full: boolean;
-    /** The flags of the run that are not for `ddl`. */
-    readonly ownFlags?: readonly string[];
+    readonly invocation?: Invocation;
   };
   readonly check: Fleet;
   readonly diff: PrintedDiff;
@@ -190,12 +190,12 @@ export const formats: Readonly<Record<string, Format>> = {
 // The library shares the renderers of a plan, and passes them their arguments one by one.
 
 async function renderPlanText(
-  { plan, gate, full, ownFlags }: Documents['plan'],
+  { plan, gate, full, invocation }: Documents['plan'],
   layout: ReportLayout,
 ): Promise<string> {
   // One screen does not wait for the code of the long report.
   if (full) return (await import('../../report/plan/full-text.ts')).renderFullText(plan, layout, gate);
-  return renderText(plan, layout, gate, ownFlags);
+  return renderText(plan, layout, gate, invocation);
 }
 
 async function renderPlanJson({ plan, gate }: Documents['plan'], { version }: ReportLayout): Promise<string> {

@@ -6,6 +6,10 @@ import { hasTrait } from '../inputs/system.ts';
 export interface KeyAdvice {
   /** A sentence that names the id to use. */
   readonly use: string;
+  /** That id, unless `use` describes the key of a library. */
+  readonly id?: string;
+  /** Nothing is known of the id, except that a resend must keep it. */
+  readonly isUnknown?: boolean;
   /** A sentence against the id that a reader would take by mistake, if the source has one. */
   readonly avoid: string | undefined;
 }
@@ -38,13 +42,13 @@ export const usesStableSourceId = (profile: Profile): boolean =>
   // The relay of an outbox publishes an event again as a new message.
   !usesOutbox(profile);
 
-function nameKey(profile: Profile): string {
+function nameKey(profile: Profile): string | undefined {
   const stable = findStableId(profile);
   if (stable !== undefined) return `${stable}, which is the same in every resend`;
   if (flag(profile, 'source.pushes') === true) return "the sender's event id, which must be the same in every resend";
   return usesOutbox(profile) && !findOwner(profile, 'outbox')
     ? "the outbox's event id, which must be the same in every resend"
-    : 'a unique event id that the producer keeps in every resend';
+    : undefined;
 }
 
 export function adviseKey(profile: Profile): KeyAdvice {
@@ -53,5 +57,9 @@ export function adviseKey(profile: Profile): KeyAdvice {
   if (own !== undefined && profile.library?.settings?.['practices.key'] === undefined)
     return { use: own, avoid: undefined };
   const misleading = (profile.framework?.ids ?? (profile.systems?.source ?? profile.unnamedQueue)?.ids)?.misleading;
-  return { use: own ?? `Use ${nameKey(profile)}.`, avoid: misleading && `Do not use ${misleading}.` };
+  const avoid = misleading && `Do not use ${misleading}.`;
+  if (own !== undefined) return { use: own, avoid };
+  const known = nameKey(profile);
+  const id = known ?? 'a unique event id that the producer keeps in every resend';
+  return { use: `Use ${id}.`, id, isUnknown: known === undefined, avoid };
 }

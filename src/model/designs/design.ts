@@ -150,9 +150,9 @@ export const uncoveredBy = ({ missedResends = 'none', uncovered }: Design): stri
 
 /** Why a design is recommended. The texts are templates, see `Finding`. */
 export interface Rationale {
-  /** What to do, in one step or in several. The summary adds the window to the last. */
+  /** What to do, in one step or in several. */
   readonly headline: string | readonly string[];
-  /** What the trade-off of the summary cannot take from the rows of the comparison. */
+  /** What "Why" in the summary cannot take from the rows of the comparison. */
   readonly reason?: string | undefined;
   /** A reason is left out if the plan lacks one of its numbers. */
   readonly reasons: readonly string[];

@@ -120,6 +120,8 @@ const neutralPhrases: Readonly<Partial<Record<QuantityPath, string>>> = {
 };
 
 function phrase({ profile }: Plan, input: QuantityPath): string {
+  if (input === 'producer.upstreamRetryRate' && quantity(profile, input) === 0)
+    return usesOutbox(profile) ? 'Only the relay resends' : 'No caller resends';
   const neutral = quantity(profile, input) === 1 ? neutralPhrases[input] : undefined;
   const name = findNativeSetting(profile, input)?.name.replace(/^the /, 'The ');
   const label = sentenceCase(inputAt(input)?.label ?? input);
@@ -250,7 +252,9 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
   const text =
     hasCrashRate && isShareOpen
       ? 'The other rebalances are graceful, except in the worst case'
-      : `${isOfOne ? 'One consumer does' : 'Consumers do'} not commit before a rebalance`;
+      : isShareOpen
+        ? `A rebalance repeats as many messages as a crash${isOfOne ? ' of one consumer' : ''}`
+        : `${isOfOne ? 'One consumer does' : 'Consumers do'} not commit before a rebalance`;
   return [
     {
       input: isShareOpen && !hasCrashRate ? 'consumer.crashRate' : 'consumer.gracefulShare',

@@ -2,12 +2,16 @@ import { chooseWindow } from '../capacity/covering-window.ts';
 import { hasTable } from '../designs/design.ts';
 import { chooseInterval } from '../recommend/partition-interval.ts';
 import type { Plan } from '../results/plan.ts';
-import { partitionedTable } from '../tables/inbox.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import { adviseInterval } from './advised.ts';
-import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
-
-const isPartitioned = ({ design }: ComparedDesign): boolean => design.tables.includes(partitionedTable);
+import {
+  type ComparedDesign,
+  createSide,
+  isPartitioned,
+  measureRow,
+  measureWith,
+  type Side,
+} from './compared-design.ts';
 
 /**
  * An inbox that misses nothing at a longer window, if none does at this one. Offsets need no window for replays, so

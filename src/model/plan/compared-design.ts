@@ -3,13 +3,15 @@ import { type Design, findKeyTable, hasTable, listOwnTables } from '../designs/d
 import { hasShortWindow } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
+import { flag } from '../inputs/profile.ts';
 import { restate } from '../recommend/configuration.ts';
 import { type Headline, headlineIds, type Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
+import { partitionedTable } from '../tables/inbox.ts';
 import { findResources, measureDesign } from './design-headline.ts';
 import type { Expenses } from './expense.ts';
-import { findExpiry, listMisses } from './misses.ts';
+import { findExpiry, listMisses, measureReach, type Reach } from './misses.ts';
 import { plan as planProfile, unprinted } from './plan.ts';
 
 /** One row of the comparison. */
@@ -23,6 +25,7 @@ export interface ComparedDesign extends Expenses {
   readonly misses: readonly Miss[];
   /** What it lets through after its window, even if no such delay is known. */
   readonly expiry: Miss | undefined;
+  readonly reach: Reach;
   /** Whether its figures include a fix. */
   readonly isFixed: boolean;
   readonly isRecommended: boolean;
@@ -35,6 +38,13 @@ export interface ComparedDesign extends Expenses {
   /** The inputs, besides the design, that give it these figures. */
   readonly values?: Readonly<Record<string, number>>;
 }
+
+export const isPartitioned = ({ design }: Pick<ComparedDesign, 'design'>): boolean =>
+  design.tables.includes(partitionedTable);
+
+/** Whether a row catches a resend only in the partition of its event time, and nobody has said that it keeps that time. */
+export const needsEventTime = (row: ComparedDesign): boolean =>
+  isPartitioned(row) && flag(row.plan.profile, 'producer.stableEventTime') !== true;
 
 function nameRow(design: Design, figures: Headline): string {
   if (hasTable(design, 'offsets') && findKeyTable(design) === undefined)
@@ -75,6 +85,7 @@ export function measureRow({ plan, context, isFixed }: Side, design: Design): Co
     isStateless: design.tables.length === 0 && findKeyPlace(plan.profile, design) === undefined,
     misses,
     expiry: findExpiry(context, design, figures, misses),
+    reach: measureReach(context, design, figures),
     isFixed,
     isRecommended: false,
     isOwn: false,

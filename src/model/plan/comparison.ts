@@ -13,7 +13,7 @@ import { partitionedTable } from '../tables/inbox.ts';
 import { keepsOwnDesign } from './advised.ts';
 import { improveInbox } from './best-inbox.ts';
 import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
-import { isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
+import { changeBill, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
 import { measureFilter } from './headline.ts';
 import { losesMessages } from './misses.ts';
 import { planCorrected } from './plan.ts';
@@ -60,13 +60,20 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
 const isSized = ({ review, assessment }: Plan): boolean =>
   review?.verdict !== 'impossible' || usesWindow(designOf(assessment));
 
-/** Bills of different services are not comparable, because only one of them includes the user's own writes. */
-function chooseLoad({ cost, profile }: Plan, rows: readonly ComparedDesign[]): LoadMeasure {
+/**
+ * Bills of different services are not comparable, because only one of them includes the user's own writes.
+ * @param needsBills whether whole bills are to be compared in place of shares
+ */
+function chooseLoad(
+  { cost, profile }: Plan,
+  rows: readonly ComparedDesign[],
+  needsBills = rankBillsDifferently,
+): LoadMeasure {
   if (cost === undefined) return rows.some(({ figures }) => figures.iops !== undefined) ? 'iops' : 'writes';
   const isOneService = rows.every(
     ({ plan }) => plan.cost?.service === cost.service && keysAreSeparate(plan.profile) === keysAreSeparate(profile),
   );
-  return cost.instance !== undefined && isOneService && rankBillsDifferently(rows) ? 'bill' : 'cost';
+  return cost.instance !== undefined && isOneService && needsBills(rows) ? 'bill' : 'cost';
 }
 
 /** The time-partitioned inbox, and offsets with a dedup table. Next to a small inbox, they must be clearly cheaper. */
@@ -149,6 +156,6 @@ export function compareDesigns(stated: Plan): DesignComparison {
     rows: [...filters, ...rows],
     allRows: [...filters, ...plain, ...added],
     advised: advised && improved[plain.indexOf(advised)]?.[0],
-    load: chooseLoad(fixed, rows),
+    load: chooseLoad(fixed, rows, changeBill),
   };
 }

@@ -54,3 +54,11 @@ export const rankBillsDifferently = (rows: readonly Expenses[]): boolean =>
           readExpense(other, 'bill') + (matters(readExpense(other, 'cost') - readExpense(one, 'cost'), 'cost') ? 0 : 1),
     ),
   );
+
+/** Whether the choice between these designs shows in the whole bill. */
+export const changeBill = (rows: readonly Expenses[]): boolean =>
+  rankBillsDifferently(rows) || rows.some((one) => rows.some((other) => needsLess(one, other, 'bill')));
+
+/** Whether the first has the lower load. Row writes do not predict I/O, so fewer do not outweigh a far smaller table. */
+export const isCheaper = (one: Expenses, other: Expenses, load: LoadMeasure): boolean =>
+  needsLess(one, other, load) && !(load === 'writes' && needsFarLess(other, one, 'size'));

@@ -1,13 +1,16 @@
+import { chooseWindow } from '../capacity/covering-window.ts';
 import { evaluateDesign } from '../cost/quote.ts';
-import { type Design, type DesignContext, findKeyTable } from '../designs/design.ts';
+import { type Design, type DesignContext } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
+import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { flag, type Profile } from '../inputs/profile.ts';
-import { matters, type Measure } from '../recommend/clear-saving.ts';
+import { flag, type Profile, quantity, type Values } from '../inputs/profile.ts';
+import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
 import { configureFor, restate } from '../recommend/configuration.ts';
 import { chooseInterval } from '../recommend/partition-interval.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Correction } from '../results/cure.ts';
+import type { Plan } from '../results/plan.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import type { ComparedDesign } from './compared-design.ts';
@@ -15,6 +18,7 @@ import type { DesignComparison } from './comparison.ts';
 import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
 import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
+import { type Trial, tryValues } from './trial.ts';
 import { shortWindowInput } from '../tables/shared-window.ts';
 
 /** A change within a design that saves enough for the summary. */
@@ -22,8 +26,6 @@ export interface LargeSaving {
   readonly change: Correction;
   readonly measure: Measure;
   readonly result: Expenses;
-  /** The rival with the same change, if that helps it too. */
-  readonly rival?: Expenses;
 }
 
 function measureExpenses(context: DesignContext, design: Design): Expenses {
@@ -46,7 +48,7 @@ function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change:
 }
 
 /** What a row of the comparison would take after a change. */
-export const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
+const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
   measureExpenses(applyTo(row, change), row.design);
 
 /** Another layout is a row of the comparison, and a sender's ids are not the user's to change. */
@@ -54,6 +56,13 @@ function isOffered(profile: Profile, { input }: Correction): boolean {
   if (input === 'inbox.key.order')
     return flag(profile, 'source.pushes') !== true && profile.systems?.source?.ids?.stable === undefined;
   return input === batchInput || input === 'inbox.window' || input === shortWindowInput;
+}
+
+/** What a row would take with time-ordered ids, if those are the user's to choose. */
+export function measureOrderedIds(row: ComparedDesign): Expenses | undefined {
+  const { profile } = row.plan;
+  const change = listChanges(contextOf(profile), row.design).find(({ input }) => input === 'inbox.key.order');
+  return change && isOffered(profile, change) ? measureChanged(row, change) : undefined;
 }
 
 /** The first that a change clearly lowers is reported. */
@@ -74,10 +83,13 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
   return { change, result, measure: isBilled ? 'bill' : 'iops' };
 }
 
-/** The change that saves most, if one saves clearly. */
+/**
+ * The change that saves most, if one saves clearly.
+ * @param taken what the question of the summary already offers
+ */
 export function findLargeSaving(
   { rows, advised: row, load }: DesignComparison,
-  rival?: ComparedDesign,
+  taken: Values = {},
 ): LargeSaving | undefined {
   if (row === undefined) return undefined;
   const { design, plan } = row;
@@ -91,7 +103,7 @@ export function findLargeSaving(
   if (design.tables.length === 0 || design.key !== plan.assessment.key || !isWorthSearching) return undefined;
   const current = { context: contextOf(plan.profile), design };
   const tried = listChanges(current.context, design)
-    .filter((change) => isOffered(plan.profile, change))
+    .filter((change) => isOffered(plan.profile, change) && !(change.input in taken))
     .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
     .concat(plan.profile.pricing?.otherModes?.map(proposeMode) ?? [])
     .flatMap((change) => {
@@ -106,7 +118,17 @@ export function findLargeSaving(
       .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
       .map((each) => ({ ...each, measure })),
   );
-  if (best === undefined || rival === undefined || findKeyTable(rival.design) === undefined) return best;
-  const changed = measureChanged(rival, best.change);
-  return needsLess(changed, rival, best.measure) ? { ...best, rival: changed } : best;
+  return best;
+}
+
+/** A MERGE needs its window only for resends, because its bound follows the events of a replay. */
+export function findShorterMerge(plan: Plan): Trial | undefined {
+  const context = contextOf(plan.profile);
+  const seconds = quantity(plan.profile, 'producer.upstreamHorizon');
+  if (!seconds || !limitsResends(context)) return undefined;
+  const window = chooseWindow(context, [{ id: 'upstream', seconds }]);
+  const [bytes = 0, longer = 0] = [context.value('warehouse.mergeBytes'), context.value('window.configured')];
+  return (bytes * window) / longer <= clearlyBelow(bytes, 'size')
+    ? tryValues(plan, { 'inbox.window': window }, false)
+    : undefined;
 }

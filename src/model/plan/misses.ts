@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
+import { type DuplicateCause, duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
@@ -98,4 +98,26 @@ export function findExpiry(
   return seconds > 0 && seconds < Infinity
     ? { kind: 'late', id: 'window', text: `${late} after ${printEstimate(seconds, 's')}` }
     : undefined;
+}
+
+/** In seconds: how late a duplicate can come and still be caught. NaN if the window is unknown. */
+export interface Reach {
+  /** The same record again: a redelivery, a replay or a redrive. */
+  readonly replays: number;
+  /** A second record of the same event. */
+  readonly resends: number;
+}
+
+export function measureReach(context: RuleContext, design: Design, { window }: Headline): Reach {
+  const measure = (cause: DuplicateCause): number => {
+    const passage = design.passes?.[cause] ?? (design.hasIdempotentEffect ? 'none' : 'all');
+    if (passage === 'all') return 0;
+    if (keepsKeysInOwnRows(context.profile, design))
+      return findKeyLimit(context, design, cause !== 'redelivery')?.seconds ?? Infinity;
+    if (window?.grows) return Infinity;
+    if (passage === 'none') return cause !== 'redelivery' && window !== undefined ? window.value : Infinity;
+    const windows = passage.within.flatMap((id) => context.value(id) ?? []);
+    return windows.length === 0 ? Number.NaN : Math.max(...windows);
+  };
+  return { replays: measure('redelivery'), resends: measure('upstreamResend') };
 }

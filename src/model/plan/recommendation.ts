@@ -3,6 +3,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys, type Rationale } from '../designs/design.ts';
+import { atLeastOnce, explainNoDedup } from '../designs/stateless.ts';
 import { applies, choice, findOwner } from '../inputs/profile.ts';
 import { listPlaceholders } from '../inputs/template.ts';
 import type { DesignChoice, StatedDesign } from '../recommend/choice.ts';
@@ -15,7 +16,7 @@ import type { DesignReview, DesignVerdict, Feasibility, FlipPoint, Plan, Recomme
 import type { Requirement } from '../results/verdict.ts';
 import { storeName } from '../stores/index.ts';
 import { explainDesign } from './rationale.ts';
-import { inboxAlternative } from './table-rationale.ts';
+import { inboxAlternative, listInboxInstructions } from './table-rationale.ts';
 
 const decidingNumbers = 3;
 
@@ -60,6 +61,14 @@ export function recommend(
     },
     uncovered,
   };
+}
+
+/** What the handler does in a design, whoever chose it. The cleanup of an inbox is left out. */
+export function listInstructions(context: DesignContext, design: Design): readonly string[] {
+  // These designs are never recommended, and borrow the rationale of doing nothing.
+  if (design.explain === explainNoDedup && design !== atLeastOnce) return [design.summary];
+  const isOwnInbox = design.explain === 'inbox' && findOwner(context.profile) === undefined;
+  return isOwnInbox ? listInboxInstructions(context, design) : [explainChoice(context, design).headline].flat();
 }
 
 /** The design of a library was not chosen among others, and nobody has to build it. */

@@ -124,35 +124,44 @@ function describeAcknowledgement({ profile }: DesignContext): string {
   return `${reply} only after the ${storeOf(profile).scripts === true ? 'script' : 'commit'}.`;
 }
 
-export function explainInbox(context: DesignContext, design: Design): Rationale {
-  const { profile, value } = context;
-  const table = findKeyTable(design) ?? plainTable;
-  const method = cleanupOf(profile, table);
-  const isShort = (value('window.coverage') ?? 1) < 1 && value('window.required') !== undefined;
+/** What the handler of an inbox does. */
+export function listInboxInstructions(context: DesignContext, design: Design): readonly string[] {
+  const { profile } = context;
   const isSeparate = hasSeparateKeys(profile, design);
   const keys = isSeparate
     ? `Record each message's dedup key in ${storeName(profile)}`
     : storeOf(profile).scripts === true
       ? `Set each message's dedup key and make your writes in one ${storeName(profile)} script`
       : 'Insert a dedup key into an inbox table in the same transaction as your writes';
-  const rowByRow = method === 'ttl' ? 'Let keys expire by TTL' : 'Delete old rows in batches';
-  const cleanup = method === 'drop-partitions' ? 'Drop old partitions by event time' : rowByRow;
-  const late =
-    method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   const response =
     quantity(profile, 'inbox.responseSize') === 0
       ? 'if the key exists, rebuild the first response from your data'
       : 'store the response with it. If the key exists, return that response';
   const onDuplicate = hasTrait(profile, 'source', 'answers-callers') ? response : 'skip the message if the key exists';
+  return [
+    `${keys}, and ${onDuplicate}. ${isSeparate ? '' : describeAcknowledgement(context)}`.trimEnd(),
+    ...when(
+      !isSeparate && storeOf(profile).scripts === true && countShards(profile) > 1,
+      'Give the key and your data the same hash tag, because a script runs on one shard.',
+    ),
+  ];
+}
+
+export function describeCleanup(method: CleanupMethod): string {
+  if (method === 'drop-partitions') return 'Drop old partitions by event time.';
+  return method === 'ttl' ? 'Let keys expire by TTL.' : 'Delete old rows in batches.';
+}
+
+export function explainInbox(context: DesignContext, design: Design): Rationale {
+  const { profile, value } = context;
+  const table = findKeyTable(design) ?? plainTable;
+  const method = cleanupOf(profile, table);
+  const isShort = (value('window.coverage') ?? 1) < 1 && value('window.required') !== undefined;
+  const isSeparate = hasSeparateKeys(profile, design);
+  const late =
+    method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: [
-      `${keys}, and ${onDuplicate}. ${isSeparate ? '' : describeAcknowledgement(context)}`.trimEnd(),
-      ...when(
-        !isSeparate && storeOf(profile).scripts === true && countShards(profile) > 1,
-        'Give the key and your data the same hash tag, because a script runs on one shard.',
-      ),
-      ...when(!keepsKeysForever(profile), `${cleanup}.`),
-    ],
+    headline: [...listInboxInstructions(context, design), ...when(!keepsKeysForever(profile), describeCleanup(method))],
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),

@@ -19,7 +19,9 @@ export const requirement = v.object({
   risk: v.exactOptional(described(text, 'How messages are then lost or applied twice, however long the window is.')),
   limit: v.exactOptional(described(text, 'Of an open requirement: its sentence under "Safe if", without a period.')),
   seconds: v.exactOptional(described(number, 'Of a delay: the longest that is safe.')),
-  minor: v.exactOptional(described(flag, 'Present if only the full report prints the limit.')),
+  minor: v.exactOptional(
+    described(flag, 'Present if the limit is much the same for every service, or rarely reached.'),
+  ),
   rule: v.exactOptional(described(text, 'The rule of its finding. A broken requirement always has one.')),
   level: v.exactOptional(described(v.picklist(['warning', 'failure']), 'The level of that finding, if it is no note.')),
   accepted: v.exactOptional(described(flag, 'Present if the profile accepts that finding.')),

@@ -8,6 +8,7 @@ import {
 } from '../../model/index.ts';
 import { isFromPreset, lowerFirst } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
+import { form } from './form.ts';
 import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
 /** An assumption in words, with the flag or key that states it. */
@@ -72,12 +73,22 @@ export function listAssumptions(
   return [...describe(stated, ofProblem), ...describe(fixed, others)];
 }
 
+/** The assumptions of a summary: the weightiest, and those of a preset that decide a figure. */
+export function selectAssumptions(ranked: readonly ListedAssumption[]): readonly ListedAssumption[] {
+  const { values } = form.assumed;
+  // How the name of a system was read is no value, and must be seen.
+  const own = ranked.filter(({ ofPreset, inputs }) => !ofPreset && inputs.length > 0).slice(0, values);
+  return ranked.filter(
+    (each, at) => own.includes(each) || each.inputs.length === 0 || (each.ofPreset && (each.isDecisive || at < values)),
+  );
+}
+
 /** One sentence for each assumption, and one for all the values of a preset. */
 export function printAssumptions(assumptions: readonly ListedAssumption[], isFull: boolean): readonly Text[] {
-  const form = isFull ? 'text' : 'brief';
-  const clauses = assumptions.flatMap(({ ofPreset }) => (ofPreset ? [ofPreset[form]] : []));
+  const length = isFull ? 'text' : 'brief';
+  const clauses = assumptions.flatMap(({ ofPreset }) => (ofPreset ? [ofPreset[length]] : []));
   return [
-    ...assumptions.filter(({ ofPreset }) => !ofPreset).map((each) => each[form]),
+    ...assumptions.filter(({ ofPreset }) => !ofPreset).map((each) => each[length]),
     ...(clauses.length === 0
       ? []
       : [endSentence(clauses.flatMap((clause, at) => [at === 0 ? 'From the preset: ' : '; ', clause].flat()))]),

@@ -1,99 +1,88 @@
 import {
   type ComparedDesign,
+  type DesignComparison,
   designOf,
   findResources,
   hasTable,
   type HeadlineFigure,
-  type DesignComparison,
-  type Expenses,
+  isPartitioned,
+  isQueue,
+  listRivals,
   type LoadMeasure,
-  partitionedTable,
-  listOwnTables,
   metricOf,
-  type Miss,
-  outboxTable,
+  needsEventTime,
   type Plan,
-  shortenInbox,
   toFigure,
   usesWindow,
 } from '../../model/index.ts';
-import { isFromPreset, isStated, lowerFirst, namePartition, quantity } from '../../model/inputs.ts';
+import { isFromPreset, isStated, isTyped, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { type Cell, plainText, type Table, type Text } from '../content.ts';
-import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
+import { type Cell, printTable, type Table } from '../content.ts';
+import { listHeadlineColumns, printExpense } from '../headline.ts';
+import { listRowDetails } from '../sections/row-details.ts';
 import { present } from '../template.ts';
-import { explainRows } from './added-rows.ts';
+import { type Depth, form, formWidth } from './form.ts';
 import { isHourly } from './interval.ts';
-import { describeKeysOnly } from './key-only.ts';
 import type { Comparison } from './parts.ts';
-import { type Footprint, measureOutbox } from './sizes.ts';
+import { boundsMerge } from './sizes.ts';
 
-interface Row extends Expenses {
-  readonly label: Text;
-  readonly misses?: Cell;
-}
-
-/** A table that is never cleaned has no window, but a time at which it reaches its size. */
-function nameWithWindow({ name, figures: { window, size } }: Footprint): Text {
-  if (size?.grows) return `${name} in a year`;
-  return window === undefined ? name : [`${name}, `, printHeadline(window)].flat();
-}
-
-/** The daily count of the causes that a design ignores, or else their names. A retry is one kind of resend. */
-function printIgnored(ignored: readonly Miss[]): readonly string[] {
-  const perDay = ignored.reduce((sum, miss) => sum + (miss.perDay ?? 0), 0);
-  if (perDay >= 1) return [`${printEstimate(Math.round(perDay), '1')}/day`];
-  const hasResends = ignored.some(({ id }) => id === 'upstreamResend');
-  const names = ignored.filter(({ id }) => !(hasResends && id === 'producerRetry')).map(({ text }) => text);
-  return names.length === 1 ? [`all ${names[0]}`] : names;
-}
-
-/** Of the late duplicates, the latest are named, and the latest that need no operator or outage. */
-function printMisses({ misses, expiry }: ComparedDesign): Cell {
-  const select = (wanted: Miss['kind']): readonly Miss[] => misses.filter(({ kind }) => kind === wanted);
-  const late = select('late');
-  const automatic = late.find(({ id }) => id === 'upstream' || id === 'redelivery');
-  const others = present([late[0], automatic, ...select('flaw'), expiry]).map(({ text }) => text);
-  return [...new Set([...printIgnored(select('ignored')), ...others])].join(', ') || 'nothing';
-}
+const arrow = '→ ';
 
 /** The full name would push the last column off the screen. */
-export const labelRow = ({ name }: ComparedDesign): string =>
-  name === partitionedTable.label ? 'partitioned inbox' : name;
+export const labelRow = (row: ComparedDesign): string =>
+  isPartitioned(row) && !row.isFilter ? 'partitioned inbox' : row.name;
 
-/** The inboxes come first, and an arrow marks what to build. */
-function listDesignRows({ rows, advised }: DesignComparison): readonly Row[] {
-  const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
-  const introduce = (row: ComparedDesign): string => {
-    if (row === advised) return '→ ';
-    if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
-    if ((row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter) return '';
-    // The planner chose the offsets, and any window that the user did not give.
-    const { profile } = row.plan;
-    const isGiven =
-      usesWindow(row.design) && isStated(profile, 'inbox.window') && !isFromPreset(profile, 'inbox.window');
-    return isGiven || row.isFilter ? 'as stated: ' : 'before the fix: ';
-  };
-  const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
-  return rows
-    .toSorted((one, other) => isInbox(other) - isInbox(one))
-    .map((row) => ({
-      ...row,
-      label: [introduce(row), nameWithWindow({ ...row, name: isHourly(row) ? 'inbox, hourly' : labelRow(row) })].flat(),
-      misses: printMisses(row),
-    }));
+/** The row that has the window which the user typed, unless the advised design has it too. */
+export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison): ComparedDesign | undefined {
+  const hasWindow = ({ design, plan }: ComparedDesign): boolean =>
+    usesWindow(design) && quantity(plan.profile, 'inbox.window') === quantity(stated.profile, 'inbox.window');
+  return isTyped(stated.profile.inputs.get('inbox.window')) && !(advised && hasWindow(advised))
+    ? rows.find(hasWindow)
+    : undefined;
 }
 
-/** The outbox after the fixes, and before them if it is never cleaned. */
-function listOutboxRows(stated: Plan, fixed: Plan): readonly Row[] {
-  const [before, after] = [measureOutbox(stated), measureOutbox(fixed)];
-  const isFixed = before?.figures.size?.grows && after && !after.figures.size?.grows;
-  return present(isFixed ? [before, { ...after, name: `fixed: ${after.name}` }] : [after]).map((outbox) => ({
-    label: nameWithWindow(outbox),
-    figures: outbox.figures,
-    shards: 1,
-    bill: fixed.provisioning.outbox?.totalMonthly ?? undefined,
-  }));
+/** What to build, what the user has or asked for, the row that the text names, and then the others. Inboxes come first. */
+function selectRows(
+  stated: Plan,
+  comparison: DesignComparison,
+  most: number,
+  named?: ComparedDesign,
+): readonly ComparedDesign[] {
+  const { rows, advised } = comparison;
+  const ranked = new Set([
+    ...present([
+      advised,
+      ...rows.filter(({ isOwn, isFilter }) => isOwn || isFilter),
+      findTypedRow(stated, comparison),
+      named,
+    ]),
+    ...listRivals(comparison).slice(0, 1),
+    ...rows.filter(({ isRecommended }) => isRecommended),
+    ...rows,
+  ]);
+  const selected = [...ranked].slice(0, most);
+  const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
+  return rows.filter((row) => selected.includes(row)).toSorted((one, other) => isInbox(other) - isInbox(one));
+}
+
+function introduce(row: ComparedDesign, { rows, advised }: DesignComparison): string {
+  const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
+  if (row === advised) return arrow;
+  if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
+  if ((row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter) return '';
+  // The planner chose the offsets, and any window that the user did not give.
+  const { profile } = row.plan;
+  const isGiven = usesWindow(row.design) && isStated(profile, 'inbox.window') && !isFromPreset(profile, 'inbox.window');
+  return isGiven || row.isFilter ? 'as stated: ' : 'as is: ';
+}
+
+function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison, isBrief: boolean): Cell {
+  const hourly = isBrief ? 'inbox, hourly' : `hourly ${labelRow(row)}`;
+  const [prefix, name] = [introduce(row, comparison), isHourly(row) ? hourly : labelRow(row)];
+  // A table that is never cleaned has a time at which it reaches its size.
+  if (row.figures.size?.grows) return [prefix, `${name} in a year`];
+  const window = prefix === '' && row === findTypedRow(stated, comparison) && quantity(stated.profile, 'inbox.window');
+  return window ? `${name}, your ${printEstimate(window, 's')}` : [prefix, name];
 }
 
 /** The full words would push the last column off the screen. */
@@ -102,13 +91,55 @@ function printBasis({ basis, unit }: HeadlineFigure, partition: string): string 
   return basis === undefined ? '' : '/30 d';
 }
 
-function tabulate(title: string, rows: readonly Row[], load: LoadMeasure, partition: string): Table {
+const hasFlaw = ({ misses }: ComparedDesign, ...ids: readonly string[]): boolean =>
+  misses.some(({ kind, id }) => kind === 'flaw' && ids.includes(id));
+
+/** Each proviso marks the cells that it limits, and is a sentence of the footnote. */
+const provisos = [
+  {
+    sentence: 'Except in a crash, which can repeat or lose a message.',
+    limits: (row: ComparedDesign) => hasFlaw(row, 'crash'),
+  },
+  { sentence: 'A filter also drops some new messages.', limits: ({ isFilter }: ComparedDesign) => isFilter === true },
+  { sentence: "Only if a resend keeps the event's time.", limits: needsEventTime, isOfResends: true },
+];
+
+function nameFlaw(row: ComparedDesign): string | undefined {
+  if (hasFlaw(row, 'impossible')) return 'unusable';
+  return hasFlaw(row, 'unsafe') || (hasFlaw(row, 'loss') && !row.isFilter) ? 'unsafe' : undefined;
+}
+
+function printReach(row: ComparedDesign, seconds: number, isOfResends: boolean, within = ''): string {
+  const flaw = nameFlaw(row);
+  if (flaw !== undefined) return flaw;
+  if (seconds === 0) return 'none';
+  if (Number.isNaN(seconds)) return 'unknown';
+  const isMarked = provisos.some((each) => each.limits(row) && (isOfResends || each.isOfResends !== true));
+  return `${seconds === Infinity ? 'all' : within + printEstimate(seconds, 's')}${isMarked ? '*' : ''}`;
+}
+
+/** A queue has no replays, so one cell has whichever duplicate is caught for the shorter time. */
+function printCatches(row: ComparedDesign, isOnQueue: boolean): readonly string[] {
+  const { replays, resends } = row.reach;
+  if (!isOnQueue) return [printReach(row, replays, false), printReach(row, resends, true)];
+  if (resends === 0 && replays > 0) return ['redeliveries'];
+  return [printReach(row, Math.min(replays, resends), true, 'within ')];
+}
+
+function tabulate(
+  title: string,
+  rows: readonly ComparedDesign[],
+  stated: Plan,
+  comparison: DesignComparison,
+  isBrief: boolean,
+): Table {
+  const { load } = comparison;
   const ids = ['rows', 'size', load === 'bill' ? 'cost' : load] as const;
   const columns = listHeadlineColumns(
     ids,
     rows.map(({ figures }) => figures),
   );
-  const printFigures = (row: Row): readonly Cell[] =>
+  const printFigures = (row: ComparedDesign): readonly Cell[] =>
     ids.map((id, at) => {
       if (id === 'iops' || id === 'cost') return printExpense(row, load);
       const { figures } = row;
@@ -117,50 +148,92 @@ function tabulate(title: string, rows: readonly Row[], load: LoadMeasure, partit
       const isQualified = figure?.basis !== undefined || figure?.grows === true;
       const cell =
         columns[at]?.print(isQualified ? { [id]: toFigure(id, figure.value, figure.metrics) } : figures) ?? '';
-      return isQualified ? [cell, printBasis(figure, partition)].flat() : cell;
+      return isQualified ? [cell, printBasis(figure, namePartition(stated.profile))].flat() : cell;
     });
-  const hasMisses = rows.some(({ misses }) => misses !== undefined);
+  const isOnQueue = isQueue(stated.profile);
+  const priceHeads: Partial<Record<LoadMeasure, string>> = { bill: 'monthly bill', cost: 'per month' };
   return {
     kind: 'table',
     columns: [
       { head: title, align: 'left' },
-      ...columns.map((column, at) =>
-        ids[at] === 'cost' ? { ...column, head: load === 'bill' ? 'bill' : 'per month' } : column,
+      ...columns.map((column, at) => ({ ...column, head: (ids[at] === 'cost' && priceHeads[load]) || column.head })),
+      ...(isOnQueue ? ['catches duplicates'] : ['catches replays', 'catches resends']).map(
+        (head) => ({ head, align: 'right' }) as const,
       ),
-      ...(hasMisses ? [{ head: 'misses', align: 'left', prose: true, terse: true } as const] : []),
     ],
-    rows: rows.map((row) => [row.label, ...printFigures(row), ...(hasMisses ? [row.misses ?? ''] : [])]),
+    rows: rows.map((row) => [
+      writeLabel(row, stated, comparison, isBrief),
+      ...printFigures(row),
+      ...printCatches(row, isOnQueue),
+    ]),
   };
 }
 
+/** Heads may wrap, and the margin of the arrow takes the place of the gap before the first column. */
+function fitsWidth(table: Table): boolean {
+  const { heads, rows } = printTable(table);
+  const widths = heads.map((head, at) =>
+    Math.max(
+      ...(at === 0 ? [head] : head.split(' ')).map(({ length }) => length),
+      ...rows.map((row) => (row[at] ?? []).reduce((sum, { text }) => sum + (text === arrow ? 0 : text.length), 0)),
+    ),
+  );
+  return widths.reduce((sum, width) => sum + width + 2, 0) <= formWidth;
+}
+
+/** No cell of a summary wraps, so a wide table has a shorter label, and then does without the count of rows. */
+function fitWidth(draw: (isBrief: boolean) => Table): Table {
+  const table = [false, true].map(draw).find(fitsWidth);
+  if (table !== undefined) return table;
+  const { columns, rows } = draw(false);
+  return { kind: 'table', columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) };
+}
+
 /** A batch lowers the load, so the reader must know which rows have another one than the steps give. */
-function explainBatches({ rows, advised }: DesignComparison): string | undefined {
+function explainBatches(rows: readonly ComparedDesign[], advised: ComparedDesign | undefined): string | undefined {
   const findBatch = ({ plan, design }: ComparedDesign): number => findResources(plan, design)?.batch ?? 1;
   const others = rows
     .filter((row) => row.isFixed === advised?.isFixed && row.figures.writes && findBatch(row) !== findBatch(advised))
     .map((row) => `${findBatch(row)} for ${labelRow(row)}`);
-  if (others.length > 0) return `Messages per transaction: ${[...new Set(others)].join(', ')}.`;
-  const rejected = rows.filter((row) => row !== advised && hasTable(row.design, 'offsets') && findBatch(row) === 1);
-  return rejected.length > 1 && advised?.figures.iops === undefined
-    ? 'Each message updates its offset; a batch would save most of those writes.'
-    : undefined;
+  return others.length === 0 ? undefined : `Messages per transaction: ${[...new Set(others)].join(', ')}.`;
 }
 
-/** The rows have different windows, so a reviewer asks what the inbox needs with the shorter one. */
-function compareEqualWindows(offsets: ComparedDesign, inbox: ComparedDesign, load: LoadMeasure): string | undefined {
-  const shortened = shortenInbox(offsets, inbox);
-  if (shortened === undefined) return undefined;
-  const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(shortened, measure)));
-  const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;
-  return `If no replay or redrive goes back more than ${plainText(printHeadline(offsets.figures.window))}, the ${labelRow(inbox)} can use that window too, and needs ${size}${more}.`;
-}
-
-/** The cost line names only the service after the fix, which can move the keys away from another one. */
-function nameFormerService(plan: Plan, compared: readonly ComparedDesign[]): string | undefined {
-  const former = compared.find((row) => !row.isFixed && row.figures.cost !== undefined)?.plan.cost?.serviceName;
-  return former === undefined || former === plan.cost?.serviceName
-    ? undefined
-    : `The price before the fix is for ${former}.`;
+/**
+ * The designs side by side. Undefined if there is only one size to give.
+ * @param named a row that the text below refers to
+ */
+export function tabulateDesigns(
+  stated: Plan,
+  fixed: Plan,
+  comparison: DesignComparison,
+  depth: Depth,
+  named?: ComparedDesign,
+): Comparison | undefined {
+  const isGrowing = designOf(stated.assessment).tables.some(
+    (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
+  );
+  const isSummary = depth === 'summary';
+  // A MERGE uses the user's window itself, so an inbox that cannot run needs no row for it.
+  const hasMerge = comparison.advised !== undefined && boundsMerge(fixed, comparison.advised.design);
+  const rows = selectRows(stated, comparison, isSummary ? form.size.rows : Infinity, named).filter(
+    (row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')),
+  );
+  const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
+  if (rows.length === 0 || (!isGrowing && (rows.length < 2 || !isSized))) return undefined;
+  const title = !isGrowing && rows.every(({ isFixed }) => isFixed) ? 'Design, with the fix' : 'Design';
+  const draw = (isBrief: boolean): Table => tabulate(title, rows, stated, comparison, isBrief);
+  const sentences = provisos
+    .filter(({ limits }) => rows.some((row) => limits(row) && nameFlaw(row) === undefined))
+    .map(({ sentence }) => sentence);
+  const footnote = present([
+    sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
+    isGrowing ? describeToday(stated) : undefined,
+    explainBatches(rows, comparison.advised),
+    nameFormerService(fixed, rows),
+  ]).join(' ');
+  const details = isSummary ? [] : listRowDetails(stated, fixed, comparison, depth === 'full');
+  const notes = [footnote, ...details].filter((note) => note !== '');
+  return { kind: 'table', topic: 'size', table: isSummary ? fitWidth(draw) : draw(false), notes };
 }
 
 function describeToday({ profile, figures }: Plan): string | undefined {
@@ -171,48 +244,8 @@ function describeToday({ profile, figures }: Plan): string | undefined {
     : `Today your table has ${printEstimate(rows, 'row')} and takes ${printEstimate(bytes, 'B')}.`;
 }
 
-/** The designs side by side. Undefined if there is only one size to give. */
-export function tabulateDesigns(
-  stated: Plan,
-  fixed: Plan,
-  comparison: DesignComparison,
-  rival: ComparedDesign | undefined,
-  isFull: boolean,
-): Comparison | undefined {
-  const { rows: compared, advised, load } = comparison;
-  const growing = [...designOf(stated.assessment).tables, outboxTable].find(
-    (table) => stated.figures.get(metricOf(table, 'bytes'))?.grows,
-  );
-  const isSized = compared.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
-  if (growing === undefined && (compared.length < 2 || !isSized)) return undefined;
-  const outboxes = listOutboxRows(stated, fixed);
-  const tables = compared.flatMap(({ isFixed, design, plan, isShortened }) =>
-    isFixed === advised?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
-  );
-  const isAllFixed = growing === undefined && compared.every(({ isFixed }) => isFixed);
-  return {
-    kind: 'table',
-    topic: 'size',
-    table: tabulate(
-      isAllFixed ? 'Design, with the fix' : 'Design',
-      [...listDesignRows(comparison), ...outboxes],
-      load,
-      namePartition(stated.profile),
-    ),
-    notes: present([
-      growing && growing !== outboxTable ? describeToday(stated) : undefined,
-      ...explainRows(
-        fixed,
-        outboxes.length === 0 ? tables : [...tables, { table: outboxTable, plan: fixed }],
-        isFull,
-      ).map((note) => (stated.corrected === undefined || isAllFixed ? note : `With the fix, ${lowerFirst(note)}`)),
-      explainBatches(comparison),
-      // A row at another window already shows what the window costs.
-      rival && advised && !compared.some(({ values }) => values?.['inbox.window'] !== undefined)
-        ? (compareEqualWindows(advised, rival, load) ?? compareEqualWindows(rival, advised, load))
-        : undefined,
-      fixed.cost && nameFormerService(fixed, compared),
-      growing && describeKeysOnly(stated, fixed, growing),
-    ]),
-  };
+/** "Provision" names only the service after the fix, which can move the keys away from another one. */
+function nameFormerService({ cost }: Plan, rows: readonly ComparedDesign[]): string | undefined {
+  const former = rows.find((row) => !row.isFixed && row.figures.cost !== undefined)?.plan.cost?.serviceName;
+  return cost && former && former !== cost.serviceName ? `The price before the fix is for ${former}.` : undefined;
 }

@@ -2,13 +2,14 @@ import {
   describeJointLimit,
   hasShortWindow,
   inputDelays,
+  isQueue,
   missesOnlyTimeouts,
   reliesOnWindow,
   type Design,
   type Plan,
   type Requirement,
 } from '../../model/index.ts';
-import { hasTrait, lowerFirst } from '../../model/inputs.ts';
+import { hasTrait, isFromPreset, isOpen, isTyped, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { present, templateText } from '../template.ts';
@@ -48,15 +49,33 @@ interface DelayLimit {
   readonly text: Text;
   /** The ids of the delays that it gives in their own words. */
   readonly quoted: readonly string[];
+  /** Whether it says that a resend keeps its id. */
+  readonly saysId?: boolean;
+}
+
+/** Where a limit on resends comes from, if the user or a preset has stated their delay. */
+function explainMargin({ profile }: Plan, seconds: number): string {
+  const input = 'producer.upstreamHorizon';
+  const delay = quantity(profile, input) ?? Infinity;
+  const owner = isTyped(profile.inputs.get(input)) ? 'your' : isFromPreset(profile, input) ? "the preset's" : 'its';
+  return !isOpen(profile, input) && delay < seconds
+    ? `, which is ${owner} ${printEstimate(delay, 's')} plus a margin`
+    : '';
 }
 
 /**
- * One sentence for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
+ * One condition for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
  * @param delays the likeliest first
+ * @param isAsked whether the question of the summary already says that the window of a dedup table is a guess
  */
-export function describeDelays(plan: Plan, design: Design, delays: readonly Requirement[]): DelayLimit {
+export function describeDelays(
+  plan: Plan,
+  design: Design,
+  delays: readonly Requirement[],
+  isAsked: boolean,
+): DelayLimit | undefined {
   const lead = delays.find((each) => !isOutage(each)) ?? delays[0];
-  if (lead === undefined) return { text: '', quoted: [] };
+  if (lead === undefined) return undefined;
   const { limit = '' } = lead;
   const seconds = findSharedLimit(plan, lead.seconds ?? 0, delays);
   if (
@@ -76,7 +95,9 @@ export function describeDelays(plan: Plan, design: Design, delays: readonly Requ
         ? each.seconds === seconds
         : (each.seconds ?? 0) >= seconds,
   );
-  const named = covered.find((each) => each.inputs.some((input) => hasFlag(plan, input))) ?? lead;
+  // A log has no dead-letter queue of its own.
+  const flagged = covered.filter((each) => each.inputs.some((input) => hasFlag(plan, input)));
+  const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || isQueue(plan.profile)) ?? flagged[0] ?? lead;
   const shared = isShort
     ? describeSum(covered)
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
@@ -85,13 +106,26 @@ export function describeDelays(plan: Plan, design: Design, delays: readonly Requ
   const isGeneral =
     covered.length > 1 && (isShort || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
   const lookup = describeLookup(plan, design);
-  const opening = lookup ?? withFlags(plan, isGeneral ? shared : (named.limit ?? limit), named.inputs);
-  // A short window is tighter than any limit of an outage, which still matters if it is a day or less.
+  const saysId =
+    design.explain === 'offsets' &&
+    !isGeneral &&
+    named.id === 'delay.upstream' &&
+    delays.every((each) => each === named || each.limit !== named.limit);
+  const within = named.seconds ?? seconds;
+  const ofResend = `A resend keeps the event's id, and comes within ${printEstimate(within, 's')}${explainMargin(plan, within)}`;
+  const words = saysId ? ofResend : isGeneral ? shared : (named.limit ?? limit);
+  const isGuess =
+    isShort &&
+    !isAsked &&
+    (['producer.upstreamHorizon', 'inbox.shortWindow.length'] as const).every((input) => isOpen(plan.profile, input)) &&
+    named.id === 'delay.upstream';
+  const opening =
+    lookup ?? withFlags(plan, isGuess ? `${words}, which is a guess` : words, isAsked && saysId ? [] : named.inputs);
+  // A limit on every duplicate covers longer outages too. One on resends alone covers none.
   const [tighter] = delays
-    .filter((each) => !covered.includes(each) && (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day))
+    .filter((each) => !covered.includes(each) && (isShort || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)))
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
-  const more =
-    tighter === undefined ? [] : [', and ', withFlags(plan, lowerFirst(tighter.limit ?? ''), tighter.inputs)];
+  const more = tighter === undefined ? [] : ['. ', withFlags(plan, tighter.limit ?? '', tighter.inputs)];
   const quoted = present([isGeneral || lookup ? undefined : named.id, tighter?.id]);
-  return { text: endSentence([opening, ...more].flat()), quoted };
+  return { text: endSentence([opening, ...more].flat()), quoted, saysId };
 }

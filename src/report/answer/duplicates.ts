@@ -1,8 +1,10 @@
 import type { Plan } from '../../model/index.ts';
 import { sentenceCase, joinWords } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import type { Amount, Cell, Inline, Section, Table, Text } from '../content.ts';
+import { nameFlagOrKey } from '../../profile/input-names.ts';
+import { type Amount, type Cell, type Inline, joinSentences, type Section, type Table, type Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
+import { hasFlag } from './input-hints.ts';
 import { describeInterruption, type Interruption } from './interruption.ts';
 import { type Answer, labelLine, type Part } from './parts.ts';
 import { describeTimeout } from './timeout.ts';
@@ -15,6 +17,9 @@ interface Cause {
   readonly ids: readonly string[];
   readonly counts: Counts;
 }
+
+/** What removes the cause with this metric, such as `step 1`. */
+type NameRemedy = (figure: string) => string;
 
 const title = 'Duplicates per day';
 
@@ -79,10 +84,11 @@ const countTotal = ({ figures }: Plan, causes: readonly Cause[]): Counts =>
 const bySize = (one: Cause, other: Cause): number =>
   (other.counts[0] ?? 0) - (one.counts[0] ?? 0) || (other.counts[1] ?? 0) - (one.counts[1] ?? 0);
 
-function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string): Text {
+function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, nameRemedy?: NameRemedy): Text {
   const [mean = 0, worst = 0] = countTotal(plan, causes);
   const [largest] = causes.toSorted(bySize);
   const source = `${causes.length > 1 ? ', most' : ''} from ${largest?.label ?? ''}`;
+  const remedy = causes.length === 1 && nameRemedy ? ` (removed by ${nameRemedy(largest?.ids[0] ?? '')})` : '';
   const count = (value: number, id: string | undefined): readonly Inline[] => {
     if (value === Infinity) return ['An unbounded number'];
     return value < 1 ? ['Less than 1 per day'] : [toAmount(value, id), ' per day'];
@@ -91,38 +97,52 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string):
   return [
     ...(mean > 0 ? count(mean, totalIds[0]) : [...count(worst, totalIds[1]), ' at worst']),
     ...(mean > 0 && worst > Math.max(1, 1.01 * mean) ? [' (', upper, ' at worst)'] : []),
-    `${source}${unknown === '' ? '' : `, not counting ${unknown}`}.`,
+    `${source}${remedy}${unknown === '' ? '' : `, not counting ${unknown}`}.`,
   ];
 }
 
 /** Without a rate, the duplicates of one crash. */
 const describeEach = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
-  `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per} (`,
+  `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per}`,
+  ...(isOfAllTraffic ? [', with one instance (', { code: '--instances' }, ')'] : []),
+  '. For a daily count, add ',
   flag,
-  ').',
-  ...(isOfAllTraffic
-    ? [' That is for one instance that carries all the traffic (', { code: '--instances' }, ').']
-    : []),
+  '.',
 ];
 
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined, most = Infinity): string {
-  const names = unknownCauses.filter(({ figure }) => figure !== except?.figure).map(({ words }) => words);
+  const names = unknownCauses
+    .filter(({ figure }) => figure !== except?.figure)
+    .map(({ figure, words }) => (figure === 'duplicates.upstreamResend' ? 'resends' : words));
   return names.length > most ? 'causes of unknown rate' : joinWords(names);
 }
 
+/** No cause has a count. That is 0 only if no rate is missing. */
+function describeUncounted(plan: Plan): readonly Text[] {
+  const flags = plan.unknownCauses
+    .flatMap(({ inputs: [input = '', ...others] }) => (others.length === 0 && hasFlag(plan, input) ? input : []))
+    .map((input) => nameFlagOrKey(input, plan.profile));
+  const rate = plan.figures.has('traffic.perSecond') ? [] : ['--throughput'];
+  const advice = flags.length === 0 ? '' : ` For a count, add ${joinWords([...rate, ...new Set(flags)])}.`;
+  const timeout = describeTimeout(plan);
+  return plan.unknownCauses.length === 0 ? timeout : [joinSentences([`Unknown.${advice}`, ...timeout])];
+}
+
 /** Duplicates per day by cause: a table or, for one cause, an unknown rate of interruptions or in brief, a line. */
-export function summarizeDuplicates(plan: Plan, isBrief: boolean): Part | undefined {
+export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: NameRemedy): Part | undefined {
   const counted = listCounted(plan);
   const each = describeInterruption(plan);
   if (counted.length === 0 && each === undefined && plan.figures.get('sender.retryTime')?.value === 0)
-    return labelLine('duplicates', 'Duplicates', ['None from crashes, because the sender never retries by itself.']);
-  if (counted.length === 0 && each === undefined) return labelLine('duplicates', 'Duplicates', describeTimeout(plan));
-  const line = labelLine('duplicates', 'Duplicates', [
-    ...(counted.length === 0 ? [] : [describeInProse(plan, counted, describeUnknown(plan, each))]),
+    return labelLine('duplicates', ['None from crashes, because the sender never retries by itself.']);
+  if (counted.length === 0 && each === undefined) return labelLine('duplicates', describeUncounted(plan));
+  const line = labelLine('duplicates', [
+    ...(counted.length === 0
+      ? []
+      : [describeInProse(plan, counted, describeUnknown(plan, each), isBrief ? undefined : nameRemedy)]),
     ...(each === undefined ? [] : [describeEach(each, counted.length === 0)]),
   ]);
   if (isBrief || counted.length < 2 || each !== undefined) return line;
-  return { kind: 'table', topic: 'duplicates', table: tabulateCauses(plan, title, mostCauses) };
+  return { kind: 'table', topic: 'duplicates', table: tabulateCauses(plan, title, mostCauses, nameRemedy) };
 }
 
 /** Every cause, unless the summary already has them all. */
@@ -139,21 +159,18 @@ function labelTotal({ figures }: Plan): string {
     : 'total';
 }
 
-function tabulateCauses(plan: Plan, head: string, most: number): Table {
+function tabulateCauses(plan: Plan, head: string, most: number, nameRemedy?: NameRemedy): Table {
   const unknown = describeUnknown(plan, undefined, 2);
   const causes = roundAlike(listCounted(plan));
   const others = causes.length > most ? causes.toSorted(bySize).slice(most - 1) : [];
   const total = countTotal(plan, causes);
   const isLimited = sumCounts(causes).some((sum, column) => sum !== total[column]);
-  const rows: readonly Cause[] = [
-    ...causes.filter((cause) => !others.includes(cause)),
-    ...(others.length === 0 ? [] : [{ label: 'other causes', ids: [], counts: sumCounts(others) }]),
-    { label: isLimited ? 'total, at capacity' : labelTotal(plan), ids: totalIds, counts: total },
-  ];
-  const toCells = ({ label, ids, counts }: Cause): Cell[] => [
+  const remedy = (...named: readonly Cause[]): string =>
+    joinWords([...new Set(named.map(({ ids: [id = ''] }) => nameRemedy?.(id) ?? ''))]);
+  const toCells = ({ label, ids, counts }: Cause, remark: string): Cell[] => [
     label,
     ...counts.map((count, column) => printCell(count, ids[column])),
-    ...(unknown === '' ? [] : [ids === totalIds ? `plus ${unknown}` : '']),
+    ...(unknown === '' && nameRemedy === undefined ? [] : [remark]),
   ];
   return {
     kind: 'table',
@@ -161,8 +178,22 @@ function tabulateCauses(plan: Plan, head: string, most: number): Table {
       { head, align: 'left' },
       { head: 'mean', align: 'right' },
       { head: 'worst', align: 'right' },
-      ...(unknown === '' ? [] : [{ head: '', align: 'left', prose: true } as const]),
+      ...(unknown === '' && nameRemedy === undefined
+        ? []
+        : [{ head: nameRemedy ? 'removed by' : '', align: 'left', prose: true } as const]),
     ],
-    rows: rows.map(toCells),
+    rows: [
+      ...causes
+        .filter((cause) => !others.includes(cause))
+        .toSorted((one, other) => remedy(one).localeCompare(remedy(other), 'en'))
+        .map((cause) => toCells(cause, remedy(cause))),
+      ...(others.length === 0
+        ? []
+        : [toCells({ label: 'other causes', ids: [], counts: sumCounts(others) }, remedy(...others))]),
+      toCells(
+        { label: isLimited ? 'total, at capacity' : labelTotal(plan), ids: totalIds, counts: total },
+        unknown && `(without ${unknown})`,
+      ),
+    ],
   };
 }

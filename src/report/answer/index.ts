@@ -1,67 +1,59 @@
 import {
-  type DesignComparison,
-  findLargeSaving,
-  findRival,
   compareDesigns,
+  type DesignComparison,
   designOf,
-  type DesignVerdict,
+  type Design,
+  findLargeSaving,
+  findQuestion,
   type Finding,
   type Gate,
-  isKept,
+  keepsOwnDesign,
+  listRivals,
   once,
   type Plan,
   planAdvised,
   publishesOnly,
 } from '../../model/index.ts';
-import { joinSentences } from '../content.ts';
+import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { markFixed } from './after-fix.ts';
-import { type ListedAssumption, listAssumptions, printAssumptions } from './assumptions.ts';
+import { type ListedAssumption, listAssumptions, printAssumptions, selectAssumptions } from './assumptions.ts';
 import { tabulateDesigns } from './comparison.ts';
+import { describeQuestion } from './decide.ts';
 import { summarizeDuplicates } from './duplicates.ts';
-import { summarizeKey } from './key.ts';
-import { listSettings } from './limits.ts';
-import { isHeavy, isNegligible, summarizeCost, summarizeGrowth, summarizeLoad, summarizeOutbox } from './load.ts';
-import { listNotes } from './notes.ts';
-import { type Answer, type LabelledLine, labelLine } from './parts.ts';
-import { listProblems } from './problems.ts';
-import { listRecommendations } from './recommendation.ts';
-import { summarizeLimits } from './safe-if.ts';
-import { describeSaving } from './saving.ts';
-import { describeTradeOff } from './trade-off.ts';
-import { describeMerge, describeSizes } from './sizes.ts';
-import { describeWorkload } from './workload.ts';
+import { type Depth, form, type LabelledTopic, selectFacts, toFacts } from './form.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
-
-const mostAssumed = 3;
+import { listNotes, suggestLibrary } from './notes.ts';
+import { type Answer, labelLine, type Part } from './parts.ts';
+import { listProblems } from './problems.ts';
+import { describeOwnWrites, isNegligible, listNeeds, listPrices, summarizeGrowth } from './provision.ts';
+import { listRecommendations } from './recommendation.ts';
+import { listConditions } from './safe-if.ts';
+import { describeSaving, describeShorterMerge } from './saving.ts';
+import { describeMerge, describeOutbox, describeSizes } from './sizes.ts';
+import { listSteps, nameRemedies } from './steps.ts';
+import { listReasons } from './why.ts';
+import { describeWorkload } from './workload.ts';
 
 /** An answer, and what a longer note needs in order to describe the same configuration. */
 export interface FullAnswer extends Answer {
   /** The plan after its fixes, with the recommended partition interval. */
   readonly plan: Plan;
-  /** The design that the labelled lines describe. */
+  /** The design that the steps and the labelled lines describe. */
   readonly key: string;
   readonly comparison: DesignComparison;
-  /** The design that the trade-off weighs. */
+  /** The design that "Why" compares it with. */
   readonly rivalKey: string | undefined;
   readonly savingInput: string | undefined;
+  /** The ids of the requirements that "Safe if" has in their own words. */
+  readonly quotedLimits: readonly string[];
   /** Those that are neither details nor under "Safe if". The line "Assumed" has the first few. */
   readonly mainAssumptions: readonly ListedAssumption[];
   /** All of them, weighed when they are first read. */
   readonly assumptions: readonly ListedAssumption[];
 }
-
-/** The design that the labelled lines describe: the user's own if they can keep it. */
-function findSubject({ designs, review, recommendation }: Plan): DesignVerdict | undefined {
-  const { key } = review !== undefined && isKept(review) ? review : recommendation;
-  return designs.find((verdict) => verdict.key === key);
-}
-
-/** Load and price are those of the user's design, which the label says where the summary has two. */
-const attribute = (plan: Plan, label: string): string =>
-  plan.review?.rejection === undefined || isKept(plan.review) ? label : `Your ${label.toLowerCase()}`;
 
 /** Whether the result of a fix already gives the duplicates of the plan. */
 function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
@@ -69,91 +61,120 @@ function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
   return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
 }
 
-/** The size in a line. A load that needs no planning is a remark on it. */
-function summarizeSize(plan: Plan, isSmall: boolean, isFull: boolean): LabelledLine | undefined {
-  const sizes = describeSizes(plan, isFull);
-  return labelLine('size', 'Size', isSmall ? [joinSentences([...sizes, 'The added load is negligible.'])] : sizes);
+/** "Safe if" and "Assumed", which must not repeat each other or the question. */
+function listCaveats(
+  stated: Plan,
+  fixed: Plan,
+  design: Design,
+  depth: Depth,
+  asked: readonly string[],
+): Pick<FullAnswer, 'parts' | 'quotedLimits' | 'mainAssumptions'> {
+  const isAsked = asked.includes('producer.upstreamHorizon');
+  const { inputs: limited, namesResendDelay } = listConditions(fixed, design, depth);
+  // Of its other limits, "Safe if" does not say that they follow from the preset.
+  const isRepeated = ({ inputs }: ListedAssumption): boolean =>
+    namesResendDelay && inputs.includes('producer.upstreamHorizon');
+  const mainAssumptions = listAssumptions(stated, fixed, design).filter(
+    (each) =>
+      !isRepeated(each) &&
+      ((each.ofPreset && each.isDecisive) || !each.inputs.some((input) => limited.includes(input))),
+  );
+  const selected = selectAssumptions(mainAssumptions);
+  // Another kind of effect would be repeated, so this one is never left out.
+  const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
+  const { sentences, quoted } = listConditions(
+    fixed,
+    design,
+    depth,
+    isAsked,
+    depth === 'note' ? [] : displaced.map(({ brief }) => brief),
+  );
+  const parts = [labelLine('safe-if', sentences), labelLine('assumed', printAssumptions(selected, depth === 'full'))];
+  return { parts: present(parts), quotedLimits: quoted, mainAssumptions };
 }
+
+const topics = Object.keys(form);
 
 /**
  * The summary of a plan. Problems and duplicates are those of the profile as stated. Everything else describes the
  * profile after its fixes, because the numbers of a configuration that must change would contradict the advice.
- * @param isFull whether to add what is much the same for every service
  */
-export function answerOf(stated: Plan, gate?: Gate, isFull = false): FullAnswer {
+export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): FullAnswer {
   const fixed = planAdvised(stated);
   const problem = findProblem(stated);
-  const subject = findSubject(fixed);
-  const design = designOf(subject ?? fixed.recommendation);
-  const limits = summarizeLimits(fixed, design.key);
-  // "Safe if" does not say that a limit follows from the preset.
-  const isLimit = ({ inputs, ofPreset, isDecisive }: ListedAssumption): boolean =>
-    !(ofPreset && isDecisive) && inputs.some((input) => limits.inputs.includes(input));
-  const assumed = listAssumptions(stated, fixed, design).filter((each) => !isLimit(each));
-  const readings = assumed.filter(({ inputs }) => inputs.length === 0).length;
-  // Without its library, a table has no known design to compare with others.
-  const comparison = { ...compareDesigns(stated), ...(awaitsLibrary(stated) && { rows: [], advised: undefined }) };
-  const rival = fixed.figures.has('traffic.perSecond') ? findRival(comparison) : undefined;
-  const other = rival?.problem === undefined ? rival?.row : undefined;
-  const table = tabulateDesigns(stated, fixed, comparison, other, isFull);
-  const column = table && comparison.load;
-  const saving = findLargeSaving(comparison, other);
-  // A new price must follow the present one.
-  const [savingText, isOfKey] = [
-    saving && describeSaving(saving, other),
-    saving?.change.input === 'inbox.key.order' && fixed.cost === undefined,
-  ];
+  const { key } = keepsOwnDesign(stated) ? fixed.assessment : fixed.recommendation;
+  const design = designOf({ key });
+  // Without its library, a table has no known design to describe or to compare with others.
+  const isKnown = !awaitsLibrary(stated);
+  const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], advised: undefined }) };
+  const { advised, load } = comparison;
+  const steps = isKnown ? listSteps(stated, fixed, key) : [];
+  const question = findQuestion(stated, comparison);
+  const table = tabulateDesigns(stated, fixed, comparison, depth, question?.row);
+  const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
   const isSmall = table === undefined && fixed.assessment.tables.length === 1 && isNegligible(fixed);
-  const afterFix = (describe: (each: Plan) => LabelledLine | undefined): LabelledLine | undefined =>
-    markFixed(stated, fixed, describe);
-  const isAsked = publishesOnly(fixed.profile) || fixed.provisioning.spare !== undefined;
-  const hasLoad =
-    !isSmall && (problem === undefined || isHeavy(fixed) || isAsked) && subject?.key === fixed.assessment.key;
+  const remarkOnSize = (sizes: readonly Text[]): readonly Text[] =>
+    isSmall ? [joinSentences([...sizes, 'The added load is negligible.'])] : sizes;
+  const [isProducer, outbox] = [publishesOnly(fixed.profile), describeOutbox(stated, fixed)];
+  const isSelected = key === fixed.assessment.key;
+  // Price and growth are those of the user's design, even if another one is to be built.
+  const owner = toFacts('required', isSelected ? undefined : 'For your design:');
+  const provide = (plan: Plan): readonly Text[] => {
+    const facts = [
+      ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
+      ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
+      ...listPrices(plan, table && load, depth),
+    ];
+    // Room is kept for the words that say that these figures follow the fix.
+    return facts.length === 0
+      ? []
+      : selectFacts([...owner, ...facts], depth, form.provision.lines, stated.corrected && 'With the fix:');
+  };
+  const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): Part | undefined =>
+    markFixed(stated, fixed, (plan) => labelLine(topic, describe(plan)));
+  const caveats = listCaveats(stated, fixed, design, depth, Object.keys(question?.values ?? {}));
   const parts = present([
     ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
-    ...listRecommendations(stated, fixed),
+    ...listRecommendations(stated, fixed, steps),
     // Without a named broker, the comparison of causes is the question.
     countsAll(stated, problem)
       ? undefined
-      : summarizeDuplicates(stated, problem !== undefined && stated.systems.length > 0),
+      : summarizeDuplicates(
+          stated,
+          problem !== undefined && stated.systems.length > 0,
+          nameRemedies(fixed, design, steps),
+        ),
     table,
     // The comparison has no size for keys in a warehouse.
-    table && !fixed.figures.has('warehouse.monthBytes')
+    isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
       ? undefined
-      : afterFix((each) => summarizeSize(each, isSmall, isFull)),
-    labelLine('trade-off', table ? 'Trade-off' : 'Alternative', describeTradeOff(fixed, comparison, rival)),
-    summarizeKey(fixed, subject, isOfKey ? savingText : undefined),
-    afterFix((each) => labelLine('note', attribute(each, 'Load'), hasLoad ? summarizeLoad(each, isFull, column) : [])),
-    afterFix((each) => labelLine('note', 'MERGE', describeMerge(each, design))),
-    afterFix((each) => labelLine('note', 'Outbox', summarizeOutbox(each, table === undefined))),
-    afterFix((each) => labelLine('note', attribute(each, 'Growth'), summarizeGrowth(each))),
-    afterFix((each) => labelLine('note', attribute(each, 'Cost'), summarizeCost(each, column))),
-    labelLine('note', 'Saving', isOfKey ? [] : present([savingText])),
-    labelLine('note', 'Library', describeLibrary(fixed)),
-    labelLine('note', 'Configure', subject ? listSettings(fixed, subject, isFull) : []),
-    labelLine('safe-if', 'Safe if', limits.sentences),
-    labelLine(
-      'assumed',
-      'Assumed',
-      printAssumptions(
-        assumed.filter(({ isDecisive }, at) => isDecisive || at < mostAssumed + readings),
-        isFull,
-      ),
+      : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth))),
+    labelLine('why', selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines)),
+    labelLine('decide', question && advised ? [describeQuestion(question, advised, load)] : []),
+    afterFix('provision', provide),
+    afterFix('merge', (plan) => describeMerge(plan, design)),
+    isProducer ? labelLine('size', remarkOnSize(outbox)) : labelLine('outbox', outbox),
+    afterFix('growth', (plan) =>
+      summarizeGrowth(plan).map((text) => joinSentences([...owner.map((each) => each.text), text])),
     ),
-    ...listNotes(stated, fixed, gate, isFull),
+    labelLine('saving', present([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
+    labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
+    ...caveats.parts,
+    ...listNotes(stated, fixed, gate, depth),
   ]);
   const listAll = once(() => listAssumptions(stated, fixed, design, true));
   return {
     name: stated.profile.name,
     workload: describeWorkload(stated),
-    parts,
+    parts: parts.toSorted((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic)),
     plan: fixed,
-    key: design.key,
+    key,
     comparison,
-    rivalKey: rival?.row.design.key,
+    rivalKey: (question?.row ?? listRivals(comparison)[0])?.design.key,
     savingInput: saving?.change.input,
-    mainAssumptions: assumed,
+    quotedLimits: caveats.quotedLimits,
+    mainAssumptions: caveats.mainAssumptions,
     get assumptions() {
       return listAll();
     },

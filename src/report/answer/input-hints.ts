@@ -1,5 +1,7 @@
 import type { Plan } from '../../model/index.ts';
-import { nameFlagOrKey } from '../../profile/input-names.ts';
+import { quoteForShell } from '../../errors/shell-word.ts';
+import type { Profile } from '../../model/inputs.ts';
+import { nameFlagOrKey, printArgument, writeArguments } from '../../profile/input-names.ts';
 import { joinedByCommas, type Text } from '../content.ts';
 import { templateText } from '../template.ts';
 
@@ -20,3 +22,11 @@ export const withFlags = (plan: Plan, template: string, inputs: readonly string[
   );
 
 export const endSentence = (text: Text): Text => [text, '.'].flat();
+
+/** The arguments that set an input. The name that a library has for it is preferred, unless the user typed `--window`. */
+export function writeFlag(input: string, value: unknown, profile: Profile, typed?: string): string {
+  const text = printArgument(input, value);
+  const setting = typed === '--window' ? undefined : profile.library?.settings?.[input];
+  if (setting !== undefined && setting.means === undefined) return `--set ${setting.name}=${quoteForShell(text)}`;
+  return writeArguments(input, text, profile);
+}

@@ -33,7 +33,7 @@ export const describeInterval = (daily: Plan, values: Readonly<Record<string, nu
   [
     'Use hourly partitions (',
     { code: writeValues(values) },
-    '). Until you set that, the SQL and budgets have daily ones, which need ',
+    '), because the default daily ones need ',
     printExpense(measureRecommended(daily), 'iops'),
     ' IOPS.',
   ].flat();

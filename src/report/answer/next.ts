@@ -10,12 +10,22 @@ import {
   publishesOnly,
 } from '../../model/index.ts';
 import { findOwner, isExplicit, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
-import type { Inline } from '../content.ts';
+import type { Inline, Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
+import { countLines, form, formWidth } from './form.ts';
+import { writeFlag } from './input-hints.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { printArgument, writeArguments, writeValues } from '../../profile/input-names.ts';
+import { writeValues } from '../../profile/input-names.ts';
+
+/** The command line of a plan. */
+export interface Invocation {
+  /** Its flags that are not for `ddl`. */
+  readonly ownFlags: readonly string[];
+  /** Its other arguments, if they can be given again. */
+  readonly words?: readonly string[];
+}
 
 const nameOrigin = (origin: Origin): string | undefined => {
   if (origin.kind === 'preset') return `--preset ${origin.preset}`;
@@ -34,12 +44,14 @@ function findArgument({ profile }: Plan): string | undefined {
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
-/** The name that a library has for the input is preferred, unless the user typed `--window`. */
-function writeFlag({ input, value }: Correction, typed: string | undefined, profile: Profile): string {
-  const text = printArgument(input, value);
-  const setting = typed === '--window' ? undefined : profile.library?.settings?.[input];
-  if (setting !== undefined && setting.means === undefined) return `--set ${setting.name}=${quoteForShell(text)}`;
-  return writeArguments(input, text, profile);
+/** The whole command, unless a line break would cut it. */
+function describeDdl(plan: Plan, advised: string, { ownFlags, words }: Invocation): readonly Inline[] {
+  const write = (service = ''): string => ['dedup-planner ddl', service, advised].filter(Boolean).join(' ');
+  const [named, typed] = [findArgument(plan), words?.map(quoteForShell).join(' ')];
+  const service = named ?? (typed && countLines({ code: write(typed) }, formWidth - 2) === 1 ? typed : undefined);
+  if (service !== undefined) return ['Next: ', { code: write(service) }];
+  const except = ownFlags.length === 0 ? '' : `, without ${ownFlags.join(', ')}`;
+  return ['Next: ', { code: write() }, ` with the same arguments${except}. `];
 }
 
 /** The next run would reject a priced service that does not run the new store. */
@@ -67,7 +79,7 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: 
     const origin = inputs.get(input)?.origin;
     return origin?.kind === 'flag' && isExplicit<string>(profile, input) ? origin.flag : undefined;
   });
-  const code = option.map((correction, at) => writeFlag(correction, typed[at], profile)).join(' ');
+  const code = option.map(({ input, value }, at) => writeFlag(input, value, profile, typed[at])).join(' ');
   const replaced = [...new Set(present(typed))];
   // A setting under the broker's own name would not be recognized as the same input.
   const isSame = typed.every((flag) => flag !== undefined && code.includes(flag));
@@ -95,11 +107,8 @@ function askForStore({ profile }: Plan): string | undefined {
   return isElsewhere ? '--store postgres' : '--database postgres';
 }
 
-/**
- * What to do after reading the summary. Empty if the design needs nothing else.
- * @param ownFlags the flags of this run that are not for `ddl`
- */
-export function describeNextStep(plan: Plan, ownFlags: readonly string[]): readonly Inline[] {
+/** Empty if the design needs nothing else. */
+function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
   const problem = findProblem(plan);
   const { likelyLibrary } = plan.profile;
   if (likelyLibrary && awaitsLibrary(plan))
@@ -114,8 +123,13 @@ export function describeNextStep(plan: Plan, ownFlags: readonly string[]): reado
     return ['Next: add ', { code: '--throughput' }, ', which gives the size and can change the design. '];
   const store = askForStore(plan);
   if (store !== undefined) return ['Next: add ', { code: store }, ' for CPU, IOPS and SQL. '];
-  const argument = findArgument(plan);
-  if (argument !== undefined) return ['Next: ', { code: `dedup-planner ddl ${argument} ${advised}`.trimEnd() }, '. '];
-  const except = ownFlags.length === 0 ? '' : `, without ${ownFlags.join(', ')}`;
-  return ['Next: ', { code: `dedup-planner ddl ${advised}`.trimEnd() }, ` with the same arguments${except}. `];
+  return describeDdl(plan, advised, invocation);
+}
+
+/** What to do after reading the summary. */
+export function describeNextStep(plan: Plan, invocation: Invocation = { ownFlags: [] }): Text {
+  const step = findNextStep(plan, invocation);
+  // A period after a command would be pasted with it.
+  const withHint = [...step, typeof step.at(-1) === 'object' ? ' (--full has the details)' : '--full has the details.'];
+  return countLines(withHint, formWidth - 2, formWidth) > form.next.lines ? step : withHint;
 }

@@ -1,13 +1,11 @@
 import type { RuleId } from '../../generated/ids.ts';
 import {
   adviseInterval,
-  designOf,
   headlineDeclarations,
   isHarmlessNote,
   isOfRule,
   keepsKeysForever,
   rowSizeBasis,
-  usesOutbox,
   type Gate,
   type Plan,
   type Uncertainty,
@@ -20,6 +18,7 @@ import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { describeReplaced, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { applicableInputs, present, templateText } from '../template.ts';
+import type { Depth } from './form.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { listSpreads } from '../sections/ranges.ts';
 import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
@@ -101,17 +100,8 @@ function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
   ];
 }
 
-function describeUnsized({ profile, figures }: Plan): readonly Text[] {
-  if (!usesOutbox(profile)) return [];
-  if (figures.has('outbox.bytes'))
-    return profile.inputs.has('outbox.store') ? [] : [["The outbox's load (", { code: 'outbox.store' }, ').']];
-  return profile.inputs.has('outbox.rowRetention')
-    ? []
-    : [["The producer's outbox (", { code: 'outbox.rowRetention' }, ').']];
-}
-
 /** For a library that is named as the database, or whose table was read with a known window. */
-function suggestLibrary(plan: Plan): readonly Text[] {
+export function suggestLibrary(plan: Plan): readonly Text[] {
   const { profile } = plan;
   const library = profile.likelyLibrary ?? findLibrary(profile.systems?.effect?.id);
   if (library === undefined || awaitsLibrary(plan) || profile.inputs.has('library')) return [];
@@ -129,20 +119,6 @@ function describeIgnored({ unused, profile }: Plan): readonly Text[] {
   return groups.length === 0 ? [] : [[...joinedByCommas(groups), '.']];
 }
 
-/** In msg/s. From this peak, a user's own inserts need planning. */
-const manyInserts = 1000;
-
-/** A design that changes the user's own write has no dedup table, but it is not free. */
-function describeOwnWrites(plan: Plan): readonly Text[] {
-  const { assessment, figures } = plan;
-  const count = figures.has('traffic.perDay') ? ' {traffic.perDay}' : '';
-  if (assessment.parts.includes('upsert-by-key') && !figures.has('warehouse.monthBytes'))
-    return [templateText(`The load and price of writing${count} by key.`, plan)];
-  return designOf(assessment).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
-    ? ['The load of your own inserts; test it with the new key.']
-    : [];
-}
-
 /** Some locales write 1,024 as 1.024. A measured mean can have such a fraction too. */
 const describeFractions = ({ profile }: Plan): readonly Text[] =>
   applicableInputs(profile).flatMap(({ path, written, origin }) => {
@@ -156,26 +132,23 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
   fillAccepted(plan).map((entry) => [{ code: entry.rule }, ': ', describeAcceptance(entry)].flat());
 
 /** The lines that only some profiles have: what was ignored, read, accepted or asked for. */
-export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, isFull: boolean): readonly LabelledLine[] {
+export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, depth: Depth): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
   const detectsDuplicates = stated.profile.inputs.get('source.duplicateDetection')?.value === true;
   return present([
-    labelLine('note', 'Not sized', [...describeOwnWrites(fixed), ...describeUnsized(stated)]),
-    labelLine('note', 'Library', suggestLibrary(stated)),
     // The full report has these among its findings.
-    labelLine('note', 'Harmless', isFull ? [] : describeHarmless(stated)),
-    labelLine('note', 'Note', describeFractions(stated)),
-    labelLine('ignored', 'Ignored', [
-      ...describeIgnoredQueues(stated.profile.ignoredQueues),
-      ...describeIgnored(stated),
+    labelLine('harmless', depth === 'full' ? [] : describeHarmless(stated)),
+    labelLine('note', [
+      ...describeFractions(stated),
+      ...(detectsDuplicates ? quoteNotes(stated, ['broker.dedup-not-switched-on']) : []),
+      ...(hasTables ? quoteNotes(stated, ['store.size-calculated']) : []),
     ]),
-    labelLine('note', 'Observed', quoteNotes(stated, ['observed.unexplained'])),
-    labelLine('note', 'Broker', detectsDuplicates ? quoteNotes(stated, ['broker.dedup-not-switched-on']) : []),
-    labelLine('note', 'Your table', quoteNotes(stated, tableNotes)),
-    labelLine('note', 'Row size', hasTables ? quoteNotes(stated, ['store.size-calculated']) : []),
-    labelLine('note', 'Measured', describeMeasured(stated, fixed)),
-    labelLine('note', 'Ranges', stated.uncertainty ? [describeRanges(stated, stated.uncertainty)] : []),
-    labelLine('note', 'Accepted', describeAccepted(stated)),
-    labelLine('note', 'Budgets', gate ? describeBudgets(gate) : []),
+    labelLine('ignored', [...describeIgnoredQueues(stated.profile.ignoredQueues), ...describeIgnored(stated)]),
+    labelLine('observed', quoteNotes(stated, ['observed.unexplained'])),
+    labelLine('table', quoteNotes(stated, tableNotes)),
+    labelLine('measured', describeMeasured(stated, fixed)),
+    labelLine('ranges', stated.uncertainty ? [describeRanges(stated, stated.uncertainty)] : []),
+    labelLine('accepted', describeAccepted(stated)),
+    labelLine('budgets', gate ? describeBudgets(gate) : []),
   ]);
 }

@@ -1,8 +1,5 @@
 import type { Table, Text, Tone } from '../content.ts';
-
-/** What a part is about. */
-export type Topic =
-  'problem' | 'design' | 'duplicates' | 'size' | 'trade-off' | 'safe-if' | 'assumed' | 'ignored' | 'note';
+import { form, type LabelledTopic, type Topic } from './form.ts';
 
 /** A problem or a recommendation. Without a mark, it continues the statement before it. */
 export interface Statement {
@@ -41,9 +38,9 @@ export interface Answer {
   /** The name of the profile, if it has one. */
   readonly name: string | undefined;
   readonly workload: Text;
-  /** In reading order: problems, recommendation, duplicates, sizes and labelled lines. */
+  /** In the order of the form. */
   readonly parts: readonly Part[];
 }
 
-export const labelLine = (topic: Topic, label: string, sentences: readonly Text[]): LabelledLine | undefined =>
-  sentences.length === 0 ? undefined : { kind: 'line', topic, label, sentences };
+export const labelLine = (topic: LabelledTopic, sentences: readonly Text[]): LabelledLine | undefined =>
+  sentences.length === 0 ? undefined : { kind: 'line', topic, label: form[topic].label, sentences };

@@ -1,56 +1,11 @@
-import {
-  adviseInterval,
-  describeBatch,
-  describeShards,
-  describeTableConditions,
-  type Design,
-  designOf,
-  type DesignReview,
-  findKeyTable,
-  findResources,
-  type Plan,
-  planCorrected,
-  storeName,
-} from '../../model/index.ts';
-import { findOwner, isOpen, lowerFirst, quantity } from '../../model/inputs.ts';
-import { joinSentences, type Text } from '../content.ts';
+import { describeTableConditions, designOf, type DesignReview, type Plan } from '../../model/index.ts';
+import { findOwner } from '../../model/inputs.ts';
+import type { Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { present, templateText } from '../template.ts';
-import { describeInterval } from './interval.ts';
-import { describeResidual } from './limits.ts';
 import type { Statement } from './parts.ts';
-import { describeCovered, describeIdleWindow, describeRetention } from './retention.ts';
-
-/** The other chosen values are in the headline or in the sentence on the window. */
-const scaleInputs: ReadonlySet<string> = new Set(['inbox.messagesPerTransaction', 'provision.shards']);
-
-/** Explains why there are more rows than messages. */
-function countHandlers({ profile }: Plan, design: Design): string | undefined {
-  const handlers = quantity(profile, 'workload.handlers') ?? 1;
-  const hasKeys = findKeyTable(design) !== undefined;
-  return handlers > 1 && hasKeys ? `Each of the ${handlers} handlers has its own keys.` : undefined;
-}
-
-/** The decisions of a plan are for the user's design, so another one has its batch and shards with its resources. */
-function describeOtherScale(plan: Plan): readonly string[] {
-  const { profile, recommendation } = plan;
-  const { batch, shards } = findResources(plan, designOf(recommendation)) ?? {};
-  return [
-    ...(batch !== undefined && isOpen(profile, 'inbox.messagesPerTransaction') ? [describeBatch(batch)] : []),
-    ...(shards !== undefined && isOpen(profile, 'provision.shards')
-      ? [describeShards(shards, storeName(profile))]
-      : []),
-  ];
-}
-
-/** A design that is only reviewed has no instruction, which would say this. */
-function describeAtomicity({ verdict }: Plan): string | undefined {
-  const condition = verdict.requirements.find(
-    ({ kind, inputs }) => kind === 'condition' && inputs.includes('practices.marker'),
-  );
-  return condition?.state === 'open' ? `Check that ${lowerFirst(condition.text)}` : undefined;
-}
+import type { Step } from './steps.ts';
 
 function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
   // A design that the fix names is not the user's.
@@ -71,64 +26,24 @@ function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string
   return isReported ? undefined : `${yours} ${objection.text}`;
 }
 
-/** Templates with the window of a design. */
-const describeWindow = (stated: Plan, fixed: Plan, design: Design): readonly (string | undefined)[] => [
-  describeRetention(stated, fixed, design),
-  describeIdleWindow(fixed, design),
-  stated.verdict.safe && design.key === stated.verdict.key ? describeCovered(fixed, design) : undefined,
-  countHandlers(fixed, design),
-];
-
-/** Some templates as one paragraph, or none if they are empty. */
-function writeParagraph(plan: Plan, ...templates: readonly (string | undefined)[]): readonly Text[] {
-  const sentences = present(templates).filter((template) => template !== '');
-  return sentences.length === 0 ? [] : [joinSentences(sentences.map((template) => templateText(template, plan)))];
-}
-
-/** The instructions with the window, and then a step each for the batch and the shards. */
-function listSteps(stated: Plan, fixed: Plan, design: Design, instructions: readonly string[]): readonly Text[] {
-  const scale = fixed.decisions
-    .filter(({ input }) => scaleInputs.has(input))
-    // Shards are a large step to take without a reason. That of a batch is in the full report.
-    .map(({ input, text, reason }) =>
-      stated.corrected === undefined && input === 'provision.shards' ? [text, reason] : [text],
-    );
-  const write = (templates: readonly (string | undefined)[]): readonly Text[] => writeParagraph(fixed, ...templates);
-  const advice = adviseInterval(stated);
-  const cleanup = present([
-    ...write([instructions.at(-1), ...describeWindow(stated, fixed, design)]),
-    advice && describeInterval(planCorrected(stated) ?? stated, advice.values),
-  ]);
-  return [
-    ...instructions.slice(0, -1).flatMap((step) => write([step])),
-    ...(cleanup.length === 0 ? [] : [joinSentences(cleanup)]),
-    ...(design.key === fixed.selected.key ? scale : [describeOtherScale(fixed)]).flatMap(write),
-  ];
-}
-
-/** The verdict on the user's design, and what to build. Each statement starts with the name of its design. */
-export function listRecommendations(stated: Plan, fixed: Plan): readonly Statement[] {
+/**
+ * The verdict on the user's design, and what to build. Each statement starts with the name of its design.
+ * @param steps those of the user's design if they can keep it, and otherwise of the recommended one
+ */
+export function listRecommendations(stated: Plan, fixed: Plan, steps: readonly Step[]): readonly Statement[] {
   const { recommendation, review, profile } = fixed;
+  const texts = steps.map(({ text }) => text);
   const state = (
     isVerdict: boolean,
     opening: Text,
-    steps: readonly Text[] = [],
+    list: readonly Text[] = [],
     ...rest: readonly Text[]
   ): Statement => ({
     kind: 'statement',
     topic: 'design',
     ...(isVerdict && stated.verdict.safe ? { mark: '✓', tone: 'good' } : { mark: '→' }),
-    ...(steps.length > 1 ? { steps, sentences: [opening, ...rest] } : { sentences: [opening, ...steps, ...rest] }),
+    ...(list.length > 1 ? { steps: list, sentences: [opening, ...rest] } : { sentences: [opening, ...list, ...rest] }),
   });
-  const steps = listSteps(
-    stated,
-    fixed,
-    designOf(recommendation),
-    recommendation.steps ?? [recommendation.instruction],
-  );
-  const residual = fixed.designs.flatMap((each) =>
-    each.key === recommendation.key ? describeResidual(fixed, each) : [],
-  );
   if (awaitsLibrary(stated))
     return [
       state(
@@ -137,7 +52,7 @@ export function listRecommendations(stated: Plan, fixed: Plan): readonly Stateme
       ),
     ];
   const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => ({
-    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, steps, ...residual, ...rest),
+    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, texts, ...rest),
     startsWithName: true,
   });
   const library = findOwner(profile);
@@ -145,13 +60,12 @@ export function listRecommendations(stated: Plan, fixed: Plan): readonly Stateme
   if (library && fixed.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
   if (review === undefined) {
     const condition = describeTableConditions(profile, designOf(recommendation));
-    return [
-      recommend(true, 'Recommended', ...writeParagraph(fixed, condition && `Your table is correct ${condition}.`)),
-    ];
+    const proviso = condition === undefined ? [] : [templateText(`Your table is correct ${condition}.`, fixed)];
+    return [recommend(true, 'Recommended', ...proviso)];
   }
-  const [verdict] = writeParagraph(fixed, describeReview(stated, fixed, review));
-  if (verdict === undefined) return [recommend(false)];
-  if (review.verdict === 'recommended') return [state(true, verdict, steps, ...residual)];
-  if (review.verdict !== 'acceptable') return [state(false, verdict), recommend(false)];
-  return [state(true, verdict, listSteps(stated, fixed, designOf(review), present([describeAtomicity(fixed)])))];
+  const template = describeReview(stated, fixed, review);
+  if (template === undefined) return [recommend(false)];
+  const verdict = templateText(template, fixed);
+  const isKept = review.verdict === 'recommended' || review.verdict === 'acceptable';
+  return isKept ? [state(true, verdict, texts)] : [state(false, verdict), recommend(false)];
 }

@@ -1,38 +1,25 @@
 import {
   describeKeyPeriods,
-  designOf,
   findDelay,
   findKeyTable,
+  hasGuessedWindow,
   hasShortWindow,
   hasTable,
   inputNumber,
+  isQueue,
   listCoveredDelays,
   missesOnlyTimeouts,
   nameBriefly,
-  publishesOnly,
   knowsOnlyTimeout,
   lacksKeyRetention,
   reliesOnWindow,
   usesWindow,
-  usualShortHours,
   type Design,
   type Plan,
 } from '../../model/index.ts';
-import {
-  findOwner,
-  hasOneWindow,
-  hasTrait,
-  isFromPreset,
-  isOpen,
-  isStated,
-  isTyped,
-  joinWords,
-} from '../../model/inputs.ts';
-import { printEstimate, printQuantity } from '../../units/index.ts';
+import { findOwner, hasTrait, isFromPreset, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
+import { printEstimate, SECONDS } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
-import { boundsMerge } from './sizes.ts';
-
-const hour = 3600;
 
 /** The longest delay against a window. */
 interface Coverage {
@@ -41,8 +28,11 @@ interface Coverage {
   readonly delay: string;
 }
 
+const findLongest = (horizons: Plan['horizons']): Plan['horizons'][number] | undefined =>
+  horizons.toSorted((one, other) => other.seconds - one.seconds)[0];
+
 function findCoverage({ horizons, figures, profile }: Plan, window: number): Coverage | undefined {
-  const [longest] = horizons.toSorted((one, other) => other.seconds - one.seconds);
+  const longest = findLongest(horizons);
   if (longest === undefined || longest.seconds === 0) return undefined;
   const { id, label, figure, seconds, proviso } = longest;
   if (!figures.has(figure)) return { fit: 'short', delay: `${label} can come at any time` };
@@ -73,7 +63,8 @@ function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and')
 }
 
 /** The reason for a window that no delay explains. */
-function describeOrigin({ profile, corrected }: Plan, input: 'inbox.window' | 'inbox.shortWindow.length'): string {
+function describeOrigin({ profile, corrected }: Plan): string {
+  const input = 'inbox.window';
   if (corrected?.changes.some((each) => each.input === input)) return '';
   if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers (--window)';
   if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you stated';
@@ -82,53 +73,13 @@ function describeOrigin({ profile, corrected }: Plan, input: 'inbox.window' | 'i
     : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;
 }
 
-/** The delays before a short window add up, and their sum must not pass for the resend delay that the user stated. */
-function describeResendDelay({ profile }: Plan, required: number): string {
-  const resend = inputNumber(profile, 'narrowCheck.upstreamDelay');
-  return resend > 0 && required > resend
-    ? `${printEstimate(resend, 's')} plus ${printEstimate(required - resend, 's')} of other delays`
-    : '{narrowCheck.required}';
-}
-
-/** Without a known resend delay, the size of the table chooses its window. */
-function explainShortWindow(stated: Plan, plan: Plan, window: number): string {
-  const { figures, profile } = plan;
-  const required = figures.get('narrowCheck.required')?.value ?? 0;
-  if (required > window) return ', but a resend can come {narrowCheck.required} late';
-  const isChosen = isOpen(profile, 'inbox.shortWindow.length');
-  const isAssumed = plan.shortWindow?.assumed.includes('producer.upstreamHorizon') === true;
-  if (required === 0 || (isAssumed && !isChosen)) return describeOrigin(stated, 'inbox.shortWindow.length');
-  const delay = describeResendDelay(plan, required);
-  if (!isAssumed) return `, which covers a resend after ${delay}${isChosen ? ' with a margin' : ''}`;
-  const target = `${isOpen(profile, 'inbox.small.bytes') ? 'the default' : 'your'} limit of {inbox.small.bytes}`;
-  const fitting = figures.get('narrowCheck.smallWindow')?.value;
-  const longer = usualShortHours.map((hours) => hours * hour).findLast((seconds) => seconds > window);
-  const covers = `, which covers an assumed resend delay of ${delay}`;
-  if (fitting === undefined || longer === undefined) return covers;
-  const opening = usualShortHours.includes(window / hour) ? '. The resend delay is unknown, and' : `${covers};`;
-  return `${opening} ${printEstimate(longer, 's')} would ${longer <= fitting ? 'not fit your server' : `exceed ${target}`}`;
-}
-
-/** A user who gave another window learns that it is not the one that runs. */
-function describeShortWindow(stated: Plan, fixed: Plan): string {
-  const { profile } = stated;
-  const window = fixed.figures.get('narrowCheck.window')?.value;
-  if (window === undefined) return '';
-  const asked =
-    isTyped(profile.inputs.get('inbox.window')) && !hasOneWindow(profile)
-      ? inputNumber(profile, 'inbox.window')
-      : window;
-  const flag = isOpen(fixed.profile, 'inbox.shortWindow.length') ? ' (inbox.shortWindow.length)' : '';
-  const other = asked === window ? '' : ` Your window of ${printQuantity(asked, 's')} applies only to an inbox.`;
-  return `Keep keys for {narrowCheck.window}${flag}${explainShortWindow(stated, fixed, window)}.${other}`;
-}
-
 /** A redrive long after the window looks unsafe unless the reason is given. */
-const describeRedrive = ({ shortWindow, profile }: Plan): string =>
+export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design): string | undefined =>
+  hasShortWindow(design) &&
   isTyped(profile.inputs.get('horizons.deadLetter')) &&
   shortWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
-    ? ' A dead letter keeps its key until it is redriven.'
-    : '';
+    ? 'A dead letter keeps its key until it is redriven.'
+    : undefined;
 
 const keepResults = 'Keep results for {window.effective}, so that a duplicate needs no call.';
 
@@ -138,7 +89,7 @@ function describeProviderWindow(plan: Plan, design: Design, window: number): str
   const coverage = findCoverage(plan, window);
   const later =
     coverage?.fit === 'short'
-      ? results && ' That matters if a crash came before the result was stored.'
+      ? results && ' A call that a crash interrupted has no stored result, so it can then run twice.'
       : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
   return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
 }
@@ -148,7 +99,7 @@ function describeUnknownRetention(plan: Plan): string {
   const isKnown =
     plan.figures.has('window.required') && !knowsOnlyTimeout(plan.profile, (id) => plan.figures.get<string>(id)?.value);
   const needed = isKnown ? 'for {window.required}' : 'until your last retry or redrive';
-  return `After a crash before the result is stored, the provider must retain the key ${needed}. ${describeKeyPeriods(plan.profile)} State the period (effect.idempotencyKeyWindow).`;
+  return `After a crash before the result is stored, the provider must retain the key ${needed}. ${describeKeyPeriods(plan.profile)}`;
 }
 
 /** A template: how long a design keeps its keys, and why. Empty if it keeps none. */
@@ -158,7 +109,8 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
     fixed.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
   )
     return 'As stated, keys are kept forever.';
-  if (hasShortWindow(design)) return describeShortWindow(stated, fixed) + describeRedrive(fixed);
+  if (hasShortWindow(design))
+    return fixed.figures.has('narrowCheck.window') ? 'Keep keys for {narrowCheck.window}.' : '';
   const provider = amountOf(fixed, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
     return describeProviderWindow(fixed, design, provider.value);
@@ -167,31 +119,24 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
   if (hasTable(design, 'call-results'))
     return lacksKeyRetention(fixed.profile) ? `${keepResults} ${describeUnknownRetention(fixed)}` : keepResults;
   const coverage = findCoverage(fixed, window.value);
-  const isUsual = fixed.decisions.some(({ input, value }) => input === 'inbox.window' && value === window.value);
+  const isGuess = hasGuessedWindow(fixed);
   // A delay of minutes or hours is no reason for a window of days.
-  if (isUsual && fixed.horizons.every(({ seconds, proviso }) => seconds < 24 * hour && proviso === undefined))
-    return isOpen(fixed.profile, 'horizons.deadLetter')
-      ? 'Keep keys for {window.effective}, which leaves time to redrive failed messages.'
-      : 'Keep keys for {window.effective}, as a margin for duplicates that come later than expected.';
+  if (isGuess && fixed.horizons.every(({ seconds, proviso }) => seconds < SECONDS.day && proviso === undefined))
+    return isOpen(fixed.profile, 'horizons.deadLetter') && isQueue(fixed.profile)
+      ? 'Keep keys for {window.effective}, a guess that leaves time to redrive failed messages.'
+      : 'Keep keys for {window.effective}, a guess that leaves a margin for late duplicates.';
+  const longest = findLongest(fixed.horizons);
+  if (isGuess && longest && longest.seconds < window.value && longest.proviso === undefined)
+    return `Keep keys for {window.effective}, which is a guess. The longest known delay is {${longest.figure}}, for ${longest.label}.`;
   return requested === undefined || requested.value === window.value
-    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(stated, 'inbox.window')}.`
+    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(stated)}.`
     : `Keys last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
-}
-
-/** A template for a stated window that sizes only the inbox of the comparison. */
-export function describeIdleWindow(plan: Plan, design: Design): string | undefined {
-  const { profile, assessment } = plan;
-  const isUsed =
-    boundsMerge(plan, design) || usesWindow(design) || hasShortWindow(design) || usesWindow(designOf(assessment));
-  return isUsed || publishesOnly(profile) || !isTyped(profile.inputs.get('inbox.window'))
-    ? undefined
-    : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
 }
 
 /** A template with the delays that the user stated and that a safe plan covers, other than the reason for its window. */
 export function describeCovered(plan: Plan, design: Design): string | undefined {
   const { profile, horizons } = plan;
-  const [longest] = horizons.toSorted((one, other) => other.seconds - one.seconds);
+  const longest = findLongest(horizons);
   const named = hasShortWindow(design) ? 'upstream' : usesWindow(design) && longest?.id;
   const covered = listCoveredDelays(plan, design)
     .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)))

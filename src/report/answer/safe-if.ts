@@ -1,83 +1,174 @@
 import {
-  designOf,
-  findRequirements,
+  adviseKey,
+  contextOf,
+  type Design,
+  hasShortWindow,
+  hasTable,
+  limitsResends,
   listMainLimits,
   listOpenLimits,
   listSetup,
   type Plan,
   type Requirement,
+  usesOutbox,
 } from '../../model/index.ts';
-import type { Text } from '../content.ts';
+import { chosen } from '../../model/inputs.ts';
+import { joinSentences, plainText, type Text } from '../content.ts';
+import { listLimitInputs } from '../sections/limits.ts';
 import { templateText } from '../template.ts';
 import { describeDelays } from './delay-limit.ts';
-import { endSentence, hasFlag, withFlags, withInputs } from './input-hints.ts';
+import { type Depth, form } from './form.ts';
+import { endSentence, hasFlag, withFlags } from './input-hints.ts';
+import { describeResidual } from './residual.ts';
+import { boundsMerge } from './sizes.ts';
 
-/** The inputs of all requirements that share a sentence. */
-const listInputs = (open: readonly Requirement[], limit: string): readonly string[] =>
-  open.flatMap((each) => (each.limit === limit ? each.inputs : []));
+/** In reading order. Conditions on the same subject are the first to share a place. */
+const subjects = ['duplicates', 'source', 'settings', 'effect', 'producer'] as const;
 
-/** Every open limit with its inputs, unless the summary has it in the same words. The minor ones come last. */
-export function listOtherLimits(plan: Plan, key: string): readonly Text[] {
-  const open = listOpenLimits(plan, key).toSorted(
-    (one, other) => Number(one.minor ?? false) - Number(other.minor ?? false),
+interface Condition {
+  readonly subject: (typeof subjects)[number];
+  readonly text: Text;
+}
+
+const toConditions = (
+  subject: Condition['subject'],
+  ...texts: readonly (Text | false | undefined)[]
+): readonly Condition[] => texts.flatMap((text) => (text ? { subject, text } : []));
+
+/** No condition is left out, so the shortest neighbours are joined until the rest fit. */
+function joinConditions(conditions: readonly Condition[], most: number): readonly Condition[] {
+  const pairs = conditions.slice(1).map((second, at) => {
+    const first = conditions[at] ?? second;
+    const text = joinSentences([first.text, second.text]);
+    return {
+      at,
+      subject: first.subject,
+      text,
+      isMixed: first.subject !== second.subject,
+      length: plainText(text).length,
+    };
+  });
+  const [best] = pairs.toSorted(
+    (one, other) => Number(one.isMixed) - Number(other.isMixed) || one.length - other.length,
   );
-  const { shown } = summarizeLimits(plan, key);
-  const limits = open.filter(({ id }) => !shown.includes(id)).map(({ limit = '' }) => limit);
-  return [...new Set(limits)].map((limit) => endSentence(withInputs(plan, limit, listInputs(open, limit))));
+  return conditions.length <= most || best === undefined
+    ? conditions
+    : joinConditions(conditions.toSpliced(best.at, 2, best), most);
 }
 
-/** A requirement that is not met, in the words of its finding: what goes wrong, and not what should hold. */
-function describeUnmet(plan: Plan, key: string, { rule, problem, text }: Requirement): Text {
-  const findings = [...plan.findings, ...(plan.accepted ?? []).flatMap(({ finding }) => finding ?? [])];
-  const own = findings.find((finding) => finding.rule === rule && (finding.concerns?.key ?? key) === key);
-  return templateText(own?.message ?? problem ?? text, plan);
+/** The settings that a design and its systems need, unless the profile confirms them. */
+function describeSettings({ profile }: Plan, design: Design, depth: Depth): Text | undefined {
+  const open = [...listSetup(profile, design), ...design.conditions(contextOf(profile))].filter(
+    ({ holds }) => holds !== true,
+  );
+  const settings = [...new Set(open.flatMap(({ setting }) => setting ?? []))];
+  const last = settings.some((setting) => setting.includes(' ')) ? ', and ' : ' and ';
+  const clauses = settings.flatMap((setting, at) => {
+    // A remark in parentheses is no part of the setting.
+    const [code = '', ...remark] = setting.split(/(?= \()/);
+    return [at === 0 ? 'You set ' : at === settings.length - 1 ? last : ', ', { code }, ...remark];
+  });
+  const stop = depth !== 'summary' && /auto\.offset\.reset=(none|error)/.exec(settings.join())?.[1];
+  const reason = stop ? ` With ${stop}, a new group fails to start until you set its offsets.` : '';
+  return clauses.length === 0 ? undefined : [...clauses, `.${reason}`];
 }
 
-/** The unmet conditions of the selected or the recommended design. Those with the same finding are given once. */
-export const listUnmet = (plan: Plan, key: string): readonly Text[] =>
-  findRequirements(plan, key)
-    .filter(({ kind, state }) => kind === 'condition' && state === 'broken')
-    .filter(({ rule }, at, all) => rule === undefined || all.findIndex((each) => each.rule === rule) === at)
-    .map((requirement) => describeUnmet(plan, key, requirement));
+/** What a design relies on that is neither a step nor a limit of its verdict. */
+function listPremises(plan: Plan, design: Design, saysId: boolean): readonly Condition[] {
+  const { profile } = plan;
+  const isBounded = boundsMerge(plan, design) && limitsResends(contextOf(profile));
+  const isLate = plan.verdict.requirements.some(({ id }) => id === 'merge-finds-resends');
+  const hasOffsets = design.explain === 'offsets';
+  return [
+    ...toConditions(
+      'duplicates',
+      isBounded &&
+        !isLate &&
+        templateText("A resend comes within {window.configured}, or keeps the event's time.", plan),
+      hasOffsets &&
+        hasShortWindow(design) &&
+        !saysId &&
+        adviseKey(profile).isUnknown &&
+        "A resend keeps the event's id.",
+      hasOffsets &&
+        !hasShortWindow(design) && [
+          'No message is published twice, not even after a producer restart (',
+          { code: '--resend-delay' },
+          ').',
+        ],
+    ),
+    ...toConditions(
+      'producer',
+      hasTable(design, 'outbox') &&
+        design.tables.length > 1 &&
+        'An event commits with its business change, and the relay marks it only after publishing it.',
+    ),
+  ];
+}
 
-/** The limits of a summary. */
 export interface SafeIf {
   readonly sentences: readonly Text[];
-  /** The ids of the requirements to which the full report has nothing to add. */
-  readonly shown: readonly string[];
+  /** The ids of the requirements to which a longer report has nothing to add. */
+  readonly quoted: readonly string[];
   /** The inputs of its delays and capacities, which need not be given as assumptions too. */
   readonly inputs: readonly string[];
+  /** Whether it says whose resend delay the window follows. */
+  readonly namesResendDelay: boolean;
 }
 
-const usualCount = 3;
-
-/** The limits that are not minor, the most likely to be exceeded first. */
-export function summarizeLimits(plan: Plan, key: string): SafeIf {
-  const open = listMainLimits(plan, key);
-  const delays = open.filter(({ seconds }) => seconds !== undefined);
-  const distinct = open.filter((each) =>
-    delays.includes(each) ? each === delays[0] : open.find(({ limit }) => limit === each.limit) === each,
+/**
+ * The conditions that no step and no stated input settles.
+ * @param isAsked whether the question of the summary is about the resend delay
+ * @param assumed assumptions that are conditions too, and have no place under "Assumed"
+ */
+export function listConditions(
+  plan: Plan,
+  design: Design,
+  depth: Depth,
+  isAsked = false,
+  assumed: readonly Text[] = [],
+): SafeIf {
+  const verdict = plan.designs.find(({ key }) => key === design.key);
+  const isSummary = depth === 'summary';
+  const setups = new Map(listSetup(plan.profile, design).map((setup) => [setup.id, setup]));
+  // A requirement of every database application is minor, but its breach loses messages like any other.
+  const usual = listOpenLimits(plan, design.key).filter(
+    ({ id }) => setups.get(id)?.brief !== undefined && chosen(plan.profile, 'effect.harm') !== 'none',
   );
-  // Of four limits, the least likely goes: "No outage outlasts the retention of 7 d", or else the number of handlers.
-  const isOutageLast = open.at(-1) === delays[0] && delays[0]?.id === 'delay.outage';
-  const least = isOutageLast ? delays[0] : distinct.find(({ id }) => id === 'consumers-keep-up');
-  // RabbitMQ alone has two requirements. If those counted, none of its plans would give the number of handlers.
-  const setup = new Set(listSetup(plan.profile, designOf({ key })).map(({ id }) => id));
-  const count = distinct.filter(({ id }) => isOutageLast || !setup.has(id)).length;
-  const delay = describeDelays(plan, designOf({ key }), delays);
-  const describe = (requirement: Requirement): Text => {
-    const { limit = '' } = requirement;
-    return requirement === delays[0] ? delay.text : endSentence(withFlags(plan, limit, listInputs(open, limit)));
+  const open = [...listMainLimits(plan, design.key), ...usual];
+  const delays = open.filter(({ seconds }) => seconds !== undefined);
+  const others = open.filter(
+    (each) => !delays.includes(each) && open.find(({ limit }) => limit === each.limit) === each,
+  );
+  const delay = describeDelays(plan, design, delays, isAsked);
+  const describe = ({ id, limit = '', inputs }: Requirement): Condition => {
+    const setup = setups.get(id);
+    const words = (isSummary && setup?.condition) || limit;
+    const subject = inputs.includes('producer.stableEventTime') ? 'duplicates' : 'source';
+    return {
+      subject: setup ? (setup.role ?? 'producer') : subject,
+      text: endSentence(withFlags(plan, words, listLimitInputs(open, limit))),
+    };
   };
-  const printed = distinct.filter((each) => count <= usualCount || each !== least);
-  const isWhole = ({ id, limit = '', seconds }: Requirement): boolean =>
-    (seconds === undefined
-      ? printed.some((each) => each.limit === limit)
-      : printed.some((each) => each === delays[0]) && delay.quoted.includes(id)) &&
-    (setup.has(id) || listInputs(open, limit).every((input) => hasFlag(plan, input)));
+  // Consumers that fall behind lose nothing, so the summary says only how many there must be.
+  const printed = others.filter(
+    ({ id, inputs }) => !isSummary || id !== 'consumers-keep-up' || !inputs.includes('consumer.workTime'),
+  );
+  const conditions = [
+    ...toConditions('duplicates', verdict && describeResidual(plan, verdict), delay?.text),
+    ...listPremises(plan, design, delay?.saysId === true),
+    ...printed.map(describe),
+    ...toConditions('settings', describeSettings(plan, design, depth)),
+    ...toConditions('effect', ...assumed),
+  ].toSorted((one, other) => subjects.indexOf(one.subject) - subjects.indexOf(other.subject));
+  const most = usesOutbox(plan.profile) ? form['safe-if'].withOutbox : form['safe-if'].conditions;
+  const isQuoted = ({ id, limit = '', seconds }: Requirement): boolean =>
+    (seconds === undefined ? printed.some((each) => each.limit === limit) : delay?.quoted.includes(id) === true) &&
+    (setups.has(id) ? !isSummary : listLimitInputs(open, limit).every((input) => hasFlag(plan, input)));
   return {
-    sentences: printed.map(describe),
-    shown: open.filter(isWhole).map(({ id }) => id),
+    sentences: joinConditions(conditions, depth === 'note' ? Infinity : most).map(({ text }) => text),
+    namesResendDelay: delay?.saysId === true,
+    quoted: open.filter(isQuoted).map(({ id }) => id),
     inputs: [...delays, ...printed.filter(({ kind }) => kind === 'delay' || kind === 'capacity')].flatMap(
       ({ inputs }) => inputs,
     ),

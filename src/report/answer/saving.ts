@@ -1,34 +1,38 @@
 import {
-  type ComparedDesign,
+  findShorterMerge,
   headlineDeclarations,
   intervalInput,
   type LargeSaving,
   type Measure,
+  type Plan,
 } from '../../model/index.ts';
+import { writeValue, writeValues } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
 import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
-import { writeValue } from '../../profile/input-names.ts';
-import { nameRival } from './trade-off.ts';
 
 const nameMeasure = (measure: Measure): string =>
   measure === 'bill' ? 'bill' : measure === 'cost' ? 'price' : headlineDeclarations[measure].label;
 
-/** The rival's figure is given too, because the change can undo the difference between the two. */
-export function describeSaving(
-  { change, measure, result, rival }: LargeSaving,
-  other: ComparedDesign | undefined,
-): Text {
-  const [ours, theirs] = [result, rival].map((each) => each && plainText(printExpense(each, measure)));
-  const effect = `lowers the ${nameMeasure(measure)} to ${ours}${theirs && other ? `, or to ${theirs} with ${nameRival(other)}` : ''}`;
-  if (change.input === 'inbox.key.order')
-    return `Each random id rewrites an index page. A time-ordered id (UUIDv7) ${effect}.`;
-  if (change.input === intervalInput)
-    return ['Partitioning by hour (', { code: writeValue(change.input, change.value) }, `) ${effect}.`];
-  if (change.input === 'cost.service')
-    return ['Another billing mode (', { code: writeValue(change.input, change.value) }, `) ${effect}.`];
+export function describeSaving({ change, measure, result }: LargeSaving): Text {
+  const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}.`;
+  const flag = { code: writeValue(change.input, change.value) };
+  if (change.input === 'inbox.key.order') return `A time-ordered id (UUIDv7) ${effect}`;
+  if (change.input === intervalInput) return ['Partitioning by hour (', flag, `) ${effect}`];
+  if (change.input === 'cost.service') return ['Another billing mode (', flag, `) ${effect}`];
   if (change.input === 'inbox.messagesPerTransaction')
-    return `Committing ${change.value} messages per transaction ${effect}.`;
-  const late = `${change.input === 'inbox.window' ? 'redrive, resend or outage delays a duplicate beyond' : 'resend comes after'} ${printEstimate(Number(change.value), 's')}`;
-  return [`If no ${late}, `, { code: writeValue(change.input, change.value) }, ` ${effect}.`];
+    return `Committing ${change.value} messages per transaction ${effect}`;
+  const late =
+    change.input === 'inbox.window' ? 'redrive, resend or outage delays a duplicate beyond' : 'resend comes after';
+  return [`If no ${late} ${printEstimate(Number(change.value), 's')}, `, flag, ` ${effect}`];
+}
+
+export function describeShorterMerge(plan: Plan): Text | undefined {
+  const trial = findShorterMerge(plan);
+  const bytes = trial?.outcome.plan.figures.get('warehouse.mergeBytes')?.value;
+  if (trial === undefined || bytes === undefined) return undefined;
+  return [
+    { code: writeValues(trial.values) },
+    ` covers your resends, and each MERGE then reads ${printEstimate(bytes, 'B')}.`,
+  ];
 }

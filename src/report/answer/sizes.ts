@@ -14,48 +14,51 @@ import {
   type Plan,
   publishesOnly,
   readResults,
-  toFigure,
   usesOutbox,
 } from '../../model/index.ts';
-import { findOwner, sentenceCase } from '../../model/inputs.ts';
+import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinedByCommas, joinSentences, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { present, templateText } from '../template.ts';
-import { explainRows } from './added-rows.ts';
+import { describeProducer } from '../sections/load.ts';
+import { describeExpired } from '../sections/row-details.ts';
+import type { Depth } from './form.ts';
+import { negligible } from './provision.ts';
 
-/** The figures of a design or of an outbox. */
-export interface Footprint {
-  readonly name: string;
-  readonly figures: HeadlineFigures;
-}
+const describeFootprint = ({ rows, size }: HeadlineFigures): readonly Text[] => {
+  const amounts = present([rows, size]).map((figure) => printHeadline(figure));
+  return amounts.length === 0 ? [] : [[...joinedByCommas(amounts), '.']];
+};
 
 /** The producer's outbox or a library's table of messages, which no design of the consumer replaces. */
-export function measureOutbox(plan: Plan): Footprint | undefined {
-  const { profile } = plan;
-  if (!usesOutbox(profile) || !plan.figures.has('outbox.bytes')) return undefined;
-  const {
-    cost,
-    window: _window,
-    iops: _iops,
-    ...figures
-  } = measureTables(plan, designOf(plan.assessment), [outboxTable]);
-  const price = publishesOnly(profile) ? cost?.value : plan.provisioning.outbox?.usageMonthly;
-  const iops = plan.provisioning.outbox?.iops;
-  const library = findOwner(profile, 'outbox');
-  return {
-    name: library === undefined ? "producer's outbox" : `${library.name}'s table`,
-    figures: {
-      ...figures,
-      ...(iops && { iops: toFigure('iops', iops) }),
-      ...(typeof price === 'number' && { cost: toFigure('cost', price) }),
-    },
-  };
-}
+const measureOutbox = (plan: Plan): HeadlineFigures =>
+  plan.figures.has('outbox.bytes') ? measureTables(plan, designOf(plan.assessment), [outboxTable]) : {};
 
-function describeFootprint({ name, figures: { rows, size } }: Footprint, withName: boolean): readonly Text[] {
-  const amounts = present([rows, size]).map((figure) => printHeadline(figure));
-  return amounts.length === 0 ? [] : [[withName ? `${sentenceCase(name)}: ` : [], joinedByCommas(amounts), '.'].flat()];
+/** The size of an outbox, also before its fix if it is never cleaned, and its load unless any database can spare that. */
+export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
+  const { profile, provisioning } = fixed;
+  if (!usesOutbox(profile)) return [];
+  const [before, after] = [measureOutbox(stated), measureOutbox(fixed)];
+  if (after.size === undefined)
+    return profile.inputs.has('outbox.rowRetention') ? [] : [['Not sized (', { code: 'outbox.rowRetention' }, ').']];
+  const { vcpus = 0, iops = 0, diskBytes = 0 } = provisioning.outbox ?? {};
+  const isSlight = vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.disk;
+  const library = findOwner(profile, 'outbox');
+  const sentences = present<Text>([
+    library && `${library.name}'s table:`,
+    ...(before.size?.grows && !after.size.grows ? describeFootprint(before) : []),
+    before.size?.value === after.size.value ? undefined : 'With the fix:',
+    ...describeFootprint(after),
+    // For a producer alone, "Provision" has the load.
+    publishesOnly(profile) || profile.inputs.has('outbox.store')
+      ? undefined
+      : ['Its load is not estimated (', { code: 'outbox.store' }, ').'],
+    publishesOnly(profile) || (isSlight && provisioning.outbox?.usageMonthly === undefined)
+      ? undefined
+      : describeProducer(fixed),
+  ]);
+  return [joinSentences(sentences)];
 }
 
 /** The keys alone, in rows whose layout is unknown. Only the selected design has this metric. */
@@ -75,7 +78,7 @@ export const boundsMerge = ({ profile, figures }: Plan, design: Design): boolean
 
 export function describeMerge(plan: Plan, design: Design): readonly Text[] {
   const unbounded = lacksRowRetention(plan.profile, design)
-    ? ' Without the bound, it reads every key: {warehouse.monthBytes} after 30 days, and more each day.'
+    ? ' Without that limit, it reads every key: {warehouse.monthBytes} after 30 days, and more each day.'
     : '';
   return boundsMerge(plan, design)
     ? [templateText(`Each one reads {warehouse.mergeBytes} of keys (--window).${unbounded}`, plan)]
@@ -89,27 +92,22 @@ function describeUniqueKey(plan: Plan): Text {
   return templateText(`The key and its index add ${size}.`, plan);
 }
 
-/** @param withName whether another size follows */
-function describeDesignSize(plan: Plan, design: Design, withName: boolean): readonly Text[] {
+function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
   if (design.hasUniqueRow && plan.figures.has('uniqueKey.bytes')) return [describeUniqueKey(plan)];
   const figures = measureDesign(plan, design);
   if (listOwnTables(design).length > 0 || hasShortWindow(design) || figures.size !== undefined)
-    return describeFootprint({ name: figures.design, figures }, withName);
+    return describeFootprint(figures);
   if (ignoresDuplicates(design)) return [];
   const keys = findKeyPlace(plan.profile, design) ? describeBareKeys(plan, design) : [];
   return [joinSentences(['No dedup table is added.', ...keys])];
 }
 
 /** The size of what to build, for a summary with nothing to compare. */
-export function describeSizes(plan: Plan, isFull: boolean): readonly Text[] {
-  const [design, outbox] = [designOf(plan.recommendation), measureOutbox(plan)];
-  return [
-    ...(publishesOnly(plan.profile) ? [] : describeDesignSize(plan, design, outbox !== undefined)),
-    ...(outbox ? describeFootprint(outbox, true) : []),
-    ...explainRows(
-      plan,
-      [...listOwnTables(design), ...(outbox ? [outboxTable] : [])].map((table) => ({ table, plan })),
-      isFull,
-    ),
-  ];
+export function describeSizes(plan: Plan, depth: Depth): readonly Text[] {
+  const design = designOf(plan.recommendation);
+  const tables = listOwnTables(design).map((table) => ({ table, plan }));
+  return present([
+    ...describeDesignSize(plan, design),
+    depth === 'summary' ? undefined : describeExpired(plan, tables, depth === 'full'),
+  ]);
 }

@@ -30,6 +30,7 @@ export function describeTimeout(plan: Plan): readonly Text[] {
       ),
     ];
   const renewal = renewed > timeout ? ', renewed for up to {consumer.leaseRenewal}' : '';
-  const text = `Keep ${name} ({${input}}${renewal}) above the time that a message is ${input === 'source.lease' ? 'buffered and processed' : 'processed without a heartbeat'}, or it is redelivered`;
+  const work = input === 'source.lease' ? 'Buffering and processing' : 'Processing without a heartbeat';
+  const text = `${work} must take less than ${name} ({${input}}${renewal}), or the message is redelivered`;
   return [endSentence(withFlags(plan, text, ['consumer.workTime']))];
 }

@@ -12,7 +12,7 @@ import { chosen, isDefault, type Role, sentenceCase } from '../../model/inputs.t
 import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
 import { fillTemplate, present, templateText } from '../template.ts';
 import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
-import { listUnmet } from '../answer/safe-if.ts';
+import { listUnmet } from '../sections/limits.ts';
 
 /** A box of the message flow diagram, with the hop that leaves it. */
 export interface Stage {

@@ -21,7 +21,7 @@ import { paragraph, present } from '../template.ts';
 import { describeAtRisk, describeGuarantee } from './guarantees.ts';
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { printBesideLabel } from '../headline.ts';
-import { negligible } from '../answer/load.ts';
+import { negligible } from '../answer/provision.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */

@@ -1,7 +1,8 @@
 import type { Plan } from '../../model/index.ts';
 import { nameChanges } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
-import type { Part, Statement, Topic } from '../answer/parts.ts';
+import type { Topic } from '../answer/form.ts';
+import type { Part, Statement } from '../answer/parts.ts';
 import type { Inline, Text } from '../content.ts';
 import { findingCounts } from '../sections/findings.ts';
 import { blockHtml } from './blocks.ts';
@@ -68,9 +69,9 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
 
 /** A tick must stay next to its comparison and its conditions, and an ignored input must be seen. */
 const isVerdict = ({ kind, topic }: Part, parts: readonly Part[]): boolean =>
-  topic === 'size' || topic === 'trade-off'
+  topic === 'size' || topic === 'why'
     ? parts.some((part) => part.topic === 'size' && part.kind === 'table')
-    : kind === 'statement' || topic === 'safe-if' || topic === 'ignored';
+    : kind === 'statement' || topic === 'decide' || topic === 'safe-if' || topic === 'ignored';
 
 /** The heading of the card already names its design. */
 const namesRecommended = ({ plan, key }: FullAnswer): boolean =>

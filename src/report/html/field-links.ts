@@ -1,6 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 import { inputAt } from '../../model/inputs.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
+import { present } from '../template.ts';
 import { labelInput, listOptions } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
@@ -13,8 +14,8 @@ export const linkField = (path: string, words = labelInput(path)): Html =>
   html`<a href="#input-${path}" data-field="${path}" title="${path}">${words}</a>`;
 
 function linkName(text: string, { profile }: Plan): Html | undefined {
-  const [word = '', value] = text.split(' ');
-  const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : text;
+  const [word = '', value] = text.startsWith('--set ') ? text.slice('--set '.length).split('=') : text.split(' ');
+  const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : word;
   const input = inputAt(path);
   if (input === undefined) return undefined;
   if (value === undefined) return linkField(path);
@@ -25,7 +26,13 @@ function linkName(text: string, { profile }: Plan): Html | undefined {
 }
 
 function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {
-  if (piece.kind === 'code') return [linkName(piece.text, plan) ?? piece];
+  if (piece.kind === 'code') {
+    const links = piece.text.split(/ (?=--)/).map((flag) => linkName(flag, plan));
+    const comma: Piece = { kind: 'words', text: ', ' };
+    return links.includes(undefined)
+      ? [piece]
+      : present(links).flatMap((link, at) => (at === 0 ? [link] : [comma, link]));
+  }
   if (piece.kind !== 'words') return [piece];
   // Splitting at a pattern with a group puts the names between the words.
   return piece.text

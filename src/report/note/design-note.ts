@@ -2,8 +2,9 @@ import { findRequirements, type Gate, omitOutbox, type Plan } from '../../model/
 import { qualifyTitle } from '../answer/after-fix.ts';
 import { printAssumptions } from '../answer/assumptions.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
-import type { Part, Topic } from '../answer/parts.ts';
-import { listUnmet } from '../answer/safe-if.ts';
+import type { Topic } from '../answer/form.ts';
+import type { Part } from '../answer/parts.ts';
+import { listUnmet } from '../sections/limits.ts';
 import { joinSentences, type Text, type Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
@@ -22,9 +23,12 @@ export interface MarkdownOptions {
   readonly full?: boolean;
 }
 
+/** The parts with a section of their own. */
+const sectionTopics: ReadonlySet<Topic> = new Set(['duplicates', 'size', 'why', 'decide', 'safe-if', 'assumed']);
+
 /** A plan as a design note in GitHub-flavoured Markdown. Ends with a line break. */
 export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
-  const answer = answerOf(plan, gate, full);
+  const answer = answerOf(plan, gate, full ? 'full' : 'note');
   const select = (...topics: readonly Topic[]): readonly Part[] =>
     answer.parts.filter(({ topic }) => topics.includes(topic));
   const render = (topic: Topic): readonly string[] => select(topic).flatMap(renderPart);
@@ -39,9 +43,13 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
       ...render('size'),
       ...renderList(select('size').length === 0 ? [] : calculateSizes(answer)),
     ]),
-    ...renderSection('Alternatives', [...render('trade-off'), ...renderAlternatives(answer)]),
+    ...renderSection('Alternatives', [...render('why'), ...renderAlternatives(answer)]),
+    ...renderSection('Open question', render('decide')),
     ...renderSection(qualifyTitle('Thresholds', plan, answer.plan), renderList(listThresholds(answer.plan))),
-    ...renderSection('Implementation', renderList(select('note', 'ignored').flatMap(labelItem))),
+    ...renderSection(
+      'Implementation',
+      renderList(answer.parts.filter(({ topic }) => !sectionTopics.has(topic)).flatMap(labelItem)),
+    ),
     ...renderSection('Assumptions', renderAssumptions(answer, full)),
     ...renderSection('Message flow', renderDiagram(subjects)),
     ...renderSection('Code review checklist', renderChecklist(subjects)),
@@ -62,7 +70,7 @@ const renderDetails = (plan: Plan, answer: FullAnswer, gate: Gate | undefined): 
     .map((section) => markdownSection({ ...section, reference: true }))
     .join('\n');
 
-/** The designs other than the two that the trade-off has weighed. */
+/** The designs other than the two that "Why" compares. */
 function renderAlternatives({ plan, key, rivalKey, comparison }: FullAnswer): readonly string[] {
   const weighed = plan.designs
     .filter((design) => design.key === key || design.key === rivalKey)

@@ -7,7 +7,7 @@ import { renderAnswer, renderNext } from './text.ts';
 
 /** The whole summary and its details, for a terminal or a log; ends with a line break. */
 export function renderFullText(plan: Plan, layout: Layout, gate?: Gate): string {
-  const answer = answerOf(plan, gate, true);
+  const answer = answerOf(plan, gate, 'full');
   const parts = [
     renderAnswer(answer, layout),
     ...listDetails(plan, answer, gate).map((section) => renderSection(section, layout)),

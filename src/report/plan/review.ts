@@ -48,7 +48,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
       'reasons',
       reasonsSection(fixed),
       alternativesSection(fixed, answer.comparison),
-      conditionsSection(fixed, answer.key),
+      conditionsSection(fixed, answer.key, answer.quotedLimits),
     ),
     ...describe(
       stated,

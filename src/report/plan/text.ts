@@ -1,29 +1,23 @@
 import type { Gate, Plan } from '../../model/index.ts';
+import { labelWidth } from '../answer/form.ts';
 import { answerOf } from '../answer/index.ts';
-import { describeNextStep } from '../answer/next.ts';
+import { describeNextStep, type Invocation } from '../answer/next.ts';
 import type { Answer, LabelledLine, Part, Statement } from '../answer/parts.ts';
-import { type Piece, piecesOf, type Text } from '../content.ts';
+import { piecesOf, type Text } from '../content.ts';
 import { renderTable } from '../text/table.ts';
-import { type Layout, onOneLine, wordsOf, wrapHanging } from '../text/wrap.ts';
+import { keepCode, type Layout, onOneLine, wordsOf, wrapHanging } from '../text/wrap.ts';
 
 const widestProse = 100;
 const indent = 2;
-/** The longest label and two spaces. */
-const labelWidth = 13;
 /** In fewer columns, a label has no column of its own. */
 const narrowestLabelled = 60;
 
-const renderProse = (text: Text, { width, color }: Layout, first: number, rest: number): string[] =>
-  wrapHanging(wordsOf(piecesOf(text), color), Math.min(width, widestProse), first, rest);
-
-/** A line break would end a pasted command, so one that fits on a line stays whole, as a number and its unit do. */
-export function renderNext(text: Text, { width, color }: Layout): string[] {
+function renderProse(text: Text, { width, color }: Layout, first: number, rest: number): string[] {
   const most = Math.min(width, widestProse);
-  const pieces = piecesOf(text).map((piece): Piece =>
-    piece.kind === 'code' && indent + piece.text.length < most ? { ...piece, kind: 'number' } : piece,
-  );
-  return wrapHanging(wordsOf(pieces, color), most, 0, indent);
+  return wrapHanging(wordsOf(keepCode(piecesOf(text), most - rest), color), most, first, rest);
 }
+
+export const renderNext = (text: Text, layout: Layout): string[] => renderProse(text, layout, 0, indent);
 
 function renderStatement({ mark, tone, sentences, steps = [] }: Statement, layout: Layout): string[] {
   const [first = [], ...rest] = sentences.map((sentence, index) =>
@@ -66,7 +60,7 @@ export function renderAnswer({ name, workload, parts }: Answer, layout: Layout):
 }
 
 /** The summary of a plan; ends with a line break. It has the same content at every width. */
-export function renderText(plan: Plan, layout: Layout, gate?: Gate, ownFlags: readonly string[] = []): string {
-  const next = renderNext([...describeNextStep(plan, ownFlags), '--full has the details.'], layout);
+export function renderText(plan: Plan, layout: Layout, gate?: Gate, invocation?: Invocation): string {
+  const next = renderNext(describeNextStep(plan, invocation), layout);
   return `${[...renderAnswer(answerOf(plan, gate), layout), '', ...next].join('\n')}\n`;
 }

@@ -25,7 +25,7 @@ const nameRebalances = ({ figures }: Plan, cause: string): string | undefined =>
 /** The causes as a summary names them. */
 const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>> = {
   producerRetry: 'producer retries',
-  upstreamResend: 'upstream resends',
+  upstreamResend: 'resends',
   outboxRelay: 'relay crashes',
   rebalance: 'rebalances',
   consumerCrash: 'consumer crashes',

@@ -1,5 +1,4 @@
 import {
-  type ComparedMachine,
   countShards,
   designOf,
   type DesignResources,
@@ -48,25 +47,21 @@ const goodEnough = 0.3;
 const joinRange = (low: Amount, high: Amount): readonly Inline[] =>
   amountText(low) === amountText(high) ? [high] : [low, '–', high];
 
-function describeIops({ profile }: Plan, iops: Amount, isInTable: boolean): readonly Inline[] {
+function describeIops({ profile }: Plan, iops: Amount): readonly Inline[] {
   const [low, high] = storeOf(profile).load?.ioRange ?? [1, 1];
-  if (Math.max(1 - low, high - 1) <= goodEnough)
-    return isInTable ? ['the IOPS above'] : [{ ...iops, value: Math.ceil(iops.value) }, ' IOPS'];
+  if (Math.max(1 - low, high - 1) <= goodEnough) return [{ ...iops, value: Math.ceil(iops.value) }, ' IOPS'];
   const scale = (factor: number): Amount => ({ value: Math.ceil(iops.value * factor), unit: '1', digits: 2 });
   return [...joinRange(scale(low), scale(high)), ' IOPS'];
 }
 
-function describeDatabase(
-  plan: Plan,
-  { iops: limit }: ComparedMachine,
-  isInTable: boolean,
-): readonly Inline[] | undefined {
+/** The IOPS and vCPUs of each database server, if they were estimated. */
+export function describeServerLoad(plan: Plan): readonly Text[] | undefined {
+  const { machine } = plan.provisioning;
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
-  if (low === undefined || high === undefined || iops === undefined) return undefined;
-  return [
-    printVcpus(low.value, high.value),
-    ...(limit === undefined ? [] : [' and ', ...describeIops(plan, iops, isInTable)]),
-  ];
+  if (machine === undefined || low === undefined || high === undefined || iops === undefined) return undefined;
+  const scope = holdsEffect(plan.profile) ? `, including ${nameEffect(plan)}` : '';
+  const vcpus = `${printVcpus(low.value, high.value)} at peak${scope}`;
+  return machine.iops === undefined ? [vcpus] : [describeIops(plan, iops), vcpus];
 }
 
 /** Only where draining needs more than the peak. */
@@ -76,28 +71,24 @@ export function describeDrain(plan: Plan): string | undefined {
   return isHigher ? `Draining a backlog takes ${printVcpus(drain.value)}.` : undefined;
 }
 
-function describeSpare({ provisioning: { spare } }: Plan): string {
-  if (spare === undefined) return '';
-  const bound = spare.isUpperBound
-    ? ' That is an upper bound, which contention on one table can put far out of reach.'
-    : '';
+/** What the user's database has left, and the rate at which that runs out. */
+export function describeSpare({ provisioning: { spare } }: Plan): readonly string[] {
+  if (spare === undefined) return [];
   const [resource, rate] = [resourceLabels[spare.resource], printSignificant(spare.maxThroughput, 'msg/s', 2)];
   const state =
     spare.fraction < 0
       ? `needs ${printPercent(1 - spare.fraction)} of its ${resource}`
       : `has ${printPercent(spare.fraction)} of its ${resource} to spare`;
-  return ` Your database ${state}, and reaches its limit at a mean of about ${rate}.${bound}`;
+  const bound = spare.isUpperBound
+    ? ' That is an upper bound, which contention on one table can put far out of reach.'
+    : '';
+  return [`Your database ${state}.`, `It reaches its limit at a mean of about ${rate}.${bound}`];
 }
 
-/**
- * The load at peak, if it was checked.
- * @param isInTable whether the comparison gives the IOPS
- */
-export function describeLoad(plan: Plan, isInTable = false): Text | undefined {
-  const { machine, isLoadChecked, designs } = plan.provisioning;
+/** The load at peak on a cache or a serverless table, if it was checked. */
+export function describeStoreLoad(plan: Plan): Text | undefined {
+  const { isLoadChecked, designs } = plan.provisioning;
   const perShard = countShards(plan.profile) === 1 ? '' : ' per shard';
-  const database = machine && describeDatabase(plan, machine, isInTable && perShard === '');
-  if (database !== undefined) return [...database, perShard, `.${describeSpare(plan)}`];
   const selected = designs.find((design) => design.selected);
   if (selected === undefined || !isLoadChecked) return undefined;
   const { commands, quota, item } = selected.utilization ?? {};
@@ -115,11 +106,10 @@ export function describeLoad(plan: Plan, isInTable = false): Text | undefined {
   return clauses.length === 0 ? undefined : `${clauses.join(' and ')}.`;
 }
 
-const nameEffect = ({ profile }: Plan): string =>
-  publishesOnly(profile) ? 'your own transactions' : 'your own writes';
+const nameEffect = ({ profile }: Plan): string => (publishesOnly(profile) ? 'your transactions' : 'your writes');
 
 /** What the load covers, as the start of a sentence. */
-export const introduceLoad = (plan: Plan): string =>
+const introduceLoad = (plan: Plan): string =>
   plan.provisioning.machine && holdsEffect(plan.profile) ? `At peak, with ${nameEffect(plan)}` : 'At peak';
 
 /** A design's batch and shards, where they differ from those of the selected design. */
@@ -139,15 +129,13 @@ export function labelResources(plan: Plan, design: DesignResources): string {
 }
 
 /** The second database, which has the outbox. */
-export function describeProducer(plan: Plan, withPrice = true): Text | undefined {
+export function describeProducer(plan: Plan): Text | undefined {
   const { outbox } = plan.provisioning;
   if (outbox?.vcpus === undefined || outbox.walPerSecond === undefined) return undefined;
   const count = (value: number): Amount => ({ value, unit: '1', digits: 2 });
   const iops: readonly Inline[] = outbox.iops === undefined ? [] : [', ', count(Math.ceil(outbox.iops)), ' IOPS'];
   const price =
-    outbox.usageMonthly === undefined || !withPrice
-      ? ''
-      : ` The outbox costs ${printCost(outbox.usageMonthly)} per month.`;
+    outbox.usageMonthly === undefined ? '' : ` The outbox costs ${printCost(outbox.usageMonthly)} per month.`;
   return [
     `${findOwner(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
     ...iops,

@@ -16,7 +16,7 @@ import { printCost } from './cost.ts';
 import {
   describeBasis,
   describeDrain,
-  describeLoad,
+  describeStoreLoad,
   describeProducer,
   labelResources,
   listUtilized,
@@ -69,7 +69,7 @@ function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Reso
 function describeUtilization(plan: Plan, design: DesignResources): Text {
   const { designs, resources } = listUtilized(plan);
   if (!designs.includes(design)) return `The write capacity of ${storeName(plan.profile)} was not checked.`;
-  if (plan.provisioning.machine === undefined) return ['At peak: ', describeLoad(plan) ?? ''].flat();
+  if (plan.provisioning.machine === undefined) return ['At peak: ', describeStoreLoad(plan) ?? ''].flat();
   // A database reads what its cache does not hold, so its memory is no limit.
   const limits = resources.filter((name) => name !== 'memory');
   const shares = limits.map((name) => `${resourceLabels[name]} ${printUtilization(design, name)}`);

@@ -1,7 +1,9 @@
 import {
-  describeGains,
   type DesignComparison,
+  designFigure,
   designOf,
+  findKeyTable,
+  hasTable,
   findRequirements,
   haveSameTables,
   isSimpler,
@@ -12,10 +14,10 @@ import {
   type Plan,
   type QueueAlternative,
 } from '../../model/index.ts';
-import { findOwner, lowerFirst, sentenceCase } from '../../model/inputs.ts';
+import { findOwner, joinWords, lowerFirst, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { listOtherLimits, listUnmet } from '../answer/safe-if.ts';
-import { nameRival } from '../answer/trade-off.ts';
+import { listGains, nameInProse } from '../answer/why.ts';
+import { listOtherLimits, listUnmet } from './limits.ts';
 import type { ListItem, Section, Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
@@ -52,8 +54,10 @@ function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignV
   if (recommended === undefined) return '';
   const lost = designOf(verdict);
   const row = rows.find(({ design, isFixed }) => haveSameTables(design, lost) && isFixed === recommended.isFixed);
-  const gains = row ? describeGains(recommended, row, load) : isSimpler(recommended.design, lost) && 'is simpler';
-  const name = advised === recommended ? 'the recommended design' : nameRival(recommended);
+  const gains = row
+    ? joinWords(listGains(recommended, row, load))
+    : isSimpler(recommended.design, lost) && 'is simpler';
+  const name = advised === recommended ? 'the recommended design' : nameInProse(recommended);
   return gains ? ` ${sentenceCase(name)} ${gains}.` : '';
 }
 
@@ -64,9 +68,14 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
   // The comparison can have the design at another window or interval.
   const row = comparison.rows.find((each) => each.design === design && each.values && !each.isShortened);
   const { size, writes } = row?.figures ?? measureDesign(plan, design);
+  const lostOnSize =
+    rejection?.figure === designFigure(design, 'bytes') &&
+    rejection.limit === undefined &&
+    findKeyTable(design) &&
+    !hasTable(design, 'claims');
   // The model compares peak rows, which would contradict the rows in the summary.
   const reason =
-    isCorrect && rejected.startsWith('Stores ') && size && writes
+    isCorrect && lostOnSize && size && writes
       ? [
           'Stores ',
           printHeadline(size),
@@ -115,7 +124,7 @@ export const alternativesSection = (plan: Plan, comparison: DesignComparison): S
   sectionOf('Alternatives', listOf(undefined, listAlternatives(plan, comparison)));
 
 /** What the design with this key rests on, beyond the limits in the summary. */
-export function conditionsSection(plan: Plan, key: string): Section | undefined {
+export function conditionsSection(plan: Plan, key: string, quoted: readonly string[]): Section | undefined {
   const fill = (text: string): ListItem => toItem(templateText(text, plan));
   // A condition that is its own limit is printed as that.
   const open = findRequirements(plan, key).filter(
@@ -131,7 +140,7 @@ export function conditionsSection(plan: Plan, key: string): Section | undefined 
       'To verify in a code review',
       open.map(({ text }) => fill(text)),
     ),
-    ...listOf('Other limits', listOtherLimits(plan, key).map(toItem)),
+    ...listOf('Other limits', listOtherLimits(plan, key, quoted).map(toItem)),
     ...listOf('Remaining risks', isRecommended ? plan.recommendation.uncovered.map(fill) : []),
   ]);
 }

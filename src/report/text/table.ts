@@ -8,8 +8,6 @@ const gap = 2;
 /** A row's label may stand above its numbers when its column would be wider than this. */
 const narrowestLabel = 14;
 const narrowestProse = 24;
-/** A terse cell, such as `any after 7 d`, should not take a line for each word. */
-const narrowestTerse = 13;
 
 type Words = readonly Word[];
 
@@ -43,7 +41,7 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
     };
     return renderTable(narrower, { width, color }, indent, title);
   }
-  const columns = fitColumns(table, heads, rows, width - indent);
+  const columns = fitColumns(table, heads, rows, width - indent, title !== undefined);
   if (columns === undefined) {
     const head = title === undefined ? [] : [color.bold(title)];
     return [...head, ...rows.flatMap((row) => stacked(row, printed.heads, width, indent, title === undefined ? 2 : 4))];
@@ -55,7 +53,7 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
     return [[label], [[], ...cells]];
   });
   const head = heads.every((words) => words.length === 0) ? [] : [heads];
-  return draw([...head, ...body], columns).map((line) => (' '.repeat(indent) + line).trimEnd());
+  return draw([...head, ...body], columns, title !== undefined).map((line) => (' '.repeat(indent) + line).trimEnd());
 }
 
 const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
@@ -66,8 +64,11 @@ const setIn: Words = [{ shown: ' ', width: 1 }];
 const painted = (text: string, paint: ChalkInstance): Words =>
   wordsOf([{ kind: 'words', text }], paint).map(({ shown, width }) => ({ shown: paint(shown), width }));
 
-/** Rows in columns without borders; a row of one cell runs across all columns. */
-function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColumn[]): string[] {
+/**
+ * Rows in columns without borders; a row of one cell runs across all columns.
+ * @param isTitled whether the first row has a title, which stays next to the rows if a head takes two lines
+ */
+function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColumn[], isTitled: boolean): string[] {
   const drawing = new Drawing({
     chars: borderless,
     // The library would paint heads and borders red and grey, in a pipe too.
@@ -79,7 +80,10 @@ function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColum
   const across = sum(columns.map(({ width }) => width)) + columns.length - 1;
   for (const row of rows) {
     if (row.length > 1) {
-      drawing.push(columns.map(({ width }, index) => linesOf(row[index] ?? [], width).join('\n')));
+      const vAlign = isTitled && row === rows[0] ? 'bottom' : 'top';
+      drawing.push(
+        columns.map(({ width }, index) => ({ content: linesOf(row[index] ?? [], width).join('\n'), vAlign })),
+      );
       continue;
     }
     const [words = []] = row;
@@ -140,15 +144,13 @@ function fitColumns(
   heads: readonly Words[],
   rows: readonly (readonly Words[])[],
   width: number,
+  isTitled: boolean,
 ): FittedColumn[] | undefined {
-  const sizes = table.columns.map(({ align, prose = false, terse }, index) => {
+  const sizes = table.columns.map(({ align, prose = false }, index) => {
     const cells = rows.map((row) => row[index] ?? []);
     const head = heads[index] ?? [];
     const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
-    const unbreakable =
-      prose && !terse
-        ? Math.min(natural, narrowestProse)
-        : Math.max(terse ? Math.min(natural, narrowestTerse) : 0, longest(head), ...cells.map(longest));
+    const unbreakable = prose ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
     const narrowest = index === 0 && isLabelled(table) ? Math.min(narrowestLabel, natural) : unbreakable;
     return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
   });
@@ -164,6 +166,8 @@ function fitColumns(
   for (const goal of ['body', 'natural'] as const) {
     const lack = (size: (typeof sizes)[number]): number => Math.max(0, size[goal] - size.narrowest);
     const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => lack(one) - lack(other));
+    // Once a head takes two lines, wider columns save nothing.
+    if (goal === 'natural' && isTitled && sum(wrapping.map(lack)) > spare) break;
     for (const [at, size] of wrapping.entries()) {
       const added = Math.min(lack(size), Math.floor(spare / (wrapping.length - at)));
       size.narrowest += added;

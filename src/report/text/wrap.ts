@@ -41,8 +41,8 @@ export interface Word {
   readonly width: number;
 }
 
-/** A duration that is part of the words stays on one line too. */
-const spaces = /((?!(?<=\d) (?:ms|s|min|h|d)\b)\s+)/;
+/** A duration, size or load that is part of the words stays on one line too. */
+const spaces = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b)\s+)/;
 
 /** Words, with the spaces between them at odd indexes. A line break in a quoted argument would become part of it. */
 function splitAtSpaces(text: string, separator: RegExp): readonly string[] {
@@ -57,8 +57,8 @@ function splitAtSpaces(text: string, separator: RegExp): readonly string[] {
 }
 
 /** The words of a text. A number stays with its unit, and emphasis is painted. */
-export function wordsOf(pieces: readonly Piece[], color: ChalkInstance): Word[] {
-  const tones = { good: color.green, info: color.cyan, warning: color.yellow, failure: color.red } as const;
+export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[] {
+  const tones = color && { good: color.green, info: color.cyan, warning: color.yellow, failure: color.red };
   const words: Word[] = [];
   let open = false;
   const add = (text: string, shown: string): void => {
@@ -69,7 +69,7 @@ export function wordsOf(pieces: readonly Piece[], color: ChalkInstance): Word[] 
     open = true;
   };
   for (const { kind, text, tone } of pieces) {
-    const paint = tone === undefined ? color.bold : tones[tone];
+    const paint = (tone === undefined ? color?.bold : tones?.[tone]) ?? String;
     if (kind === 'number') {
       add(onOneLine(text), onOneLine(text));
       continue;
@@ -81,6 +81,10 @@ export function wordsOf(pieces: readonly Piece[], color: ChalkInstance): Word[] 
   }
   return words;
 }
+
+/** A line break would end a pasted command, so code that fits on a line stays whole, as a number and its unit do. */
+export const keepCode = (pieces: readonly Piece[], width: number): readonly Piece[] =>
+  pieces.map((piece) => (piece.kind === 'code' && piece.text.length < width ? { ...piece, kind: 'number' } : piece));
 
 /** The lines of some words; a word that is wider than `width` has a line of its own. */
 export function linesOf(words: readonly Word[], width: number, firstWidth: number = width): string[] {

@@ -93,13 +93,17 @@ describe('the planner chooses', () => {
 
 test('the summary gives one size for a table with a TTL', async () => {
   const { text } = await run('plan --source sqs --database dynamodb --throughput 50/s');
-  expect(text.match(/[\d.]+ GB/g)).toHaveLength(1);
+  // The question has the size for another window.
+  expect(text.replace(/Decide .*? --redrive \w+/s, '').match(/[\d.]+ GB/g)).toHaveLength(1);
   expect(text).not.toMatch(/[!✗]/);
 });
 
-test('the summary gives the peak and the disk in one line', async () => {
+test('the summary says what a much larger disk is for, and the full report derives it', async () => {
   expect((await run('plan --preset payments-ledger')).text).toContain(
-    'Provision 3.34 GB of disk: 2.78 GB after 2 h of outage, plus 20%.',
+    'Provision 3.34 GB of disk (sized for 2 h of outage)',
+  );
+  expect((await run('plan --preset payments-ledger --full')).text).toContain(
+    'Provision 3.34 GB of disk (2.78 GB after 2 h of outage, plus 20%)',
   );
 });
 
@@ -341,9 +345,9 @@ describe('below the worst problem', () => {
     expect(text).not.toContain('maxmemory-policy');
   });
 
-  test('a heavy load is given, and a light one is not', async () => {
+  test('the load is given, whether it is light or heavy', async () => {
     const hasLoad = async (rate: string) => (await run(`plan ${worst} --throughput ${rate}`)).text.includes('vCPU');
-    expect([await hasLoad('200/s'), await hasLoad('4000/s')]).toEqual([false, true]);
+    expect([await hasLoad('200/s'), await hasLoad('4000/s')]).toEqual([true, true]);
   });
 });
 

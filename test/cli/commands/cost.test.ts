@@ -5,7 +5,7 @@ import { run } from './priced-profiles.ts';
 
 test.each([
   ['plan week.yaml --full', /\nCost\n[^]*Storage +324 GiB-months +\$1 +\$324/],
-  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb', /list\s+prices/],
+  ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list\s+prices/],
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2026-07/],
   ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+\$[\d.]+\s+to/],
   ['explain cost.monthly week.yaml', /\$1\.00 +price per GiB-month \(team.prices\.yaml\)/],

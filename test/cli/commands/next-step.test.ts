@@ -23,7 +23,9 @@ const omit = (args: readonly string[], names: readonly (string | undefined)[]): 
 /** Does what each summary says, until it gets code or there is no next step. Returns the last output. */
 async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Promise<string> {
   const { code, stdout, stderr } = await runInMemory(['plan', ...args], { cwd });
-  const next = /^Next: (.*)\.\s+--full/ms.exec(stdout)?.[1]?.replaceAll(/\n */g, ' ');
+  const next = /^Next: (.*?)(?:\.|\. --full has the details\.| \(--full has the details\))? $/s.exec(
+    stdout.split('\n\n').at(-1)?.replaceAll(/\n */g, ' ') ?? '',
+  )?.[1];
   const trace = `plan ${args.join(' ')}\n${stdout}${stderr}`;
   expect(code, trace).toBeLessThan(2);
   expect(stepsLeft, trace).toBeGreaterThan(0);
@@ -40,7 +42,7 @@ async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Pro
   if (next.startsWith('dedup-planner ')) {
     const command = next.includes('the same arguments')
       ? ['ddl', ...omit(args, next.match(/--[\w-]+/g) ?? [])]
-      : splitAsShell(next, cwd);
+      : splitAsShell(next.replace('dedup-planner ', ''), cwd);
     const printed = await runInMemory(command, { cwd });
     expect(printed.code, trace + printed.stderr).toBe(0);
     expect(printed.stdout, trace).toMatch(/key|offset/i);
@@ -116,5 +118,14 @@ describe('every next step runs as printed', () => {
 
 test('prices can decide the design, so ddl gets them too', async () => {
   const { stdout } = await runInMemory(['plan', 'my service.yaml', '--cost', 'aws'], { cwd: folderWith(files) });
-  expect(stdout).toContain('Next: dedup-planner ddl with the same arguments.');
+  expect(stdout).toContain("Next: dedup-planner ddl 'my service.yaml' --cost aws (");
 });
+
+test.each(['--work-time 5ms', '--visibility-timeout=9s', '--set design=inbox', '--window 1h --window 9d'])(
+  'the command for ddl does not lose %s',
+  async (flags) => {
+    const { stdout } = await runInMemory(['plan', '--preset', 'payments-ledger-queue', ...flags.split(' ')]);
+    const value = flags.split(/[ =]/).at(-1) ?? '';
+    expect(stdout.split('\n\n').at(-1)).toMatch(new RegExp(`ddl (?:with the same arguments|.*${value})`));
+  },
+);

@@ -99,7 +99,7 @@ describe('size', () => {
     });
     expect(problemsOf(planned)).toContain('outbox.disk-fills-first');
     expect(valueOf(planned, 'outbox.timeToFull')).toBeLessThan(3 * 86_400);
-    expect(renderText(planned)).toMatch(/outbox: 60,480,000 rows/);
+    expect(renderText(planned)).toMatch(/Outbox +60,480,000 rows/);
   });
 });
 

@@ -28,5 +28,5 @@ test('every source is a commit of a repository or a web address', () => {
 
 test('shards of a capacity tier are named in that order', async () => {
   const argv = 'plan --source queue --throughput 2500/s --window 20d --cost gcp-memorystore-basic'.split(' ');
-  expect((await runInMemory(argv)).stdout.replaceAll(/\s+/g, ' ')).toMatch(/for \d+ shards of capacity tier M5 /);
+  expect((await runInMemory(argv)).stdout.replaceAll(/\s+/g, ' ')).toMatch(/for \d+ shards of capacity tier M5\b/);
 });

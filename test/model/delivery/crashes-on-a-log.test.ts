@@ -26,7 +26,7 @@ test.each<[Given, number[]]>([
 
 test('the summary says which rebalances it takes for crashes', () => {
   const rebalances = { 'rebalance-rate': '10/day' };
-  expect(renderText(planWith(rebalances))).toContain('Consumers do not commit before a rebalance (--crash-rate)');
+  expect(renderText(planWith(rebalances))).toContain('A rebalance repeats as many messages as a crash (--crash-rate)');
   expect(renderText(planWith({ ...rebalances, 'crash-rate': '1/day' }))).toContain('The other rebalances are graceful');
 });
 

@@ -49,7 +49,7 @@ describe.each(withoutPeriod)('%s', (database) => {
   test('is asked for the period in the summary', async () => {
     const summary = await summarize(`--database ${database}`);
     expect(summary).toContain('must retain the key for 4 d');
-    expect(summary).toContain('State the period (--provider-window)');
+    expect(summary).toMatch(/Decide How long does the provider retain a key\? .*: --provider-window 4d/);
     expect(summary).toContain('You reconcile');
   });
 

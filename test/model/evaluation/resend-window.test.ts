@@ -33,7 +33,9 @@ describe('the short dedup window', () => {
     // 10 min of resends and a relay outage of 1 h.
     expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^6 h covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('resends and relay outages delay a duplicate by at most 6 h (--resend-delay)');
+    expect(summarize(plan)).toContain(
+      'resends and relay outages delay a duplicate by at most 6 h, which is a guess (--resend-delay)',
+    );
     expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
   });
@@ -59,8 +61,8 @@ describe('the short dedup window', () => {
 
 describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
-    expect(summarize(ledger())).toContain(
-      'Keep keys for 12 min (--resend-window), which covers a resend after 10 min with a margin.',
+    expect(summarize(ledger())).toMatch(
+      /Delete ids after 12 min.* comes within 12 min, which is the preset's 10 min plus a margin/,
     );
     expect(judgeWindow(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
     expect(summarize(ledger())).not.toContain('for 7 d');
@@ -127,7 +129,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(plan.figures.get('narrowCheck.rows')?.value).toBeCloseTo(2000 * 13_680);
     expect(plan.figures.get('narrowCheck.backlogRows')?.value).toBe(14_400_000);
     expect(plan.figures.get('narrowCheck.deletesPerSecond')?.value).toBe(0);
-    expect(summarize(plan)).toContain('Keep keys for 3 h 48 min');
+    expect(summarize(plan)).toContain('Let ids expire after 3 h 48 min');
     expect(judgeWindow(plan)).toContain(
       '✓ 3 h 48 min covers an upstream resend plus a consumer outage and its drain (3 h 10 min)',
     );

@@ -76,7 +76,7 @@ test.each([
   ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /✓.*batch's oldest event/, /! /],
   [
     '--source kafka --database snowflake --window 1h',
-    /resends after 1 h.*reset=none or earliest/,
+    /resend comes within 1 h.*reset=none or earliest/,
     /oldest event alone/,
   ],
   ['--window 10s', /Keys last 10 s/, /or earliest|as you stated/],

@@ -120,7 +120,7 @@ test('counts grow only with the throughput, and only when they must', () => {
 
 test.each([
   ['payments-ledger-queue', /From the preset: [^.]*(?:\.\d[^.]*)?ids are time-ordered/],
-  ['payments-ledger', /From the preset: [^.]*callers resend for up to 10 min \(--resend-delay\)/],
+  ['payments-ledger', /the preset's 10 min plus a margin \(--resend-delay\)/],
   ['kafka-to-postgres --throughput 5000/s', /a backlog drains at 25,000 msg\/s; consumers are down for up to 4 h/],
   ['notifications --throughput 3000/s', /The preset takes 3,000 msg\/s as the provider's rate limit/],
   ['pubsub-to-payment-api --throughput 95/s', /From the preset: .*a backlog drains at 100 msg\/s/],

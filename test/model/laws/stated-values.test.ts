@@ -130,7 +130,7 @@ test('a window that no cache can lengthen gets one fix', async () => {
   );
   expect(text).toContain('Limit replays (--replay) to 1 d.');
   expect(text).not.toMatch(/(?:shorten|lengthen) the window|3\.69 TB/i);
-  expect(text).toContain('That is for one instance that carries all the traffic (--instances).');
+  expect(text).toContain('with one instance (--instances).');
 });
 
 const six = {
@@ -198,6 +198,6 @@ test.each([
 
 test.each(['rabbitmq', 'sqs', 'kafka'])('inserts from %s are told that a unique key needs no inbox', async (source) => {
   const line = `plan --source ${source} --database postgres --effect insert --throughput 1400/s`;
-  expect((await print(line)).text).toContain('you need no inbox (--design unique-key)');
+  expect((await print(line)).text).toContain('you need no dedup table: --design unique-key');
   expect((await print(`${line} --design unique-key`)).text).toContain('✓ Your design (unique key on the inserted row)');
 });

@@ -28,11 +28,9 @@ test("at-least-once as a flag is not taken for a provider's key that 0.4.0 saved
 });
 
 test('stored offsets alone miss the sum of the retries and the resends', () => {
-  const text = renderText(planOf({ ...kafka, retryRate: '0.1%', 'producer.upstreamRetryRate': '0.2%' }), {
-    width: 120,
-  });
-  const missed = /stored offsets alone .* ([\d,]+)\/day/.exec(text)?.[1]?.replaceAll(',', '');
-  expect(Number(missed)).toBeCloseTo(350 * 86_400 * 0.003);
+  const { comparison } = summarize(planOf({ ...kafka, retryRate: '0.1%', 'producer.upstreamRetryRate': '0.2%' }));
+  const { misses = [] } = comparison.find(({ name }) => name === 'stored offsets alone') ?? {};
+  expect(misses.reduce((sum, { perDay = 0 }) => sum + perDay, 0)).toBeCloseTo(350 * 86_400 * 0.003);
 });
 
 test.each([

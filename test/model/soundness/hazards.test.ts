@@ -5,7 +5,7 @@ import { once } from '../../../src/model/evaluation/once.ts';
 import { replan } from '../../../src/page/replan.ts';
 import { loadProfile as load, noSources } from '../../../src/profile/index.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { listOtherLimits } from '../../../src/report/answer/safe-if.ts';
+import { listOtherLimits } from '../../../src/report/sections/limits.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
@@ -130,7 +130,10 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
     const faults = listPlanted(name).flatMap(({ given, edit }) => {
       const { [path]: _, ...silent } = { ...given, ...edit };
       const planned = planOf(silent);
-      const limits = [readSafeIf(planned), ...listOtherLimits(planned, planned.verdict.key).map(plainText)].join(' ');
+      const limits = [
+        readSafeIf(planned),
+        ...listOtherLimits(planned, planned.verdict.key, answerOf(planned).quotedLimits).map(plainText),
+      ].join(' ');
       const isOpen = planned.verdict.requirements.some(
         ({ state, inputs }) => state === 'open' && inputs.includes(path),
       );

@@ -14,7 +14,7 @@ import { drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
 
-/** What a reader of "Configure" would state. */
+/** What a reader of "Safe if" would state. */
 const settings: Readonly<Record<string, readonly Values[]>> = {
   'auto.offset.reset=none': [{ 'consumer.offsetReset': 'none' }],
   'auto.offset.reset=none or earliest': [{ 'consumer.offsetReset': 'none' }, { 'consumer.offsetReset': 'earliest' }],

@@ -1,10 +1,8 @@
-import { renderText } from '../../../src/index.ts';
-import { assessDesignIn, isKept, listObjections } from '../../../src/model/index.ts';
+import { assessDesignIn, isKept, listObjections, usesOutbox } from '../../../src/model/index.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { listOtherLimits, summarizeLimits } from '../../../src/report/answer/safe-if.ts';
 import { plainText } from '../../../src/report/content.ts';
-import { listSystemLimits } from '../../report/plan/length.ts';
+import { listOtherLimits } from '../../../src/report/sections/limits.ts';
 import { planFully, type Property } from './properties.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
@@ -30,8 +28,8 @@ const agrees: Property = ({ planned }) => {
       (part) =>
         part.topic === 'safe-if' &&
         part.kind === 'line' &&
-        part.sentences.length > 3 + listSystemLimits(renderText(planned), planned).length,
-    ) && 'over three limits besides those of the systems',
+        part.sentences.length > (usesOutbox(planned.profile) ? 5 : 4),
+    ) && 'more conditions than the form has',
     ...verdict.requirements.map(
       ({ id, state, rule }) => state === 'broken' && rule === undefined && `${id} has no finding`,
     ),
@@ -50,8 +48,11 @@ const deletionIsNamed: Property = ({ planned, given }) => {
     .map((path) => {
       const { [path]: _, ...rest } = given;
       const after = planFully(rest);
-      const { key } = after.verdict;
-      const isNamed = [...summarizeLimits(after, key).sentences, ...listOtherLimits(after, key)].some((text) =>
+      const { parts, quotedLimits } = answerOf(after, undefined, 'full');
+      const conditions = parts.flatMap((part) =>
+        part.topic === 'safe-if' && part.kind === 'line' ? part.sentences : [],
+      );
+      const isNamed = [...conditions, ...listOtherLimits(after, after.verdict.key, quotedLimits)].some((text) =>
         plainText(text).includes(nameFlagOrKey(path, after.profile)),
       );
       // Another design may not depend on that input at all.

@@ -40,18 +40,18 @@ test('keys in Redis need memory for the peak', () => {
 
 // 1,500/s × 12 min × 1.1, then 500/s × 10 d, × 2 d × 1.25, and 1,500/s × 3 h, each at 200 B.
 test.each([
-  ['kafka --peak 3x --design stored-offsets --window 12min', 'disk: 238 MB at peak'],
-  ['sqs --design inbox-table --window 7d --set horizons.outage=3d', 'disk: 86.4 GB after 3 d of outage'],
-  ['rabbitmq --design inbox-table --window 2d --peak 3x', 'disk: 21.6 GB on busy days'],
+  ['kafka --peak 3x --design stored-offsets --window 12min', 'disk (238 MB at peak'],
+  ['sqs --design inbox-table --window 7d --set horizons.outage=3d', 'disk (86.4 GB after 3 d of outage'],
+  ['rabbitmq --design inbox-table --window 2d --peak 3x', 'disk (21.6 GB on busy days'],
   [
     'rabbitmq --design inbox-table --window 2h --peak 3x --set horizons.outage=1h',
     '3.24 GB after 1 h of outage at peak',
   ],
-])('the summary names what the disk is for: %s', async (flags, words) => {
+])('the full report names what the disk is for: %s', async (flags, words) => {
   const { stdout } = await runInMemory(
-    `plan --database postgres --throughput 500/s --row-size 200B --source ${flags}`.split(' '),
+    `plan --full --database postgres --throughput 500/s --row-size 200B --source ${flags}`.split(' '),
   );
-  expect(stdout).toContain(words);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(words);
 });
 
 test('a backlog does not multiply the fixed overhead of a small table', () => {

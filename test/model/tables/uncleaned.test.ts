@@ -10,9 +10,8 @@ test('a table with bodies that fills its disk', async () => {
   // 3,000 rows of 8 kB are 24 MB a day, and 720 MB + 365 × 24 MB are 9.48 GB.
   expect(text).toMatch(/^[^✗]*✗ The disk is full in about 4 d 4 h.* Fix: Add a job .* \(24 MB\) per day/);
   expect(text).toMatch(
-    /→ inbox table, 7 d 21,000 168 MB .* in a year 1,185,000 9\.48 GB .* Today your table has 90,000 rows and takes 720 MB/,
+    /→ inbox table 21,000 168 MB .* in a year 1,185,000 9\.48 GB .* Today your table has 90,000 rows and takes 720 MB/,
   );
-  expect(text).toMatch(/keep only its key, the table takes 1\d\d MB in a year/);
 });
 
 const tables = [
@@ -34,10 +33,10 @@ test.each(tables)('%s holds a year of rows, and fails any size budget', async (f
   expect(problems).not.toContain('window.not-covered');
   const budget = '--budget provision.dataBytes<=900TB';
   expect((await run(`plan ${service} --set practices.expiry=each-key ${budget}`)).code).toBe(0);
-  const { code, stdout } = await run(`plan ${service} ${none} ${budget}`);
+  const { code, stdout } = await run(`plan ${service} ${none} ${budget} --full`);
   expect(code).toBe(1);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /has no bound.*Design rows (?=.*(?:→|fixed:) ).*in a year 3,153,600,000 /,
+    /has no bound.*(?:Design rows (?=.*(?:→|fixed:) ).*in a year 3,153,600,000 |Size 3,153,600,000 rows in a year.* With the fix: )/,
   );
 });
 

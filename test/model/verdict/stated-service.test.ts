@@ -95,7 +95,7 @@ it.each([
     '!',
     'replays all retained records',
   ],
-  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'Configure auto.offset.reset=none, isolation'],
+  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'You set auto.offset.reset=none and isolation'],
   [`${kafka} --set producer.idempotent=false`, '✓', 'the design removes the resulting duplicates'],
   [`${uncleaned} --set inbox.freeDisk=100GB`, '✓', 'needs no cleanup'],
   [`${uncleaned} --set inbox.freeDisk=300MB`, '✗', 'never cleaned'],

@@ -59,7 +59,7 @@ it("takes a sender's limit for a manual resend as an assumption, and counts noth
 it('gives the limit of an unknown delay, until the delay is stated', async () => {
   const line = '--source rabbitmq --database stripe --throughput 1/s --set source.deliveries=5';
   expect(await run(line)).toMatch(
-    /✓ .* Safe if .* No duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
+    /✓ .* Safe if No duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
   );
   expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('--redrive');
 });
@@ -78,7 +78,7 @@ describe('stated partitions', () => {
   });
 
   it('give the rate that a partition needs if the processing time is unknown', async () => {
-    expect(await run(line)).toContain('You can process 33.3 msg/s per partition (--processing-time).');
+    expect(await run(`${line} --full`)).toContain('You can process 33.3 msg/s per partition (--processing-time).');
   });
 });
 
@@ -86,14 +86,20 @@ describe('a stated window', () => {
   const offsets = `${kafka} --throughput 2000/s --design stored-offsets`;
 
   it('is that of the dedup table if --window is given for stored offsets', async () => {
-    expect(await run(`${offsets} --window 24h`)).toContain('Keep keys for 1 d, as you stated.');
+    expect(await run(`${offsets} --window 24h`)).toContain('Delete ids after 1 d,');
     expect(await run(`${offsets} --window 24h`, 'ddl')).toContain('86400');
     expect(await run(`${offsets} --window 5min --set producer.upstreamHorizon=1h`)).toMatch(/^[^✓]*✗[^✓]*$/);
   });
 
   it.each([
-    [`${offsets} --set inbox.window=24h`, 'Your window of 1 d applies only to an inbox'],
-    [`${kafka} --throughput 2000/s --window 1h`, 'Your window of 1 h applies only to an inbox'],
+    [
+      `${offsets} --set inbox.window=24h`,
+      'your window of 1 d, an inbox misses replays of up to 7 d. Offsets catch those',
+    ],
+    [
+      `${kafka} --throughput 2000/s --window 1h`,
+      'your window of 1 h, an inbox misses replays of up to 7 d. Offsets catch those',
+    ],
     [`${kafka} --throughput 10/s --effect absolute --window 1h`, 'this design has no inbox table'],
   ])('is said not to apply in %s', async (line, words) => {
     expect(await run(line)).toContain(words);
@@ -173,7 +179,7 @@ describe('an input of a design that is not built', () => {
   it('is used if the summary compares that design', async () => {
     const text = await run(`${kafka} --throughput 10/s --effect absolute --row-size 200B`);
     // 10 msg/s × 7 d × 200 B
-    expect(text).toContain('inbox table, 7 d 6,048,000 1.21 GB');
+    expect(text).toContain('inbox table 6,048,000 1.21 GB');
     expect(text).not.toContain('Ignored');
   });
 });

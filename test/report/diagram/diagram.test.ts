@@ -65,7 +65,7 @@ describe('the message flow', () => {
 
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
   const { text } = regions(ledger({ 'inbox.window': '1 d' })).answer;
-  expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/inbox table[^<]*older replays/);
+  expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your window of 1 d, an inbox misses replays/);
 });
 
 it('lists each condition of the reviewed and the recommended design as one task', () => {

@@ -85,17 +85,23 @@ describe.each([
   it('has columns of duplicates that add up', () => {
     const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
     const cells = rows.map((row) =>
-      (row.replace(/\(.*\)/, '').match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))),
+      (row.replaceAll(/\(.*?\)|step \d/g, '').match(/\d[\d,.]*/g) ?? []).map((cell) =>
+        Number(cell.replaceAll(',', '')),
+      ),
     );
     const [mean = 0, worst = 0] = cells.pop() ?? [];
     expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
     expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
   });
 
-  it('names no rule but one to accept, and at most three assumptions', () => {
+  it('names no rule but one to accept, and at most two assumptions', () => {
     const rest = text.replace(/list\s+\S+\s+under\s+accept/, '');
     expect(planned.findings.filter(({ rule }) => rest.includes(rule))).toEqual([]);
-    expect(lineOf(yaml, 'Assumed')?.match(/\)\./g)?.length ?? 0).toBeLessThanOrEqual(3);
+    expect(
+      lineOf(yaml, 'Assumed')
+        ?.replace(/From the preset.*/, '')
+        .match(/\)\./g)?.length ?? 0,
+    ).toBeLessThanOrEqual(2);
   });
 
   it.each([50, 120])('has the same sentences in %d columns', (width) => {
@@ -132,40 +138,40 @@ describe('the summary', () => {
   it('shows the published numbers of the worked example', () => {
     const text = prose('extends: payments-ledger');
     expect(text).toContain(
-      'producer retries 86,400 86,400 rebalances 100,000 200,000 total (0.11% of messages) 186,400',
+      'rebalances 100,000 200,000 step 1 producer retries 86,400 86,400 step 3 total (0.11% of messages) 186,400',
     );
-    expect(text).toContain('stored offsets alone 24 2.88 kB 330 86,400/day');
-    expect(text).toContain('inbox table, 7 d 1,209,600,000 145 GB');
+    expect(text).toContain('stored offsets alone 24 2.88 kB 330 all none');
+    expect(text).toContain('inbox table 1,209,600,000 145 GB');
   });
 
   it('sizes the six inputs with an assumed resend delay', () => {
     const text = prose(sixInputs);
     // 2,000 msg/s × 6 h, and that × 1.1 until the next cleanup × 120 B
     expect(text).toContain(
-      'stored offsets alone 1/partition 120 B/row 2,000 86,400/day → offsets + dedup table, 6 h 43,200,000 5.7 GB',
+      'stored offsets alone 1/partition 120 B/row 2,000 all none → offsets + dedup table 43,200,000 5.7 GB 6,000 all 6 h',
     );
-    expect(text).toContain('total (0.11% of messages) 186,400 286,400 plus upstream resends');
-    expect(text).toContain('Callers stop resending within 6 h (--resend-delay)');
+    expect(text).toContain('total (0.11% of messages) 186,400 286,400 (without resends)');
+    expect(text).toContain("A resend keeps the event's id, and comes within 6 h");
   });
 
   it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
     for (const window of ['7 d', '1 h']) {
       const text = prose(sixInputs.replace('2000/s', rate).replace('7 d', window));
-      expect(text).toMatch(/producer retries [\d,]+ [\d,]+ rebalances/);
+      expect(text).toMatch(/^(?=.*producer retries [\d,]+ [\d,]+ step).*rebalances [\d,]+ [\d,]+ step 1/);
       expect(/rows size writes\/s .*/.exec(text)?.[0]).toMatch(/offsets.*inbox|inbox.*offsets/);
     }
   });
 
-  it('needs 21 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(21);
+  it('needs 23 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(23);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
-    expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml.');
+    expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml (--full');
   });
 
   it('gives the batch as a step, and its reason in the full report', () => {
     // 48 partitions ÷ (3 ms + 0.2 ms)
-    expect(prose(kafka)).toContain('4. Commit 50 messages per transaction. Duplicates');
+    expect(prose(kafka)).toContain('3. Commit 50 messages per transaction. 4. Enable');
     expect(unwrap(renderFullText(ofYaml(kafka), { width: 80, color: new Chalk({ level: 0 }) }))).toContain(
       '50 messages per transaction. Without a batch, 48 partitions can commit only 15,000',
     );
@@ -194,9 +200,9 @@ describe('the summary', () => {
   });
 
   it("labels the user's design and the recommended one", () => {
-    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys, .* → claims, /);
+    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys .* → claims /);
     expect(prose('extends: service-bus-to-sql\ninbox: {small: {bytes: 1 GB}}')).toMatch(
-      /→ inbox table, .* partitioned inbox, /,
+      /→ inbox table .* partitioned inbox \d/,
     );
   });
 
@@ -205,18 +211,18 @@ describe('the summary', () => {
       expect(prose(`extends: ${preset}`)).not.toMatch(/stored offsets|offsets \+/i);
   });
 
-  it('gives the outbox a row of its own, and names the handlers', () => {
+  it('gives the outbox a line of its own, and names the handlers', () => {
     for (const preset of ['outbox-relay', 'outbox-to-broker'])
-      expect(prose(`extends: ${preset}`)).toMatch(/producer's outbox [\d,]+ /);
+      expect(prose(`extends: ${preset}`)).toMatch(/ Outbox [\d,]+ rows/);
     expect(prose('extends: outbox-relay')).toContain('Each of the 2 handlers has its own keys.');
   });
 
   it('says that an outbox is not sized until its retention is set', () => {
     const yaml = `${bare}\neffect: {kind: relative}\noutbox: {relays: 1, claim: single`;
-    expect(lineOf(`${yaml}}`, 'Not sized')).toBe("The producer's outbox (outbox.rowRetention).");
+    expect(lineOf(`${yaml}}`, 'Outbox')).toBe('Not sized (outbox.rowRetention).');
     // 5 msg/s × 1 d
-    expect(prose(`${yaml}, rowRetention: 1 d, store: mysql}`)).toMatch(/outbox:? 432,000 (?!.*Not sized)/);
-    expect(lineOf(`${yaml}, rowRetention: 1 d}`, 'Not sized')).toBe("The outbox's load (outbox.store).");
+    expect(prose(`${yaml}, rowRetention: 1 d, store: mysql}`)).toMatch(/Outbox 432,000 (?!.*not estimated)/);
+    expect(lineOf(`${yaml}, rowRetention: 1 d}`, 'Outbox')).toContain('Its load is not estimated (outbox.store).');
   });
 
   it("judges the provider's window, which is shorter than that of the results", () => {
@@ -242,7 +248,7 @@ describe('the summary', () => {
   });
 
   it('omits empty parts', () => {
-    expect(linesOf(summary(emptyPlan())).length).toBeLessThan(12);
+    expect(summary(emptyPlan())).not.toMatch(/^(?:Duplicates|Design|Size|Why|Decide|Provision|Saving)/m);
   });
 
   it('has the same characters with and without colour', () => {
@@ -259,7 +265,9 @@ describe('the summary of a profile with a problem', () => {
   it('sizes the window of the fix, next to the stated one', () => {
     const text = prose(`${queue}inbox: {window: 1 h}`);
     // 100 msg/s × 1 h, and × 5 d, which is the retention of SQS with a margin
-    expect(text).toMatch(/Keep keys for 5 d.* as stated: inbox table, 1 h 360,000 .* → inbox table, 5 d 43,200,000 /);
+    expect(text).toMatch(
+      /Keep keys for 5 d.* as stated: inbox table 360,000 .* within 1 h → inbox table 43,200,000 .* within 5 d/,
+    );
   });
 
   it('does not recommend what the fix removes', () => {
@@ -327,7 +335,7 @@ describe('the assumptions of the summary', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('lease.deliveries-unlimited');
     expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
-    expect(lineOf(yaml, 'Safe if')).toMatch(/\. No duplicate arrives more than 7 d late/);
+    expect(lineOf(yaml, 'Safe if')).toMatch(/^No duplicate arrives more than 7 d late/);
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
   });
 });

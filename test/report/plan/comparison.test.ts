@@ -46,12 +46,19 @@ describe('six numbers', () => {
     const page = renderCard(planned, answerOf(planned))
       .text.replaceAll(/<\/t[dh]>/g, ' ')
       .replaceAll(/<[^>]+>/g, '');
-    for (const text of [renderText(planned), renderMarkdown(planned).replaceAll('|', ''), page].map(unwrap)) {
-      expect(text).toContain(`inbox table, ${window} ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} `);
+    // A summary can lack the room for 259,200,000,000 rows.
+    const [summary, note] = [renderText(planned), renderMarkdown(planned).replaceAll('|', '')];
+    const isWide = rows > 2e11 && !/^Design.* rows /m.test(summary);
+    for (const text of (isWide ? [renderText(planned, { full: true, width: 100 }), note] : [summary, note, page]).map(
+      unwrap,
+    )) {
       expect(text).toMatch(
         new RegExp(
-          `stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ ${Math.round(86.4 * rate).toLocaleString('en')}/day`,
+          `inbox table(?:, your ${window})? ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} \\S+ ${window} ${window}`,
         ),
+      );
+      expect(text).toMatch(
+        new RegExp(`stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ all none`),
       );
     }
     expect(JSON.parse(renderJson(planned))).toHaveProperty(
@@ -80,8 +87,14 @@ describe('the summary', () => {
       .replace(/^Next: apply.*/ms, '');
     expect(text.split('\n\n')[1]).toMatch(/^[✓→] (?:Recommended:|Built into|(?:With the fix, y|Y)our design)/);
     expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
-    expect(text.match(/[a-z]+(?:\.[a-zA-Z]+)+/g)?.filter((name) => inputAt(name)) ?? []).toEqual([]);
-    expect(unwrap(text)).not.toMatch(/Keep \w+ for(?: [\d.]+ \w+)+\. |Watch|Keys are 30 B|more condition|per worker/);
+    // An argument of --set can be pasted, so it may have a path.
+    expect(
+      text
+        .replaceAll(/--set \S+/g, '')
+        .match(/[a-z]+(?:\.[a-zA-Z]+)+/g)
+        ?.filter((name) => inputAt(name)) ?? [],
+    ).toEqual([]);
+    expect(unwrap(text)).not.toMatch(/Watch|Keys are 30 B|more condition|per worker/);
     const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
     expect(note).not.toMatch(/<br>|Assumed:/);
     expect(note.split('### Assumptions')[0]).not.toContain('Safe if');
@@ -134,10 +147,10 @@ it.each<[Given, string, string[]]>([
   expect(rows.find((row) => row.name === name)?.misses.map(({ text }) => text)).toEqual(expected);
 });
 
-it('says how to keep keys for the stated window, and that advice works', () => {
+it('says what became of the stated window, and can keep ids for that long', () => {
   const service = { ...kafka, throughput: '3000/s', window: '1 d' };
   expect(say(service)).toMatch(
-    /removes redeliveries and replays.* 6 h \(--resend-window\).* Your window of 1 d applies only/,
+    /Delete ids after 6 h.* inbox table, your 1 d .* your window of 1 d, an inbox misses replays/,
   );
   const longer = planWith({ ...service, 'resend-window': '1 d', design: 'offsets' });
   expect(readHeadline(longer).window?.value).toBe(86_400);
@@ -165,9 +178,9 @@ describe('a plain inbox', () => {
   });
 
   it('comes with what it adds', () => {
-    // 200 msg/s × 200 B × (7 d − 1.1 d)
+    // 200 msg/s × 200 B × 7 d, and 20% of headroom
     expect(say({ ...kafka, throughput: '200/s', 'row-size': '200 B', cost: 'aws' })).toMatch(
-      /If you can spare 20\.4 GB more/,
+      /Can you afford 29 GB of disk/,
     );
   });
 });
@@ -194,44 +207,47 @@ describe.each([100, 3000])('a question about the window at %d msg/s', (rate) => 
   });
 });
 
-it('quotes the window that the user typed, and shows the inbox that it offers, after a fix', () => {
+it('quotes the window that the user typed, and shows an inbox that works, after a fix', () => {
   const text = say({ ...kafka, throughput: '300/s', window: '10 min', replay: '3 d', 'resend-delay': '1 h' });
-  expect(text).toContain('Your window of 10 min applies only');
-  expect(text).toMatch(/ 10 min 180,000 .* older replays, late resends inbox table, 4 d 103,680,000 .*--design inbox/);
+  expect(text).toContain('your window of 10 min, an inbox misses replays');
+  expect(text).toMatch(/as stated: inbox table 180,000 .* 10 min 10 min inbox table 103,680,000 .* 4 d 4 d/);
 });
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
   expect(say({ ...kafka, throughput: '5000/s', design: 'inbox', 'producer.stableEventTime': 'no' })).toMatch(
-    /Trade-off .* If callers stop resending within 1 h and each partition is processed in order,.* Safe if .* No duplicate arrives more than 7 d/,
+    /Decide Is each partition processed in order, and do resends come within 1 h\?.* Safe if No duplicate arrives more than 7 d/,
   );
 });
 
 it('does not urge a change to a design for which the stated window is too short', () => {
   const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h' });
-  expect(text).toMatch(/✓ Your design .* older replays .*→ offsets \+ dedup table, 1 h.* You can keep yours/);
-  expect(text).not.toContain('Recommended');
+  expect(text).toMatch(/✓ Your design .*→ offsets \+ dedup table .* all 1 h .* an inbox misses replays/);
+  expect(text).not.toMatch(/Recommended|--design/);
 });
 
 it.each<[Given, string]>([
-  [{}, 'The resend delay is unknown, and 1 d would exceed the default limit of 20 GB'],
-  [{ throughput: '500/s' }, 'an assumed resend delay of 10 min'],
-  [{ window: '7d' }, 'resends after 6 h'],
-  [{ 'resend-delay': '15min' }, 'Safe if Callers stop resending within 18 min'],
+  [{}, 'comes within 6 h, which is a guess (--resend-delay)'],
+  [{ throughput: '500/s' }, '1 d is a guess'],
+  [{ window: '7d' }, 'all 6 h'],
+  [{ 'resend-delay': '15min' }, 'comes within 18 min, which is your 15 min plus a margin'],
   // 3,000 rows/s of 100 B.
   [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour (--outage)'],
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
-  [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, as a margin'],
+  [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, a guess that leaves a margin'],
   // 3,000 keys/s of 30 B for 365 d, and for 10 d.
   [{ database: 'bigquery' }, 'a key of 30 B adds 233 GB to your table every 30 days'],
   [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
-  [{}, 'into a dedup table in that transaction'],
+  [{}, "In that transaction, record each event's id"],
   [{ source: 'sqs-fifo', throughput: '50/s' }, "The broker's own deduplication does not stop redeliveries"],
-  [{ design: 'inbox' }, 'Check that the key and the effect are written in one transaction'],
-  [{ design: 'offsets', throughput: '20/s' }, 'Check that the offset is written in the same transaction'],
+  [{ design: 'inbox' }, 'into an inbox table in the same transaction as your writes'],
+  [
+    { design: 'offsets', throughput: '20/s' },
+    'Update the offset in the same transaction as your writes, and roll back',
+  ],
   [
     { design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d', 'producer.stableEventTime': 'no' },
-    'choose --design stored-offsets --resend-window 1d',
+    ': --design stored-offsets --resend-window 1d',
   ],
   // At twice the rate, the backlog takes as long to drain as the outage lasted.
   [
@@ -239,14 +255,14 @@ it.each<[Given, string]>([
     '3 d, so that its backlog drains before keys expire',
   ],
   [{ effect: 'versioned' }, 'would not stop an older message from overwriting a newer value'],
-  [{ source: 'kinesis' }, 'partitioned inbox, 1 d 259,200,000'],
-  [{ source: 'kinesis', redrive: '10d' }, 'any after 10 d'],
-  [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'older replays, late redeliveries'],
-  [{ source: 'kinesis', 'resend-delay': '10min' }, 'a resend after 10 min plus 2 min of other delays'],
-  [{ source: 'kinesis', throughput: '500/s' }, 'an assumed resend delay of 10 min plus 2 min'],
+  [{ source: 'kinesis' }, 'partitioned inbox 259,200,000'],
+  [{ source: 'kinesis', redrive: '10d' }, '10 d 10 d'],
+  [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'within 1 h'],
+  [{ source: 'kinesis', 'resend-delay': '10min' }, 'resends and retries delay a duplicate by at most 14 min 24 s'],
+  [{ source: 'kinesis', throughput: '500/s' }, 'resends and retries delay a duplicate by at most 1 d'],
   [{ effect: 'versioned' }, 'The version must increase with every change'],
   [{ effect: 'upsert' }, 'commit offsets after processing'],
-  [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'One consumer does not commit before'],
+  [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'as many messages as a crash of one consumer'],
   [
     { source: 'service-bus', effect: 'email', throughput: '40/s', 'crash-rate': '2/day' },
     'Each instance handles one message at a time',
@@ -266,7 +282,7 @@ it('gives nearly equal limits of delays as one', () => {
 
 it('names in the design note the delay that a stated window misses', () => {
   const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d', replay: '7d' }));
-  expect(note).toMatch(/inbox table, 1 d .* older replays/);
+  expect(note).toMatch(/inbox table.* 1 d \| +1 d \|/);
   expect(note).toContain('The window (1 d) does not cover the longest duplicate delay (7 d');
   expect(note).not.toContain('longest resend delay (10 min)');
 });
@@ -287,12 +303,12 @@ describe.each(['kafka', 'sqs'])('a table on %s that is never cleaned', (source) 
   it.each(['10/s', '100/s', '1000/s'])("is the user's row and not the fixed one at %s", (throughput) => {
     const text = say({ ...kafka, source, throughput, design: 'inbox', window: 'forever' });
     expect(text).toContain('yours: inbox table in a year');
-    expect(text).toMatch(/(?:→|fixed:) inbox table, 7 d/);
+    expect(text).toMatch(/(?:→|fixed:) inbox table [^:→]*? 7 d/);
   });
 });
 
 it('promises a saving from a unique key only if its rows are deleted', () => {
   const values = { ...kafka, source: 'sqs', effect: 'insert', design: 'inbox', window: '30d', throughput: '100/s' };
-  expect(say(values)).toContain('You can keep yours');
-  expect(say({ ...values, 'inbox.rowRetention': '30d' })).toContain('needs no table and saves space');
+  expect(say(values)).not.toContain('--design');
+  expect(say({ ...values, 'inbox.rowRetention': '30d' })).toContain('needs no table: --design unique-key');
 });

@@ -16,7 +16,7 @@ describe('the key', () => {
     [`${kafka} 10/s`, 'Do not use the record key'],
     [`${kafka} 2000/s`, 'Do not use the record key'],
     [`${sqs} 10/s --effect email`, 'Do not use the MessageId'],
-    ['--source stripe --database postgres --throughput 1/s --effect insert', "Key Use Stripe's event id"],
+    ['--source stripe --database postgres --throughput 1/s --effect insert', "As the key, use Stripe's event id"],
   ])('of %s', async (flags, words) => {
     const text = await run(flags);
     expect(text).toContain(words);
@@ -24,7 +24,7 @@ describe('the key', () => {
   });
 
   it.each(['--effect upsert', '--set producer.upstreamHorizon=none'])('is not needed with %s', async (flags) => {
-    expect(await run(`${kafka} 2000/s ${flags}`)).toMatch(/^(?!.* Key ).*✓/);
+    expect(await run(`${kafka} 2000/s ${flags}`)).toMatch(/^(?!.*(?:as the key|each event's id)).*✓/i);
   });
 });
 
@@ -39,17 +39,17 @@ describe('the window for an unknown resend delay', () => {
     [25_253, '12 min'],
   ])('at %i msg/s is %s', async (rate, window) => {
     const text = await run(`${kafka} ${rate}/s --row-size 200B`);
-    expect(text).toContain(`Keep keys for ${window}`);
-    expect(text).toContain(`Safe if Callers stop resending within ${window} (`);
+    expect(text).toContain(`Delete ids after ${window},`);
+    expect(text).toContain(`Safe if A resend keeps the event's id, and comes within ${window}`);
   });
 
   it('gives way to a stated delay', async () => {
-    expect(await run(`${kafka} 500/s --set producer.upstreamHorizon=10min`)).toContain('Keep keys for 12 min');
+    expect(await run(`${kafka} 500/s --set producer.upstreamHorizon=10min`)).toContain('Delete ids after 12 min');
   });
 
   it('is never below the delays that are known', async () => {
     // (10 min + 2 d) × 1.2
-    expect(await run(`${kafka} 500/s --set outbox.outage=2d`)).toContain('Keep keys for 2.41 d');
+    expect(await run(`${kafka} 500/s --set outbox.outage=2d`)).toContain('Delete ids after 2.41 d');
   });
 
   // At 1,000/s and 200 B, 24 h take 19 GB, 6 h 4.75 GB and 1 h 792 MB.
@@ -60,7 +60,7 @@ describe('the window for an unknown resend delay', () => {
     ['500MB', '12 min'],
   ])('fits a free disk of %s', async (disk, window) => {
     const text = await run(`${kafka} 1000/s --row-size 200B --set inbox.freeDisk=${disk}`);
-    expect(text).toMatch(new RegExp(`PostgreSQL ✓ .* Keep keys for ${window}`));
+    expect(text).toMatch(new RegExp(`PostgreSQL ✓ .* Delete ids after ${window}`));
   });
 
   it('comes with the reason why a later redrive is safe', async () => {
@@ -81,7 +81,7 @@ describe('an insert', () => {
 
   it('gets a table where the index would be larger, unless its rows are soon deleted', async () => {
     const flags = `${sqs} 2000/s --effect insert`;
-    expect(await run(flags)).toMatch(/inbox table.* would grow by 494 GB a month/);
+    expect(await run(`${flags} --full`)).toMatch(/inbox table.* would grow by 494 GB a month/);
     expect(await run(`${flags} --set inbox.rowRetention=10d`)).toMatch(/unique index.* add 165 GB /);
   });
 
@@ -93,7 +93,7 @@ describe('an insert', () => {
 
   it('still has the window of its own inbox checked', async () => {
     expect(await run(`${sqs} 5/s --effect insert --window 1h`)).toMatch(
-      /✗ The window of 1 h .* → inbox table, 5 d .* unique key/,
+      /✗ The window of 1 h .* → inbox table .* within 5 d .*unique key/,
     );
   });
 });
@@ -113,18 +113,22 @@ it.each([
   [`${kafka} 2000/s`, 'About 5,000 per crash, none per graceful stop', '50,000'],
   [`${sqs} 40/s --set consumer.workTime=500ms --set consumer.concurrency=50`, 'About 20 per crash', '200'],
 ])('counts the duplicates of %s without a rate', async (flags, words, daily) => {
-  const [, flag] = new RegExp(`Duplicates ${words} \\((\\S+)\\)`).exec(await run(flags)) ?? [];
+  const [, flag] =
+    new RegExp(`Duplicates ${words}[^.]*\\. For a daily count, add (\\S+)\\.`).exec(await run(flags)) ?? [];
   expect(await run(`${flags} ${flag} 10/day`)).toContain(`Duplicates ${daily} per day`);
 });
 
 describe('a reader can check', () => {
   it.each([
-    ['--source sqs --database dynamodb --throughput 1/s --window 4d', /345,600 rows.* 2 d of expired rows/],
-    ['--source sqs --database dynamodb --effect email --throughput 1/s', /604,800 rows.* 2 d of expired rows/],
+    ['--source sqs --database dynamodb --throughput 1/s --window 4d --full', /345,600 rows.* 2 d of expired rows/],
+    ['--source sqs --database dynamodb --effect email --throughput 1/s --full', /604,800 rows.* 2 d of expired rows/],
     ['--source sqs-fifo --database mysql --throughput 1/s', /8 d, which covers 4 d in the queue plus 4 d as a dead/],
-    [`${kafka} 2000/s --set producer.upstreamShare=5%`, / 8,640,000 .* Only the 5% of messages/],
-    ['--source pulsar --database mysql --throughput 70/s --peak 5x --window 8d', /Provision .* on busy days, plus 20%/],
-    [`${sqs} 12000/s --set provision.existing.vcpus=2`, /Load With the fix: /],
+    [`${kafka} 2000/s --set producer.upstreamShare=5%`, /the events that can be resent \(5% of them\).* 8,640,000 /],
+    [
+      '--source pulsar --database mysql --throughput 70/s --peak 5x --window 8d --full',
+      /Provision .* on busy days, plus 20%/,
+    ],
+    [`${sqs} 12000/s --set provision.existing.vcpus=2`, /Provision With the fix: /],
     ['--source pubsub --database bigquery --throughput 50000/s', /adds 3\.89 TB .* MERGE Each one reads 907 GB/],
   ])('%s', async (flags, pattern) => {
     expect(await run(flags)).toMatch(pattern);
@@ -132,7 +136,7 @@ describe('a reader can check', () => {
 
   it('that the rows of a random service are its rate times its window', () => {
     const ratios = Array.from({ length: byEffort(25, 300) }, (_, seed) => drawService(seed).bare).flatMap((given) => {
-      const { plan, parts } = answerOf(planFully(given));
+      const { plan, parts } = answerOf(planFully(given), undefined, 'note');
       const design = designOf(plan.recommendation);
       const size = parts.find(({ topic }) => topic === 'size');
       if (size === undefined || !(usesWindow(design) || hasShortWindow(design))) return [];
@@ -198,7 +202,7 @@ describe('a large service', () => {
     expect(await run(flags)).toContain('Spread the load over 2 shards');
     expect(await run(`${flags} --set provision.shards=1`)).toContain('few nodes sustain more than 120,000');
     expect(await run(`${flags} --set provision.existing.vcpus=192`)).toContain('few nodes sustain');
-    expect(await run(`${flags} --set provision.existing.iops=1000000`)).not.toMatch(/shards|few nodes/);
+    expect(await run(`${flags} --set provision.existing.iops=1000000`)).not.toMatch(/\d shards|few nodes/);
   });
 
   it('gets the same recommendation with another design under review, which keeps its own batch', async () => {
@@ -214,17 +218,20 @@ describe('a large service', () => {
 it.each([
   ['--source spring-kafka --database mysql --throughput 5000/day', 'About 1 per crash (up to 500 in a backlog)'],
   ['--source spring-kafka --database mysql --throughput 1/s --rebalance-rate 2/day', '2 per day (1,000 at worst)'],
-  ['--source sqs --database sqlserver --throughput 5000/s --effect insert', 'A unique key on your own rows is simpler'],
-  ['--source kafka --database mongodb --throughput 12000/s --effect insert', 'Not sized The load of your own inserts'],
+  ['--source sqs --database sqlserver --throughput 5000/s --effect insert', 'Do your rows already have a unique key'],
+  [
+    '--source kafka --database mongodb --throughput 12000/s --effect insert',
+    'Provision The load of your own inserts is not estimated',
+  ],
   ['--source service-bus --database stripe --throughput 1/s', 'Retry or redrive within 1 d'],
-  ['--source pubsub --database postgres --throughput 2000/s --peak 5 --retry-rate 0.01%', 'vCPUs and'],
+  ['--source pubsub --database postgres --throughput 2000/s --peak 5 --retry-rate 0.01%', 'vCPUs at peak'],
   // The defaults of max.poll.records and max.poll.interval.ms.
   [`${kafka} 60/s --effect email`, 'A batch of 500 is processed within 5 min'],
   ['--source github --database postgres --throughput 1/s', 'Duplicates None from crashes'],
-  ['--source event-hubs --database mysql --throughput 1/s', 'no outage outlasts the assumed default retention of 1 h'],
-  ['--source stripe --database mysql --throughput 1/s', "no outage outlasts the sender's retries of 3 d"],
+  ['--source event-hubs --database mysql --throughput 1/s', 'No outage outlasts the assumed default retention of 1 h'],
+  ['--source stripe --database mysql --throughput 1/s', "No outage outlasts the sender's retries of 3 d"],
   ['--source shopify --database mysql --throughput 1/s --set horizons.outage=4h', 'retrying just before it ends'],
-  ['--source service-bus --database mysql --throughput 1/s', '7 d, which leaves time to redrive'],
+  ['--source service-bus --database mysql --throughput 1/s', '7 d, a guess that leaves time to redrive'],
   [`${kafka} 1/s --set max.poll.records=500 --set consumer.workTime=1s`, 'in place of --set max.poll.records.'],
 ])('%s says "%s"', async (flags, words) => {
   expect(await run(flags)).toContain(words);

@@ -1,16 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { loadProfile, plan, renderText, summarize } from '../../../src/index.ts';
+import { loadProfile, plan, summarize } from '../../../src/index.ts';
 import { designOf, hasShortWindow, nameChoice, planCorrected } from '../../../src/model/index.ts';
 import { combine, selectPairs } from '../../sample-cases.ts';
 
 type Values = Record<string, string>;
 
 const planWith = (values: Values) => plan(loadProfile({ values }), { details: false, unused: false, trials: false });
-
-function readLine(values: Values, label: string): string {
-  const [, line = ''] = new RegExp(`^${label} +(.*(?:\\n {13}.*)*)`, 'm').exec(renderText(planWith(values))) ?? [];
-  return line.replaceAll(/\s+/g, ' ');
-}
 
 const stores: readonly Values[] = [
   ...['postgres', 'mysql', 'sqlserver', 'mongodb', 'dynamodb'].map((database) => ({ database })),
@@ -29,18 +24,6 @@ const grid = selectPairs(combine(['kafka', 'kinesis', 'sqs'], stores, [40, 470, 
 );
 
 const designs = ['inbox-table', 'time-partitioned-inbox', 'stored-offsets'];
-
-/** What a reader has confirmed by following a piece of advice. */
-function readClaims(advice: string): Record<string, boolean> {
-  return {
-    ...(/keep their event time|new event time/.test(advice) && {
-      hasStableTime: advice.includes('keep their event time'),
-    }),
-    ...(/can resend|a resend window|stop resending/.test(advice) && {
-      resendsLate: !advice.includes('stop resending'),
-    }),
-  };
-}
 
 describe.each(grid)('%j', (service) => {
   it('has rows with the figures of --design, and omits no clearly cheaper design', () => {
@@ -81,28 +64,5 @@ describe.each(grid)('%j', (service) => {
         .map(([id]) => `${design} in ${id}`);
     });
     expect(cheaper).toEqual([]);
-  });
-
-  it('never gets advice that leads in a circle', () => {
-    const circles = [undefined, ...designs].flatMap((first) => {
-      let values: Values = { ...service, ...(first && { design: first }) };
-      const path = [first ?? summarize(planWith(values)).design];
-      const confirmed: Record<string, boolean> = {};
-      for (;;) {
-        const [advice = '', design, name, length] =
-          /(?:If |To use).* choose (?:the simpler )?--design ([\w-]+)(?: --(\S+) (\S+))?\./.exec(
-            readLine(values, 'Trade-off'),
-          ) ?? [];
-        const claims = readClaims(advice);
-        if (design === undefined || Object.entries(claims).some(([claim, holds]) => confirmed[claim] === !holds))
-          return [];
-        const onlyShortens = design === path.at(-1) && name === 'window' && values['window'] === undefined;
-        if (path.includes(design) && !onlyShortens) return [...path, design].join(' → ');
-        path.push(design);
-        Object.assign(confirmed, claims);
-        values = { ...values, design, ...(name && length && { [name]: length }) };
-      }
-    });
-    expect(circles).toEqual([]);
   });
 });

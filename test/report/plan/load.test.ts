@@ -8,11 +8,11 @@ const planOf = (given: Given) => plan(loadExample(given));
 const summaryOf = (given: Given): string => renderText(planOf(given)).replaceAll(/\s+/g, ' ');
 
 test.each<[Given, RegExp]>([
-  [{ 'inbox.store': 'postgres' }, /B 4\d0 resends .*At peak, with your own writes: 1–3 vCPUs and the IOPS above\./],
-  [{ 'inbox.store': 'postgres', 'provision.shards': '2' }, /about 1 vCPU and 3\d0 IOPS per shard\./],
+  [{ 'inbox.store': 'postgres' }, /B (4\d0) all .* \1 IOPS and 1–3 vCPUs at peak, including your writes\./],
+  [{ 'inbox.store': 'postgres', 'provision.shards': '2' }, /Per shard, .*3\d0 IOPS and about 1 vCPU at peak/],
   [{ 'inbox.store': 'postgres', 'provision.existing.vcpus': '4' }, /has 63% of its CPU to spare.* 5,400 msg\/s/],
-  [{ 'inbox.store': 'postgres', 'workload.throughput': '200/s' }, /: under 1 vCPU and /],
-  [{ 'inbox.store': 'mysql' }, /vCPUs and [\d,]+–[\d,]+ IOPS\./],
+  [{ 'inbox.store': 'postgres', 'workload.throughput': '200/s' }, / IOPS and under 1 vCPU /],
+  [{ 'inbox.store': 'mysql' }, /[\d,]+–[\d,]+ IOPS and \S+ vCPUs/],
   [{ 'inbox.store': 'dynamodb' }, /At peak: 4,0\d\d write units\/s, 10% of the default table quota\./],
 ])('the summary for %j gives the load', (given, line) => {
   expect(summaryOf(given)).toMatch(line);

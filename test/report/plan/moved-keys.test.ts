@@ -69,7 +69,7 @@ test.each(['--cost aws-rds --window 1h --redrive 3d', '--cost aws-elasticache'])
   'with %s, the table has no second service to name',
   async (flags) => {
     const text = await say(`plan --source sqs --throughput 20/s --database mysql ${flags}`);
-    expect(text).toMatch(/(?:as stated|before the fix): /);
+    expect(text).toMatch(/(?:as stated|as is): /);
     expect(text).not.toContain('price before the fix');
   },
 );

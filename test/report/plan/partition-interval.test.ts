@@ -75,8 +75,9 @@ const grid = [
   ...selectPairs(combine(sources.slice(0, 1), ['postgres'], [2000, 10_000], extras)),
 ].map(([source, database, rate, extra]): Given => ({ ...source, database, throughput: `${rate}/s`, ...extra }));
 
-const readArrow = (text: string): string | undefined => /→ (inbox, hourly.*?) Trade-off/.exec(text)?.[1];
-const readLoad = (text: string): string | undefined => / Load (.*? IOPS)/.exec(text)?.[1];
+const readArrow = (text: string): string | undefined =>
+  /→ (?:hourly partitioned inbox|inbox, hourly) (.*?\*)/.exec(text)?.[1];
+const readLoad = (text: string): string | undefined => / Provision (.*? IOPS)/.exec(text)?.[1];
 
 test('the grid has services on both sides of the rule', () => {
   const count = grid.filter(deservesHours).length;
@@ -108,7 +109,7 @@ test.each(grid)('hourly partitions are recommended exactly where they save enoug
   const { comparison: _rows, recommendedInterval: _interval, ...figures } = summary;
   expect(summarize(daily)).toMatchObject(figures);
   expect(text).toContain(
-    `daily ones, which need ${/→ partitioned inbox.*?B (\S+) any/.exec(say({ ...values, 'partition-interval': '1d' }))?.[1]} IOPS`,
+    `default daily ones need ${/→ partitioned inbox.*?B (\S+) (?:within|\d+ d)/.exec(say({ ...values, 'partition-interval': '1d' }))?.[1]} IOPS`,
   );
   expect(renderDdl(planned)).toMatch(/PRIMARY KEY \([^)]*event_date/);
 });
@@ -118,8 +119,10 @@ const queue = '--source sqs --database postgres --throughput 10000/s';
 describe('a service on SQS at 10,000 msg/s', () => {
   test('is priced with hourly partitions, which cost a third', async () => {
     expect((await run(`plan ${queue} --cost aws --fail-on warning`)).code).toBe(0);
-    expect((await run(`plan ${queue} --cost aws`)).stdout).toContain('the whole bill is $704');
-    expect((await run(`plan ${queue} --cost aws --partition-interval 1d`)).stdout).toContain('whole bill is $2,268');
+    expect((await run(`plan ${queue} --cost aws`)).stdout).toMatch(/→ hourly partitioned inbox [^$]*\$704 /);
+    expect((await run(`plan ${queue} --cost aws --partition-interval 1d`)).stdout).toMatch(
+      /→ partitioned inbox [^$]*\$2,268 /,
+    );
   });
 
   test('gets the interval in a saved profile, and then in its SQL and budgets', async () => {
@@ -156,9 +159,11 @@ describe('a service on SQS at 10,000 msg/s', () => {
     const line = `plan ${queue} --design time-partitioned-inbox`;
     const { stdout } = await run(line);
     expect(stdout).toMatch(
-      /→ partitioned inbox, 7 d .* 8,600 .*Saving .*--partition-interval 1h\) lowers the IOPS to 1,400/,
+      /→ partitioned inbox .* 8,600 .*Saving .*--partition-interval 1h\) lowers the IOPS to 1,400/,
     );
-    expect((await run(`${line} --partition-interval 1h`)).stdout).toMatch(/→ inbox, hourly, 7 d \S+ 925 GB 1,400/);
+    expect((await run(`${line} --partition-interval 1h`)).stdout).toMatch(
+      /→ hourly partitioned inbox \S+ 925 GB 1,400/,
+    );
     await run(`${line} -o service.yaml`, cwd);
     expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).toContain('partition-interval: 1 d');
   });
@@ -217,12 +222,12 @@ describe('next to stored offsets', () => {
     const isHourly = database === 'postgres' && saving >= Math.max(1000, Number(daily?.iops) / 3);
     const { size, iops, safe } = (isHourly ? hourly : daily) ?? {};
     expect([row?.size, row?.iops, safe]).toEqual([size, iops, true]);
-    expect(say(values)).toMatch(/ (?:inbox, hourly|partitioned inbox), 7 d [^→]* any after 7 d/);
+    expect(say(values)).toMatch(/ (?:hourly partitioned inbox|partitioned inbox) [^→]* 7 d 7 d\*/);
   });
 
   test('the plain inbox covers the replays if a resend can have a new event time', () => {
     const text = say({ ...log, throughput: '800/s', window: '3d', 'producer.stableEventTime': 'no' });
-    expect(text).toMatch(/inbox table, 3 d .* older replays inbox table, 7 d 483,840,000 72.6 GB \S+ any after 7 d/);
+    expect(text).toMatch(/inbox table, your 3 d .* 3 d 3 d inbox table 483,840,000 72.6 GB \S+ 7 d 7 d/);
     expect(text).not.toContain('partitioned inbox');
   });
 

@@ -23,7 +23,7 @@ describe.each(all)('$name', ({ id, name, version, section, table, expected }) =>
     const { read, problems } = await planWith(flags);
     expect([read(`${section}.rows`), read(`${section}.writesPerSecond`)]).toEqual([expected.rows, expected.writes]);
     expect(problems).toEqual(expected.problems);
-    const text = await say(`plan ${flags}`);
+    const text = await say(`plan ${flags} --full`);
     for (const words of [...expected.says, `${name} ${version}`]) expect(text).toContain(words);
   });
 

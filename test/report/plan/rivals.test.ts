@@ -20,9 +20,9 @@ const profile = 'source: kafka\ndatabase: postgres\nthroughput: 800/s\nwindow: 7
 describe('the rows', () => {
   it.each(['text', 'markdown', 'html'])('have both inboxes, IOPS and the end of each window in %s', async (format) => {
     const text = (await run(`plan ${kafka} 2000/s --format ${format}`)).replaceAll(/(?:<[^<>]*>|[|\s])+/g, ' ');
-    expect(text).toContain('inbox, hourly, 7 d 1,209,600,000 185 GB 580 any after 7 d');
-    expect(text).toContain('9.9 GB 1,600 resends after 6 h');
-    expect(text).toContain('The partitioned inbox saves IOPS. If resends keep their event time, choose');
+    expect(text).toContain('hourly partitioned inbox 1,209,600,000 185 GB 580 7 d 7 d');
+    expect(text).toContain('9.9 GB 1,600 all 6 h');
+    expect(text).toContain('The partitioned inbox needs fewer IOPS, but relies on event times.');
   });
 
   it.each([
@@ -44,13 +44,13 @@ describe('the rows', () => {
     expect((await run(`plan ${flags}`)).match(/as stated: \w+/g)).toEqual([`as stated: ${name}`]);
   });
 
-  it('are followed by the inbox with the short window, unless replays need more', async () => {
+  it('are followed in the full report by the inbox with the short window, unless replays need more', async () => {
     const { summary } = await readJson(`${kafka} 2000/s --design time-partitioned-inbox --window 6h --replay 6h`);
     expect(summary.safe).toBe(true);
-    expect(await run(`plan ${kafka} 2000/s`)).toContain(
-      `that window too, and needs ${(Number(summary.size) / 1e9).toFixed(2)} GB`,
+    expect(await run(`plan ${kafka} 2000/s --full`)).toContain(
+      `an inbox needs ${(Number(summary.size) / 1e9).toFixed(2)} GB`,
     );
-    expect(await run(`plan ${kafka} 2000/s --replay 2d`)).not.toContain('that window too');
+    expect(await run(`plan ${kafka} 2000/s --replay 2d --full`)).not.toContain('If no replay');
   });
 });
 
@@ -62,16 +62,16 @@ describe('a correct design', () => {
     ['--preset small-webhooks', 'inbox table'],
   ])('keeps the arrow, and gets no second recommendation: %s', async (flags, name) => {
     const text = (await run(`plan ${flags}`)) + (await run(`plan ${flags} --format markdown`));
-    expect(text).toContain(`→ ${name}, `);
+    expect(text).toContain(`→ ${name} `);
     expect(text).not.toMatch(/Recommended|--design/);
     expect((await readJson(flags)).summary.comparison).toContainEqual(
       expect.objectContaining({ recommended: true, stated: false }),
     );
   });
 
-  it('yields to one that needs no table, under its condition', async () => {
+  it('yields to one that needs no table', async () => {
     expect(await run(`plan ${kafka} 2000/s --effect upsert --design inbox`)).toMatch(
-      /needs no table\. If .* choose --design natural-idempotence/,
+      /Decide Can you change the design\? .* needs no table: --design natural-idempotence/,
     );
   });
 });
@@ -119,7 +119,7 @@ describe('resend-window', () => {
 describe('a large saving', () => {
   it.each([
     [mysql, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
-    [redis, '--window 1d', '--window 1d'],
+    [`${redis} --window 7d`, '--window 1d', '--window 1d'],
     [`${sqs} 3000/s --design inbox --cost aws`, '(UUIDv7)', '--set inbox.key.order=time-ordered'],
   ])('of %s is the bill of a safe plan with that change', async (flags, words, change) => {
     const { summary, cost } = await readJson(`${flags} ${change}`);
@@ -154,26 +154,26 @@ it.each(['redis', 'mysql'])('%s has the price of its whole bill if it holds only
 });
 
 it.each([
-  [mysql, /size bill misses .* \$536 .* \$980 .* The partitioned inbox saves money.* its share is \$250/],
-  ['--preset payments-ledger --design inbox', /Key .* \(UUIDv7\) lowers the IOPS to 510\./],
-  [`${kafka} 400/s --resend-delay 10min`, /Safe if Callers stop resending within 12 min/],
+  [mysql, /size bill replays .* \$536 .* \$980 .* The partitioned inbox costs less.* accounts for \$250/],
+  ['--preset payments-ledger --design inbox', /Saving .* \(UUIDv7\) lowers the IOPS to 510\./],
+  [`${kafka} 400/s --resend-delay 10min`, /Safe if A resend .* comes within 12 min/],
   [
     '--source kinesis --database mysql --throughput 900/s --resend-delay 8min',
     /Together, resends and .*retries delay a duplicate by at most 12 min/,
   ],
-  [`${sqs} 350/s --cost aws`, /The two whole bills differ by \$[12]\./],
-  [`${kafka} 15000/s --window 1d`, /choose --design time-partitioned-inbox --window 7d --partition-interval 1h\./],
-  [`${kafka} 2000/s --partition-interval 1d`, /If you need a resend window of 1 d and resends keep their event time/],
+  [`${sqs} 350/s --cost aws`, /per month .* Prices are shares of /],
+  [`${kafka} 15000/s --window 1d`, /: --design time-partitioned-inbox --window 7d --partition-interval 1h /],
+  [`${kafka} 2000/s --partition-interval 1d`, /For 7 d, the partitioned inbox is recommended/],
   ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
-  [`${kafka} 3000/s --window 1h`, /inbox table, 1 h .* older replays inbox, hourly, 7 d .* any after 7 d/],
+  [`${kafka} 3000/s --window 1h`, /inbox table, your 1 h .* 1 h 1 h hourly partitioned inbox .* 7 d 7 d\*/],
   [
     `${kafka} 3000/s --window 1h --set producer.stableEventTime=no`,
-    /stop resending within 1 h and you replay at most 1 h, choose --design inbox-table --replay 1h\./,
+    /Do duplicates come within 1 h\? .*: --design inbox-table --replay 1h /,
   ],
-  ['--source kafka --database postgres', /12 min .* an assumed resend delay of 10 min/],
+  ['--source kafka --database postgres', /comes within 12 min, which is a guess/],
   [
     `${kafka} 800/s --full`,
-    /time-partitioned inbox: Stores [^•]* The recommended design covers replays.* the recommendation depends on: /,
+    /time-partitioned inbox: Stores [^•]* The recommended design catches older replays.* the recommendation depends on: /,
   ],
   [
     '--source sqs --database mongodb --throughput 50/s --design time-partitioned-inbox --window 1h',

@@ -16,12 +16,14 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
-import { lowerFirst, quantity } from '../../model/inputs.ts';
+import { quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
-import { describeBill, printCost } from '../sections/cost.ts';
-import { describeLoad, describeProducer, introduceLoad } from '../sections/load.ts';
+import { printCost } from '../sections/cost.ts';
+import { describeServerLoad, describeSpare, describeStoreLoad } from '../sections/load.ts';
 import { present, templateText } from '../template.ts';
+import { describeBill } from '../sections/bill.ts';
+import { type Depth, type Fact, toFacts } from './form.ts';
 
 const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
   provisioning.designs.find(({ selected }) => selected);
@@ -44,37 +46,35 @@ export function isNegligible(plan: Plan): boolean {
   return (peakWriteUnits ?? commands ?? Infinity) < negligible.writes && memoryBytes < negligible.ram;
 }
 
-/** A load this far above a negligible one is worth its lines even below a problem. */
-const heavy = 30;
-
-export function isHeavy(plan: Plan): boolean {
-  const { diskBytes = 0, memoryBytes = 0, iops = 0, peakWriteUnits = 0 } = findSelected(plan) ?? {};
-  const vcpus = plan.figures.get('provision.vcpusHigh')?.value ?? 0;
-  const space = diskBytes > 0 ? diskBytes / negligible.disk : memoryBytes / negligible.ram;
-  return Math.max(vcpus / negligible.vcpus, iops / negligible.iops, space, peakWriteUnits / negligible.writes) > heavy;
-}
-
 /** A TTL has to outlast an outage, so one is assumed for it. */
 const countsOutage = ({ figures, shortWindow }: Plan): boolean =>
   figures.has('narrowCheck.backlogRows') || shortWindow?.assumed.includes('horizons.outage') === true;
 
+interface Peak {
+  readonly bytes: number;
+  /** Such as `4 h of outage`, if an outage adds to it. */
+  readonly outage: Text | undefined;
+  /** Such as `at peak`, if the traffic does. */
+  readonly traffic: string | undefined;
+}
+
 /** The size of the table at its largest and the reasons, if that is above its usual size. */
-function describeGrowth(plan: Plan, isOnDisk: boolean): readonly Text[] {
+function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
   const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
-  if (table === undefined) return [];
+  if (table === undefined) return undefined;
   const read = (name: string): number => plan.figures.get(metricOf(table, name))?.value ?? 0;
-  const most = read(isOnDisk ? 'weekdayBytes' : 'maxBytes') / inputNumber(plan.profile, metricOf(table, 'spaceFactor'));
-  const adds = (bytes: number): boolean => bytes > 0.005 * read('peakBytes');
-  if (most <= 1.01 * read('peakBytes')) return [];
+  const bytes =
+    read(isOnDisk ? 'weekdayBytes' : 'maxBytes') / inputNumber(plan.profile, metricOf(table, 'spaceFactor'));
+  const adds = (more: number): boolean => more > 0.005 * read('peakBytes');
+  if (bytes <= 1.01 * read('peakBytes')) return undefined;
   const backlog = read('backlogRows') * read('bytesPerRow');
-  const isBusy = adds(most - read('peakBytes') - backlog);
-  const busy = isBusy ? (read('heldDays') < 1 ? ' at peak' : ' on busy days') : '';
-  if (!adds(backlog)) return [toBytes(most), busy];
-  const outage =
-    !plan.profile.inputs.has('horizons.outage') || table.role === 'outbox'
-      ? ' in an outage'
-      : ' after {horizons.outage} of outage';
-  return [toBytes(most), templateText(outage, plan), busy];
+  const isBusy = adds(bytes - read('peakBytes') - backlog);
+  const isStated = plan.profile.inputs.has('horizons.outage') && table.role !== 'outbox';
+  return {
+    bytes,
+    outage: adds(backlog) ? templateText(isStated ? '{horizons.outage} of outage' : 'an outage', plan) : undefined,
+    traffic: isBusy ? (read('heldDays') < 1 ? 'at peak' : 'on busy days') : undefined,
+  };
 }
 
 /** What the space adds to the largest size. */
@@ -88,27 +88,35 @@ function describeMargin({ profile }: Plan, { medium, model }: ReturnType<typeof 
   return parts.length === 0 ? '' : ` plus ${parts.join(' and ')}`;
 }
 
-/** What to provision and why. */
-function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Inline[] {
+/** Beyond this multiple of the size, the space looks like an error unless its reason is given. */
+const muchLarger = 1.5;
+
+/** The disk or RAM to provision, with its reason if that is needed or asked for. */
+function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, depth: Depth): readonly Inline[] {
   const space = diskBytes ?? memoryBytes;
-  const usual = hasShortWindow(designOf(plan.assessment)) ? amountOf(plan, 'narrowCheck.bytes') : undefined;
   const store = storeOf(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
-  const isSharded = countShards(plan.profile) > 1;
-  const peak = describeGrowth(plan, store.medium === 'disk');
-  const margin = describeMargin(plan, store);
-  const basis =
-    peak.length > 0
-      ? [isSharded ? ': its part of ' : ': ', ...peak, margin && `,${margin}`]
-      : [margin && `: ${isSharded ? 'its part of ' : ''}the size${margin}`];
+  const shards = countShards(plan.profile);
+  const [peak, margin] = [findPeak(plan, store.medium === 'disk'), describeMargin(plan, store)];
   // A short window can grow many times over, which matters even below the usual limit.
-  const grows = usual !== undefined && peak.length > 0 && (space ?? 0) >= negligible.disk / 10;
+  const grows = hasShortWindow(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
-  const isElastic = growsByItself(plan.profile);
-  const medium = ` of ${diskBytes === undefined ? 'RAM' : isElastic ? 'billed storage' : 'disk'}${isSharded ? ' per shard' : ''}`;
-  const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
-  const log: readonly Inline[] = wal === undefined ? [] : ['; the outbox writes ', wal, ' of WAL'];
+  const medium = diskBytes === undefined ? 'RAM' : growsByItself(plan.profile) ? 'billed storage' : 'disk';
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
-  return [isElastic ? 'Allow for ' : 'Provision ', toBytes(space), medium + period, ...basis, ...log, '.'].flat();
+  const amount = [toBytes(space), ` of ${medium}${period}`];
+  if (depth === 'summary') {
+    if (space * shards <= muchLarger * (readHeadline(plan).size?.value ?? Infinity)) return amount;
+    return [...amount, ' (', peak ? ['sized for ', peak.outage ?? 'the peak'].flat() : `the size${margin}`, ')'].flat();
+  }
+  const part = shards > 1 ? 'its part of ' : '';
+  const basis = peak
+    ? [
+        toBytes(peak.bytes),
+        peak.outage ? [' after ', peak.outage].flat() : [],
+        peak.traffic ? ` ${peak.traffic}` : '',
+        margin && `,${margin}`,
+      ].flat()
+    : [`the size${margin}`];
+  return peak || margin ? [...amount, ` (${part}`, ...basis, ')'] : amount;
 }
 
 /** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
@@ -134,29 +142,49 @@ function describeUnchecked(plan: Plan): Text | undefined {
     : undefined;
 }
 
+/** In msg/s. From this peak, a user's own inserts need planning. */
+const manyInserts = 1000;
+
+/** A design that changes the user's own write has no dedup table, but it is not free. */
+export function describeOwnWrites(plan: Plan): Text | undefined {
+  const { assessment, figures } = plan;
+  const count = figures.has('traffic.perDay') ? ' {traffic.perDay}' : '';
+  if (assessment.parts.includes('upsert-by-key') && !figures.has('warehouse.monthBytes'))
+    return templateText(`The load and price of writing${count} by key are not estimated.`, plan);
+  return designOf(assessment).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
+    ? 'The load of your own inserts is not estimated; test it with the new key.'
+    : undefined;
+}
+
 /** What the selected design needs of its store. */
-export function summarizeLoad(plan: Plan, isFull: boolean, column: LoadMeasure | undefined): readonly Text[] {
+export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   const selected = findSelected(plan);
   if (selected === undefined) return [];
-  const space = describeSpace(plan, selected);
+  const space = describeSpace(plan, selected, depth);
+  const server = describeServerLoad(plan);
+  const store = server ? undefined : describeStoreLoad(plan);
   const { peakWriteUnits } = selected;
   const units: readonly Inline[] =
     peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
-  const work = describeLoad(plan, column === 'iops');
-  const needs = [space.length === 0 ? undefined : space, work && [`${introduceLoad(plan)}: `, units, work].flat()];
-  return present([
-    // A user who described their database first wants to know whether it is enough.
-    ...(plan.provisioning.spare ? needs.toReversed() : needs),
-    describeBacklog(plan, selected, isFull),
-    work === undefined ? describeUnchecked(plan) : undefined,
-  ]);
-}
-
-/** The load of an outbox in a second database, unless any database has that much to spare. */
-export function summarizeOutbox(plan: Plan, withPrice: boolean): readonly Text[] {
-  const { vcpus = 0, iops = 0, diskBytes = 0 } = plan.provisioning.outbox ?? {};
-  if (vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.disk) return [];
-  return present([describeProducer(plan, withPrice)]);
+  const needs = [...(space.length === 0 ? [] : [space]), ...(server ?? [])];
+  const listed = needs.flatMap((need, at) => [at === 0 ? '' : at === needs.length - 1 ? ' and ' : ', ', need].flat());
+  const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
+  const [spare, limit] = describeSpare(plan);
+  return [
+    ...toFacts(
+      'required',
+      needs.length === 0 ? undefined : [countShards(plan.profile) > 1 ? 'Per shard, ' : '', ...listed, '.'],
+    ),
+    ...toFacts('optional', spare),
+    ...toFacts(space.length > 0 ? 'optional' : 'required', store && ['At peak: ', units, store].flat()),
+    ...toFacts(
+      'optional',
+      server || store ? undefined : describeUnchecked(plan),
+      limit,
+      describeBacklog(plan, selected, depth === 'full'),
+      wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined,
+    ),
+  ];
 }
 
 /** The comparison has no price for a unique key, because only its storage is known. */
@@ -168,13 +196,12 @@ function describeKeyPrice({ figures }: Plan): string {
 }
 
 /** @param column that of the comparison, if there is one */
-export function summarizeCost(plan: Plan, column: LoadMeasure | undefined): readonly Text[] {
-  const bill = describeBill(plan, column);
+export function listPrices(plan: Plan, column: LoadMeasure | undefined, depth: Depth): readonly Fact[] {
+  // The full report has the basis with its bill.
+  const [bill, ...remarks] = describeBill(plan, column, depth !== 'full');
   if (bill === undefined) return [];
-  if (designOf(plan.assessment).hasUniqueRow) return [describeKeyPrice(plan)];
-  const price = readHeadline(plan).cost?.value ?? null;
-  if (column !== undefined || price === null || plan.cost?.lines.length === 0) return [bill];
-  return [[{ strong: printCost(price) }, ` per month: ${lowerFirst(bill)}`]];
+  if (designOf(plan.assessment).hasUniqueRow) return toFacts('required', describeKeyPrice(plan));
+  return [...toFacts('required', bill), ...toFacts('optional', ...remarks)];
 }
 
 /** The size at the end of the projection, and the first limit. */

@@ -1,0 +1,121 @@
+import {
+  type ComparedDesign,
+  hasTable,
+  type LoadMeasure,
+  needsEventTime,
+  needsLess,
+  type OpenFact,
+  type Question,
+  readExpense,
+  usesWindow,
+} from '../../model/index.ts';
+import { namePartition, sentenceCase } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
+import { plainText, type Text } from '../content.ts';
+import { printExpense, printHeadline } from '../headline.ts';
+import { countLines } from './form.ts';
+import { writeFlag } from './input-hints.ts';
+import { nameInProse } from './why.ts';
+
+interface Asked extends Question {
+  readonly advised: ComparedDesign;
+  readonly load: LoadMeasure;
+}
+
+const printTime = (seconds: unknown): string => printEstimate(Number(seconds), 's');
+
+const printFigure = (row: ComparedDesign, measure: LoadMeasure | 'size'): string =>
+  plainText(printExpense(row, measure));
+
+/** What the outcome saves, as a predicate. */
+function describeExpense({ outcome, advised, load }: Asked): string {
+  if (load === 'writes' || !needsLess(outcome, advised, load)) return `takes ${printFigure(outcome, 'size')}`;
+  if (load === 'iops') return `needs ${printFigure(outcome, load)} IOPS`;
+  // The table has rounded prices, whose difference a reader will check.
+  const saved = Math.round(readExpense(advised, load)) - Math.round(readExpense(outcome, load));
+  return `costs $${printEstimate(saved, '1')} less per month`;
+}
+
+/** What must hold for the outcome, but not for the advised design, as questions. */
+function listPremises({ outcome, advised, values }: Asked): readonly string[] {
+  const { resends, replays } = outcome.reach;
+  const isOrdered = hasTable(outcome.design, 'offsets') && !hasTable(advised.design, 'offsets');
+  const isShorter = replays < advised.reach.replays && ('horizons.replay' in values || replays < advised.reach.resends);
+  return [
+    needsEventTime(outcome) && !needsEventTime(advised) && "does a resend keep the event's time",
+    isOrdered && `is each ${namePartition(outcome.plan.profile)} processed in order`,
+    isShorter
+      ? `do duplicates come within ${printTime(replays)}`
+      : resends < advised.reach.resends && `do resends come within ${printTime(resends)}`,
+  ].filter((premise) => premise !== false);
+}
+
+function askAboutRow(asked: Asked): string {
+  const premises = listPremises(asked);
+  const question = premises.length === 0 ? 'Can you change the design' : sentenceCase(premises.join(', and '));
+  const { outcome } = asked;
+  const gain = outcome.design.tables.length === 0 ? 'needs no table' : describeExpense(asked);
+  return `${question}? Then ${nameInProse(outcome)} ${gain}`;
+}
+
+/** The design that another delay gives, or else what it does to this one. */
+function describeOutcome({ outcome, advised }: Asked, delay: unknown): string {
+  const window = `a window of ${printTime(outcome.reach.resends)}`;
+  const merged = outcome.plan.figures.get('warehouse.mergeBytes');
+  if (merged !== undefined) return `${window} is enough, and each MERGE reads ${printEstimate(merged.value, 'B')}`;
+  if (outcome.name !== advised.name) return `${nameInProse(outcome)} is recommended`;
+  return needsLess(outcome, advised, 'bill')
+    ? `the bill falls to ${printFigure(outcome, 'bill')}`
+    : `${delay === outcome.reach.resends ? 'this design' : window} takes ${printFigure(outcome, 'size')}`;
+}
+
+const askAboutDelay = (question: string, input: string, asked: Asked): string =>
+  `${question} For ${printTime(asked.values[input])}, ${describeOutcome(asked, asked.values[input])}`;
+
+function askAboutResends(asked: Asked): string {
+  const { design, reach } = asked.advised;
+  // The steps of an inbox already say that its window is a guess.
+  const guess = usesWindow(design) ? '' : ` ${printTime(reach.resends)} is a guess, so state yours.`;
+  return askAboutDelay(`How late can a resend come?${guess}`, 'producer.upstreamHorizon', asked);
+}
+
+function askAboutSpace({ outcome, advised, load }: Asked): string {
+  const { disk = outcome.figures.size } = outcome.figures;
+  // The IOPS of some stores are provisioned as a range, so their ratio is the one figure that holds.
+  const ratio = (readExpense(outcome, load) / readExpense(advised, load)).toFixed(1);
+  const more = load === 'iops' ? `${ratio} times the IOPS` : `${printFigure(outcome, load)} per month`;
+  const other = needsLess(advised, outcome, load) && load !== 'writes' ? ` and ${more}` : '';
+  return `Can you afford ${plainText(printHeadline(disk))} of disk${other}? Then ${nameInProse(outcome)} is enough, and simpler`;
+}
+
+/** Each has the question and its consequence, without the flags. */
+const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
+  'provider-key': ({ values, advised }) => {
+    const period = printTime(values['effect.idempotencyKeyWindow']);
+    return hasTable(advised.design, 'call-results')
+      ? `How long does the provider retain a key? If for ${period}, a crash cannot repeat a call, and you need not reconcile`
+      : `Does the provider accept an idempotency key, and for how long? If for ${period}, send one and store each result. A crash then cannot repeat a call`;
+  },
+  'unique-key': () => "Do your rows already have a unique key on the event's id? Then you need no dedup table",
+  'cheaper-row': askAboutRow,
+  'spare-space': askAboutSpace,
+  'resend-delay': askAboutResends,
+  'new-event-time': ({ outcome }) =>
+    `Can a resend have a new event time? Then partitions would miss it, and you need ${nameInProse(outcome)}`,
+  replay: (asked) => askAboutDelay('How far back can a replay go?', 'horizons.replay', asked),
+  redrive: (asked) => askAboutDelay('How late can a failed message be redriven?', 'horizons.deadLetter', asked),
+};
+
+/** The open question, what follows from an answer, and the flags that give it. */
+export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): Text {
+  const { fact, values, outcome } = question;
+  const write = ([input, value]: [string, Question['values'][string]]): string =>
+    // This synonym says what the design is.
+    input === 'design' && outcome.design.hasUniqueRow
+      ? '--design unique-key'
+      : writeFlag(input, value, advised.plan.profile);
+  const flags = Object.entries(values).map(write);
+  // Flags that do not fit on one line are broken between them.
+  const pieces = countLines({ code: flags.join(' ') }) > 1 ? flags : [flags.join(' ')];
+  return [`${questions[fact]({ ...question, advised, load })}:`, ...pieces.flatMap((code) => [' ', { code }])];
+}

@@ -1,0 +1,172 @@
+import {
+  type ComparedDesign,
+  type Design,
+  type DesignComparison,
+  deliversOnce,
+  hasShortWindow,
+  hasTable,
+  isCheaper,
+  isPartitioned,
+  isQueue,
+  isSimpler,
+  storeOf,
+  listRivals,
+  type LoadMeasure,
+  needsEventTime,
+  measureOrderedIds,
+  needsFarLess,
+  needsLess,
+  type Plan,
+  publishesOnly,
+  type Question,
+  usesWindow,
+} from '../../model/index.ts';
+import { hasOneWindow, isTyped, joinWords } from '../../model/inputs.ts';
+import { printEstimate } from '../../units/index.ts';
+import { plainText } from '../content.ts';
+import { printExpense } from '../headline.ts';
+import { templateText } from '../template.ts';
+import { findTypedRow, labelRow } from './comparison.ts';
+import { type Fact, toFacts } from './form.ts';
+import { boundsMerge } from './sizes.ts';
+
+export function nameInProse(row: ComparedDesign): string {
+  if (hasTable(row.design, 'keys')) return `the ${row.isShortened ? 'shorter ' : ''}${labelRow(row)}`;
+  return `the ${hasTable(row.design, 'offsets') ? 'offset' : row.name} design`;
+}
+
+type Expense = LoadMeasure | 'size';
+
+/** A predicate for less of each expense, and a noun for more. */
+const expenseWords: Readonly<Record<Expense, readonly [less: string, more: string]>> = {
+  size: ['takes less space', 'more space'],
+  bill: ['costs less', 'a higher bill'],
+  cost: ['costs less', 'a larger share of the bill'],
+  iops: ['needs fewer IOPS', 'more IOPS'],
+  writes: ['needs fewer writes', 'more writes'],
+};
+
+const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly Expense[] =>
+  (['size', load] as const).filter((measure) => needsLess(one, other, measure));
+
+/** What one design has over another, as predicates such as `is simpler`. */
+export function listGains(one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly string[] {
+  return [
+    isSimpler(one.design, other.design) && 'is simpler',
+    one.reach.resends > other.reach.resends
+      ? 'catches later resends'
+      : one.reach.replays > other.reach.replays && 'catches older replays',
+    other.figures.size?.basis === 'per 30 d' && one.figures.window !== undefined && 'stops growing after its window',
+    ...listSaved(one, other, load).map((measure) => expenseWords[measure][0]),
+    needsEventTime(other) && !needsEventTime(one) && 'does not rely on event times',
+  ].filter((gain) => gain !== false);
+}
+
+/** What the advised design takes more of. */
+function describePrice(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+  const prices = [
+    ...listSaved(rival, advised, load).map((measure) => expenseWords[measure][1]),
+    ...(isSimpler(rival.design, advised.design) ? ['more code'] : []),
+  ];
+  return prices.length === 0 ? undefined : `The price is ${joinWords(prices)}.`;
+}
+
+/** Offsets differ from an inbox in their window, so this also says what became of the user's. */
+function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design): string {
+  const typed = findTypedRow(stated, comparison);
+  const inbox = typed ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
+  const seconds = inbox?.figures.window?.value ?? Infinity;
+  const window = `${typed ? 'your window of ' : ''}${printEstimate(seconds, 's')}`;
+  const result = hasShortWindow(design) ? 'so ids have to outlast only a resend' : 'and need no ids';
+  if (inbox === undefined || inbox.figures.window?.grows) return `Offsets catch every replay, ${result}.`;
+  const replay = stated.horizons.find(({ id }) => id === 'replay')?.seconds;
+  if (inbox.misses.some(({ id }) => id === 'replay'))
+    return `With ${window}, an inbox misses ${replay && replay < Infinity ? `replays of up to ${printEstimate(replay, 's')}` : 'older replays'}. Offsets catch those, ${result}.`;
+  return replay === seconds
+    ? `An inbox needs ${window} to catch replays. Offsets catch those, ${result}.`
+    : `An inbox would keep ids for ${window}. Offsets catch every replay, ${result}.`;
+}
+
+/** Random ids are only assumed, and can be most of the reason why deleting rows is so much more expensive. */
+function describeOrderedIds(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+  const ordered = needsFarLess(advised, rival, load) ? measureOrderedIds(rival) : undefined;
+  if (ordered === undefined || !needsFarLess(ordered, rival, load)) return undefined;
+  const figure = plainText(printExpense(ordered, load));
+  return `With time-ordered ids (UUIDv7), ${nameInProse(rival)} ${load === 'iops' ? `needs ${figure} IOPS` : `costs ${figure}`}.`;
+}
+
+function weighRival(
+  stated: Plan,
+  comparison: DesignComparison,
+  advised: ComparedDesign,
+  rival: ComparedDesign,
+): readonly Fact[] {
+  const { load } = comparison;
+  const price = describePrice(advised, rival, load);
+  if (hasTable(advised.design, 'offsets') && hasTable(rival.design, 'keys')) {
+    const hasCondition = needsEventTime(rival) && isCheaper(rival, advised, load);
+    const condition = `The partitioned inbox ${expenseWords[load][0]}, but relies on event times.`;
+    return toFacts('required', weighOffsets(stated, comparison, advised.design), hasCondition ? condition : price);
+  }
+  const saved = listSaved(advised, rival, load).map((measure) => expenseWords[measure][0]);
+  if (isPartitioned(advised) && !isPartitioned(rival) && hasTable(rival.design, 'keys') && saved.length > 0)
+    return [
+      ...toFacts('required', `Dropping partitions ${saved.join(' and ')} than deleting rows.`, price),
+      ...toFacts('optional', describeOrderedIds(advised, rival, load)),
+    ];
+  const gains = listGains(advised, rival, load);
+  const losses = listGains(rival, advised, load);
+  if (gains.length === 0)
+    return toFacts(
+      'required',
+      losses.length === 0
+        ? `It differs little from ${nameInProse(rival)}.`
+        : `It works, but ${nameInProse(rival)} ${joinWords(losses)}.`,
+    );
+  return toFacts('required', `Compared with ${nameInProse(rival)}, it ${joinWords(gains)}.`, price);
+}
+
+/** A typed window that neither the design nor the comparison with offsets accounts for. */
+function describeIdleWindow(plan: Plan, design: Design): string | undefined {
+  const { profile } = plan;
+  const isUsed = boundsMerge(plan, design) || usesWindow(design) || (hasShortWindow(design) && hasOneWindow(profile));
+  return isUsed || publishesOnly(profile) || !isTyped(profile.inputs.get('inbox.window'))
+    ? undefined
+    : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
+}
+
+/** What the advised design has over its best rival, and what it costs. */
+export function listReasons(
+  stated: Plan,
+  fixed: Plan,
+  design: Design,
+  comparison: DesignComparison,
+  question: Question | undefined,
+): readonly Fact[] {
+  const { advised, rows } = comparison;
+  const rivals = fixed.figures.has('traffic.perSecond') ? listRivals(comparison) : [];
+  const rival = rivals.find((row) => row === question?.row) ?? rivals[0];
+  const weighed = advised && rival ? weighRival(stated, comparison, advised, rival) : [];
+  const hasOffsets = hasTable(design, 'offsets');
+  const isExplained = hasOffsets && rival && hasTable(rival.design, 'keys') && findTypedRow(stated, comparison);
+  const isClaimCompared = hasTable(design, 'claims') && rows.length > 1;
+  // The question or the fix already says it.
+  const isRepeated = question?.fact === 'provider-key' || question?.fact === 'unique-key' || isClaimCompared;
+  const reason = design.key === fixed.recommendation.key && !isRepeated ? fixed.recommendation.reason : undefined;
+  // It explains a condition of offsets alone, or a design that is not planned.
+  const isDetail = hasOffsets
+    ? !hasShortWindow(design)
+    : hasTable(design, 'keys') && storeOf(fixed.profile).scripts === true && !isQueue(fixed.profile);
+  const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
+  return [
+    ...weighed,
+    ...toFacts(
+      'required',
+      isClaimCompared && !deliversOnce(fixed.profile)
+        ? 'A claim is complete only after the effect, so a crash loses no message.'
+        : undefined,
+    ),
+    ...toFacts(isDetail ? 'detail' : 'optional', reason && templateText(reason, fixed)),
+    ...toFacts('required', idle && templateText(idle, fixed)),
+  ];
+}

@@ -1,0 +1,90 @@
+import {
+  cleanupOf,
+  type DesignComparison,
+  hasShortWindow,
+  hasTable,
+  keepsExpired,
+  listOwnTables,
+  listRivals,
+  metricOf,
+  nameChoice,
+  type Plan,
+  rowSizeBasis,
+  type TableSpec,
+  tryValues,
+} from '../../model/index.ts';
+import { isOpen, isTyped, lowerFirst } from '../../model/inputs.ts';
+import { writeValues } from '../../profile/input-names.ts';
+import { printEstimate } from '../../units/index.ts';
+import { plainText } from '../content.ts';
+import { printExpense } from '../headline.ts';
+import { present } from '../template.ts';
+
+/** A table, and the plan that sizes it. */
+interface SizedTable {
+  readonly table: TableSpec;
+  readonly plan: Plan;
+}
+
+const read = ({ table, plan }: SizedTable, name: string): number =>
+  plan.figures.get(metricOf(table, name))?.value ?? Number.NaN;
+
+/** Expired rows that add no more than this are a detail. With equal row sizes, they alone make one inbox the larger. */
+const findSlightPercent = ({ profile }: Plan): number => (rowSizeBasis(profile) === 'modelled' ? 15 : 10);
+
+/** What expired rows add to the sizes of these tables, as a time at the mean rate. */
+export function describeExpired(plan: Plan, sized: readonly SizedTable[], isFull: boolean): string | undefined {
+  const tables = sized.filter((each) => sized.find(({ table }) => table === each.table) === each);
+  const isNotable = (each: SizedTable): boolean =>
+    Math.round((100 * read(each, 'peakRows')) / read(each, 'rows')) > 100 + findSlightPercent(plan);
+  // Whoever gave the row size multiplies it by the rows, and takes any difference for an error.
+  const isChecked = isTyped(plan.profile.inputs.get('inbox.rowSize'));
+  const grown = tables.filter(
+    (each) => keepsExpired(each.plan, each.table) && (isFull || isChecked || isNotable(each)),
+  );
+  if (grown.length === 0) return undefined;
+  const times = grown.map((each) =>
+    printEstimate((read(each, 'peakRows') - read(each, 'rows')) / read(each, 'insertsPerSecond'), 's'),
+  );
+  const removal = grown.every(({ table }) => cleanupOf(plan.profile, table) === 'ttl') ? 'TTL removal' : 'cleanup';
+  const keyed = tables.map(({ table }) => table).filter(({ role }) => role !== 'offsets');
+  if (keyed.length === grown.length && new Set(times).size === 1)
+    return `${tables.length > 1 ? 'Sizes include' : 'The size includes'} ${times[0]} of expired rows that await ${removal}.`;
+  const isOnlyInbox = (table: TableSpec): boolean => keyed.every((each) => (each.role === 'keys') === (each === table));
+  const name = (table: TableSpec): string => (isOnlyInbox(table) ? 'inbox' : table.label);
+  return `Sizes include expired rows: ${grown.map(({ table }, at) => `${times[at]} in the ${name(table)}`).join(', ')}.`;
+}
+
+/** The rows have different windows, so a reviewer asks what an inbox needs with the window of the dedup table. */
+function compareEqualWindows(stated: Plan, comparison: DesignComparison): string | undefined {
+  const { advised, load } = comparison;
+  const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));
+  const window = advised && hasShortWindow(advised.design) ? advised.reach.resends : Infinity;
+  if (inbox === undefined || !(window < inbox.reach.resends) || !isOpen(stated.profile, 'horizons.replay'))
+    return undefined;
+  const values = { design: nameChoice(inbox.design), 'inbox.window': window, 'horizons.replay': window };
+  const { outcome } = tryValues(stated, values, false) ?? {};
+  if (outcome === undefined) return undefined;
+  const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(outcome, measure)));
+  const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;
+  return `If no replay or redrive goes back more than ${printEstimate(window, 's')}, an inbox needs ${size}${more}: ${writeValues(values)}.`;
+}
+
+/** What the longer reports add below the comparison. */
+export function listRowDetails(
+  stated: Plan,
+  fixed: Plan,
+  comparison: DesignComparison,
+  isFull: boolean,
+): readonly string[] {
+  const { rows, advised } = comparison;
+  const tables = rows.flatMap(({ isFixed, design, plan, isShortened }) =>
+    isFixed === advised?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
+  );
+  const expired = describeExpired(fixed, tables, isFull);
+  const isMixed = stated.corrected !== undefined && rows.some(({ isFixed }) => !isFixed);
+  return present([
+    expired && isMixed ? `With the fix, ${lowerFirst(expired)}` : expired,
+    compareEqualWindows(stated, comparison),
+  ]);
+}

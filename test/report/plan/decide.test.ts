@@ -1,0 +1,164 @@
+import { describe, expect, it } from 'vitest';
+import type { PlanDocument } from '../../../src/index.ts';
+import { runInMemory } from '../../cli/program.ts';
+import { byEffort } from '../../effort.ts';
+import { drawService } from '../../model/soundness/services.ts';
+import { combine, selectPairs } from '../../sample-cases.ts';
+import { readPart, readSummary } from './summary-parts.ts';
+
+const run = async (words: readonly string[]): Promise<string> => (await runInMemory(['plan', ...words])).stdout;
+const readJson = async (words: readonly string[]): Promise<Required<PlanDocument>> =>
+  JSON.parse(await run([...words, '--json']));
+
+const findArrow = (text: string): string => readSummary(text).rows.find((row) => row.startsWith('→')) ?? '';
+const readPrice = (text: string): number => Number(/\$([\d,.]+)/.exec(findArrow(text))?.[1]?.replaceAll(',', ''));
+const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+/** The row by which the prose names a design. */
+const rowNames: Readonly<Record<string, RegExp>> = {
+  'the partitioned inbox': /^→ (?:(?:hourly )?partitioned inbox|inbox, hourly)/,
+  'the shorter partitioned inbox': /^→ partitioned inbox/,
+  'the inbox table': /^→ inbox table|^$/,
+  'the shorter inbox table': /^→ inbox table|^$/,
+  'the offset design': /^→ (?:stored )?offsets/,
+};
+
+/** What the second summary lacks of the words between the question and its flags. */
+function listBrokenPromises(promise: string, before: string, after: string): readonly string[] {
+  const named = Object.entries(rowNames).find(([name]) => promise.includes(name));
+  const [, figure] =
+    /(?:takes|needs|falls to|reads|costs(?!.* less)) (\$?\d[\d,.×]*(?: [kMGT]?B)?)/.exec(promise) ?? [];
+  const [, saved] = /costs \$([\d,]+) less/.exec(promise) ?? [];
+  const bills = [before, after].map((text) =>
+    /\bbill\b/.test(text.split('\n').find((line) => line.startsWith('Design')) ?? ''),
+  );
+  return [
+    named && !named[1].test(findArrow(after)) && `no arrow at ${named[0]}`,
+    figure && !flatten(after).includes(figure) && `no ${figure}`,
+    saved &&
+      bills[0] === bills[1] &&
+      Math.round(readPrice(before)) - Math.round(readPrice(after)) !== Number(saved.replaceAll(',', '')) &&
+      `no saving of $${saved}`,
+    promise.includes('cannot repeat a call') &&
+      !/: idempotency key at the provider/.test(after) &&
+      'no key at the provider',
+    promise.includes('no dedup table') && !after.includes('unique key') && 'no unique key',
+  ].flatMap((fault) => fault || []);
+}
+
+/** Answers every question with its flags, as a user of the command line would. */
+async function followQuestions(service: readonly string[]): Promise<{ faults: string[]; count: number }> {
+  let [words, text] = [service, await run(service)];
+  let { summary } = await readJson(words);
+  const [faults, questions, designs] = [[] as string[], [] as string[], [summary.design]];
+  for (;;) {
+    const [, question, promise = '', flags = ''] = /^(.*?\?) (.*): (--.*)$/.exec(readPart(text, 'Decide')) ?? [];
+    if (question === undefined) return { faults, count: questions.length };
+    const report = (fault: string): number => faults.push(`${fault} after "${question}": ${words.join(' ')}`);
+    if (questions.includes(question)) return { faults: [`"${question}" twice: ${words.join(' ')}`], count: 0 };
+    questions.push(question);
+    words = [...words, ...flags.split(' ')];
+    const [after, next] = [await run(words), (await readJson(words)).summary];
+    listBrokenPromises(promise, text, after).forEach(report);
+    // The price of a simpler design is in the question. A disk of less than 1 GB is not printed.
+    for (const figure of question.startsWith('Can you afford')
+      ? (question.match(/\$\d[\d,.]*|[\d.]+ [GT]B/g) ?? [])
+      : [])
+      if (!flatten(after).includes(figure)) report(`no ${figure}`);
+    if (summary.safe && !next.safe) report('no tick');
+    if (next.findings.failure + next.findings.warning > summary.findings.failure + summary.findings.warning)
+      report('a new problem');
+    if (next.design !== summary.design && designs.includes(next.design)) report(`${next.design} again`);
+    designs.push(next.design);
+    [text, summary] = [after, next];
+  }
+}
+
+const stores = ['postgres', 'mysql', 'dynamodb', 'redis', 'snowflake', 'postgres --cost aws', 'mysql --cost aws'];
+const extras = [
+  '',
+  '--window 7d',
+  '--window 3d',
+  '--resend-delay 10min',
+  '--source-retention 1d',
+  '--effect insert',
+  '--effect call',
+  '--design inbox-table',
+  '--design time-partitioned-inbox',
+  '--design stored-offsets',
+  '--design stored-offsets --window 7d',
+];
+const grid = selectPairs(combine(['kafka', 'kinesis', 'sqs', 'rabbitmq'], stores, [40, 300, 2000, 18_000], extras)).map(
+  ([source, store, rate, extra]) => `--source ${source} --database ${store} --throughput ${rate}/s ${extra}`.trim(),
+);
+
+it.each(grid)('each answer gives what its question promised, and none leads back: %s', async (line) => {
+  expect((await followQuestions(line.split(' '))).faults).toEqual([]);
+});
+
+it.each(Array.from({ length: byEffort(1, 20) }, (_, group) => 40 * group))(
+  'the same holds for 40 random services from seed %i',
+  async (first) => {
+    const results = [];
+    for (let seed = first; seed < first + 40; seed++) {
+      const values = Object.entries(drawService(seed)[seed % 2 === 0 ? 'bare' : 'given']);
+      results.push(await followQuestions(values.flatMap(([path, value]) => ['--set', `${path}=${value}`])));
+    }
+    expect(results.filter(({ count }) => count > 0).length).toBeGreaterThan(5);
+    expect(results.flatMap(({ faults }) => faults)).toEqual([]);
+  },
+  120_000,
+);
+
+describe('the question', () => {
+  const kafka = '--source kafka --database postgres --throughput';
+
+  it.each([
+    [
+      '--throughput 2000/s --partitions 24 --window 7d',
+      /^How late can a resend come\? 6 h is a guess.*: --resend-delay 7d$/,
+    ],
+    [`${kafka} 2000/s --partitions 24 --cost aws`, /^Does a resend keep the event's time\? .* \$92 less/],
+    [
+      '--source sqs --database postgres --effect call --throughput 15/s',
+      /^Does the provider accept an idempotency key/,
+    ],
+    ['--source sqs --database postgres --throughput 500/s', /^Can a resend have a new event time/],
+    ['--source kafka --database redis --throughput 2000/s --cost aws', /\$1,199: --replay 1d --window 1d$/],
+    ['--source pubsub --database snowflake --throughput 33000/s', /reads 7\.13 GB: --resend-delay 1h --window 2h$/],
+    ['--source librdkafka --database postgres --throughput 600/s', /--set consumer\.storesOffset=after-effect$/],
+    [`${kafka} 2000/s --effect insert`, /--design unique-key$/],
+    [`${kafka} 2000/s --effect upsert --design inbox`, /needs no table: --design natural-idempotence$/],
+    [`${kafka} 50/s`, /^How far back can a replay go\? .*: --replay 1d --window 1d$/],
+    ['--source event-hubs --database postgres --throughput 100/s', /^How late can a resend come/],
+    [
+      '--source rabbitmq --database postgres --throughput 40/s --library masstransit',
+      /redriven\? .*: --redrive 3d --set DuplicateDetectionWindow=4d$/,
+    ],
+    [`${kafka} 2000/s --resend-delay 10min`, /^$/],
+    [`${kafka} 2000/s --window 1h --design inbox`, /^$/],
+    ['--source kafka --database postgres', /^$/],
+  ])('of %s matches %s', async (line, pattern) => {
+    expect(readPart(await run(line.split(' ')), 'Decide')).toMatch(pattern);
+  });
+
+  it('is preceded by what ordered ids would do for the plain inbox', async () => {
+    const words = '--source sqs --database postgres --throughput 10000/s --cost aws'.split(' ');
+    const { cost } = await readJson([...words, '--design', 'inbox', '--set', 'inbox.key.order=time-ordered']);
+    expect(readPart(await run(words), 'Why')).toContain(
+      `(UUIDv7), the inbox table costs $${Math.round(Number(cost.totalMonthly))}.`,
+    );
+  });
+
+  it('does not ask about 6 h if the stated design keeps its ids for 7 d', async () => {
+    const text = await run('--throughput 2000/s --partitions 24 --window 7d --design stored-offsets'.split(' '));
+    expect(readPart(text, 'Safe if')).toContain('comes within 7 d');
+    expect(`${readPart(text, 'Why')} ${readPart(text, 'Decide')}`).not.toContain('6 h');
+  });
+
+  it('leaves a shorter MERGE to "Saving" once the resend delay is stated', async () => {
+    const words = '--source pubsub --database snowflake --throughput 33000/s --resend-delay 1h'.split(' ');
+    expect(readPart(await run(words), 'Saving')).toMatch(/^--window 2h .* 7\.13 GB/);
+    expect(await run([...words, '--window', '2h'])).toMatch(/✓[^]*reads 7\.13 GB/);
+  });
+});
