@@ -38,7 +38,8 @@ describe.each(names)('the name %s comes back from a shell', (name) => {
   test('as the profile of the next command', async () => {
     const file = `${name}.yaml`;
     const cwd = folderWith({ [file]: service });
-    expect(await readSuggestion(['plan', file], cwd, /(dedup-planner ddl .*['"])\./)).toEqual(['ddl', file]);
+    const next = /(dedup-planner ddl .*['"])(?:$| \(--full)/m;
+    expect(await readSuggestion(['plan', file], cwd, next)).toEqual(['ddl', file]);
     expect(await readSuggestion([file], cwd, /did you mean (.*)\?/)).toEqual(['plan', file]);
   });
 
