@@ -4,6 +4,7 @@ export { type Budget, budgetReader, type BudgetStatement, readBudget } from './b
 export { faultyRow, fleetOf } from './fleet.ts';
 export { findingsRow, fleetRow, type FleetRowOptions } from './fleet.ts';
 export { type Baseline, holds, judgeBudgets, noBaseline } from './judge.ts';
+export { judgeWithFixes } from './budget-fix.ts';
 export { judgeSnapshot } from './judge-change.ts';
 export { type Counterpart, judgeGate } from './judge-gate.ts';
 export { pairRenames, type UnpairedProfile } from './renames.ts';

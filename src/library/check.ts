@@ -36,7 +36,7 @@ export type CheckResult = FleetRow;
  */
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
-  const { BudgetBook, fleetRow, judgeGate, noBaseline } = await import('../gate/index.ts');
+  const { BudgetBook, fleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
   const book = new BudgetBook();
   const given = book.ofStatements(
     budgets.map((budget, index) => ({
@@ -47,7 +47,7 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
   const all = [...given, ...book.ofProfile(plan.profile, undefined)];
-  const judged = judgeGate(
+  const judged = judgeWithFixes(
     plan,
     all,
     base === undefined ? noBaseline : { kind: 'plan', ...base },

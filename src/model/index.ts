@@ -109,6 +109,7 @@ export { plan, planCorrected, type PlanOptions, unprinted } from './plan/plan.ts
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { toValues } from './capacity/cure.ts';
+export { roundCapacity } from './capacity/usual-values.ts';
 export { lateDuplicateRules } from './verdict/delays.ts';
 export { findRequirements, listMainLimits, listOpenLimits } from './verdict/limits.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';

@@ -1,4 +1,4 @@
-import { type Budget, BudgetBook, fileStatements, judgeGate } from '../../gate/index.ts';
+import { type Budget, BudgetBook, fileStatements, judgeWithFixes } from '../../gate/index.ts';
 import type { Gate, Plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
@@ -57,5 +57,5 @@ export async function planGate(
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
   const baseline = renewCounterpart(await find(text?.name), profile);
-  return (plan) => judgeGate(plan, budgets, baseline, book.listReplaced(profile));
+  return (plan) => judgeWithFixes(plan, budgets, baseline, book.listReplaced(profile));
 }

@@ -62,8 +62,9 @@ export function intervalsWhere(
   holds: (value: number) => boolean,
   domain: Domain,
   also: readonly number[] = [],
+  stepsADecade: number = usualSteps,
 ): readonly Interval[] {
-  const values = sampled(domain, usualSteps, also);
+  const values = sampled(domain, stepsADecade, also);
   const intervals: { from?: number; to?: number }[] = [];
   let open: { from?: number; to?: number } | undefined;
   let previous: number | undefined;

@@ -82,12 +82,14 @@ export interface Solution {
 /**
  * All values of a numeric input for which a constraint holds, with the rest of the profile and its chosen batch unchanged.
  * @param linked inputs that take the same value
+ * @param stepsADecade fewer are quicker, but can miss a narrow interval
  */
 export function solve(
   profile: Profile,
   input: string,
   constraint: Constraint,
   linked: readonly string[] = [],
+  stepsADecade: number = usualSteps,
 ): Solution {
   const sheetOf = constraint.reads.some(isHeadlineId) ? headlineSheetFor : selectedSheetFor;
   const evaluation = evaluateProfile(configure(profile).context.profile, sheetOf);
@@ -112,9 +114,9 @@ export function solve(
   const point = (value: number): SolvedPoint => ({ value, figure: constraint.measure(at(value)) });
   const domain = domainOf(declaration);
   const { isLess } = constraint;
-  const meetings = isLess === undefined ? [] : boundariesOf((value) => isLess(at(value)), domain, usualSteps);
+  const meetings = isLess === undefined ? [] : boundariesOf((value) => isLess(at(value)), domain, stepsADecade);
   const also = [...present(valueNow), ...meetings.flatMap(({ holds: below, fails: above }) => [below, above])];
-  const found = intervalsWhere(satisfied, domain, also);
+  const found = intervalsWhere(satisfied, domain, also, stepsADecade);
   const intervals = found.map((interval) => rounded(interval, declaration, satisfied, point));
   if (intervals.length > 0) {
     const unbounded = intervals.every(({ from, to }) => from === undefined && to === undefined);

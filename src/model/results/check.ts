@@ -35,7 +35,7 @@ export interface BudgetVerdict {
   readonly baseline?: Measured;
   /** Why the outcome is unknown or new. */
   readonly reason?: string;
-  /** Present if the budget limits a table that the selected design does not have, or if range inputs can change the outcome. */
+  /** A fix for an exceeded budget, and remarks where the outcome alone would mislead. */
   readonly note?: string;
 }
 

@@ -178,7 +178,7 @@ describe('budgets', () => {
     const budgets = ['inbox.peakBytes <= 15 GB', 'provision.dataBytes <= 15 GB', 'inbox.partitionedPeakBytes <= 15 GB'];
     const resultsOf = async (given: Given) =>
       (await check(queue({ ...onPostgres, ...given }), { budgets })).budgets.map(
-        ({ outcome, note }) => `${outcome}${note === undefined ? '' : ' with a note'}`,
+        ({ outcome, note }) => `${outcome}${note?.includes('but the selected design is') ? ' with a note' : ''}`,
       );
     expect(await resultsOf({})).toEqual(['broken with a note', 'met', 'met']);
     expect(await resultsOf({ design: 'inbox-table' })).toEqual(['broken', 'broken', 'met with a note']);

@@ -13,6 +13,7 @@ import {
   fleetRow,
   type FleetRowOptions,
   judgeGate,
+  judgeWithFixes,
   type ProfileVersion,
 } from '../../../gate/index.ts';
 import {
@@ -105,12 +106,15 @@ async function checkVariant(
   try {
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
-    const judge = (own: readonly Budget[]): ReturnType<typeof judgeGate> =>
-      judgeGate(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
+    const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
+      how(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
     const budgets = checker.book.ofProfile(planned.profile, text);
     const first = judge(budgets);
-    // Only a broken budget is worth the search for its line.
-    const judged = first.gate.worst === undefined ? first : judge(checker.book.ofProfileByLine(planned.profile, text));
+    // Only a broken budget is worth the search for its line and its fix.
+    const judged =
+      first.gate.worst === undefined
+        ? first
+        : judge(checker.book.ofProfileByLine(planned.profile, text), judgeWithFixes);
     const row = {
       ...fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
       ...(text && name !== member?.name && { subject: name }),

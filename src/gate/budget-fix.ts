@@ -1,0 +1,115 @@
+import { type Constraint, solve } from '../model/explore.ts';
+import {
+  type BudgetVerdict,
+  designOf,
+  type FigureReader,
+  hasShortWindow,
+  plan,
+  type Plan,
+  restate,
+  roundCapacity,
+  unprinted,
+  usesWindow,
+} from '../model/index.ts';
+import { isDuration, type QuantityPath } from '../model/inputs.ts';
+import { nameKey } from '../profile/input-names.ts';
+import { printEstimate, SECONDS } from '../units/index.ts';
+import type { Budget } from './budget.ts';
+import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
+import { holds, judgeBudgets } from './judge.ts';
+
+/** An input that a team chooses. The traffic and the delays are facts, so no fix changes them. */
+interface Lever {
+  readonly path: QuantityPath;
+  readonly applies: (plan: Plan) => boolean;
+  /** What the team gives up. */
+  readonly price?: string;
+}
+
+/** Those that leave the protection as it is come first. */
+const levers: readonly Lever[] = [
+  {
+    path: 'inbox.messagesPerTransaction',
+    applies: ({ assessment }) => assessment.tables.length > 0,
+  },
+  { path: 'outbox.rowRetention', applies: ({ figures }) => figures.has('outbox.bytes') },
+  {
+    path: 'inbox.shortWindow.length',
+    applies: ({ assessment }) => hasShortWindow(designOf(assessment)),
+    price: 'A later resend is then applied twice',
+  },
+  {
+    path: 'inbox.window',
+    applies: ({ assessment }) => usesWindow(designOf(assessment)),
+    price: 'A later duplicate is then applied twice',
+  },
+];
+
+/** A limit relative to the baseline is a constraint too, because the baseline does not change. */
+function toConstraint(budget: Budget, baseline: Counterpart): Constraint {
+  const reads = [...budget.figures.values()].map(({ id }) => id);
+  const judge = (read: FigureReader): BudgetVerdict | undefined => {
+    const known = reads.filter((id) => Number.isFinite(read(id)));
+    return judgeBudgets([budget], new Map(known.map((id) => [id, { value: read(id) }])), baseline).budgets[0];
+  };
+  return {
+    text: budget.expression,
+    figure: budget.measured.text,
+    reads,
+    measure: (read) => judge(read)?.measured?.value ?? Number.NaN,
+    holds: (read) => judge(read)?.outcome === 'met',
+  };
+}
+
+/** A whole fleet can fail, so the search is coarse. Each lever moves a figure one way, so that finds its limit too. */
+const stepsADecade = 2;
+
+/** The values that people would choose at the limit of a constraint, the roundest first. */
+function listValues({ profile }: Plan, path: QuantityPath, constraint: Constraint): readonly number[] {
+  const { intervals } = solve(profile, path, constraint, [], stepsADecade);
+  const [least, most] = [intervals[0]?.from?.value, intervals.at(-1)?.to?.value ?? 0];
+  if (!isDuration(path)) return least === undefined ? [] : [roundCapacity(path, least)];
+  const rounded = [SECONDS.day, SECONDS.hour, 60].map((unit) => unit * Math.floor(most / unit));
+  return [...new Set(rounded)].filter((seconds) => seconds > 0);
+}
+
+/** A value in the profile would only hide the one in a configuration file. */
+function nameInput({ profile }: Plan, path: QuantityPath): string {
+  const origin = profile.inputs.get(path)?.origin;
+  return origin?.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : nameKey(path, profile);
+}
+
+const listObjections = ({ plan: { findings }, gate }: GateResult): readonly string[] => [
+  ...findings.flatMap(({ rule, level }) => (level === 'info' ? [] : `${level} ${rule}`)),
+  ...gate.budgets.flatMap(({ expression, outcome }) => (holds(outcome) ? [] : expression)),
+];
+
+/**
+ * Judges a plan, and adds a fix to the note of each exceeded budget: the least change of one input that meets it. A fix
+ * is offered only if planning with it adds no warning, regression or failed budget.
+ */
+export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inherited) => {
+  const judged = judgeGate(stated, budgets, baseline, inherited);
+  const before = listObjections(judged);
+  const tryValue = ({ path, price }: Lever, value: number, budget: Budget): string | undefined => {
+    const tried = judgeGate(plan(restate(stated.profile, { [path]: value }), unprinted), budgets, baseline);
+    const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};
+    const isSound = listObjections(tried).every((id) => before.includes(id));
+    if (!isSound || outcome !== 'met' || measured === undefined) return undefined;
+    const change = `${nameInput(stated, path)} to ${printEstimate(value, isDuration(path) ? 's' : '1')}`;
+    const result = printEstimate(measured.value, measured.unit ?? '1');
+    return [`Fix: set ${change}, which gives ${result}`, price ?? []].flat().join('. ');
+  };
+  const addFix = (verdict: BudgetVerdict, at: number): BudgetVerdict => {
+    const budget = budgets[at];
+    if (verdict.outcome !== 'broken' || budget === undefined) return verdict;
+    for (const lever of levers.filter(({ applies }) => applies(stated))) {
+      for (const value of listValues(stated, lever.path, toConstraint(budget, baseline))) {
+        const fix = tryValue(lever, value, budget);
+        if (fix !== undefined) return { ...verdict, note: [fix, verdict.note ?? []].flat().join('. ') };
+      }
+    }
+    return verdict;
+  };
+  return { ...judged, gate: { ...judged.gate, budgets: judged.gate.budgets.map(addFix) } };
+};
