@@ -18,14 +18,14 @@ describe.each(platforms)('the %s template', (platform) => {
     expect(readFileSync(junit, 'utf8')).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
     const [open = ''] = pipeline.comment.split('<details>');
     expect(open).toMatch(
-      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*Fix: .*window.not-covered.*`window` \| 7 d \| 1 d.*size.*cost/s,
+      /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*Fix: .*window.not-covered.*`window` \(input\) \| 7 d \| 1 d.*size.*cost/s,
     );
     expect(open).not.toMatch(/mail|reports/);
 
     pipeline.push(safe);
     expect(await pipeline[platform]()).toMatchObject({ code: 0 });
     expect(pipeline.comment).toContain('## Deduplication check: 3 passed\n');
-    expect(pipeline.comment).toContain('`throughput` | 400 msg/s | 420 msg/s');
+    expect(pipeline.comment).toContain('`throughput` (input) | 400 msg/s | 420 msg/s');
   });
 
   shared('is silent while no plan differs, and updates its comment after a revert', async () => {

@@ -136,10 +136,12 @@ export function tabulate(rows: readonly (readonly Cell[])[]): Block {
   return { kind: 'table', columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) };
 }
 
+/** An input can have the name of a result, such as `window`, so its label says what it is or where it was read. */
 const compareInput = ({ path, base, head }: InputChange): Cell[] => [
-  head?.origin.kind === 'setting'
-    ? [{ code: nameKey(path) }, ` (${head.origin.file}:${head.origin.line})`]
-    : { code: nameKey(path) },
+  [
+    { code: nameKey(path) },
+    head?.origin.kind === 'setting' ? ` (${head.origin.file}:${head.origin.line})` : ' (input)',
+  ],
   ...[base, head].map(
     (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
   ),

@@ -212,16 +212,16 @@ describe('an intended regression', () => {
 
 describe('the comment', () => {
   const listRows = (comment: string): string[] =>
-    [...comment.matchAll(/^\| `?(\w[\w. ]*?)`? \|/gm)].map(([, name = '']) => name);
+    [...comment.replaceAll('`', '').matchAll(/^\| (\w[\w. ()]*?) \|/gm)].map(([, name = '']) => name);
 
   it('lists what was edited and what followed, without defaults or unchanged rows', async () => {
     const comment = await readComment(createChange(hook, `${hook}inbox: { store: redis }\n`));
-    expect(listRows(comment)).toEqual(['store', 'design', 'guarantee', 'at risk', 'size']);
+    expect(listRows(comment)).toEqual(['store (input)', 'design', 'guarantee', 'at risk', 'size']);
   });
 
   it('leaves out a size that barely moves', async () => {
     const comment = await readComment(createChange(rabbit, `${rabbit}workload: { throughput: 400.002/s }\n`));
-    expect(listRows(comment)).toEqual(['throughput']);
+    expect(listRows(comment)).toEqual(['throughput (input)']);
   });
 
   it('says when it judges a recommendation', async () => {

@@ -21,8 +21,24 @@ describe('diff', () => {
   ])('of %s and %s tells what changed', async (base, head) => {
     const { code, stdout, stderr } = await diff(await withSaved(), base, head);
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).toMatch(/window +7 d +14 d/);
+    expect(stdout).toMatch(/window \(input\) +7 d +14 d/);
     expect(stdout).toMatch(/The design \(offsets \+ dedup table\) and its figures stay the same/);
+  });
+
+  it.each(['text', 'markdown'])('labels an input and the result of the same name differently in %s', async (format) => {
+    const kafka = 'source: kafka\ndatabase: postgres\nthroughput: 800/s\npartitions: 12\n';
+    const cwd = folderWith({
+      'a.yaml': `${kafka}design: stored-offsets\nwindow: 3d\nresend-window: 1d`,
+      'b.yaml': `${kafka}design: inbox-table\nwindow: 7d`,
+    });
+    const { stdout } = await diff(cwd, 'a.yaml', 'b.yaml', '--format', format);
+    const rows = stdout.replaceAll(/[|`]/g, '').match(/(?<=^ +)(?:window|design) .*/gm) ?? [];
+    expect(rows.map((row) => row.replaceAll(/ +/g, ' ').trim()).toSorted()).toEqual([
+      'design (input) stored-offsets inbox-table',
+      'design offsets + dedup table inbox table',
+      'window (input) 3 d 7 d',
+      'window 1 d 7 d +600%',
+    ]);
   });
 
   it('of a plan that was saved and the profile it was made of is empty', async () => {
