@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { build } from 'esbuild';
 import { coreChunk } from './build/core-chunk.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
+import { onDemand, onDemandBundles } from './build/on-demand.mjs';
 import { runStep } from './build/step.mjs';
 import './generate.mjs';
 
@@ -61,8 +62,9 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
     build({
       ...program,
       entryPoints: { cli: 'src/cli/main.ts' },
-      plugins: [coreChunk('src/cli/run.ts')],
+      plugins: [coreChunk('src/cli/run.ts'), onDemand],
     }),
+    build({ ...program, ...onDemandBundles }),
     // Built separately, so that it does not load the planner.
     build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
   ]);

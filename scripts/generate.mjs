@@ -12,7 +12,7 @@ await runStep('data', [...data, 'src/generated', `!${pageFiles}`], async () => {
   writeFileSync('src/generated/formula-trees.ts', 'export const formulaTrees = {};\n');
   writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
   // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
-  writeFileSync('src/generated/systems.ts', 'export const systemRecords = [];\n');
+  writeFileSync('src/generated/systems.ts', 'export const systemRecords = new Map();\n');
   writeFileSync('src/generated/libraries.ts', 'export const libraries = [];\n');
   writeFileSync('src/generated/names.ts', 'export const systemNames = [];\n');
   return [...(await runTypeScript('scripts/generate/model.ts')), ...(await runTypeScript('scripts/generate/main.ts'))];

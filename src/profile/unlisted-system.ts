@@ -1,7 +1,7 @@
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
 import { listMeanings } from '../model/inputs.ts';
-import { findSystem, listNames, type Role, systems } from '../systems/index.ts';
+import { findSystem, listNames, listSystems, type Role } from '../systems/index.ts';
 import { nameKey } from './input-names.ts';
 import { retypeFlag } from './provenance.ts';
 import type { Statement } from './statement.ts';
@@ -46,7 +46,7 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
 
 function describeClasses(role: Role): string {
   if (role === 'producer') return 'producer.idempotent and retry-rate in place of the name';
-  const classes = systems.filter(({ unchecked, roles }) => unchecked !== undefined && roles.includes(role));
+  const classes = listSystems().filter(({ unchecked, roles }) => unchecked !== undefined && roles.includes(role));
   return `its class: ${[...classes.map(({ id }) => id), ...(role === 'source' ? ['webhook'] : [])].join(', ')}`;
 }
 

@@ -13,7 +13,7 @@ const messages = {
   comment: 'contains a // or /* */ comment, which JSON and YAML do not allow; remove it, or begin it with #',
 } as const;
 
-const markers: ReadonlySet<string> = new Set([CST.DOCUMENT, CST.FLOW_END]);
+const isMarker = (lexeme: string): boolean => lexeme === CST.DOCUMENT || lexeme === CST.FLOW_END;
 
 /** Finds the first mistake. Comments, quoted text, block scalars and values may contain the same characters. */
 export function findMistake(text: string): Mistake | undefined {
@@ -23,7 +23,7 @@ export function findMistake(text: string): Mistake | undefined {
   let isScalar = false;
   let before: readonly string[] = [];
   for (const token of new Lexer().lex(text)) {
-    if (markers.has(token)) continue;
+    if (isMarker(token)) continue;
     if (token === CST.SCALAR) {
       isScalar = true;
       continue;

@@ -5,8 +5,18 @@ import { listFacts, type Option, type Role, type System, type SystemRecord } fro
 
 export type * from './system.ts';
 
+/** A lookup that builds each entry when it is first asked for, and then keeps it. */
+function lookUpOnce<Entry>(build: (id: string) => Entry | undefined): (id: string) => Entry | undefined {
+  const entries = new Map<string, Entry>();
+  return (id) => {
+    const entry = entries.get(id) ?? build(id);
+    if (entry !== undefined) entries.set(id, entry);
+    return entry;
+  };
+}
+
 /** The build generates the records from the files in `data`. */
-const records = new Map(systemRecords.map((record) => [record.id, record]));
+export const findRecord: (id: string) => SystemRecord | undefined = lookUpOnce((id) => systemRecords.get(id)?.());
 
 function toSystem(record: SystemRecord): System {
   const {
@@ -21,39 +31,28 @@ function toSystem(record: SystemRecord): System {
   return { ...system, facts: listFacts(record.facts) };
 }
 
-/** Every system that a profile can name, in the order of the listing. */
-export const systems: readonly System[] = systemRecords.map(toSystem);
-
-const byId = new Map(systems.map((system) => [system.id, system]));
+const findListed = lookUpOnce((id) => {
+  const record = findRecord(id);
+  return record && toSystem(record);
+});
 
 /** The facts stay whole, because one profile can use a system in several roles. */
-const sourcesById = new Map(
-  systemRecords.flatMap(
-    ({ id, asSource, defaults: { source = [] }, traits, requires = [], facts }): [string, System][] => {
-      if (asSource === undefined) return [];
-      return [
-        [
-          id,
-          toSystem({
-            id,
-            ...asSource,
-            roles: ['source'],
-            defaults: { source },
-            ...(traits && { traits }),
-            requires,
-            facts,
-          }),
-        ],
-      ];
-    },
-  ),
-);
+const findAsSource = lookUpOnce((id) => {
+  const record = findRecord(id);
+  if (record?.asSource === undefined) return undefined;
+  const { asSource, traits, requires = [], facts } = record;
+  const defaults = { source: record.defaults.source ?? [] };
+  return toSystem({ id, ...asSource, roles: ['source'], defaults, ...(traits && { traits }), requires, facts });
+});
 
-export const systemIds: readonly string[] = [...byId.keys()];
+export const systemIds: readonly string[] = [...systemRecords.keys()];
+
+/** Every system that a profile can name, in the order of the listing. */
+export const listSystems = (): readonly System[] => systemIds.flatMap((id) => findListed(id) ?? []);
 
 /** The id that a name leads to. A product in a class has its own, because two such products are different stores. */
 export const resolveName = ({ system, words: [id] }: SystemName): string | undefined =>
-  byId.get(system ?? '')?.unchecked === undefined ? system : id;
+  findListed(system ?? '')?.unchecked === undefined ? system : id;
 
 /** A record with the conditions that a product replaces or adds. */
 export function applyRequirements(system: System, { requires, facts = [] }: SystemName): System {
@@ -79,20 +78,19 @@ export function nameProduct(system: System, product: SystemName): System {
   };
 }
 
-const classMembers = new Map(
-  systemNames.flatMap((entry): [string, System][] => {
-    const [record, [id]] = [byId.get(entry.system ?? ''), entry.words];
-    return record?.unchecked === undefined ? [] : [[id, { ...nameProduct(record, entry), id }]];
-  }),
-);
+const findClassMember = lookUpOnce((id): System | undefined => {
+  const entry = systemNames.findLast((each) => each.words[0] === id && findListed(each.system ?? '')?.unchecked);
+  const record = findListed(entry?.system ?? '');
+  return entry && record && { ...nameProduct(record, entry), id };
+});
 
 /** With a role, the record that describes the system in that role. */
 export const findSystem = (id: string, role?: Role): System | undefined =>
-  (role === 'source' ? sourcesById.get(id) : undefined) ?? byId.get(id) ?? classMembers.get(id);
+  (role === 'source' ? findAsSource(id) : undefined) ?? findListed(id) ?? findClassMember(id);
 
 /** The systems and then the products that can have a role, by the word that names each. */
 export function listNames(role: Role): ReadonlyMap<string, System> {
-  const listed = systems.map((system) => [system.id, findSystem(system.id, role) ?? system] as const);
+  const listed = listSystems().map((system) => [system.id, findSystem(system.id, role) ?? system] as const);
   const products = systemNames.flatMap(({ system = '', name, words: [id] }) => {
     const record = findSystem(system, role);
     return record === undefined || name === undefined ? [] : [[id, { ...record, name }] as const];
@@ -104,15 +102,13 @@ export function listNames(role: Role): ReadonlyMap<string, System> {
 export const labelSystem = (word: string, { id, name, unchecked }: System): string =>
   unchecked !== undefined && word === id ? `Another ${name}` : name;
 
-export const findRecord = (id: string): SystemRecord | undefined => records.get(id);
+export const findFamily = (id: string): string => findRecord(id)?.family ?? id;
 
-export const findFamily = (id: string): string => records.get(id)?.family ?? id;
-
-export const findOptions = (id: string): readonly Option[] => records.get(id)?.options ?? [];
+export const findOptions = (id: string): readonly Option[] => findRecord(id)?.options ?? [];
 
 /** What a system calls the inputs that advice changes, and the largest values that it accepts. */
 export function findSettingNames(id: string, role: Role): Readonly<Record<string, NativeSetting>> {
-  const all = Object.entries(records.get(id)?.settingNames ?? {});
+  const all = Object.entries(findRecord(id)?.settingNames ?? {});
   // A Java producer must not lend its names to a consumer that uses another client.
   return Object.fromEntries(all.filter(([path]) => role === 'source' || !/^(?:source|consumer)\./.test(path)));
 }

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { loadProfile } from '../../src/index.ts';
 import { adviseKey } from '../../src/model/index.ts';
-import { findSystem, systems } from '../../src/systems/index.ts';
+import { findSystem, listSystems } from '../../src/systems/index.ts';
 import { runInMemory } from '../cli/program.ts';
 import { writeFiles } from './write-files.ts';
+
+const systems = listSystems();
 
 const sources = systems.filter(({ roles }) => roles.includes('source')).map(({ id }) => id);
 

@@ -1,11 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { loadProfile, type Plan, plan, renderDdl, renderDdlFiles } from '../../src/index.ts';
-import { systems } from '../../src/systems/index.ts';
+import { listSystems } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
 import { planPreset } from './plans.ts';
 import { sampleCases } from '../sample-cases.ts';
 import { byEffort } from '../effort.ts';
+
+const systems = listSystems();
 
 const dialects = ['postgres', 'mysql'] as const;
 const unwrap = (text: string) => text.replaceAll(/\n(?:--| )+/g, ' ');

@@ -4,7 +4,9 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { systemNames, systemTraits } from '../../src/model/inputs.ts';
 import { findStore } from '../../src/model/stores/index.ts';
-import { systemIds, systems } from '../../src/systems/index.ts';
+import { systemIds, listSystems } from '../../src/systems/index.ts';
+
+const systems = listSystems();
 
 const cwd = fileURLToPath(new URL('../../src/model', import.meta.url));
 const lines = globSync('**/*.ts', { cwd }).flatMap((file) =>

@@ -4,7 +4,7 @@ import { pageAsset } from '../../src/generated/page-asset.ts';
 import { systemRecords } from '../../src/generated/systems.ts';
 
 test('the records of the page keep every fact that they cite', () => {
-  for (const { facts, asSource, ...record } of systemRecords.map(trimForPage)) {
+  for (const { facts, asSource, ...record } of [...systemRecords.values()].map((read) => trimForPage(read()))) {
     const cited = Array.from(JSON.stringify([record, asSource?.costs]).matchAll(/"fact":"(.*?)"/g), ([, id]) => id);
     expect(
       facts.flatMap(({ texts }) => Object.keys(texts)),
@@ -14,9 +14,9 @@ test('the records of the page keep every fact that they cite', () => {
 });
 
 test.each([
-  ['"missed-events":', true],
-  ['"without-dedup":', true],
-  ['"confirm-latency":', false],
+  ['missed-events', true],
+  ['without-dedup', true],
+  ['confirm-latency', false],
 ])('the script of the page has the fact %s %s', (key, isEmbedded) => {
-  expect(pageAsset.script.includes(key)).toBe(isEmbedded);
+  expect(pageAsset.script.includes(`"${key}":`)).toBe(isEmbedded);
 });

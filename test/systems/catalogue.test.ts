@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { systems } from '../../src/systems/index.ts';
+import { listSystems } from '../../src/systems/index.ts';
 import { seconds } from './seconds.ts';
+
+const systems = listSystems();
 
 describe.each(systems)('$id', (system) => {
   const defaults = Object.values(system.defaults).flat();

@@ -4,7 +4,7 @@ import { designOf, listSetup } from '../../src/model/index.ts';
 import { findRisk } from '../../src/model/rules/catalogue.ts';
 import { readStatedInputs } from '../../src/profile/load.ts';
 import { noSources } from '../../src/profile/no-sources.ts';
-import { findFamily, systems, type Role, type System } from '../../src/systems/index.ts';
+import { findFamily, listSystems, type Role, type System } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
 import { settingsKinds } from '../../src/systems/settings-registry.ts';
 import { convertSettings } from '../../src/tools/settings/native/convert.ts';
@@ -13,6 +13,8 @@ import { isExhaustive } from '../effort.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
 import { rotateCases } from '../sample-cases.ts';
+
+const systems = listSystems();
 
 /** The settings tables serve a whole family. These defaults are those of some of its members only. */
 const owners: readonly (readonly [RegExp, RegExp])[] = [

@@ -5,8 +5,10 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { loadProfile, readSetting } from '../../src/profile/index.ts';
 import { renderSystemsJson } from '../../src/report/reference/catalogue.ts';
-import { findSystem, systemIds, systems } from '../../src/systems/index.ts';
+import { findSystem, systemIds, listSystems } from '../../src/systems/index.ts';
 import { sourcesOf } from '../profile/sources.ts';
+
+const systems = listSystems();
 
 const dataFile = v.object({ systems: v.array(v.object({ id: v.string() })) });
 

@@ -2,13 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { isDuration } from '../../src/model/inputs/index.ts';
 import { isAssumption } from '../../src/model/inputs/system.ts';
 import { systemNames } from '../../src/model/inputs/names.ts';
-import { findSystem, systems } from '../../src/systems/index.ts';
+import { findSystem, listSystems } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
 import { combine, rotateCases } from '../sample-cases.ts';
 import { once } from '../../src/model/index.ts';
+
+const systems = listSystems();
 
 /** The output as one line, without comment marks and Markdown escapes. */
 async function print(command: string, service: Service) {

@@ -1,6 +1,6 @@
 import { InputError } from '../../errors/input-error.ts';
 import { listSystemsNamed } from '../../profile/system-names.ts';
-import { applyRequirements, findSystem, type System, systemIds } from '../../systems/index.ts';
+import { applyRequirements, findSystem, listSystems, type System, systemIds } from '../../systems/index.ts';
 import { command } from '../command.ts';
 import { notOneOf } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
@@ -21,13 +21,11 @@ export const systems = command({
   ],
   run: ({ show, NAME: id, ...args }, io) =>
     report(
-      { document: 'systems', read: () => (show === undefined ? all() : named(id)), compute: (shown) => shown },
+      { document: 'systems', read: () => (show === undefined ? listSystems() : named(id)), compute: (shown) => shown },
       args,
       io,
     ),
 });
-
-const all = (): readonly System[] => systemIds.flatMap((id) => findSystem(id) ?? []);
 
 function named(id: string | undefined): System {
   if (id === undefined) {

@@ -31,8 +31,11 @@ export function unless(...against: readonly (string | undefined)[]): Verdict {
 export const because = (path: InputPath): string => `${path} is {${path}}`;
 
 /** Whether the system in a role supports a design; undefined if none is named. */
-export const offered = ({ profile }: DesignContext, role: Role, design: DesignId): boolean | undefined =>
-  profile.systems?.[role]?.designs.includes(design);
+export const offered = (
+  { profile }: Pick<DesignContext, 'profile'>,
+  role: Role,
+  design: DesignId,
+): boolean | undefined => profile.systems?.[role]?.designs.includes(design);
 
 export const refusedBy = (context: DesignContext, role: Role, design: DesignId): string | undefined =>
   offered(context, role, design) === false ? notOfferedBy(context.profile.systems?.[role]?.name ?? role) : undefined;

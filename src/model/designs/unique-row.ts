@@ -113,7 +113,7 @@ function explainUniqueRow({ profile }: DesignContext): Rationale {
 }
 
 /** Whether the effect is an insert into a database that can enforce a unique key, and the profile keeps no keys elsewhere. */
-export function insertsRow(context: DesignContext): boolean {
+export function insertsRow(context: Pick<DesignContext, 'profile'>): boolean {
   const { profile } = context;
   return (
     choice(profile, 'effect.kind') === 'append' &&

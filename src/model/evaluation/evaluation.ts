@@ -1,5 +1,5 @@
 import type { DesignContext } from '../designs/design.ts';
-import type { SheetFigure } from '../formula/compile.ts';
+import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { inputNumber } from './input-values.ts';
@@ -27,12 +27,23 @@ export interface Evaluation {
   ) => (...values: readonly number[]) => FigureReader;
 }
 
+/** A plan and its summary evaluate the same profile many times, and then get the same array of inputs. */
+const evaluated = new WeakMap<readonly number[], Float64Array>();
+
+function runFormulas(sheet: Sheet, inputs: readonly number[]): Float64Array {
+  const known = evaluated.get(inputs);
+  if (known !== undefined) return known;
+  const results = new Float64Array(sheet.figures.length);
+  sheet.evaluate(inputs, results);
+  evaluated.set(inputs, results);
+  return results;
+}
+
 /** @param sheetOf Pass `selectedSheetFor` to include the provisioning and cost of the selected design. */
 export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = sheetFor): Evaluation {
   const sheet = sheetOf(profile);
   const inputs = readInputs(profile, sheet);
-  const results = new Float64Array(sheet.figures.length);
-  sheet.evaluate(inputs, results);
+  const results = runFormulas(sheet, inputs);
   return {
     figures: sheet.figures,
     results,

@@ -40,6 +40,7 @@ export function readInputs(profile: Profile, sheet: Sheet): readonly number[] {
     last = { sheet, stated, numbers, ...(systems && { systems }), ...(pricing && { pricing }) };
     return numbers;
   }
+  if (changed.length === 0) return last.numbers;
   const numbers = [...last.numbers];
   for (const name of withDerivedInputs(changed)) {
     const position = sheet.inputPositions.get(name);

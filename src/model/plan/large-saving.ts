@@ -123,9 +123,10 @@ export function findLargeSaving(
 
 /** A MERGE needs its window only for resends, because its bound follows the events of a replay. */
 export function findShorterMerge(plan: Plan): Trial | undefined {
-  const context = contextOf(plan.profile);
   const seconds = quantity(plan.profile, 'producer.upstreamHorizon');
-  if (!seconds || !limitsResends(context)) return undefined;
+  if (!seconds || !plan.figures.has('warehouse.mergeBytes')) return undefined;
+  const context = contextOf(plan.profile);
+  if (!limitsResends(context)) return undefined;
   const window = chooseWindow(context, [{ id: 'upstream', seconds }]);
   const [bytes = 0, longer = 0] = [context.value('warehouse.mergeBytes'), context.value('window.configured')];
   return (bytes * window) / longer <= clearlyBelow(bytes, 'size')

@@ -72,7 +72,7 @@ function askForProviderKey(subject: Subject): Question | undefined {
 
 function askForUniqueKey(subject: Subject): Question | undefined {
   const { advised, stated } = subject;
-  if (advised.isOwn || advised.design.tables.length === 0 || !insertsRow(contextOf(stated.profile))) return undefined;
+  if (advised.isOwn || advised.design.tables.length === 0 || !insertsRow(stated)) return undefined;
   return ask(subject, 'unique-key', { design: 'natural-idempotence' }, ({ design }) => design.hasUniqueRow === true);
 }
 

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { designOf, type Plan } from '../../../src/model/index.ts';
-import { systems } from '../../../src/systems/index.ts';
+import { listSystems } from '../../../src/systems/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../given.ts';
 import { listProblems, planQuickly } from '../soundness/matrix.ts';
+
+const systems = listSystems();
 
 const input = 'effect.idempotencyKeyWindow';
 

@@ -1,20 +1,22 @@
 // What the laws in this folder share. docs/architecture.md lists them.
 import type { Plan } from '../../../src/index.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
-import { systems, type Role } from '../../../src/systems/index.ts';
+import { listSystems, type Role } from '../../../src/systems/index.ts';
 import type { Given } from '../given.ts';
 import { listProblems } from '../soundness/matrix.ts';
 
-const listSystems = (role: Role) => systems.filter(({ roles }) => roles.includes(role)).map(({ id }) => id);
+const systems = listSystems();
+
+const listIds = (role: Role) => systems.filter(({ roles }) => roles.includes(role)).map(({ id }) => id);
 
 export const designNames: readonly string[] = inputs.design.choices;
 
 /** Every system in each of its roles. An effect is tried on a log and on a queue. */
 export const routes: readonly Given[] = [
-  ...listSystems('source').map((source) => ({ source, database: 'postgres' })),
-  ...listSystems('effect').flatMap((database) => ['kafka', 'sqs'].map((source) => ({ source, database }))),
-  ...listSystems('producer').map((producer) => ({
-    source: listSystems('source').includes(producer) ? producer : 'kafka',
+  ...listIds('source').map((source) => ({ source, database: 'postgres' })),
+  ...listIds('effect').flatMap((database) => ['kafka', 'sqs'].map((source) => ({ source, database }))),
+  ...listIds('producer').map((producer) => ({
+    source: listIds('source').includes(producer) ? producer : 'kafka',
     database: 'mysql',
     'producer.system': producer,
   })),

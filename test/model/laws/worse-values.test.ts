@@ -1,7 +1,7 @@
 // Along the values of a native setting, with zero and "unlimited", a worse one never gets a better verdict.
 import { expect, test } from 'vitest';
 import type { Plan } from '../../../src/index.ts';
-import { findFamily, findSettingNames, systems } from '../../../src/systems/index.ts';
+import { findFamily, findSettingNames, listSystems } from '../../../src/systems/index.ts';
 import { libraries } from '../../../src/systems/libraries.ts';
 import { listOptions } from '../../../src/systems/options.ts';
 import type { Setting } from '../../../src/systems/setting.ts';
@@ -10,6 +10,8 @@ import { sampleCases } from '../../sample-cases.ts';
 import { listProblems } from '../soundness/matrix.ts';
 import { type Ladder, ladders, type Rung } from './ladders.ts';
 import { planFlags, tryPlan } from './readers.ts';
+
+const systems = listSystems();
 
 const verdicts = ['tick', 'warning', 'failure', 'rejected'] as const;
 type Verdict = (typeof verdicts)[number];

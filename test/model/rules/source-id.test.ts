@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { adviseKey } from '../../../src/model/index.ts';
-import { systems } from '../../../src/systems/index.ts';
+import { listSystems } from '../../../src/systems/index.ts';
 import { listDeviations } from '../../../src/tools/drill/practices.ts';
 import type { Given } from '../given.ts';
 import { listProblems, planQuickly } from '../soundness/matrix.ts';
 import { runWith, writeResource } from '../../tools/settings/write-files.ts';
+
+const systems = listSystems();
 
 const rule = 'key.broker-assigned';
 

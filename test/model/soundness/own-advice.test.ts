@@ -5,7 +5,7 @@ import { withUsedDefaults } from '../../../src/model/plan/used-inputs.ts';
 import { restate } from '../../../src/model/recommend/configuration.ts';
 import { listPins } from '../../../src/profile/pins.ts';
 import { listAssumptions } from '../../../src/report/answer/assumptions.ts';
-import { systems } from '../../../src/systems/index.ts';
+import { listSystems } from '../../../src/systems/index.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
 import { healthy } from './healthy.ts';
@@ -13,6 +13,8 @@ import { listHarmfulFixes, listProblems, planQuickly } from './matrix.ts';
 import { drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
+
+const systems = listSystems();
 
 /** What a reader of "Safe if" would state. */
 const settings: Readonly<Record<string, readonly Values[]>> = {

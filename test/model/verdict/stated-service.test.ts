@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { systems } from '../../../src/systems/index.ts';
+import { listSystems } from '../../../src/systems/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { listRegressions, planQuickly, rateVerdict } from '../soundness/matrix.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
+
+const systems = listSystems();
 
 const kafka = '--source kafka --database postgres --throughput 30/s';
 const rabbit = '--source rabbitmq --database postgres --throughput 10/s';
