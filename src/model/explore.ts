@@ -13,7 +13,13 @@ export {
   type Sensitivity,
   sensitivityOf,
 } from './explore/sensitivity.ts';
-export { planAtRate, type SizeCurves, type SizeStep, traceSizes } from './explore/size-curves.ts';
+export {
+  planAtRate,
+  type DesignChange,
+  type SizeCurve,
+  traceRecommendation,
+  traceSizes,
+} from './explore/size-curves.ts';
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
 export {
   listVaried,

@@ -4,6 +4,7 @@ import { answerOf } from '../report/answer/index.ts';
 import { renderMarkdown } from '../report/note/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
 import { regions } from '../report/html/regions.ts';
+import { takeAnswers } from './answers.ts';
 import { byId, element } from './element.ts';
 import { openExplanations } from './explanations.ts';
 import { describeFault } from './field.ts';
@@ -12,7 +13,7 @@ import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
 import { presetSources } from '../profile/embedded-presets.ts';
 import { listProfileFiles } from '../report/plan/profile-files.ts';
-import { type Edits, embeddedIn, findBase, replan } from './replan.ts';
+import { type Changes, type Edits, embeddedIn, findBase, replan } from './replan.ts';
 import { buildTools } from './tools.ts';
 
 const unedited: Edits = { changes: new Map() };
@@ -23,7 +24,7 @@ function start(): void {
   const first = replan(embedded, unedited);
   if (!first.ok) throw new Error('the profile of this page cannot be planned');
   // The command line also judged budgets and a baseline, which the page cannot. Its answer holds until an input changes.
-  const original = new Map(['brief', 'answer', 'answer-details'].map((id) => [id, byId(id).innerHTML]));
+  const original = new Map(['brief', 'answer'].map((id) => [id, byId(id).innerHTML]));
   let plan: Plan = first.plan;
   let answer = answerOf(plan);
   let isOriginal = true;
@@ -35,12 +36,13 @@ function start(): void {
     // While a slider moves nobody wants to hear every stop.
     spoken = setTimeout(() => (byId('status').textContent = words), 600);
   };
+  const change = (values: Changes): void => {
+    const isIdle = ([path, text]: readonly [string, string]): boolean =>
+      text === '' && values.has(path) && !isExplicit(findBase(embedded, edits), path);
+    edit({ ...edits, changes: new Map([...new Map([...edits.changes, ...values])].filter((each) => !isIdle(each))) });
+  };
   const showForm = buildForm(byId('controls'), {
-    change: (path, text) => {
-      const changes = new Map([...edits.changes, [path, text]]);
-      if (text === '' && !isExplicit(findBase(embedded, edits), path)) changes.delete(path);
-      edit({ ...edits, changes });
-    },
+    change: (path, text) => change(new Map([[path, text]])),
     undo: (path) => {
       edit({ ...edits, changes: new Map([...edits.changes].filter(([other]) => other !== (path ?? other))) });
       byId('controls').querySelector('summary')?.focus({ preventScroll: true });
@@ -95,6 +97,7 @@ function start(): void {
     announce,
   );
   followLinksWithinPage();
+  takeAnswers(change);
   showPlan();
   showForm(plan, answer, edits, []);
   openLink();

@@ -5,7 +5,7 @@ import { presetSources } from '../../src/profile/embedded-presets.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { answerOf } from '../../src/report/answer/index.ts';
 import { plainText } from '../../src/report/content.ts';
-import { renderCard, renderDetails } from '../../src/report/html/card.ts';
+import { renderCard } from '../../src/report/html/card.ts';
 import { type Html, html } from '../../src/report/html/markup.ts';
 import { linkFields } from '../../src/report/html/field-links.ts';
 import { renderSizeChart } from '../../src/report/html/size-chart.ts';
@@ -23,15 +23,23 @@ const stripTags = ({ text }: Html): string => text.replaceAll(/<[^>]*>/g, '').re
 
 const drawTimeline = (planned: Plan): string => stripTags(renderTimeline(planned, answerOf(planned)));
 
-it.each(presetNames())('the cards of %s have every sentence of the answer, with links in place of flags', (preset) => {
+it.each(presetNames())('the card of %s has every sentence of the answer in order, without flags', (preset) => {
   const planned = planPreset(preset);
   const answer = answerOf(planned);
-  const { text } = html`${renderCard(planned, answer)}${renderDetails(planned, answer)}`;
+  const { text } = renderCard(planned, answer);
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
   expect(card).not.toContain('--');
-  for (const sentence of answer.parts.flatMap((part) =>
-    part.kind === 'table' ? [] : [...part.sentences, ...((part.kind === 'statement' && part.steps) || [])],
-  )) {
+  expect([...text.matchAll(/<dl class="line"> <dt>(.*?)</g)].map(([, label]) => label)).toEqual(
+    answer.parts.flatMap((part) => (part.kind === 'line' ? part.label : [])),
+  );
+  for (const sentence of answer.parts.flatMap((part) => {
+    if (part.kind === 'table') return [];
+    return part.kind === 'line'
+      ? part.offer
+        ? [part.offer.text]
+        : part.sentences
+      : [...part.sentences, ...(part.steps ?? [])];
+  })) {
     const words = plainText(sentence)
       .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
       .replaceAll(/--set ([\w.]+)=\S+/g, '$1')
@@ -77,7 +85,7 @@ it("the comparison counts the producer's outbox for no design", () => {
   expect(answerOf(planned).comparison.advised?.figures.writes?.value).toBe(750);
   expect(words).toMatch(/→ offsets \+ dedup table [\d,]+ 2\.\d+ GB [\d,]+ all 9 h 36 min/);
   expect(words).not.toContain('outbox');
-  expect(stripTags(renderDetails(planned, answerOf(planned)))).toContain('Outbox 28,800,000 rows, 3.46 GB.');
+  expect(stripTags(renderCard(planned, answerOf(planned)))).toContain('Outbox 28,800,000 rows, 3.46 GB.');
 });
 
 it('keys that commit separately do not look safer than a claim', () => {
@@ -120,6 +128,11 @@ it.each([
   expect(stripTags(linkFields(planPreset('telemetry'), text))).toBe(words);
 });
 
+it('a flag with a time reads as the subject of a sentence', () => {
+  const saving = [{ code: '--window 4d' }, ' lowers the size.'];
+  expect(stripTags(linkFields(planPreset('telemetry'), saving))).toBe('an inbox window of 4 d lowers the size.');
+});
+
 it('a term is defined once, and not inside a name, an attribute or a control', () => {
   const untouched = html`<p class="inbox"><a>inbox</a> <code>inbox</code> inbox.sql my_inbox ${'<b>'}</p>`;
   expect(defineTerms(html`${untouched} an inbox or the inbox</p>`).text.replace(/<button[^>]*>/, '<button>')).toBe(
@@ -142,4 +155,15 @@ it('the chart of a slow service counts messages per day', () => {
 it('the chart reaches ten times the rate', () => {
   const planned = planPreset('payments-ledger', { 'workload.throughput': '90000/s', 'consumer.drainRate': '300000/s' });
   expect(stripTags(renderSizeChart(planned, answerOf(planned)))).toContain('1M messages per second');
+});
+
+it('the chart has the rows of the comparison, also one whose window misses replays', () => {
+  const values = { source: 'kafka', database: 'postgres', partitions: '12', throughput: '800/s' };
+  const planned = plan(loadProfile({ values: { ...values, 'row-size': '150B', window: '3d' } }, presetSources));
+  const { text } = renderSizeChart(planned, answerOf(planned));
+  // 800 msg/s × 150 B for 3 d, for 7 d and a daily partition, and for 1 d and a tenth; and 12 offsets.
+  expect(stripTags({ text: /<ul.*<\/ul>/.exec(text)?.[0] ?? '' }).trim()).toBe(
+    'Inbox table, your 3 d 31.1 GB Partitioned inbox 82.9 GB Stored offsets alone 1.8 kB Offsets + dedup table 11.4 GB',
+  );
+  expect(text.match(/<circle/g)).toHaveLength(4);
 });

@@ -20,9 +20,9 @@ const measure = (locator: Locator) =>
     return { right, bottom, width };
   });
 
-it('shows the verdict, the comparison and the window on the first screen, and folds the details', async () => {
+it('shows the verdict, the comparison, the conditions and the window on the first screen, and folds the details', async () => {
   const { page, close } = await openPlan(browser, preset);
-  for (const id of ['#answer', '#answer table', '[id="input-inbox.window"]'])
+  for (const id of ['.size-table', '.line:has(dt:text-is("Safe if"))', '[id="input-inbox.window"]'])
     expect((await measure(page.locator(id))).bottom, id).toBeLessThan(900);
   expect(await page.locator('.core').getByLabel('Inbox window', { exact: true }).inputValue()).toBe('7 d');
   expect(await page.locator('.stage strong').allInnerTexts()).toEqual(['Producer', 'Broker', 'Consumer', 'Store']);
@@ -35,9 +35,9 @@ it('shows the verdict, the comparison and the window on the first screen, and fo
 it('opens with the answer on a phone, and unfolds the form for a link to a field', async () => {
   const { page, close } = await openPlan(browser, preset, { viewport: { width: 390, height: 700 } });
   expect((await measure(page.locator('.key-figures'))).bottom).toBeLessThan(700);
-  expect((await measure(page.locator('#answer table'))).right).toBeLessThan(360);
-  await page.locator('#answer').getByRole('link', { name: 'Maximum upstream resend delay' }).click();
-  expect(await page.getByLabel('Maximum upstream resend delay', { exact: true }).isVisible()).toBe(true);
+  expect((await measure(page.locator('.size-table table'))).right).toBeLessThan(360);
+  await page.locator('#answer').getByRole('link', { name: 'Resend delay' }).click();
+  expect(await page.getByLabel('Resend delay', { exact: true }).isVisible()).toBe(true);
   await close();
 });
 
@@ -68,9 +68,9 @@ it('places the present rate, the threshold and the sizes on their axes', async (
   expect(readRate(await locate('.now line')) / 2000).toBeCloseTo(1, 1);
   // An inbox is small up to 20 GB, which is 7 d of 120 B rows at 276 msg/s.
   expect(readRate(await locate('.change line')) / 276).toBeCloseTo(1, 1);
-  const [low, high] = [await locate('text', /^10 MB$/), await locate('text', /^100 GB$/)];
+  const [low, high] = [await locate('text', /^1 MB$/), await locate('text', /^10 GB$/)];
   const { y } = await locate('.series-1 circle');
-  expect(7 + (4 * (y - low.y)) / (high.y - low.y)).toBeCloseTo(Math.log10(145e9), 0);
+  expect(6 + (4 * (y - low.y)) / (high.y - low.y)).toBeCloseTo(Math.log10(145e9), 0);
   await close();
 });
 
@@ -114,7 +114,7 @@ it('draws the recommendation with its fix, and explains it with that fix', async
     browser,
     '--source sqs --database postgres --throughput 500/s --design inbox --window 1h --cost aws'.split(' '),
   );
-  const size = page.locator('.legend li', { hasText: 'Time-partitioned' }).locator('[data-explain]');
+  const size = page.locator('.legend li', { hasText: 'Partitioned inbox' }).locator('[data-explain]');
   const text = await size.innerText();
   expect(await page.locator('#answer tr', { hasText: 'partitioned inbox' }).innerText()).toContain(text);
   await size.click();

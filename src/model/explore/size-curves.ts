@@ -1,63 +1,30 @@
 import { makesInfeasible } from '../capacity/check.ts';
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
-import { isCandidate } from '../designs/choices.ts';
-import type { Design, DesignContext } from '../designs/design.ts';
-import { allDesigns, designOf, hasShortWindow } from '../designs/index.ts';
+import type { DesignContext } from '../designs/design.ts';
+import { designOf, hasShortWindow } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { isOpen, isStated, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
-import { measureTables } from '../plan/headline.ts';
+import { isOpen, isStated, type Profile, quantity, withValues } from '../inputs/profile.ts';
+import type { ComparedDesign } from '../plan/compared-design.ts';
+import { measureFilter, measureTables, toSource } from '../plan/headline.ts';
 import { plan, unprinted } from '../plan/plan.ts';
 import { type Configuration, configure, reconfigure } from '../recommend/configuration.ts';
 import { deployDesign } from '../recommend/deployment.ts';
-import { compareWith } from '../recommend/review.ts';
-import type { Headline } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
-import { followsWindow, shortWindowInput } from '../tables/shared-window.ts';
+import { shortWindowInput } from '../tables/shared-window.ts';
 
-/** The designs at one throughput. They are named by what they store, so variants with the same tables count once. */
-export interface SizeStep {
+/** The size of a design at each rate. It has none where it exceeds a limit of the store. */
+export type SizeCurve = readonly (number | undefined)[];
+
+/** A rate from which another design is recommended. Designs are named by what they store. */
+export interface DesignChange {
   readonly rate: number;
   readonly recommended: string;
-  /** Those that protect as well as the recommended one and exceed no limit of the store. */
-  readonly safe: ReadonlyMap<string, Headline>;
-  /** The others that would be safe, but exceed such a limit. */
-  readonly overloaded: ReadonlySet<string>;
 }
 
-export interface SizeCurves {
-  readonly steps: readonly SizeStep[];
-  /** The rates from which another design is recommended. */
-  readonly changes: readonly Pick<SizeStep, 'rate' | 'recommended'>[];
-}
-
-function measure(context: DesignContext, design: Design): Headline {
-  const get = (id: string): { readonly value: number } | undefined => {
-    const value = context.value(id);
-    return value === undefined ? undefined : { value };
-  };
-  return measureTables({ profile: context.profile, figures: { get } }, design);
-}
-
-const nameRecommended = ({ context, choice }: Configuration): string => measure(context, choice.recommended).design;
-
-function listSafe({ context, choice: { recommended } }: Configuration): Pick<SizeStep, 'safe' | 'overloaded'> {
-  const [safe, overloaded] = [new Map<string, Headline>(), new Set<string>()];
-  for (const design of new Set([recommended, ...allDesigns.filter((each) => isCandidate(context, each))])) {
-    const { design: name, size } = measure(context, design);
-    if (!size?.value || safe.has(name)) continue;
-    const { step = 'cost' } = compareWith(context, design, recommended) ?? {};
-    if (step === 'capacity') overloaded.add(name);
-    if (step !== 'cost') continue;
-    const own = deployDesign(context, design).context;
-    // The limits of the broker and the consumers would end every line alike, so only those of the store count.
-    const checks = [...listLoadChecks(own.profile, design), ...listStoreChecks(own.profile, design)];
-    if (checks.some((check) => makesInfeasible(own, check))) overloaded.add(name);
-    else safe.set(name, measure(own, design));
-  }
-  return { safe, overloaded };
-}
+const nameRecommended = ({ context, choice }: Configuration): string =>
+  measureTables(toSource(context.profile, context.value), choice.recommended).design;
 
 /**
  * The service at another throughput. Its consumers grow with it, and it keeps this resend window where that is safe.
@@ -81,26 +48,44 @@ export function planAtRate({ profile, assessment, figures }: Plan, rate: number)
   return plan(growTo(profile, rate, window), unprinted);
 }
 
+function measureSize(context: DesignContext, { design, isFilter }: ComparedDesign): number | undefined {
+  const own = deployDesign(context, design).context;
+  const source = toSource(own.profile, own.value);
+  if (isFilter) return measureFilter(source, design)?.size?.value;
+  // The limits of the broker and the consumers would end every line alike, so only those of the store count.
+  const checks = [...listLoadChecks(own.profile, design), ...listStoreChecks(own.profile, design)];
+  return checks.some((check) => makesInfeasible(own, check)) ? undefined : measureTables(source, design).size?.value;
+}
+
 /**
- * Sizes the safe designs at each of these ascending rates, with today's window. It only decides and sizes, because a
- * whole plan per rate would be too slow for a slider.
- * @param ofInbox the window and the partition interval with which the inboxes are sized, if not the profile's
+ * Sizes rows of a comparison at these rates, each with its own window. It only decides and sizes, because a whole plan
+ * per rate would be too slow for a slider.
  */
-export function traceSizes(profile: Profile, rates: readonly number[], ofInbox: Values = {}): SizeCurves {
+export function traceSizes(rows: readonly ComparedDesign[], rates: readonly number[]): readonly SizeCurve[] {
+  const contexts = new Map(
+    [...new Set(rows.map((row) => row.plan))].map((each) => {
+      const window = each.figures.get('narrowCheck.window')?.value;
+      return [each, rates.map((rate) => configure(growTo(each.profile, rate, window)).context)];
+    }),
+  );
+  return rows.map((row) =>
+    (contexts.get(row.plan) ?? []).map((context, at) =>
+      rates[at] === quantity(row.plan.profile, 'workload.throughput')
+        ? row.figures.size?.value
+        : measureSize(context, row),
+    ),
+  );
+}
+
+/** The recommendation at the first of these ascending rates, and then each change up to the last. */
+export function traceRecommendation(profile: Profile, rates: readonly number[]): readonly DesignChange[] {
   const nameAt = (rate: number): string => nameRecommended(reconfigure(profile, { 'workload.throughput': rate }));
-  const window = contextOf(profile).value('narrowCheck.window');
-  // A dedup table that shares the stated window keeps it.
-  const sized = withValues(profile, { ...(followsWindow(profile) && { [shortWindowInput]: window }), ...ofInbox });
-  const steps = rates.map((rate): SizeStep => ({
-    rate,
-    recommended: nameAt(rate),
-    ...listSafe(configure(growTo(sized, rate, window))),
-  }));
-  const listChanges = (from: SizeCurves['changes'][number], to: SizeStep | undefined): SizeCurves['changes'] => {
+  const steps = rates.map((rate): DesignChange => ({ rate, recommended: nameAt(rate) }));
+  const listChanges = (from: DesignChange, to: DesignChange | undefined): readonly DesignChange[] => {
     if (to === undefined || from.recommended === to.recommended) return [];
     const rate = findFirstChange(nameAt, from.rate, to.rate);
     const change = { rate, recommended: nameAt(rate) };
     return [change, ...listChanges(change, to)];
   };
-  return { steps, changes: steps.flatMap((step, index) => listChanges(step, steps[index + 1])) };
+  return [...steps.slice(0, 1), ...steps.flatMap((step, index) => listChanges(step, steps[index + 1]))];
 }

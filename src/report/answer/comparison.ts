@@ -17,7 +17,7 @@ import {
 } from '../../model/index.ts';
 import { isFromPreset, isStated, isTyped, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { type Cell, printTable, type Table } from '../content.ts';
+import { type Cell, plainText, printTable, type Table } from '../content.ts';
 import { listHeadlineColumns, printExpense } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
 import { present } from '../template.ts';
@@ -31,6 +31,11 @@ const arrow = '→ ';
 /** The full name would push the last column off the screen. */
 export const labelRow = (row: ComparedDesign): string =>
   isPartitioned(row) && !row.isFilter ? 'partitioned inbox' : row.name;
+
+/** A row with the words of its first cell, without the arrow. */
+export interface LabelledRow extends ComparedDesign {
+  readonly label: string;
+}
 
 /** The row that has the window which the user typed, unless the advised design has it too. */
 export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison): ComparedDesign | undefined {
@@ -182,10 +187,11 @@ function fitsWidth(table: Table): boolean {
 }
 
 /** No cell of a summary wraps, so a wide table has a shorter label, and then does without the count of rows. */
-function fitWidth(draw: (isBrief: boolean) => Table): Table {
-  const table = [false, true].map(draw).find(fitsWidth);
-  if (table !== undefined) return table;
-  const { columns, rows } = draw(false);
+function fitWidth(whole: Table, draw: (isBrief: boolean) => Table): Table {
+  if (fitsWidth(whole)) return whole;
+  const brief = draw(true);
+  if (fitsWidth(brief)) return brief;
+  const { columns, rows } = whole;
   return { kind: 'table', columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) };
 }
 
@@ -208,7 +214,7 @@ export function tabulateDesigns(
   comparison: DesignComparison,
   depth: Depth,
   named?: ComparedDesign,
-): Comparison | undefined {
+): (Comparison & { readonly rows: readonly LabelledRow[] }) | undefined {
   const isGrowing = designOf(stated.assessment).tables.some(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
@@ -231,9 +237,18 @@ export function tabulateDesigns(
     explainBatches(rows, comparison.advised),
     nameFormerService(fixed, rows),
   ]).join(' ');
-  const details = isSummary ? [] : listRowDetails(stated, fixed, comparison, depth === 'full');
+  const details = isSummary ? [] : listRowDetails(stated, fixed, comparison);
   const notes = [footnote, ...details].filter((note) => note !== '');
-  return { kind: 'table', topic: 'size', table: isSummary ? fitWidth(draw) : draw(false), notes };
+  const table = draw(false);
+  const labelled = rows.map((row, at) => ({ ...row, label: plainText(table.rows[at]?.[0] ?? '').replace(arrow, '') }));
+  return {
+    kind: 'table',
+    topic: 'size',
+    table,
+    notes,
+    rows: labelled,
+    ...(isSummary && { fit: () => fitWidth(table, draw) }),
+  };
 }
 
 function describeToday({ profile, figures }: Plan): string | undefined {

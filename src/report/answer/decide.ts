@@ -10,11 +10,13 @@ import {
   usesWindow,
 } from '../../model/index.ts';
 import { namePartition, sentenceCase } from '../../model/inputs.ts';
+import { printArgument } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
-import { plainText, type Text } from '../content.ts';
+import { plainText } from '../content.ts';
 import { printExpense, printHeadline } from '../headline.ts';
-import { countLines } from './form.ts';
+import { countLines, form } from './form.ts';
 import { writeFlag } from './input-hints.ts';
+import type { LabelledLine } from './parts.ts';
 import { nameInProse } from './why.ts';
 
 interface Asked extends Question {
@@ -107,15 +109,26 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
 };
 
 /** The open question, what follows from an answer, and the flags that give it. */
-export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): Text {
-  const { fact, values, outcome } = question;
-  const write = ([input, value]: [string, Question['values'][string]]): string =>
-    // This synonym says what the design is.
-    input === 'design' && outcome.design.hasUniqueRow
-      ? '--design unique-key'
-      : writeFlag(input, value, advised.plan.profile);
-  const flags = Object.entries(values).map(write);
+export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
+  const { fact, outcome } = question;
+  // This synonym says what the design is.
+  const values = {
+    ...question.values,
+    ...('design' in question.values && outcome.design.hasUniqueRow && { design: 'unique-key' }),
+  };
+  const entries = Object.entries(values);
+  const flags = entries.map(([input, value]) => writeFlag(input, value, advised.plan.profile));
   // Flags that do not fit on one line are broken between them.
   const pieces = countLines({ code: flags.join(' ') }) > 1 ? flags : [flags.join(' ')];
-  return [`${questions[fact]({ ...question, advised, load })}:`, ...pieces.flatMap((code) => [' ', { code }])];
+  const words = questions[fact]({ ...question, advised, load });
+  return {
+    kind: 'line',
+    topic: 'decide',
+    label: form.decide.label,
+    sentences: [[`${words}:`, ...pieces.flatMap((code) => [' ', { code }])]],
+    offer: {
+      text: `${words}.`,
+      values: Object.fromEntries(entries.map(([input, value]) => [input, printArgument(input, value)])),
+    },
+  };
 }

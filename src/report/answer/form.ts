@@ -43,8 +43,8 @@ export const formWidth = 80;
 /** The longest label and two spaces. */
 export const labelWidth = 13;
 
-/** The note has what the summary has no room for. The full report adds what is much the same for every service. */
-export type Depth = 'summary' | 'note' | 'full';
+/** The full report gives each part all of its facts, whatever the limits of the form. */
+export type Depth = 'summary' | 'full';
 
 /** A sentence that competes for the lines of a part. */
 export interface Fact {
@@ -59,11 +59,18 @@ export const toFacts = (rank: Fact['rank'], ...texts: readonly (Text | undefined
 export const countLines = (text: Text, width = formWidth - labelWidth, firstWidth = width): number =>
   linesOf(wordsOf(keepCode(piecesOf(text), width)), width, firstWidth).length;
 
+/** The facts of a part, divided by whether it has room for them. */
+export interface Selection {
+  /** At most one paragraph. */
+  readonly sentences: readonly Text[];
+  readonly omitted: readonly Text[];
+}
+
 /**
- * The facts that fit in a part, as one paragraph. Of two optional ones, the earlier has precedence.
+ * Selects the facts that fit in a part. Of two optional ones, the earlier has precedence.
  * @param opening words that the caller may put before it
  */
-export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening = ''): readonly Text[] {
+export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening = ''): Selection {
   const selected = new Set(facts.filter(({ rank }) => rank === 'required' || depth !== 'summary'));
   const write = (): Text => joinSentences(facts.filter((fact) => selected.has(fact)).map(({ text }) => text));
   for (const fact of facts) {
@@ -71,5 +78,6 @@ export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number,
     selected.add(fact);
     if (countLines(joinSentences([opening, write()])) > lines) selected.delete(fact);
   }
-  return selected.size === 0 ? [] : [write()];
+  const omitted = facts.filter((fact) => !selected.has(fact)).map(({ text }) => text);
+  return { sentences: selected.size === 0 ? [] : [write()], omitted };
 }

@@ -20,10 +20,10 @@ import { findProblem } from '../sections/problem.ts';
 import { present } from '../template.ts';
 import { markFixed } from './after-fix.ts';
 import { type ListedAssumption, listAssumptions, printAssumptions, selectAssumptions } from './assumptions.ts';
-import { tabulateDesigns } from './comparison.ts';
+import { type LabelledRow, labelRow, tabulateDesigns } from './comparison.ts';
 import { describeQuestion } from './decide.ts';
 import { summarizeDuplicates } from './duplicates.ts';
-import { type Depth, form, type LabelledTopic, selectFacts, toFacts } from './form.ts';
+import { type Depth, form, type LabelledTopic, selectFacts, type Selection, toFacts } from './form.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
 import { listNotes, suggestLibrary } from './notes.ts';
 import { type Answer, labelLine, type Part } from './parts.ts';
@@ -44,14 +44,20 @@ export interface FullAnswer extends Answer {
   /** The design that the steps and the labelled lines describe. */
   readonly key: string;
   readonly comparison: DesignComparison;
+  /** The rows that the table has room for, or else the design of the line "Size". */
+  readonly rows: readonly LabelledRow[];
   /** The design that "Why" compares it with. */
   readonly rivalKey: string | undefined;
   readonly savingInput: string | undefined;
   /** The ids of the requirements that "Safe if" has in their own words. */
   readonly quotedLimits: readonly string[];
-  /** Those that are neither details nor under "Safe if". The line "Assumed" has the first few. */
-  readonly mainAssumptions: readonly ListedAssumption[];
-  /** All of them, weighed when they are first read. */
+  /** Its conditions one by one, which a terminal may have to join. */
+  readonly conditions: readonly Text[];
+  /** The ids of all requirements that it states. */
+  readonly statedLimits: readonly string[];
+  /** What these parts have no room for. */
+  readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;
+  /** All assumptions, weighed when they are first read. */
   readonly assumptions: readonly ListedAssumption[];
 }
 
@@ -68,7 +74,7 @@ function listCaveats(
   design: Design,
   depth: Depth,
   asked: readonly string[],
-): Pick<FullAnswer, 'parts' | 'quotedLimits' | 'mainAssumptions'> {
+): Pick<FullAnswer, 'parts' | 'conditions' | 'quotedLimits' | 'statedLimits'> & Pick<Selection, 'omitted'> {
   const isAsked = asked.includes('producer.upstreamHorizon');
   const { inputs: limited, namesResendDelay } = listConditions(fixed, design, depth);
   // Of its other limits, "Safe if" does not say that they follow from the preset.
@@ -82,15 +88,24 @@ function listCaveats(
   const selected = selectAssumptions(mainAssumptions);
   // Another kind of effect would be repeated, so this one is never left out.
   const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
-  const { sentences, quoted } = listConditions(
+  const conditions = listConditions(
     fixed,
     design,
     depth,
     isAsked,
-    depth === 'note' ? [] : displaced.map(({ brief }) => brief),
+    displaced.map(({ brief }) => brief),
   );
-  const parts = [labelLine('safe-if', sentences), labelLine('assumed', printAssumptions(selected, depth === 'full'))];
-  return { parts: present(parts), quotedLimits: quoted, mainAssumptions };
+  const others = mainAssumptions.filter((each) => !selected.includes(each) && !displaced.includes(each));
+  return {
+    parts: present([
+      labelLine('safe-if', conditions.sentences),
+      labelLine('assumed', printAssumptions(selected, depth === 'full')),
+    ]),
+    conditions: conditions.items,
+    quotedLimits: conditions.quoted,
+    statedLimits: conditions.stated,
+    omitted: [...conditions.omitted, ...printAssumptions(others, false)],
+  };
 }
 
 const topics = Object.keys(form);
@@ -111,6 +126,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const steps = isKnown ? listSteps(stated, fixed, key) : [];
   const question = findQuestion(stated, comparison);
   const table = tabulateDesigns(stated, fixed, comparison, depth, question?.row);
+  const why = selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines);
   const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
   const isSmall = table === undefined && fixed.assessment.tables.length === 1 && isNegligible(fixed);
   const remarkOnSize = (sizes: readonly Text[]): readonly Text[] =>
@@ -119,17 +135,17 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const isSelected = key === fixed.assessment.key;
   // Price and growth are those of the user's design, even if another one is to be built.
   const owner = toFacts('required', isSelected ? undefined : 'For your design:');
-  const provide = (plan: Plan): readonly Text[] => {
+  const provide = (plan: Plan): Selection => {
     const facts = [
       ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
       ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
       ...listPrices(plan, table && load, depth),
     ];
     // Room is kept for the words that say that these figures follow the fix.
-    return facts.length === 0
-      ? []
-      : selectFacts([...owner, ...facts], depth, form.provision.lines, stated.corrected && 'With the fix:');
+    const opening = stated.corrected && 'With the fix:';
+    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
   };
+  const provision = provide(fixed);
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): Part | undefined =>
     markFixed(stated, fixed, (plan) => labelLine(topic, describe(plan)));
   const caveats = listCaveats(stated, fixed, design, depth, Object.keys(question?.values ?? {}));
@@ -150,9 +166,9 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
       ? undefined
       : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth))),
-    labelLine('why', selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines)),
-    labelLine('decide', question && advised ? [describeQuestion(question, advised, load)] : []),
-    afterFix('provision', provide),
+    labelLine('why', why.sentences),
+    question && advised && describeQuestion(question, advised, load),
+    afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
     afterFix('merge', (plan) => describeMerge(plan, design)),
     isProducer ? labelLine('size', remarkOnSize(outbox)) : labelLine('outbox', outbox),
     afterFix('growth', (plan) =>
@@ -171,10 +187,13 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     plan: fixed,
     key,
     comparison,
+    rows: table?.rows ?? (advised ? [{ ...advised, label: labelRow(advised) }] : []),
     rivalKey: (question?.row ?? listRivals(comparison)[0])?.design.key,
     savingInput: saving?.change.input,
+    conditions: caveats.conditions,
     quotedLimits: caveats.quotedLimits,
-    mainAssumptions: caveats.mainAssumptions,
+    statedLimits: caveats.statedLimits,
+    omitted: { why: why.omitted, provision: provision.omitted, assumed: caveats.omitted },
     get assumptions() {
       return listAll();
     },

@@ -19,8 +19,17 @@ export interface Comparison {
   readonly kind: 'table';
   readonly topic: Topic;
   readonly table: Table;
+  /** The same within the width of the form, which only a terminal has. */
+  readonly fit?: () => Table;
   /** Sentences below the table. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Text[];
+}
+
+/** A question without its flags, for a reader who answers it in a form. */
+export interface Offer {
+  readonly text: Text;
+  /** The inputs of the suggested answer by path, as `--set` takes them. The question is about the first. */
+  readonly values: Readonly<Record<string, string>>;
 }
 
 export interface LabelledLine {
@@ -29,6 +38,7 @@ export interface LabelledLine {
   readonly label: string;
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
+  readonly offer?: Offer;
 }
 
 export type Part = Statement | Comparison | LabelledLine;

@@ -59,7 +59,7 @@ interface Peak {
 }
 
 /** The size of the table at its largest and the reasons, if that is above its usual size. */
-function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
+export function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
   const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
   if (table === undefined) return undefined;
   const read = (name: string): number => plan.figures.get(metricOf(table, name))?.value ?? 0;
@@ -77,10 +77,14 @@ function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
   };
 }
 
+/** Storage that is billed by use, and RAM, have none. */
+export const findHeadroom = ({ profile }: Plan, medium: ReturnType<typeof storeOf>['medium']): number =>
+  medium === 'disk' ? (quantity(profile, 'provision.headroom') ?? defaultHeadroom) : 0;
+
 /** What the space adds to the largest size. */
-function describeMargin({ profile }: Plan, { medium, model }: ReturnType<typeof storeOf>): string {
+function describeMargin(plan: Plan, { medium, model }: ReturnType<typeof storeOf>): string {
   if (medium === 'memory') return ' plus room for a rehash';
-  const headroom = medium === 'disk' ? (quantity(profile, 'provision.headroom') ?? defaultHeadroom) : 0;
+  const headroom = findHeadroom(plan, medium);
   const parts = present([
     (model?.spaceFactor ?? 1) > 1 ? 'room for compaction' : undefined,
     headroom > 0 ? printQuantity(headroom, 'share') : undefined,
@@ -91,6 +95,9 @@ function describeMargin({ profile }: Plan, { medium, model }: ReturnType<typeof 
 /** Beyond this multiple of the size, the space looks like an error unless its reason is given. */
 const muchLarger = 1.5;
 
+export const nameMedium = ({ profile }: Plan, isOnDisk: boolean): string =>
+  isOnDisk ? (growsByItself(profile) ? 'billed storage' : 'disk') : 'RAM';
+
 /** The disk or RAM to provision, with its reason if that is needed or asked for. */
 function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, depth: Depth): readonly Inline[] {
   const space = diskBytes ?? memoryBytes;
@@ -100,9 +107,8 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   // A short window can grow many times over, which matters even below the usual limit.
   const grows = hasShortWindow(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
-  const medium = diskBytes === undefined ? 'RAM' : growsByItself(plan.profile) ? 'billed storage' : 'disk';
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
-  const amount = [toBytes(space), ` of ${medium}${period}`];
+  const amount = [toBytes(space), ` of ${nameMedium(plan, diskBytes !== undefined)}${period}`];
   if (depth === 'summary') {
     if (space * shards <= muchLarger * (readHeadline(plan).size?.value ?? Infinity)) return amount;
     return [...amount, ' (', peak ? ['sized for ', peak.outage ?? 'the peak'].flat() : `the size${margin}`, ')'].flat();
@@ -120,15 +126,20 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
 }
 
 /** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
-function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources, isFull: boolean): Text | undefined {
-  if (!hasShortWindow(designOf(plan.assessment)) || countsOutage(plan)) return undefined;
+function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
+  if (!hasShortWindow(designOf(plan.assessment)) || countsOutage(plan)) return [];
   const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(
     (name) => amountOf(plan, `narrowCheck.${name}`)?.value,
   );
   const fits = size + 60 * perMinute <= (diskBytes ?? memoryBytes ?? 0) * countShards(plan.profile);
-  return (fits && !isFull) || 60 * perMinute < negligible.disk
-    ? undefined
-    : ['Cleanup stops in an outage, so add ', toBytes(60 * perMinute), ' per hour (', { code: '--outage' }, ').'];
+  const text = [
+    'Cleanup stops in an outage, so add ',
+    toBytes(60 * perMinute),
+    ' per hour (',
+    { code: '--outage' },
+    ').',
+  ];
+  return 60 * perMinute < negligible.disk ? [] : toFacts(fits ? 'detail' : 'optional', text);
 }
 
 /** Without a named store, the missing estimate matters only at a rate that few databases reach. */
@@ -177,13 +188,9 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
     ),
     ...toFacts('optional', spare),
     ...toFacts(space.length > 0 ? 'optional' : 'required', store && ['At peak: ', units, store].flat()),
-    ...toFacts(
-      'optional',
-      server || store ? undefined : describeUnchecked(plan),
-      limit,
-      describeBacklog(plan, selected, depth === 'full'),
-      wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined,
-    ),
+    ...toFacts('optional', server || store ? undefined : describeUnchecked(plan), limit),
+    ...describeBacklog(plan, selected),
+    ...toFacts('optional', wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined),
   ];
 }
 

@@ -15,7 +15,7 @@ import {
 import { chosen } from '../../model/inputs.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { listLimitInputs } from '../sections/limits.ts';
-import { templateText } from '../template.ts';
+import { present, templateText } from '../template.ts';
 import { describeDelays } from './delay-limit.ts';
 import { type Depth, form } from './form.ts';
 import { endSentence, hasFlag, withFlags } from './input-hints.ts';
@@ -57,20 +57,26 @@ function joinConditions(conditions: readonly Condition[], most: number): readonl
 }
 
 /** The settings that a design and its systems need, unless the profile confirms them. */
-function describeSettings({ profile }: Plan, design: Design, depth: Depth): Text | undefined {
+function listSettings({ profile }: Plan, design: Design): readonly string[] {
   const open = [...listSetup(profile, design), ...design.conditions(contextOf(profile))].filter(
     ({ holds }) => holds !== true,
   );
-  const settings = [...new Set(open.flatMap(({ setting }) => setting ?? []))];
+  return [...new Set(open.flatMap(({ setting }) => setting ?? []))];
+}
+
+function describeSettings(settings: readonly string[], remark: Text | undefined): Text | undefined {
   const last = settings.some((setting) => setting.includes(' ')) ? ', and ' : ' and ';
   const clauses = settings.flatMap((setting, at) => {
     // A remark in parentheses is no part of the setting.
-    const [code = '', ...remark] = setting.split(/(?= \()/);
-    return [at === 0 ? 'You set ' : at === settings.length - 1 ? last : ', ', { code }, ...remark];
+    const [code = '', ...aside] = setting.split(/(?= \()/);
+    return [at === 0 ? 'You set ' : at === settings.length - 1 ? last : ', ', { code }, ...aside];
   });
-  const stop = depth !== 'summary' && /auto\.offset\.reset=(none|error)/.exec(settings.join())?.[1];
-  const reason = stop ? ` With ${stop}, a new group fails to start until you set its offsets.` : '';
-  return clauses.length === 0 ? undefined : [...clauses, `.${reason}`];
+  return clauses.length === 0 ? undefined : joinSentences(present([[...clauses, '.'], remark]));
+}
+
+function describeReset(settings: readonly string[]): Text | undefined {
+  const [code] = /auto\.offset\.reset=(?:none|error)/.exec(settings.join()) ?? [];
+  return code && ['With ', { code }, ', a new group fails to start until you set its offsets.'];
 }
 
 /** What a design relies on that is neither a step nor a limit of its verdict. */
@@ -108,6 +114,12 @@ function listPremises(plan: Plan, design: Design, saysId: boolean): readonly Con
 
 export interface SafeIf {
   readonly sentences: readonly Text[];
+  /** The same before any were joined. */
+  readonly items: readonly Text[];
+  /** What the full report adds to these sentences. */
+  readonly omitted: readonly Text[];
+  /** The ids of the requirements that it states without shortening them. */
+  readonly stated: readonly string[];
   /** The ids of the requirements to which a longer report has nothing to add. */
   readonly quoted: readonly string[];
   /** The inputs of its delays and capacities, which need not be given as assumptions too. */
@@ -154,11 +166,13 @@ export function listConditions(
   const printed = others.filter(
     ({ id, inputs }) => !isSummary || id !== 'consumers-keep-up' || !inputs.includes('consumer.workTime'),
   );
+  const settings = listSettings(plan, design);
+  const reset = describeReset(settings);
   const conditions = [
     ...toConditions('duplicates', verdict && describeResidual(plan, verdict), delay?.text),
     ...listPremises(plan, design, delay?.saysId === true),
     ...printed.map(describe),
-    ...toConditions('settings', describeSettings(plan, design, depth)),
+    ...toConditions('settings', describeSettings(settings, isSummary ? undefined : reset)),
     ...toConditions('effect', ...assumed),
   ].toSorted((one, other) => subjects.indexOf(one.subject) - subjects.indexOf(other.subject));
   const most = usesOutbox(plan.profile) ? form['safe-if'].withOutbox : form['safe-if'].conditions;
@@ -166,7 +180,13 @@ export function listConditions(
     (seconds === undefined ? printed.some((each) => each.limit === limit) : delay?.quoted.includes(id) === true) &&
     (setups.has(id) ? !isSummary : listLimitInputs(open, limit).every((input) => hasFlag(plan, input)));
   return {
-    sentences: joinConditions(conditions, depth === 'note' ? Infinity : most).map(({ text }) => text),
+    sentences: joinConditions(conditions, most).map(({ text }) => text),
+    items: conditions.map(({ text }) => text),
+    omitted: present([
+      ...others.filter((each) => !printed.includes(each)).map((each) => describe(each).text),
+      isSummary ? reset : undefined,
+    ]),
+    stated: open.filter(({ id, limit }) => (setups.get(id)?.condition ?? limit) === limit).map(({ id }) => id),
     namesResendDelay: delay?.saysId === true,
     quoted: open.filter(isQuoted).map(({ id }) => id),
     inputs: [...delays, ...printed.filter(({ kind }) => kind === 'delay' || kind === 'capacity')].flatMap(

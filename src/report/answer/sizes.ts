@@ -108,6 +108,6 @@ export function describeSizes(plan: Plan, depth: Depth): readonly Text[] {
   const tables = listOwnTables(design).map((table) => ({ table, plan }));
   return present([
     ...describeDesignSize(plan, design),
-    depth === 'summary' ? undefined : describeExpired(plan, tables, depth === 'full'),
+    depth === 'summary' ? undefined : describeExpired(plan, tables),
   ]);
 }

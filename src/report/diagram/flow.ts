@@ -141,9 +141,16 @@ function nameRemover(plan: Plan, name: string, passage: Passage = 'all'): Text |
 function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
   const unmet = listUnmet(plan, verdict.key).map((text): HopNote => ({ tone: 'failure', text }));
   const missed = countMissed(plan, verdict);
+  // Next to a cause of unknown rate, a 0 would read as a count.
+  const isInferred = missed?.value === 0 && plan.unknownCauses.length > 0 && qualifyMissed(verdict).length === 0;
   return {
     title: 'Missed duplicates',
-    total: missed === undefined ? 'unknown' : [missed, ...qualifyMissed(verdict)],
+    total:
+      missed === undefined
+        ? 'unknown'
+        : isInferred
+          ? 'none, if the conditions hold'
+          : [missed, ...qualifyMissed(verdict)],
     notes: present([...unmet, describeRisk(plan, verdict), { text: `Not covered: ${verdict.uncovered}.` }]),
   };
 }

@@ -39,7 +39,7 @@ function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): bool
  * count depends entirely on rates that are not set, or if the design fails in a way that has no count.
  */
 export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefined {
-  const { key, figures } = verdict;
+  const { key, figures, guarantee } = verdict;
   const { passes } = designOf({ key });
   // A design without a rule for the producer side removes nothing there.
   const fallback = passes === undefined ? 'duplicates.hop1' : '';
@@ -49,9 +49,11 @@ export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefi
   const isComplete =
     sides.every((side) => side !== undefined && side.bound === undefined) ||
     (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
-  // A claim repeats an effect that is interrupted, so it misses none only if no interruption has an unknown rate.
-  const repeatsUnknown =
-    hasTable(designOf({ key }), 'claims') && uncounted.some((figure) => classifyCause(figure) === 'redelivery');
+  // An interruption can repeat an effect whose key commits separately, and a reconciliation exists because some repeat.
+  const isSeparate = guarantee === 'separate-store' || hasTable(designOf({ key }), 'claims');
+  const repeatsUnknown = uncounted.some(
+    (figure) => guarantee === 'reconciled' || (isSeparate && classifyCause(figure) === 'redelivery'),
+  );
   if (isComplete && (value > 0 || !(repeatsUnknown || isFailing(plan, verdict)))) return { value, unit: 'msg/day' };
   return value === 0 ? undefined : { value, unit: 'msg/day', bound: 'at-least' };
 }

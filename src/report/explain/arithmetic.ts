@@ -1,7 +1,7 @@
 import { evaluateTerm, type Operand, type Term } from '../../model/index.ts';
 import { estimateDigits, parseQuantity, printEstimate, printExtreme, printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
-import type { Inline, Stated } from '../content.ts';
+import type { Inline, Stated, Text } from '../content.ts';
 
 function printNumber({ value, unit }: Operand, digits: number): string {
   const isUsual = digits === estimateDigits;
@@ -48,14 +48,19 @@ const infix: Readonly<Record<string, readonly [sign: string, rank: number]>> = {
 
 const functionNames: Readonly<Record<string, string>> = { log: 'ln', align8: 'padTo8' };
 
-/** A term as it is written by hand, with no more brackets than it needs. */
-export function printTerm(whole: Term): readonly Inline[] {
+/**
+ * A term as it is written by hand, with no more brackets than it needs.
+ * @param identify the words that follow a number in parentheses
+ */
+export function printTerm(whole: Term, identify?: (operand: Operand) => Text | undefined): readonly Inline[] {
   const digits = countDigits(whole);
   const print = (term: Term, least: number): readonly Inline[] => {
     if ('operand' in term) {
       const number = printOperand(term.operand, digits);
+      const words = identify?.(term.operand);
+      const named = words === undefined ? [number] : [number, ' (', words, ')'].flat();
       // A time such as 1 h 30 min is a sum.
-      return least > 1 && / \d/.test(number.stated) ? ['(', number, ')'] : [number];
+      return least > 1 && / \d/.test(number.stated) ? ['(', ...named, ')'] : named;
     }
     const { operator, terms } = term;
     const join = (separator: string, left: number, right: number): readonly Inline[] =>

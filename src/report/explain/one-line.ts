@@ -1,4 +1,13 @@
-import { listOperands, type Operand, type Plan, rowSizeBasis, simplify, type Term } from '../../model/index.ts';
+import {
+  listOperands,
+  metricOf,
+  type Operand,
+  type Plan,
+  rowSizeBasis,
+  simplify,
+  type TableSpec,
+  type Term,
+} from '../../model/index.ts';
 import { inputAt, isExplicit } from '../../model/inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { type Inline, plainText, type Text } from '../content.ts';
@@ -43,6 +52,13 @@ function expand(term: Term, findTerm: Trace['findTerm']): Term {
   return next === undefined ? term : expand(next, findTerm);
 }
 
+/** The times and fractions by which expired rows enlarge these tables. Each ends the formula of the peak rows. */
+const listExpired = ({ findTerm }: Trace, tables: readonly TableSpec[]): readonly (Operand | undefined)[] =>
+  tables.map((table) => {
+    const term = findTerm(metricOf(table, 'peakRows'));
+    return term && 'terms' in term && term.operator === '+' ? listOperands(term).at(-1) : undefined;
+  });
+
 /** What a number is, unless the reader finds it among the stated inputs or in the design. */
 function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined {
   const { unit } = operand;
@@ -63,8 +79,15 @@ function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined 
   );
 }
 
-/** The sum of some metrics as one line of arithmetic. Undefined if it is an input or a fixed value. */
-export function calculateInLine(plan: Plan, metrics: readonly string[]): readonly Inline[] | undefined {
+/**
+ * The sum of some metrics as one line of arithmetic. Undefined if it is an input or a fixed value.
+ * @param tables those whose expired rows the line may include
+ */
+export function calculateInLine(
+  plan: Plan,
+  metrics: readonly string[],
+  tables: readonly TableSpec[] = [],
+): readonly Inline[] | undefined {
   const trace = tracePlan(plan);
   const total = metrics.reduce((sum, name) => sum + trace.resolve(name).value, 0);
   // A few rows of offsets do not show in the size of a table.
@@ -73,12 +96,11 @@ export function calculateInLine(plan: Plan, metrics: readonly string[]): readonl
   const term = expand(sum, (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name)));
   const [first] = listOperands(sum);
   if (first === undefined || !Number.isFinite(total) || term === sum) return undefined;
-  const unnamed = new Map(listOperands(term).map((operand) => [operand.name, identify(plan, trace, operand)]));
-  const annotated = printTerm(term).flatMap((inline): Text => {
-    const path = typeof inline === 'object' && 'stated' in inline ? inline.path : '';
-    const words = unnamed.get(path);
-    unnamed.delete(path);
-    return words === undefined ? inline : [inline, ' (', words, ')'].flat();
+  const [operands, expired] = [listOperands(term), listExpired(trace, tables)];
+  const annotated = printTerm(term, (operand) => {
+    if (expired.includes(operand)) return 'expired rows';
+    const isFirst = operands.find((each) => each.name === operand.name && !expired.includes(each)) === operand;
+    return isFirst ? identify(plan, trace, operand) : undefined;
   });
   const result = printOperand({ value: total, unit: first.unit });
   return plainText(annotated) === result.stated ? undefined : [...annotated, ' = ', result];

@@ -1,6 +1,7 @@
 import type { BudgetChange } from '../../model/index.ts';
 import { type Inline, type ListItem, noteHidden, type Section } from '../content.ts';
-import { type Group, groupBy, listNames } from './groups.ts';
+import { type Group, groupBy } from '../group-by.ts';
+import { listNames } from './groups.ts';
 import { shorten } from './remarks.ts';
 
 const labels: Readonly<Record<BudgetChange['kind'], string>> = {

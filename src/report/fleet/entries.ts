@@ -14,7 +14,8 @@ import { describeInput, isNoticeable, printChange, printSides } from '../diff/ce
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { paragraph, present } from '../template.ts';
 import { compareSides, describeStatus, listEdits, listNotes, tabulate, weighChange } from './changes.ts';
-import { type Group, groupBy, listNames, mergeRemarks, type ProfileRemark } from './groups.ts';
+import { type Group, groupBy } from '../group-by.ts';
+import { listNames, mergeRemarks, type ProfileRemark } from './groups.ts';
 import { describeUnpinned } from './guarantees.ts';
 import { isLate, listProblems, type Problem } from './problems.ts';
 import { describeEntry, describeFinding, type Extent, listRemarks, shorten } from './remarks.ts';

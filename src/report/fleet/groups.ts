@@ -1,18 +1,5 @@
+import { groupBy } from '../group-by.ts';
 import { type Remark, shorten } from './remarks.ts';
-
-export type Group<Item> = readonly [Item, ...Item[]];
-
-/** In the order of their first items. */
-export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Group<Item>[] {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = JSON.stringify(keyOf(item));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
-}
 
 export function listNames(names: readonly string[], most = 3): string {
   const all = [...new Set(names)];

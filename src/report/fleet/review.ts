@@ -7,7 +7,8 @@ import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
 import { isMetWithNote, isNew, listReplaced, noChanges, remarkOnFinding, reviewComparison } from './comparison.ts';
-import { groupBy, mergeRemarks, type ProfileRemark } from './groups.ts';
+import { groupBy } from '../group-by.ts';
+import { mergeRemarks, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
   describeEntry,

@@ -2,6 +2,7 @@ import type { DesignResources, Plan, ResourceName } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { qualifyTitle } from '../answer/after-fix.ts';
 import { amountOf, type Section } from '../content.ts';
+import { arithmeticSection } from '../note/arithmetic.ts';
 import { listDetails, type PlanSection } from '../plan/review.ts';
 import { describeBasis, labelResources, listUtilized, printUtilization, resourceLabels } from '../sections/load.ts';
 import { labelColumns } from '../template.ts';
@@ -27,6 +28,7 @@ export function renderAppendix(
   answer: FullAnswer,
 ): Readonly<Record<'rationale' | 'capacity' | 'calculations', Html>> {
   const sections = listDetails(stated, answer);
+  const arithmetic = arithmeticSection(stated, answer);
   const render = (topic: PlanSection['topic']): readonly Html[] =>
     sections
       .filter((section) => section.topic === topic)
@@ -34,7 +36,7 @@ export function renderAppendix(
   return {
     rationale: html`${render('reasons')}`,
     capacity: html`${renderUtilization(answer.plan, qualifyTitle('Utilization', stated, answer.plan))}${render('capacity')}`,
-    calculations: html`${render('inputs')}${sectionHtml(stated, listMetrics(stated), 3)}`,
+    calculations: html`${arithmetic && sectionHtml(stated, arithmetic, 3)}${render('inputs')}${sectionHtml(stated, listMetrics(stated), 3)}`,
   };
 }
 

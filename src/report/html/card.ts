@@ -1,14 +1,14 @@
 import type { Plan } from '../../model/index.ts';
-import { nameChanges } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import type { Topic } from '../answer/form.ts';
 import type { Part, Statement } from '../answer/parts.ts';
-import type { Inline, Text } from '../content.ts';
+import { type Inline, joinSentences, type Text } from '../content.ts';
 import { findingCounts } from '../sections/findings.ts';
 import { blockHtml } from './blocks.ts';
 import { linkFields } from './field-links.ts';
 import { renderKeyFigures } from './key-figures.ts';
 import { type Html, html, scopeTo, textHtml } from './markup.ts';
+import { renderOffer } from './offer.ts';
 
 /** These parts describe the inputs as stated. The others describe them after the fixes. */
 const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'duplicates']);
@@ -42,8 +42,10 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
     fixed === plan || statedTopics.has(part.topic) ? text : unlinkChanged(plan, fixed, text);
   if (part.kind === 'table') {
     const table = { ...part.table, rows: part.table.rows.map((row) => row.map(prepare)) };
-    const notes = part.notes?.length ? html`<p class="table-notes">${part.notes.join(' ')}</p>` : undefined;
-    return html`${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}`;
+    const notes = part.notes?.length
+      ? html`<p class="table-notes">${linkFields(plan, joinSentences(part.notes))}</p>`
+      : undefined;
+    return html`<div class="${part.topic}-table">${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}</div>`;
   }
   const sentences = part.sentences.map((sentence) => linkFields(plan, prepare(sentence)));
   if (part.kind === 'statement') {
@@ -61,31 +63,24 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
           );
     return renderStatement(part, blocks.slice(omitsName && part.startsWithName ? 1 : 0));
   }
+  const body = part.offer
+    ? html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`
+    : sentences.map((sentence) => html`<p>${sentence}</p> `);
   return html`<dl class="line">
     <dt>${part.label}</dt>
-    <dd>${sentences.map((sentence) => html`${sentence} `)}</dd>
+    <dd>${body}</dd>
   </dl>`;
 }
-
-/** A tick must stay next to its comparison and its conditions, and an ignored input must be seen. */
-const isVerdict = ({ kind, topic }: Part, parts: readonly Part[]): boolean =>
-  topic === 'size' || topic === 'why'
-    ? parts.some((part) => part.topic === 'size' && part.kind === 'table')
-    : kind === 'statement' || topic === 'decide' || topic === 'safe-if' || topic === 'ignored';
 
 /** The heading of the card already names its design. */
 const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
   key === plan.recommendation.key && plan.review?.rejection === undefined;
 
-/** The first card of the page: the design, its figures, the comparison, and the verdict in the words of the terminal. */
+/** The first card of the page: the design, its figures, and then the parts of the summary in their order. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
       <span>${textHtml(plan, answer.workload)}</span>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.filter((part) => isVerdict(part, answer.parts)).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
-
-/** The other parts of the answer, which follow the pictures. */
-export const renderDetails = (plan: Plan, { parts, plan: fixed }: FullAnswer): Html =>
-  html`${parts.filter((part) => !isVerdict(part, parts)).map((part) => renderPart(plan, fixed, part))}${fixed === plan ? undefined : html`<p class="notice">The parts below include ${nameChanges(plan)} only where they say so.</p>`}`;
+    ${answer.parts.map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;

@@ -1,8 +1,8 @@
 import type { Plan } from '../../model/index.ts';
-import { inputAt } from '../../model/inputs.ts';
+import { inputAt, isDuration, lowerFirst } from '../../model/inputs.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
 import { present } from '../template.ts';
-import { labelInput, listOptions } from './input-words.ts';
+import { describeValue, labelInput } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
 
@@ -16,13 +16,14 @@ export const linkField = (path: string, words = labelInput(path)): Html =>
 function linkName(text: string, { profile }: Plan): Html | undefined {
   const [word = '', value] = text.startsWith('--set ') ? text.slice('--set '.length).split('=') : text.split(' ');
   const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : word;
-  const input = inputAt(path);
-  if (input === undefined) return undefined;
+  if (inputAt(path) === undefined) return undefined;
   if (value === undefined) return linkField(path);
-  const choice = (input.kind === 'choice' ? input.synonyms?.[value] : undefined) ?? value;
-  const words = listOptions(path)?.get(choice) ?? value;
-  // The name of a design reads as part of the sentence.
-  return linkField(path, path === 'design' ? words : `${labelInput(path)}: ${words}`);
+  const words = describeValue(path, value);
+  // A design and a time read as part of the sentence.
+  if (path === 'design') return linkField(path, words);
+  const label = labelInput(path);
+  const article = /^[AEIOU]/.test(label) ? 'an' : 'a';
+  return linkField(path, isDuration(path) ? `${article} ${lowerFirst(label)} of ${words}` : `${label}: ${words}`);
 }
 
 function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {

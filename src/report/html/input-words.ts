@@ -18,6 +18,7 @@ const labels: ReadonlyMap<string, string> = new Map([
   ['inbox.window', 'Inbox window'],
   ['inbox.shortWindow.length', 'Resend window'],
   ['producer.retryRate', 'Producer retry rate'],
+  ['producer.upstreamHorizon', 'Resend delay'],
   ['inbox.store', 'Dedup store'],
 ]);
 
@@ -70,4 +71,13 @@ export function listOptions(path: string): Options | undefined {
         declaration.meanings ? Object.entries(declaration.meanings) : declaration.choices.map((word) => [word, word]),
       );
   }
+}
+
+/** The text of a flag's value in the words of the form. */
+export function describeValue(path: string, text: string): string {
+  const input = inputAt(path);
+  if (input?.kind === 'switch') return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
+  if (input?.kind === 'quantity') return text.replaceAll(/(?<=\d)(?=[a-z])|(?<=[a-z])(?=\d)/gi, ' ');
+  if (text === 'unique-key') return 'unique key';
+  return listOptions(path)?.get((input?.kind === 'choice' ? input.synonyms?.[text] : undefined) ?? text) ?? text;
 }

@@ -76,7 +76,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
           ${renderDiagram('timeline', 'Delays against the window', part.timeline)}
           ${renderDiagram('size-chart', 'Size against throughput', part['size-chart'])}
         </div>
-        <section id="answer-details" class="card" aria-label="Details of the answer">${part['answer-details']}</section>
+        <p id="scope" class="notice">${part.scope}</p>
         <section class="section print-only">
           <h2>Inputs</h2>
           <div id="printed-inputs">${part['printed-inputs']}</div>

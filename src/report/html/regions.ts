@@ -1,7 +1,8 @@
 import type { Plan } from '../../model/index.ts';
+import { nameChanges } from '../answer/after-fix.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { renderAppendix } from './appendix.ts';
-import { renderCard, renderDetails } from './card.ts';
+import { renderCard } from './card.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
 import { renderBrief } from './key-figures.ts';
@@ -16,7 +17,7 @@ type RegionId =
   | 'heading'
   | 'brief'
   | 'answer'
-  | 'answer-details'
+  | 'scope'
   | 'size-chart'
   | 'flow'
   | 'timeline'
@@ -34,7 +35,7 @@ export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readon
     answer: defineTerms(renderCard(plan, answer)),
     timeline: withFix(renderTimeline(plan, answer)),
     'size-chart': withFix(renderSizeChart(plan, answer)),
-    'answer-details': defineTerms(renderDetails(plan, answer)),
+    scope: html`${answer.plan === plan ? '' : `The parts below include ${nameChanges(plan)} only where they say so.`}`,
     flow: defineTerms(renderFlows(plan)),
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,

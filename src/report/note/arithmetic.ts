@@ -1,40 +1,63 @@
-import { hasTable, type Plan, readHeadline } from '../../model/index.ts';
+import { keepsExpired, listOwnTables, measureHeadline, type Plan, readHeadline, designOf } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
-import { labelRow } from '../answer/comparison.ts';
+import type { LabelledRow } from '../answer/comparison.ts';
 import { leastCount } from '../answer/duplicates.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
-import type { Text } from '../content.ts';
+import { joinSentences, type Section, type Text } from '../content.ts';
 import { calculateInLine } from '../explain/one-line.ts';
 import { listCauses } from '../sections/duplicates.ts';
-import { present } from '../template.ts';
+import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
+import { calculateSpace } from './space.ts';
 
-function writeLine(label: string, plan: Plan, metrics: readonly string[] = [], basis?: string): Text | undefined {
-  const line = calculateInLine(plan, metrics);
-  return line && [`${sentenceCase(label)}: `, ...line, basis === undefined ? '' : ` ${basis}`];
-}
+const writeLine = (label: string, line: Text | undefined, basis?: string): Text | undefined =>
+  line && [`${sentenceCase(label)}: `, line, basis === undefined ? '' : ` ${basis}`].flat();
+
+/** The page explains the numbers of one plan, and a row can come from another. */
+const unlink = (line: Text): Text =>
+  [line].flat().map((inline) => (typeof inline === 'object' && 'stated' in inline ? inline.stated : inline));
 
 /** A line for each cause with a known rate, and one for a crash if its rate is unknown. */
-export function calculateDuplicates(plan: Plan): readonly Text[] {
+function calculateDuplicates(plan: Plan): readonly Text[] {
   const crash = describeInterruption(plan);
   return present([
     ...listCauses(plan).map(({ words, ids }) => {
       const id = ids.find((each) => (plan.figures.get(each)?.value ?? 0) >= leastCount);
-      return id && writeLine(id === ids[0] ? words : `${words}, at worst`, plan, [id]);
+      return id && writeLine(id === ids[0] ? words : `${words}, at worst`, calculateInLine(plan, [id]));
     }),
     crash && crash.mean >= leastCount
-      ? writeLine('one crash', { ...plan, profile: crash.source.profile }, [crash.source.metric])
+      ? writeLine('one crash', calculateInLine({ ...plan, profile: crash.source.profile }, [crash.source.metric]))
       : undefined,
   ]);
 }
 
-/** A line for the inbox of the comparison, and one for the design to build. */
-export function calculateSizes({ plan, comparison: { rows, advised } }: FullAnswer): readonly Text[] {
-  const inbox = rows.find(({ design, isFixed }) => hasTable(design, 'keys') && isFixed === advised?.isFixed);
-  const sized = [...new Set(present([inbox, advised]))].map((row) => ({ ...row.figures, design: labelRow(row) }));
-  return present(
-    (advised ? sized : [readHeadline(plan)]).map(({ design, size }) =>
-      writeLine(design, plan, size?.metrics, size?.grows ? 'after one year' : size?.basis),
-    ),
-  );
+type SizedRow = Pick<LabelledRow, 'plan' | 'design' | 'label' | 'figures'>;
+
+/** The size of a row, from the plan that has its window and its partition interval. */
+function calculateSize({ plan, design, label, figures }: SizedRow): Text | undefined {
+  const size = figures.size?.metrics.length === 0 ? measureHeadline(plan, design).size : figures.size;
+  if (size === undefined || size.value !== figures.size?.value) return undefined;
+  const line = calculateInLine(plan, size.metrics, design.tables);
+  return writeLine(label.replace(/^([^:]+): (.*)/, '$2, $1'), line, size.grows ? 'after one year' : size.basis);
+}
+
+/** The arithmetic behind the duplicates, each size of the answer, and the space to provision, and then the rest of "Provision". */
+export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | undefined {
+  const { plan, key, rows, parts, omitted } = answer;
+  const [figures, isFixed] = [readHeadline(plan), stated.corrected !== undefined];
+  const own = { plan, design: designOf(plan.assessment), label: figures.design, figures };
+  const sized = parts.some(({ topic }) => topic === 'size') ? (rows.length === 0 ? [own] : rows) : [];
+  const sizes = present(sized.map(calculateSize));
+  const hasExpired = sized.some((row) => listOwnTables(row.design).some((table) => keepsExpired(row.plan, table)));
+  const space = key === plan.assessment.key && sizes.length > 0 ? calculateSpace(plan, isFixed) : [];
+  const rest = omitted.provision.length === 0 ? [] : [...(isFixed ? ['With the fix:'] : []), ...omitted.provision];
+  return sectionOf('Arithmetic', [
+    ...listOf(undefined, [...calculateDuplicates(stated), ...sizes, ...space].map(unlink).map(toItem)),
+    hasExpired && sizes.length > 0
+      ? paragraph(
+          'Expired rows are older than the window, but take space until they are removed. A size omits them if they add less than 1%.',
+        )
+      : undefined,
+    rest.length === 0 ? undefined : paragraph(joinSentences(rest)),
+  ]);
 }

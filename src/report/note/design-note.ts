@@ -1,9 +1,6 @@
-import { findRequirements, type Gate, omitOutbox, type Plan } from '../../model/index.ts';
-import { qualifyTitle } from '../answer/after-fix.ts';
-import { printAssumptions } from '../answer/assumptions.ts';
+import { findRequirements, type Gate, type Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
-import type { Topic } from '../answer/form.ts';
-import type { Part } from '../answer/parts.ts';
+import type { LabelledLine, Part } from '../answer/parts.ts';
 import { listUnmet } from '../sections/limits.ts';
 import { joinSentences, type Text, type Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
@@ -11,10 +8,8 @@ import { traceFlow } from '../diagram/flow.ts';
 import { renderMermaid } from '../diagram/mermaid.ts';
 import { listSubjects, type Subject } from '../diagram/subjects.ts';
 import { markdownBlock, markdownSection, markdownText } from '../markdown/blocks.ts';
-import { calculateDuplicates, calculateSizes } from './arithmetic.ts';
 import { renderInputs } from './inputs.ts';
-import { listThresholds } from './thresholds.ts';
-import { listAlternatives } from '../sections/recommendation.ts';
+import { listSupplements } from './supplements.ts';
 import { listDetails } from '../plan/review.ts';
 import { present, templateText } from '../template.ts';
 
@@ -23,38 +18,19 @@ export interface MarkdownOptions {
   readonly full?: boolean;
 }
 
-/** The parts with a section of their own. */
-const sectionTopics: ReadonlySet<Topic> = new Set(['duplicates', 'size', 'why', 'decide', 'safe-if', 'assumed']);
-
-/** A plan as a design note in GitHub-flavoured Markdown. Ends with a line break. */
+/** A plan as a design note in GitHub-flavoured Markdown: the summary, and then what that omits. Ends with a line break. */
 export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
-  const answer = answerOf(plan, gate, full ? 'full' : 'note');
-  const select = (...topics: readonly Topic[]): readonly Part[] =>
-    answer.parts.filter(({ topic }) => topics.includes(topic));
-  const render = (topic: Topic): readonly string[] => select(topic).flatMap(renderPart);
+  const answer = answerOf(plan, gate);
   const subjects = listSubjects(plan);
   const blocks = [
     `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
     ...present([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
-    ...renderSection('Problems', render('problem')),
-    ...renderSection('Design', render('design')),
-    ...renderSection('Duplicates', [...render('duplicates'), ...renderList(calculateDuplicates(plan))]),
-    ...renderSection(select('size')[0]?.kind === 'table' ? 'Comparison' : 'Size', [
-      ...render('size'),
-      ...renderList(select('size').length === 0 ? [] : calculateSizes(answer)),
-    ]),
-    ...renderSection('Alternatives', [...render('why'), ...renderAlternatives(answer)]),
-    ...renderSection('Open question', render('decide')),
-    ...renderSection(qualifyTitle('Thresholds', plan, answer.plan), renderList(listThresholds(answer.plan))),
-    ...renderSection(
-      'Implementation',
-      renderList(answer.parts.filter(({ topic }) => !sectionTopics.has(topic)).flatMap(labelItem)),
-    ),
-    ...renderSection('Assumptions', renderAssumptions(answer, full)),
+    ...answer.parts.flatMap((part) => renderPart(part, answer)),
+    ...listSupplements(plan, answer).map(markdownSection),
     ...renderSection('Message flow', renderDiagram(subjects)),
-    ...renderSection('Code review checklist', renderChecklist(subjects)),
+    ...renderSection('Code review checklist', renderChecklist(plan, subjects, answer)),
     ...renderSection('Inputs', renderInputs(plan)),
-    ...renderSection('Details', full ? [renderDetails(plan, { ...answer, assumptions: [] }, gate)] : []),
+    ...renderSection('Details', full ? [renderDetails(plan, answer, gate)] : []),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
@@ -62,47 +38,34 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
 const renderSection = (title: string, blocks: readonly string[]): readonly string[] =>
   blocks.length === 0 ? [] : [`### ${title}`, ...blocks];
 
-const renderList = (texts: readonly Text[]): readonly string[] =>
-  texts.length === 0 ? [] : [texts.map((text) => `- ${markdownText(text)}`).join('\n')];
-
 const renderDetails = (plan: Plan, answer: FullAnswer, gate: Gate | undefined): string =>
   listDetails(plan, answer, gate)
     .map((section) => markdownSection({ ...section, reference: true }))
     .join('\n');
 
-/** The designs other than the two that "Why" compares. */
-function renderAlternatives({ plan, key, rivalKey, comparison }: FullAnswer): readonly string[] {
-  const weighed = plan.designs
-    .filter((design) => design.key === key || design.key === rivalKey)
-    .map((design) => omitOutbox(plan, design));
-  const others = { ...plan, designs: plan.designs.filter((design) => !weighed.includes(omitOutbox(plan, design))) };
-  return renderList(listAlternatives(others, comparison, true).map(({ text }) => text));
-}
-
 const levelLabels: Readonly<Partial<Record<Tone, string>>> = { failure: '**Failure:**', warning: '**Warning:**' };
 
-/** The heading of its section stands in for the label of a line. */
-function renderPart(part: Part): readonly string[] {
+function renderLine({ topic, label, sentences }: LabelledLine, { conditions }: FullAnswer): readonly string[] {
+  const head = { strong: `${label}:` };
+  const list = (mark: string, items: readonly Text[]): readonly string[] => [
+    markdownText(head),
+    items.map((item) => `${mark} ${markdownText(item)}`).join('\n'),
+  ];
+  // Only the reader can confirm a condition, so each has a box.
+  if (topic === 'safe-if') return list('- [ ]', conditions);
+  const isProse = sentences.length < 2 || topic === 'duplicates' || topic === 'size';
+  return isProse ? [markdownText(joinSentences([head, ...sentences]))] : list('-', sentences);
+}
+
+function renderPart(part: Part, answer: FullAnswer): readonly string[] {
   if (part.kind === 'table') return [markdownBlock(part.table), ...(part.notes ?? []).map(markdownText)];
-  if (part.kind === 'line') return [markdownText(joinSentences(part.sentences))];
+  if (part.kind === 'line') return renderLine(part, answer);
   const mark = levelLabels[part.tone ?? 'good'] ?? part.mark;
   const paragraphs = part.sentences.map(
     (sentence, at) => `${at > 0 || mark === undefined ? '' : `${mark} `}${markdownText(sentence)}`,
   );
   const list = part.steps?.map((step, at) => `${at + 1}. ${markdownText(step)}`).join('\n');
   return list === undefined ? paragraphs : paragraphs.toSpliced(1, 0, list);
-}
-
-const labelItem = (part: Part): readonly Text[] =>
-  part.kind === 'line' ? [joinSentences([{ strong: `${part.label}:` }, ...part.sentences])] : [];
-
-/** The conditions of "Safe if", and then what the figures assume. */
-function renderAssumptions(answer: FullAnswer, isFull: boolean): readonly string[] {
-  const conditions = answer.parts.flatMap((part) =>
-    part.kind === 'line' && part.topic === 'safe-if' ? part.sentences : [],
-  );
-  const assumed = printAssumptions(isFull ? answer.assumptions : answer.mainAssumptions, isFull);
-  return renderList([...conditions, ...assumed]);
 }
 
 /** Names the design below it, where the report discusses more than one. */
@@ -122,10 +85,10 @@ function renderDiagram(subjects: readonly Subject[]): readonly string[] {
 }
 
 /** Conditions that the designs share are listed once, before those of each design. */
-function renderChecklist(subjects: readonly Subject[]): readonly string[] {
-  const lists = subjects.map(({ title, verdict, plan }) => ({
-    title,
-    tasks: listTasks(plan, verdict.key),
+function renderChecklist(stated: Plan, subjects: readonly Subject[], { statedLimits }: FullAnswer): readonly string[] {
+  const lists = subjects.map((subject) => ({
+    title: subject.title,
+    tasks: listTasks(subject, subject.plan === stated, statedLimits),
   }));
   const isShared = (task: string): boolean => lists.every(({ tasks }) => tasks.includes(task));
   const groups = [
@@ -135,15 +98,32 @@ function renderChecklist(subjects: readonly Subject[]): readonly string[] {
     },
     ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
   ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
-  const legend = 'Checked items follow from the profile and its defaults. Verify the others in the code.';
+  const legend =
+    'Checked items follow from the inputs and their defaults. Verify the others in the code, along with those under "Safe if".';
   return groups.length === 0 ? [] : [legend, ...groups];
 }
 
-/** The other open requirements are among the assumptions, because no code review settles them. */
-function listTasks(plan: Plan, key: string): readonly string[] {
-  const others = findRequirements(plan, key).filter(({ kind, state }) => kind === 'condition' && state !== 'broken');
+/**
+ * What the summary does not already say of the requirements of a design.
+ * @param isStated whether the subject is the plan whose problems lead the note
+ */
+function listTasks({ plan, verdict }: Subject, isStated: boolean, limits: readonly string[]): readonly string[] {
+  const requirements = findRequirements(plan, verdict.key).filter(({ kind }) => kind === 'condition');
+  // "Safe if" has the delay that a window must cover.
+  const windows = verdict.conditions.filter(({ compares }) => compares).map(({ id }) => id);
+  const others = requirements.filter(
+    ({ id, state }) => state === 'met' || (state === 'open' && !limits.includes(id) && !windows.includes(id)),
+  );
+  const problems = isStated ? plan.findings.filter(({ level }) => level === 'failure') : [];
+  const reported = requirements.filter(
+    ({ state, rule }) => state === 'broken' && problems.some((each) => each.rule === rule),
+  );
+  const unmet = [
+    ...(reported.length === 0 ? [] : ['See the failures at the top of this note.']),
+    ...listUnmet(plan, verdict.key, reported),
+  ];
   return [
-    ...listUnmet(plan, key).map((text) => `- [ ] **Not met:** ${markdownText(text)}`),
+    ...unmet.map((text) => `- [ ] **Not met:** ${markdownText(text)}`),
     ...others.map(({ state, text }) => `- [${state === 'met' ? 'x' : ' '}] ${markdownText(templateText(text, plan))}`),
   ];
 }

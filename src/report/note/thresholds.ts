@@ -1,11 +1,21 @@
 import type { RuleId } from '../../generated/ids.ts';
 import { planAtRate } from '../../model/explore.ts';
-import { type HeadlineFigure, plan as planProfile, type Plan, publishesOnly, readHeadline } from '../../model/index.ts';
-import { lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
+import {
+  designOf,
+  findKeyTable,
+  type FlipPoint,
+  metricOf,
+  type HeadlineFigure,
+  plan as planProfile,
+  type Plan,
+  publishesOnly,
+  readHeadline,
+} from '../../model/index.ts';
+import { inputAt, lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
-import { present, templateText } from '../template.ts';
+import { inputText, present, templateText } from '../template.ts';
 
 /** These compare the throughput with what is measured today, so any other one fails them. */
 const crossChecks: readonly string[] = [
@@ -13,6 +23,15 @@ const crossChecks: readonly string[] = [
   'inputs.rows-disagree',
   'observed.unexplained',
 ] satisfies RuleId[];
+
+/** Bloat depends on the size of a table, so ten times the rows need not take ten times the space. */
+function describeRowSize(today: Plan, grown: Plan): string {
+  const table = findKeyTable(designOf(grown.assessment));
+  const [before, after] = [today, grown].map(
+    ({ figures }) => table && figures.get(metricOf(table, 'bytesPerRow'))?.value,
+  );
+  return before && after && Math.abs(after / before - 1) > 0.01 ? ` at ${printEstimate(after, 'B/row')}` : '';
+}
 
 /** The design, its size and what else changes at ten times the throughput. */
 function describeTenfold(today: Plan, rate: number): Text {
@@ -36,6 +55,7 @@ function describeTenfold(today: Plan, rate: number): Text {
   const subject = grown.assessment.key === grown.recommendation.key ? 'It' : `Your design (${design})`;
   const amounts = [
     size && print(size),
+    describeRowSize(today, grown),
     window && !window.grows ? ` for a window of ${print(window)}` : '',
     cost?.value ? `, and costs ${print(cost)} per month` : '',
   ];
@@ -49,17 +69,24 @@ function describeTenfold(today: Plan, rate: number): Text {
   );
 }
 
-/** The loads at which the answer changes. */
+function describeFlip({ input, value, side, text }: FlipPoint, plan: Plan): Text {
+  const limit = `${side} ${inputText({ path: input, value }, printEstimate)}`;
+  const condition =
+    input === 'workload.throughput' ? sentenceCase(limit) : `If the ${inputAt(input)?.label} is ${limit}`;
+  return templateText(`${condition}, ${lowerFirst(text)}`, plan);
+}
+
+/** The values of other inputs at which the design changes, and the loads at which anything does. */
 export function listThresholds({ profile }: Plan): readonly Text[] {
   const rate = quantity(profile, 'workload.throughput');
   if (!rate) return [];
   // The plan of a summary has no thresholds, and neither has a plan with fixes.
   const plan = planProfile(profile, { unused: false, trials: false });
-  const points = plan.recommendation.flipPoints
-    .filter(({ input }) => input === 'workload.throughput')
-    .toSorted((one, other) => one.value - other.value)
-    .map(({ side, value, text }) =>
-      templateText(`${sentenceCase(side)} ${printEstimate(value, 'msg/s')}, ${lowerFirst(text)}`, plan),
-    );
-  return [...points, describeTenfold(plan, rate)];
+  const { flipPoints } = plan.recommendation;
+  const loads = flipPoints.filter(({ input }) => input === 'workload.throughput');
+  const points = [
+    ...flipPoints.filter((point) => !loads.includes(point) && point.changes.kind === 'design'),
+    ...loads.toSorted((one, other) => one.value - other.value),
+  ];
+  return [...points.map((point) => describeFlip(point, plan)), describeTenfold(plan, rate)];
 }

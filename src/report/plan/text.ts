@@ -41,7 +41,7 @@ function renderLine({ label, sentences }: LabelledLine, layout: Layout): string[
 function renderPart(part: Part, layout: Layout): string[] {
   if (part.kind === 'table')
     return [
-      ...renderTable(part.table, layout, 0, part.table.columns[0]?.head),
+      ...renderTable(part.fit?.() ?? part.table, layout, 0, part.table.columns[0]?.head),
       ...(part.notes ?? []).flatMap((note) => renderProse(note, layout, indent, indent)),
     ];
   return part.kind === 'line' ? renderLine(part, layout) : renderStatement(part, layout);

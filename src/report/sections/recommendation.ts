@@ -7,18 +7,19 @@ import {
   findRequirements,
   haveSameTables,
   isSimpler,
-  omitOutbox,
   type DesignVerdict,
   measureDesign,
   nameBeside,
   type Plan,
   type QueueAlternative,
 } from '../../model/index.ts';
-import { findOwner, joinWords, lowerFirst, sentenceCase } from '../../model/inputs.ts';
+import { joinWords, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { listGains, nameInProse } from '../answer/why.ts';
+import { describeInapplicable, findObstacle, listRejected } from './inapplicable.ts';
 import { listOtherLimits, listUnmet } from './limits.ts';
-import type { ListItem, Section, Text } from '../content.ts';
+import { type ListItem, plainText, type Section, type Text } from '../content.ts';
+import { groupBy } from '../group-by.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, listOf, sectionOf, templateText, toItem } from '../template.ts';
 import { nameKey, writeValues } from '../../profile/input-names.ts';
@@ -42,12 +43,6 @@ export function reasonsSection(plan: Plan): Section | undefined {
   );
 }
 
-/** The outbox is the producer's, so a design with it and the same one without it are one choice. */
-const listDistinct = (plan: Plan): readonly DesignVerdict[] =>
-  plan.designs.filter(
-    (design, at, all) => all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
-  );
-
 /** A size alone does not say why a correct design lost. */
 function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignVerdict): string {
   const recommended = rows.find(({ isRecommended }) => isRecommended);
@@ -61,6 +56,7 @@ function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignV
   return gains ? ` ${sentenceCase(name)} ${gains}.` : '';
 }
 
+/** The reason against a design, without its name. */
 function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: DesignVerdict): ListItem {
   const { rejection, rejected = '', conditions } = verdict;
   const design = designOf(verdict);
@@ -86,42 +82,25 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
         ].flat()
       : templateText(rejected, plan);
   // No rule was run for another design, so none gets a tick.
-  return {
-    mark: isCorrect ? '•' : '✗',
-    text: [{ strong: `${nameBeside(plan.recommendation, verdict)}: ` }, reason].flat(),
-  };
+  return { mark: isCorrect ? '•' : '✗', text: reason };
 }
 
-/**
- * Each other design with the reason against it. A library leaves no choice.
- * @param withConditions whether to say what each impossible design needs, for a reader who does not know the inputs
- */
-export function listAlternatives(
-  plan: Plan,
-  comparison: DesignComparison,
-  withConditions = false,
-): readonly ListItem[] {
-  const distinct = listDistinct(plan);
-  const others = findOwner(plan.profile) ? [] : distinct.filter(({ rejected }) => rejected !== undefined);
-  const obstacleOf = ({ rejection, conditions }: DesignVerdict): string | undefined => {
-    const { text = '', instead } = conditions.find(({ id }) => id === rejection?.condition) ?? {};
-    const isExplained = withConditions && !instead?.startsWith('not supported');
-    return instead && `Ruled out (${instead}).${isExplained ? ` Possible only if ${lowerFirst(text)}` : ''}`;
-  };
-  const impossible = [...new Set(others.flatMap((verdict) => obstacleOf(verdict) ?? []))].map((obstacle): ListItem => {
-    const names = others.filter((verdict) => obstacleOf(verdict) === obstacle).map(({ name }) => name);
-    const plain = names.filter((name) => !name.split(' + ').some((part) => part !== name && names.includes(part)));
-    return {
-      mark: '✗',
-      text: [{ strong: `${plain.join('; ')}: ` }, templateText(obstacle, plan)].flat(),
-    };
-  });
-  const possible = others.filter((verdict) => obstacleOf(verdict) === undefined);
-  return [...possible.map((verdict) => describeAlternative(plan, comparison, verdict)), ...impossible];
+/** Each other design that could be built, with the reason against it. Designs with the same reason share it. */
+export function listAlternatives(plan: Plan, comparison: DesignComparison): readonly ListItem[] {
+  const items = listRejected(plan)
+    .filter((verdict) => findObstacle(verdict) === undefined)
+    .map((verdict) => ({
+      ...describeAlternative(plan, comparison, verdict),
+      name: nameBeside(plan.recommendation, verdict),
+    }));
+  return groupBy(items, ({ text }) => plainText(text)).map((same) => ({
+    mark: same[0].mark,
+    text: [{ strong: `${same.map(({ name }) => name).join('; ')}: ` }, same[0].text].flat(),
+  }));
 }
 
 export const alternativesSection = (plan: Plan, comparison: DesignComparison): Section | undefined =>
-  sectionOf('Alternatives', listOf(undefined, listAlternatives(plan, comparison)));
+  sectionOf('Alternatives', [...listOf(undefined, listAlternatives(plan, comparison)), ...describeInapplicable(plan)]);
 
 /** What the design with this key rests on, beyond the limits in the summary. */
 export function conditionsSection(plan: Plan, key: string, quoted: readonly string[]): Section | undefined {

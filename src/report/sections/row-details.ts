@@ -9,14 +9,13 @@ import {
   metricOf,
   nameChoice,
   type Plan,
-  rowSizeBasis,
   type TableSpec,
   tryValues,
 } from '../../model/index.ts';
-import { isOpen, isTyped, lowerFirst } from '../../model/inputs.ts';
+import { isOpen, lowerFirst } from '../../model/inputs.ts';
 import { writeValues } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
-import { plainText } from '../content.ts';
+import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
 import { present } from '../template.ts';
 
@@ -29,19 +28,10 @@ interface SizedTable {
 const read = ({ table, plan }: SizedTable, name: string): number =>
   plan.figures.get(metricOf(table, name))?.value ?? Number.NaN;
 
-/** Expired rows that add no more than this are a detail. With equal row sizes, they alone make one inbox the larger. */
-const findSlightPercent = ({ profile }: Plan): number => (rowSizeBasis(profile) === 'modelled' ? 15 : 10);
-
 /** What expired rows add to the sizes of these tables, as a time at the mean rate. */
-export function describeExpired(plan: Plan, sized: readonly SizedTable[], isFull: boolean): string | undefined {
+export function describeExpired(plan: Plan, sized: readonly SizedTable[]): string | undefined {
   const tables = sized.filter((each) => sized.find(({ table }) => table === each.table) === each);
-  const isNotable = (each: SizedTable): boolean =>
-    Math.round((100 * read(each, 'peakRows')) / read(each, 'rows')) > 100 + findSlightPercent(plan);
-  // Whoever gave the row size multiplies it by the rows, and takes any difference for an error.
-  const isChecked = isTyped(plan.profile.inputs.get('inbox.rowSize'));
-  const grown = tables.filter(
-    (each) => keepsExpired(each.plan, each.table) && (isFull || isChecked || isNotable(each)),
-  );
+  const grown = tables.filter((each) => keepsExpired(each.plan, each.table));
   if (grown.length === 0) return undefined;
   const times = grown.map((each) =>
     printEstimate((read(each, 'peakRows') - read(each, 'rows')) / read(each, 'insertsPerSecond'), 's'),
@@ -56,7 +46,7 @@ export function describeExpired(plan: Plan, sized: readonly SizedTable[], isFull
 }
 
 /** The rows have different windows, so a reviewer asks what an inbox needs with the window of the dedup table. */
-function compareEqualWindows(stated: Plan, comparison: DesignComparison): string | undefined {
+export function compareEqualWindows(stated: Plan, comparison: DesignComparison): Text | undefined {
   const { advised, load } = comparison;
   const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));
   const window = advised && hasShortWindow(advised.design) ? advised.reach.resends : Infinity;
@@ -67,21 +57,19 @@ function compareEqualWindows(stated: Plan, comparison: DesignComparison): string
   if (outcome === undefined) return undefined;
   const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(outcome, measure)));
   const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;
-  return `If no replay or redrive goes back more than ${printEstimate(window, 's')}, an inbox needs ${size}${more}: ${writeValues(values)}.`;
+  return [
+    `If no replay or redrive goes back more than ${printEstimate(window, 's')}, an inbox needs ${size}${more}: `,
+    { code: writeValues(values) },
+  ];
 }
 
-/** What the longer reports add below the comparison. */
-export function listRowDetails(
-  stated: Plan,
-  fixed: Plan,
-  comparison: DesignComparison,
-  isFull: boolean,
-): readonly string[] {
+/** What the full report adds below the comparison. */
+export function listRowDetails(stated: Plan, fixed: Plan, comparison: DesignComparison): readonly Text[] {
   const { rows, advised } = comparison;
   const tables = rows.flatMap(({ isFixed, design, plan, isShortened }) =>
     isFixed === advised?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
   );
-  const expired = describeExpired(fixed, tables, isFull);
+  const expired = describeExpired(fixed, tables);
   const isMixed = stated.corrected !== undefined && rows.some(({ isFixed }) => !isFixed);
   return present([
     expired && isMixed ? `With the fix, ${lowerFirst(expired)}` : expired,

@@ -28,7 +28,7 @@ test('a failing review names the problem, counts no zero, and draws the design w
   const [yours, recommended] = (await run(`plan ${failing} --format md`)).split('**Your design, with the fix');
   expect(yours).toContain('<b>Missed duplicates</b><br><b>unknown</b><br><i>The window of 1 h is too short');
   expect(recommended).toContain('inbox table (window 5 d)');
-  expect(recommended).toContain('**Not met:** The window of 1 h is too short');
+  expect(recommended).toContain('**Not met:** See the failures at the top of this note.');
 });
 
 test.each([

@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
-import { traceSizes } from '../../../src/model/explore.ts';
-import { plan, readHeadline } from '../../../src/model/index.ts';
+import { traceRecommendation, traceSizes } from '../../../src/model/explore.ts';
+import { compareDesigns, plan, readHeadline } from '../../../src/model/index.ts';
 import { type Given, profileOf } from '../given.ts';
 
 const kafka = { 'source.system': 'kafka', 'source.kind': 'log', 'effect.system': 'postgres' };
-const week = 7 * 86_400;
+const [day, week] = [86_400, 7 * 86_400];
+
+function traceRow(given: Given, name: string, rates: readonly number[]) {
+  const { rows } = compareDesigns(plan(profileOf(given)));
+  return traceSizes(rows, rates)[rows.findIndex((row) => row.name === name)];
+}
 
 it.each<Given>([
   kafka,
@@ -15,13 +20,19 @@ it.each<Given>([
   const planAt = (rate: number, more: Given = {}) =>
     readHeadline(plan(profileOf({ ...given, ...more, 'workload.throughput': `${rate}/s` })));
   // A planned profile holds the choices for its own rate, of which only the window carries over.
-  const { profile, figures } = plan(profileOf({ ...given, 'workload.throughput': '30000/s' }));
-  const { steps, changes } = traceSizes(profile, [1, 500, 10_000]);
-  for (const { rate, recommended, safe } of steps) {
+  const today = plan(profileOf({ ...given, 'workload.throughput': '30000/s' }));
+  const rates = [1, 500, 10_000];
+  const { rows } = compareDesigns(today);
+  const curves = traceSizes(rows, rates);
+  const [first, ...changes] = traceRecommendation(today.profile, rates);
+  for (const [at, rate] of rates.entries()) {
     const { design } = planAt(rate);
-    const window = `${figures.get('narrowCheck.window')?.value} s`;
+    const window = `${today.figures.get('narrowCheck.window')?.value} s`;
     const { size } = planAt(rate, design.startsWith('offsets') ? { design: 'offsets', 'resend-window': window } : {});
-    expect([recommended, safe.get(design)?.size?.value]).toEqual([design, size?.value]);
+    // A unique key is recommended only at a low rate, so today's comparison has no row for it.
+    const curve = curves[rows.findIndex(({ figures }) => figures.design === design)];
+    expect(curve?.[at]).toBe(design === 'unique key' ? undefined : size?.value);
+    expect((changes.findLast((change) => change.rate <= rate) ?? first)?.recommended).toBe(design);
   }
   for (const { rate, recommended } of changes) {
     expect(planAt(rate * 1.01).design).toBe(recommended);
@@ -29,25 +40,32 @@ it.each<Given>([
   }
 });
 
+const sized = { ...kafka, 'inbox.rowSize': '200 B', 'workload.throughput': '800/s' };
+
 it('finds the rate at which an inbox outgrows 20 GB', () => {
-  const { steps, changes } = traceSizes(profileOf({ ...kafka, 'inbox.rowSize': '200 B' }), [10, 1000]);
-  expect(steps.map(({ safe }) => safe.get('inbox table')?.size?.value)).toEqual([10 * week * 200, 1000 * week * 200]);
-  expect(changes).toEqual([{ rate: expect.closeTo(20e9 / week / 200, 0), recommended: 'offsets + dedup table' }]);
+  expect(traceRow(sized, 'inbox table', [10, 1000])).toEqual([10 * week * 200, 1000 * week * 200]);
+  expect(traceRecommendation(profileOf(sized), [10, 1000])).toEqual([
+    { rate: 10, recommended: 'inbox table' },
+    { rate: expect.closeTo(20e9 / week / 200, 0), recommended: 'offsets + dedup table' },
+  ]);
 });
 
-it('leaves out a design that misses duplicates or does not fit', () => {
-  const listSafe = (given: Given) =>
-    traceSizes(profileOf({ ...kafka, ...given }), [10, 1000]).steps.map(({ safe }) => [...safe.keys()]);
-  const offsets = ['offsets + dedup table'];
-  expect(listSafe({ 'inbox.freeDisk': '50 GB' })).toEqual([expect.arrayContaining(['inbox table']), offsets]);
-  expect(listSafe({ 'inbox.window': '1 d', 'horizons.replay': '7 d' })[1]).toEqual(offsets);
+it('ends a line where its design does not fit', () => {
+  const given = { ...sized, 'workload.throughput': '100/s', 'inbox.freeDisk': '50 GB' };
+  expect(traceRow(given, 'inbox table', [10, 1000])).toEqual([10 * week * 200, undefined]);
+});
+
+it('gives each row its own window', () => {
+  const given = { ...sized, 'inbox.window': '3 d' };
+  expect(traceRow(given, 'inbox table', [10])).toEqual([10 * 3 * day * 200]);
+  // The 7 d of the replays, and one partition that waits to be dropped.
+  expect(traceRow(given, 'time-partitioned inbox', [10])).toEqual([10 * (week + day) * 200]);
 });
 
 it("keeps today's window at every rate", () => {
-  const { profile } = plan(profileOf({ ...kafka, 'workload.throughput': '800/s' }));
-  const { steps } = traceSizes(profile, [8, 800, 8000, 80_000]);
-  expect(steps.map(({ safe }) => safe.get('offsets + dedup table')?.rows?.value)).toEqual(
-    steps.map(({ rate }) => rate * 86_400),
+  const rates = [8, 800, 8000, 80_000];
+  expect(traceRow(sized, 'offsets + dedup table', rates)).toEqual(
+    rates.map((rate) => expect.closeTo(rate * 1.1 * day * 200, -1)),
   );
 });
 
@@ -56,6 +74,6 @@ it.each<Given>([
   { source: 'kafka', partitions: '8', 'processing-time': '40 ms' },
   { source: 'sqs', outage: '2 h', 'consumer.drainRate': '200/s' },
 ])("continues beyond what today's consumers can process: %j", (given) => {
-  const profile = profileOf({ ...given, database: 'postgres', throughput: '120/s' });
-  expect(traceSizes(profile, [1200]).steps[0]?.safe.get('inbox table')?.rows?.value).toBe(1200 * week);
+  const service = { ...given, database: 'postgres', throughput: '120/s', 'row-size': '200 B' };
+  expect(traceRow(service, 'inbox table', [1200])).toEqual([1200 * week * 200]);
 });

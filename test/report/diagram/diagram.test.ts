@@ -24,7 +24,7 @@ describe('the message flow', () => {
     const [publish, deliver, apply] = hopsOf(ledger());
     expect(publish).toMatch(/86,400 msg\/day<br><i>Removed by idempotent producer.* broker$/);
     expect(deliver).toMatch(/100,000 msg\/day<br><i>Removed by stored offsets.* consumer$/);
-    expect(apply).toContain('<b>0 msg/day');
+    expect(apply).toContain('<b>none, if the conditions hold');
   });
 
   it("shows what the user's design lets through", () => {
@@ -68,20 +68,28 @@ it('does not advertise zero missed duplicates for a design whose conditions fail
   expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your window of 1 d, an inbox misses replays/);
 });
 
-it('lists each condition of the reviewed and the recommended design as one task', () => {
+it('has each condition of the reviewed and the recommended design once, as a task or as a failure', () => {
   const planned = ledger({ design: 'time-partitioned-inbox', 'inbox.window': '1 d', 'producer.stableEventTime': 'no' });
-  const tasks = renderMarkdown(planned).match(/^- \[.\] .*/gm) ?? [];
+  const note = renderMarkdown(planned);
+  const tasks = note.match(/^- \[.\] .*/gm) ?? [];
   const all = [
     ...listSetup(planned.profile, designOf(planned.selected)),
     ...(planned.review?.conditions ?? []),
     ...planned.recommendation.conditions,
   ];
-  const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).values()];
-  expect(conditions.length).toBeLessThan(all.length);
-  expect(new Set(tasks).size).toBe(conditions.length);
-  expect(tasks).toHaveLength(conditions.length);
-  expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(conditions.filter(Boolean).length);
-  expect(tasks).toContainEqual(expect.stringMatching(/^- \[ \] \*\*Not met:\*\* .*1 d/));
+  const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).entries()];
+  const listTexts = (state: boolean | undefined) =>
+    conditions.flatMap(([text, holds]) => (holds === state ? text : []));
+  expect(new Set(tasks).size).toBe(tasks.length);
+  expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(listTexts(true).length);
+  // "Safe if" has these two in one sentence.
+  expect(listTexts(undefined).filter((text) => !note.replaceAll('\\', '').includes(`- [ ] ${text}`))).toEqual([
+    'The records of a partition are committed in order.',
+    'Consumers do not fail over to another cluster, where offsets differ.',
+  ]);
+  expect(tasks).toContain('- [ ] Each partition is processed in order, on one cluster.');
+  expect(tasks).toContain('- [ ] **Not met:** See the failures at the top of this note.');
+  expect(note).toMatch(/\*\*Failure:\*\* .*1 d/);
 });
 
 it('draws the reviewed design, and lists what the recommended one does differently', () => {
@@ -96,15 +104,7 @@ it('draws the reviewed design, and lists what the recommended one does different
 it.each(presetNames())('%s has complete diagrams', (preset) => {
   const planned = planWith({}, preset);
   const parts = regions(planned);
-  for (const { text } of [
-    parts.answer,
-    parts.flow,
-    parts.timeline,
-    parts['size-chart'],
-    parts.answer,
-    parts['answer-details'],
-    parts.brief,
-  ]) {
+  for (const { text } of [parts.answer, parts.flow, parts.timeline, parts['size-chart'], parts.brief]) {
     expect(text).not.toMatch(/NaN|Infinity|undefined|n\/a|[{}]|throughputLow/);
   }
   expect(renderMarkdown(planned)).toContain('```mermaid');

@@ -19,21 +19,63 @@ async function writeNote(flags: string, files: Record<string, string> = {}): Pro
 
 const readSection = (note: string, title: string) => note.split('### ').find((each) => each.startsWith(title)) ?? '';
 
+it('opens with the parts of the summary, and has no heading before what it adds', async () => {
+  const [opening = ''] = (await writeNote(six)).split('### ');
+  expect(opening.match(/^(?:Workload|✓ \*\*Recommended|\| D[\w ]+|\*\*[\w ]+)/gm)).toEqual([
+    'Workload',
+    '✓ **Recommended',
+    '| Duplicates per day ',
+    '| Design ',
+    ...['Why', 'Decide', 'Provision', 'Safe if', 'Assumed'].map((label) => `**${label}`),
+  ]);
+  expect(opening).not.toMatch(/expired|20%|per partition/);
+});
+
 it('has the arithmetic of the worked example', async () => {
   const note = await writeNote(six);
-  expect(listCalculations(note).slice(0, 3)).toEqual([
+  expect(listCalculations(note)).toEqual([
     '- Producer retries: 0.05% × 172,800,000 msg/day (2,000 msg/s) = 86,400 msg/day',
     '- Rebalances: 20/day × 2,000 msg/s × 5 s ÷ 2 = 100,000 msg/day',
-    '- Inbox table: 2,000 msg/s × 7 d × 120 B/row = 145 GB',
+    '- Inbox table, your 7 d: 2,000 msg/s × 7 d × 120 B/row = 145 GB',
+    '- Partitioned inbox: 2,000 msg/s × (7 d + 1 d (expired rows)) × 120 B/row = 166 GB',
+    '- Stored offsets alone: 24 rows (24 partitions) × 120 B/row = 2.88 kB',
+    '- Offsets + dedup table: 2,000 msg/s × 6 h × (1 + 10% (expired rows)) × 120 B/row = 5.7 GB',
+    '- Disk to provision: 5.7 GB × (1 + 20% (headroom)) = 6.84 GB',
   ]);
+  expect(listWrongLines(note)).toEqual([]);
   expect(listWrongLines(note.replace('× 7 d', '× 6 d'))).toHaveLength(1);
   // 20 GB ÷ 7 d ÷ 120 B, and 20,000 msg/s × 6 h × 1.1 × 120 B
   expect(readSection(note, 'Thresholds')).toMatch(
-    /Below 276 msg\/s, .* inbox table.*20,000 msg\/s.*57 GB for a window of 6 h/s,
+    /resend delay is above .*Below 276 msg\/s, .* inbox table.*20,000 msg\/s.*57 GB for a window of 6 h/s,
   );
-  expect(readSection(note, 'Alternatives')).toMatch(
-    /inbox table:\*\* Needs 145 GB.*broker transactions:.*only if the effect is a write to the same cluster/s,
-  );
+  expect(readSection(note, 'Alternatives')).toMatch(/an inbox needs 6\.05 GB.*inbox table:\*\* Needs 145 GB/s);
+  // 2,000 msg/s × 120 B is below 1 GB per hour, and twice as much is above.
+  expect(await writeNote(six.replace('2000/s', '4000/s'))).toContain('in an outage, so add 1.73 GB per hour');
+  expect(readSection(note, 'Other assumptions')).toContain('83.3 msg/s per partition');
+});
+
+it('names the designs that do not apply in one sentence, without the names of inputs', async () => {
+  const section = readSection(await writeNote('--source sqs --database postgres --throughput 15/s'), 'Alternatives');
+  expect(section.match(/^These designs do not apply.*/gm)).toEqual([
+    expect.stringMatching(/^[^.]*broker transactions[^.;]*of handler\)[^.]*stored offsets[^.;]*in the source\)\.$/),
+  ]);
+  expect(section).not.toMatch(/--|[a-z]\.[a-z]/);
+});
+
+it('leads from the size to the disk through an outage and a peak', async () => {
+  const flags = '--throughput 1000/s --row-size 100B --design offsets --resend-window 1h --peak 3x';
+  // An outage of 1 h takes another hour to drain at twice the rate.
+  expect(listCalculations(await writeNote(`${flags} --outage 1h --set consumer.drainRate=2000/s`)).slice(-2)).toEqual([
+    expect.stringMatching(/^- Rows added by an outage: .* = 7,200,000 rows$/),
+    expect.stringMatching(/: \(396 MB \+ 7,200,000 rows × 100 B\/row\) × 3 \(traffic at peak\) .* = 4\.02 GB$/),
+  ]);
+});
+
+it.each([
+  ['a claim', '--source sqs --database postgres --effect call'],
+  ['keys in another store', `${kafka} --design inbox --store redis`],
+])('draws no count of 0 for what an unknown number of crashes repeats with %s', async (_, flags) => {
+  expect(await writeNote(`${flags} --throughput 15/s`)).toContain('Missed duplicates</b><br><b>unknown');
 });
 
 it('says which numbers were not stated', async () => {
@@ -48,9 +90,9 @@ it.each([
   ['negligible causes', `${kafka} --retry-rate 0.01% --rebalance-rate 1/day`],
   ['a cause that is capped at the throughput', '--source sqs --crash-rate 20/day'],
 ])('has no arithmetic for %s', async (_, flags) => {
-  const section = readSection(await writeNote(`${flags} --throughput 2/day`), 'Duplicates');
-  expect(section).toMatch(/per (?:day|crash)/);
-  expect(section).not.toContain(' = ');
+  const note = await writeNote(`${flags} --throughput 2/day`);
+  expect(note).toMatch(/Duplicates.*per (?:day|crash)/);
+  expect(listCalculations(note).filter((line) => / msg(?:\/day)?$/.test(line))).toEqual([]);
 });
 
 it('names the limit that ten times the load exceeds', async () => {
@@ -96,8 +138,9 @@ describe('the profile in the note', () => {
     const note = await writeNote(flags, files);
     const command = /`dedup-planner plan (service.*?)`/.exec(note)?.[1] ?? '';
     const again = await writeNote(command, { ...prices, 'service.yaml': readNoteProfile(note) });
-    for (const title of ['Duplicates', 'Comparison', 'Size', 'Thresholds'])
-      expect(readSection(again, title)).toBe(readSection(note, title));
+    const figures = /^(?:\||\*\*(?:Duplicates|Size|Provision):).*/gm;
+    expect(again.match(figures)).toEqual(note.match(figures));
+    for (const title of ['Arithmetic', 'Thresholds']) expect(readSection(again, title)).toBe(readSection(note, title));
     expect(note).not.toContain('not exact');
     expect(listWrongLines(note)).toEqual([]);
   });

@@ -5,12 +5,14 @@ import { inputAt, inputs } from '../../../src/model/inputs/index.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
 import { renderCard } from '../../../src/report/html/card.ts';
-import { systems } from '../../../src/systems/index.ts';
+import { listSystems } from '../../../src/systems/index.ts';
 import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
 import { countLines, summaryLines } from './length.ts';
 import { combine, rotateCases, selectPairs } from '../../sample-cases.ts';
+
+const systems = listSystems();
 
 const planWith = (values: Given) => plan(loadProfile({ values }), { details: false });
 const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
@@ -96,8 +98,8 @@ describe('the summary', () => {
     ).toEqual([]);
     expect(unwrap(text)).not.toMatch(/Watch|Keys are 30 B|more condition|per worker/);
     const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
-    expect(note).not.toMatch(/<br>|Assumed:/);
-    expect(note.split('### Assumptions')[0]).not.toContain('Safe if');
+    expect(note).not.toContain('<br>');
+    expect(note.includes('**Safe if:**')).toBe(text.includes('Safe if'));
   });
 
   it.each(ordinary)('of %j sizes a stated window, however short', (named) => {
@@ -283,7 +285,7 @@ it('gives nearly equal limits of delays as one', () => {
 it('names in the design note the delay that a stated window misses', () => {
   const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d', replay: '7d' }));
   expect(note).toMatch(/inbox table.* 1 d \| +1 d \|/);
-  expect(note).toContain('The window (1 d) does not cover the longest duplicate delay (7 d');
+  expect(note).toContain('With your window of 1 d, an inbox misses replays of up to 7 d');
   expect(note).not.toContain('longest resend delay (10 min)');
 });
 

@@ -136,7 +136,7 @@ describe('a reader can check', () => {
 
   it('that the rows of a random service are its rate times its window', () => {
     const ratios = Array.from({ length: byEffort(25, 300) }, (_, seed) => drawService(seed).bare).flatMap((given) => {
-      const { plan, parts } = answerOf(planFully(given), undefined, 'note');
+      const { plan, parts } = answerOf(planFully(given));
       const design = designOf(plan.recommendation);
       const size = parts.find(({ topic }) => topic === 'size');
       if (size === undefined || !(usesWindow(design) || hasShortWindow(design))) return [];

@@ -121,13 +121,13 @@ describe('what leaves the summary', () => {
   const flags = '--source kafka --database postgres --throughput 2000/s --partitions 24 --row-size 120B';
 
   it.each([
-    'Sizes include expired rows',
-    'the size plus 20%',
-    'You can process 83.3 msg/s per partition',
-    'an inbox needs 6.05 GB',
+    /expired rows/,
+    /20% \(headroom\)|the size plus 20%/,
+    /You can process 83\.3 msg\/s per partition/,
+    /an inbox needs 6\.05 GB/,
   ])('is in the note and the full report: %s', async (words) => {
     const texts = [await run(flags), await run(`${flags} --format md`), await run(`${flags} --full`)];
-    expect(texts.map((text) => flatten(text).includes(words))).toEqual([false, true, true]);
+    expect(texts.map((text) => words.test(flatten(text)))).toEqual([false, true, true]);
   });
 
   it('includes the reason for a condition', async () => {

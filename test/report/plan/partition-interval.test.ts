@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { loadProfile, plan, renderDdl, renderMarkdown, renderText, summarize } from '../../../src/index.ts';
 import { quantity } from '../../../src/model/inputs.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { renderCard, renderDetails } from '../../../src/report/html/card.ts';
+import { regions } from '../../../src/report/html/regions.ts';
 import { renderSizeChart } from '../../../src/report/html/size-chart.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -172,7 +172,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
     const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 100`;
     expect((await run(line)).stdout).toMatch(/Ranges [^:]* TB with daily partitions\./);
     const planned = planWith({ source: 'sqs', database: 'postgres', throughput: '10000/s' });
-    const page = [renderCard, renderDetails].map((render) => render(planned, answerOf(planned)).text);
+    const page = [regions(planned).answer.text, regions(planned).scope.text];
     const texts = [...page, renderText(planned, { full: true }), renderMarkdown(planned)];
     expect(texts.join(' ')).not.toMatch(/the fix/i);
   });
@@ -245,8 +245,8 @@ describe('next to stored offsets', () => {
   test('the chart draws the inbox that covers the replays', () => {
     const planned = planWith({ ...log, throughput: '800/s', window: '3d' });
     const chart = unwrap(renderSizeChart(planned, answerOf(planned)).text.replaceAll(/<[^>]*>/g, ' '));
-    // 800 msg/s × 7 d × 150 B
-    expect(chart).toContain('Inbox table, 7 d 72.6 GB');
+    // 800 msg/s × (7 d + 1 d) × 150 B
+    expect(chart).toContain('Partitioned inbox 82.9 GB');
     expect(chart).not.toContain('not at this rate');
   });
 });

@@ -1,0 +1,41 @@
+import { omitOutbox, type Plan, designOf } from '../../model/index.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
+import type { FullAnswer } from '../answer/index.ts';
+import type { ListItem, Section, Text } from '../content.ts';
+import { describeInapplicable } from '../sections/inapplicable.ts';
+import { listAlternatives } from '../sections/recommendation.ts';
+import { compareEqualWindows } from '../sections/row-details.ts';
+import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
+import { arithmeticSection } from './arithmetic.ts';
+import { listThresholds } from './thresholds.ts';
+
+/** "Why" has the two designs that it compares, and the table shows what each of its rows fails to catch. */
+function listUndiscussed({ plan, key, rivalKey, comparison, rows }: FullAnswer): readonly ListItem[] {
+  const discussed = plan.designs
+    .filter(
+      (each) =>
+        each.key === key ||
+        each.key === rivalKey ||
+        (each.rejection?.step === 'correct' && rows.length > 1 && rows.some(({ design }) => design === designOf(each))),
+    )
+    .map((each) => omitOutbox(plan, each));
+  const others = { ...plan, designs: plan.designs.filter((each) => !discussed.includes(omitOutbox(plan, each))) };
+  return listAlternatives(others, comparison).map(({ text }) => toItem(text));
+}
+
+/** What the summary leaves to a reviewer's note, in sections. */
+export function listSupplements(stated: Plan, answer: FullAnswer): readonly Section[] {
+  const { plan, comparison, omitted } = answer;
+  const list = (title: string, texts: readonly Text[]): Section | undefined =>
+    sectionOf(title, listOf(undefined, texts.map(toItem)));
+  return present([
+    arithmeticSection(stated, answer),
+    sectionOf('Alternatives', [
+      ...present([...omitted.why, compareEqualWindows(stated, comparison)]).map(paragraph),
+      ...listOf(undefined, listUndiscussed(answer)),
+      ...describeInapplicable(plan),
+    ]),
+    list(qualifyTitle('Thresholds', stated, plan), listThresholds(plan)),
+    list('Other assumptions', omitted.assumed),
+  ]);
+}

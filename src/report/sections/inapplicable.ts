@@ -1,0 +1,61 @@
+import { type DesignVerdict, omitOutbox, type Plan } from '../../model/index.ts';
+import { findOwner, joinWords } from '../../model/inputs.ts';
+import type { Paragraph } from '../content.ts';
+import { groupBy } from '../group-by.ts';
+import { paragraph } from '../template.ts';
+
+/** The reasons that rule a design out, each with the ids of the conditions that then fail. */
+const obstacles: Readonly<Record<string, readonly string[]>> = {
+  'not for this kind of handler': [
+    'effect-is-transactional',
+    'effect-is-idempotent',
+    'effect-is-in-the-broker',
+    'effect-is-an-external-call',
+    'handler-applies-the-effect',
+    'sink-keeps-a-position',
+  ],
+  'a lost or repeated message does harm': ['loss-is-acceptable', 'duplicates-are-bearable'],
+  'no known support in the source': [
+    'source-is-a-log',
+    'single-owner',
+    'consumer-can-seek',
+    'source-has-transactions',
+    'broker-offers-it',
+    'broker-has-a-window',
+  ],
+  'no known support at the provider': ['provider-has-keys'],
+  'messages are not processed in order': ['commits-in-order'],
+  'the cluster can fail over': ['stays-on-one-log'],
+  'not with this store or library': ['store-has-partitions'],
+  'event times can change': ['partition-time-is-stable'],
+};
+
+/** Why the service rules a design out. Undefined if it only lost to another one. */
+export function findObstacle({ rejection, conditions }: DesignVerdict): string | undefined {
+  const { id = '', instead } = conditions.find((each) => each.id === rejection?.condition) ?? {};
+  return (
+    instead && (Object.keys(obstacles).find((words) => obstacles[words]?.includes(id)) ?? 'not with these settings')
+  );
+}
+
+/** The designs that were not recommended. One with the producer's outbox and the same without it are one choice. */
+export const listRejected = (plan: Plan): readonly DesignVerdict[] =>
+  plan.designs.filter(
+    (design, at, all) =>
+      // A library leaves no choice.
+      findOwner(plan.profile) === undefined &&
+      design.rejected !== undefined &&
+      all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
+  );
+
+/** One sentence that names the designs which this service rules out. */
+export function describeInapplicable(plan: Plan): readonly Paragraph[] {
+  const rejected = listRejected(plan).filter(findObstacle);
+  const names = rejected.map(({ name }) => name);
+  // A combination is ruled out with its part.
+  const plain = rejected.filter(({ name }) => !name.split(' + ').some((part) => part !== name && names.includes(part)));
+  const groups = groupBy(plain, findObstacle).map(
+    (same) => `${joinWords(same.map(({ name }) => name))} (${findObstacle(same[0])})`,
+  );
+  return groups.length === 0 ? [] : [paragraph(`These designs do not apply: ${groups.join('; ')}.`)];
+}
