@@ -9,8 +9,8 @@ import { loadProfile, plan } from '../../src/index.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { buildRevision } from '../release/revision.ts';
 
-/** The last build of 0.3.0. It stays the same after a release, so that slowdowns cannot add up. */
-const reference = '26f382f';
+/** The last build of 0.6.0. It stays the same after a release, so that slowdowns cannot add up. */
+const reference = 'd42d6b7';
 
 const [revision = reference] = process.argv.slice(2);
 const starter = 'bin/dedup-planner.js';
@@ -18,7 +18,7 @@ const preset = 'payments-ledger';
 const planning = ['plan', '--preset', preset];
 const rounds = 21;
 /** The most that this checkout may take, relative to the earlier revision. */
-const mostSlowdown = 1.25;
+const mostSlowdown = 1;
 const ranges = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
 
 // Loading extra certificates can triple the time of a bare Node.js, which would flatter every ratio.
