@@ -1,5 +1,6 @@
 import { type Constraint, solve } from '../model/explore.ts';
 import {
+  assessProtection,
   type BudgetVerdict,
   designOf,
   type FigureReader,
@@ -70,7 +71,8 @@ function listValues({ profile }: Plan, path: QuantityPath, constraint: Constrain
   const [least, most] = [intervals[0]?.from?.value, intervals.at(-1)?.to?.value ?? 0];
   if (!isDuration(path)) return least === undefined ? [] : [roundCapacity(path, least)];
   const rounded = [SECONDS.day, SECONDS.hour, 60].map((unit) => unit * Math.floor(most / unit));
-  return [...new Set(rounded)].filter((seconds) => seconds > 0);
+  // A round value is not worth more than a quarter of a window.
+  return [...new Set(rounded)].filter((seconds) => seconds > 0.75 * most);
 }
 
 /** A value in the profile would only hide the one in a configuration file. */
@@ -95,7 +97,9 @@ export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inhe
     const tried = judgeGate(plan(restate(stated.profile, { [path]: value }), unprinted), budgets, baseline);
     const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};
     const isSound = listObjections(tried).every((id) => before.includes(id));
-    if (!isSound || outcome !== 'met' || measured === undefined) return undefined;
+    // A window that is already too short adds no finding when it shrinks further.
+    const isCovered = price === undefined || assessProtection(tried.plan).uncovered.length === 0;
+    if (!isSound || !isCovered || outcome !== 'met' || measured === undefined) return undefined;
     const change = `${nameInput(stated, path)} to ${printEstimate(value, isDuration(path) ? 's' : '1')}`;
     const result = printEstimate(measured.value, measured.unit ?? '1');
     return [`Fix: set ${change}, which gives ${result}`, price ?? []].flat().join('. ');

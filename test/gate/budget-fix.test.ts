@@ -32,6 +32,7 @@ it.each([
 it.each([
   ['a window that misses redrives', queue, 'size <= 1 GB'],
   ['a window that misses resends', `${log}resend-delay: 6 h`, 'size <= 1 GB'],
+  ['less of a window that is already too short', `${queue}window: 1 d`, 'size <= 500 MB'],
   ['less traffic', log, 'traffic.perSecond <= 500 msg/s'],
 ])('no fix asks for %s', async (_, profile, budget) => {
   expect(await findFix(profile, budget)).toBeUndefined();
