@@ -41,7 +41,7 @@ function calculateSize({ plan, design, label, figures }: SizedRow): Text | undef
   return writeLine(label.replace(/^([^:]+): (.*)/, '$2, $1'), line, size.grows ? 'after one year' : size.basis);
 }
 
-/** The arithmetic behind the duplicates, each size of the answer, and the space to provision, and then the rest of "Provision". */
+/** The arithmetic of the duplicates, the sizes and the space, followed by what "Provision" has no room for. */
 export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | undefined {
   const { plan, key, rows, parts, omitted } = answer;
   const [figures, isFixed] = [readHeadline(plan), stated.corrected !== undefined];

@@ -85,10 +85,10 @@ function renderDiagram(subjects: readonly Subject[]): readonly string[] {
 }
 
 /** Conditions that the designs share are listed once, before those of each design. */
-function renderChecklist(stated: Plan, subjects: readonly Subject[], { statedLimits }: FullAnswer): readonly string[] {
+function renderChecklist(stated: Plan, subjects: readonly Subject[], answer: FullAnswer): readonly string[] {
   const lists = subjects.map((subject) => ({
     title: subject.title,
-    tasks: listTasks(subject, subject.plan === stated, statedLimits),
+    tasks: listTasks(subject, subject.plan === stated, answer.statedLimits),
   }));
   const isShared = (task: string): boolean => lists.every(({ tasks }) => tasks.includes(task));
   const groups = [
@@ -98,8 +98,8 @@ function renderChecklist(stated: Plan, subjects: readonly Subject[], { statedLim
     },
     ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
   ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
-  const legend =
-    'Checked items follow from the inputs and their defaults. Verify the others in the code, along with those under "Safe if".';
+  const also = answer.conditions.length === 0 ? '' : ', along with those under "Safe if"';
+  const legend = `Checked items follow from the inputs and their defaults. Verify the others in the code${also}.`;
   return groups.length === 0 ? [] : [legend, ...groups];
 }
 
