@@ -25,7 +25,8 @@ function listFaults(given: Given): readonly string[] {
   const results = listCalculations(note).map((line) => line.replace(/.* = /, '').replace(/ after one year/, ''));
   const size = parts.some(({ topic }) => topic === 'size') ? comparison.advised?.figures.size : undefined;
   const [, space] = /\*\*Provision:.*?([\d.,]+ \w?B) of (?:disk|RAM)/.exec(opening) ?? [];
-  const added = listSentences(sections.join('\n'));
+  // Ten times the load is another plan, in which a rule that the fix had cleared can warn again.
+  const added = listSentences(sections.join('\n').replace(/^- At ten times .*/m, ''));
   return [
     ...listWrongLines(note),
     ...[size?.value && !size.grows && plainText(printHeadline(size)), space]
