@@ -49,7 +49,7 @@ runs:
           echo 'found=true' >> "$GITHUB_OUTPUT"
         fi
     - if: steps.node.outputs.found != 'true'
-      uses: actions/setup-node@v5
+      uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
       with:
         node-version: 24
         package-manager-cache: false
@@ -58,7 +58,7 @@ runs:
       shell: bash
       run: node "$GITHUB_ACTION_PATH/action/cache-key.mjs" >> "$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ runner.temp }}/dedup-planner-cache
         key: ${{ steps.sources.outputs.key }}
@@ -67,7 +67,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/action/build.sh" "$RUNNER_TEMP/dedup-planner-cache"
     # actions/cache itself saves only after a successful job, and a gate often fails.
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ runner.temp }}/dedup-planner-cache
         key: ${{ steps.sources.outputs.key }}

@@ -9,6 +9,13 @@ test('inputs reach the shell only through environment variables', () => {
   for (const name of Object.keys(action.inputs)) expect(variables).toContain(`\${{ inputs.${name} }}`);
 });
 
+// An organization that requires full SHAs also rejects a tag inside a composite action.
+test('the action pins every action that it uses', () => {
+  const uses = action.runs.steps.flatMap((step) => step.uses ?? []);
+  expect(uses).not.toEqual([]);
+  for (const name of uses) expect(name).toMatch(/@[\da-f]{40}$/);
+});
+
 test('the template needs only a checkout and a commit of the action', () => {
   expect(templateSteps.map(({ uses }) => uses)).toEqual(['actions/checkout@v5', 'OWNER/dedup-planner@COMMIT']);
 });

@@ -25,8 +25,8 @@ it('reports on a fork without stored credentials, and leaves the checkout and No
 });
 
 it.each([
-  ['v18.20.8', ['actions/setup-node@v5']],
-  ['v20.18.3', ['actions/setup-node@v5']],
+  ['v18.20.8', ['actions/setup-node']],
+  ['v20.18.3', ['actions/setup-node']],
   ['v20.19.0', []],
   ['v24.0.0', []],
 ])('with Node.js %s, uses %j', async (version, used) => {

@@ -155,7 +155,7 @@ export class Pipeline {
         const saved = join(this.root, 'caches', expand(String(step.with?.['key'])));
         if (step.uses.includes('/save@')) copyCache(path, saved);
         else context.set(`steps.${step.id}.outputs.cache-hit`, String(copyCache(saved, path)));
-      } else if (step.uses !== undefined) used.push(step.uses);
+      } else if (step.uses !== undefined) used.push(step.uses.replace(/@.*/, ''));
       if (step.run === undefined) continue;
       writeFileSync(env.GITHUB_OUTPUT, '');
       const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, expand(value)]));
