@@ -44,6 +44,13 @@ export class Checkout {
     );
   }
 
+  /** @param {string} branch of origin */
+  findMergeBase(branch) {
+    // In part of the history, git can find an older common ancestor, or none.
+    this.#fetchFromOrigin(`refs/heads/${branch}`, '--unshallow');
+    return this.#git('merge-base', 'HEAD', 'FETCH_HEAD');
+  }
+
   /**
    * Checks out a revision in `baselineDirectory` while `use` runs.
    * @template T
@@ -89,10 +96,15 @@ export class Checkout {
   #fetch(revision) {
     // The local copy of a branch can be out of date.
     if (/^[\da-f]{40,}$/.test(revision) && this.#spawn(['cat-file', '-e', revision]).status === 0) return revision;
-    // A depth would cut the history of a full clone for the caller's later steps.
-    const depth = this.#git('rev-parse', '--is-shallow-repository') === 'true' ? ['--depth=1'] : [];
-    this.#git('fetch', '--no-tags', '--no-recurse-submodules', ...depth, '--', 'origin', revision);
+    this.#fetchFromOrigin(revision, '--depth=1');
     return this.#git('rev-parse', 'FETCH_HEAD^{commit}');
+  }
+
+  /** @param {string} revision @param {'--depth=1' | '--unshallow'} extent applies only to a shallow clone */
+  #fetchFromOrigin(revision, extent) {
+    // A depth would cut the history of a full clone for the caller's later steps.
+    const options = this.#git('rev-parse', '--is-shallow-repository') === 'true' ? [extent] : [];
+    this.#git('fetch', '--no-tags', '--no-recurse-submodules', ...options, '--', 'origin', revision);
   }
 
   /** @param {string[]} args */

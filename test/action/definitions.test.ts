@@ -26,11 +26,23 @@ test('the manual names every input and output', () => {
   for (const name of Object.keys({ ...action.inputs, ...action.outputs })) expect(page).toContain(`\`${name}\``);
 });
 
-// GitLab runs jobs without rules in a merge request pipeline only if the workflow has rules.
-test('the GitLab example moves the other jobs into the merge request pipeline, and keeps other pipelines', () => {
-  expect(parse(readProjectFile('docs/ci/gitlab-ci.yml'))).toHaveProperty('workflow.rules', [
-    { if: '$CI_PIPELINE_SOURCE == "merge_request_event"' },
-    { if: expect.stringMatching(/"push".*CI_OPEN_MERGE_REQUESTS/), when: 'never' },
-    { when: 'always' },
-  ]);
+test('the GitLab example neither starts a pipeline nor changes when other jobs run', () => {
+  expect(parse(readProjectFile('docs/ci/gitlab-ci.yml'))).toEqual({
+    deduplication: expect.objectContaining({ stage: '.post', needs: [], interruptible: true }),
+  });
+});
+
+// The latest pipeline of a branch decides the merge, also if it was started by hand or by a schedule.
+test('the GitLab job joins every pipeline that can allow a merge, without the default scripts and services', () => {
+  expect(parse(readProjectFile('docs/ci/gitlab-ci.yml'))).toMatchObject({
+    deduplication: {
+      rules: [
+        { if: '$CI_PIPELINE_SOURCE == "merge_request_event"' },
+        { if: '$CI_COMMIT_BRANCH && $CI_COMMIT_BRANCH != $CI_DEFAULT_BRANCH' },
+      ],
+      before_script: [],
+      after_script: [],
+      services: [],
+    },
+  });
 });

@@ -21,6 +21,7 @@ type Answer = readonly [status: number, body: unknown, headers?: Record<string, 
 /** A mock of GitHub Enterprise Server and GitLab on loopback, with a private repository and its request number 7. */
 export class Host {
   url = '';
+  targetBranch = 'main';
   /** The status of every write, if it is to fail. */
   rejectWith: number | undefined;
   /** For each of the next writes, whether it is applied before a gateway answers 502. */
@@ -78,7 +79,10 @@ export class Host {
     if (route === 'POST /api/graphql') return [200, { data: { viewer: { login: author.login } } }];
     if (route === 'GET /api/v4/user') return [200, author];
     const range = /^GET github\/compare\/(.+)/.exec(route)?.[1]?.split('...');
-    if (range) return [200, { merge_base_commit: { sha: String(this.#git(['merge-base', ...range])).trim() } }];
+    if (range) return [200, { merge_base_commit: { sha: this.#findMergeBase(range) } }];
+    if (route === 'GET gitlab') return [200, { target_branch: this.targetBranch }];
+    if (route === 'GET /api/v4/projects/3/repository/merge_base')
+      return [200, { id: this.#findMergeBase(url.searchParams.getAll('refs[]')) }];
     const method = /^(\w+) (?:github\/issues\/7\/comments|gitlab\/notes)$/.exec(route)?.[1];
     if (method === 'GET') return this.#list(url, route.includes('github') ? 'user' : 'author');
     const id = /^(?:PATCH github\/issues\/comments|PUT gitlab\/notes)\/(\d+)$/.exec(route)?.[1];
@@ -102,6 +106,10 @@ export class Host {
     url.searchParams.set('page', String(page + 1));
     const headers = page * size < all.length ? { link: `<${url.href}>; rel="next"` } : {};
     return [200, all.slice((page - 1) * size, page * size), headers];
+  }
+
+  #findMergeBase(revisions: readonly string[]): string {
+    return String(this.#git(['merge-base', ...revisions])).trim();
   }
 
   #git(args: readonly string[], input = ''): Buffer {

@@ -139,9 +139,81 @@ describe('the GitLab job', () => {
     expect(log).toMatch(/DEDUP_PLANNER_TOKEN is empty.*Protect variable/);
   });
 
-  it('asks for a baseline outside a merge request', async () => {
+  it('asks for a baseline in a tag pipeline', async () => {
     const pipeline = await Pipeline.open(safe);
     const run = await pipeline.gitlab({ CI_MERGE_REQUEST_DIFF_BASE_SHA: '', CI_MERGE_REQUEST_IID: '' });
     expect(run).toMatchObject({ code: 2, log: expect.stringContaining('Set DEDUP_PLANNER_BASELINE') });
+  });
+});
+
+describe('the GitLab job in a branch pipeline', () => {
+  const branch = {
+    CI_MERGE_REQUEST_PROJECT_ID: '',
+    CI_MERGE_REQUEST_IID: '',
+    CI_MERGE_REQUEST_DIFF_BASE_SHA: '',
+    CI_PROJECT_ID: '3',
+    CI_PROJECT_PATH: 'shop/services',
+    CI_DEFAULT_BRANCH: 'main',
+    CI_COMMIT_BRANCH: 'change',
+    CI_OPEN_MERGE_REQUESTS: 'shop/services!7',
+  };
+
+  it.each([
+    ['a merge request', {}, 1],
+    ['a newer merge request upstream', { CI_OPEN_MERGE_REQUESTS: 'big/shop/services!9,shop/services!7' }, 1],
+    ['only a merge request upstream', { CI_OPEN_MERGE_REQUESTS: 'upstream/services!7' }, 0],
+    ['no merge request', { CI_OPEN_MERGE_REQUESTS: '' }, 0],
+    ['no merge request or token', { CI_OPEN_MERGE_REQUESTS: '', DEDUP_PLANNER_TOKEN: '' }, 0],
+  ])('compares with the merge base if it has %s', async (_name, variables, comments) => {
+    const pipeline = await Pipeline.open(unsafe);
+    pipeline.push({ README: 'Services' });
+    const { code, log } = await pipeline.gitlab({ ...branch, ...variables });
+    expect(code, log).toBe(1);
+    expect(log).toContain(`Baseline: ${pipeline.sha('fork')}`);
+    expect(log).toContain('2 passed, 1 failed');
+    expect(log).not.toContain('warning: ');
+    expect(pipeline.host.comments).toHaveLength(comments);
+  });
+
+  it('compares with another target branch, without fetching the history', async () => {
+    const pipeline = await Pipeline.open(safe);
+    const target = 'release/1+2';
+    const base = pipeline.sha('change');
+    pipeline.git('origin', 'branch', target, 'merge');
+    pipeline.host.targetBranch = target;
+    pipeline.push({ 'services/orders.yaml': orders });
+    expect(await pipeline.gitlab(branch)).toMatchObject({ code: 0, log: expect.stringContaining(`Baseline: ${base}`) });
+    expect(pipeline.comment).toContain('`throughput` (input) | 420 msg/s | 400 msg/s');
+    expect(pipeline.git('workspace', 'rev-parse', '--is-shallow-repository')).toBe('true');
+  });
+
+  it.each([
+    ['', /DEDUP_PLANNER_TOKEN is empty/],
+    ['expired', /warning: .*returned 401. Comparing with main/],
+  ])('finds a merged commit of the default branch with the token %j', async (token, warning) => {
+    const pipeline = await Pipeline.open(safe);
+    const base = pipeline.sha('main');
+    pipeline.git('origin', 'branch', '--force', 'change', 'merge');
+    pipeline.git('origin', 'switch', 'main');
+    pipeline.git('origin', 'commit', '--allow-empty', '--message', 'Later');
+    pipeline.push({ README: 'Services' });
+    const { code, log } = await pipeline.gitlab({ ...branch, DEDUP_PLANNER_TOKEN: token });
+    expect(code, log).toBe(0);
+    expect(log).toContain(`Baseline: ${base}`);
+    expect(log).toMatch(warning);
+  });
+
+  it('prefers a stated baseline', async () => {
+    const pipeline = await Pipeline.open(safe);
+    const { log } = await pipeline.gitlab({ ...branch, DEDUP_PLANNER_BASELINE: 'main' });
+    expect(log).toContain(`Baseline: ${pipeline.sha('main')}`);
+  });
+
+  it('shares its comment with a merge request pipeline', async () => {
+    const pipeline = await Pipeline.open(unsafe);
+    await pipeline.gitlab();
+    pipeline.push(safe);
+    await pipeline.gitlab(branch);
+    expect(pipeline.comment).toContain('## Deduplication check: 3 passed\n');
   });
 });
