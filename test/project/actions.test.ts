@@ -18,7 +18,9 @@ const workflows = readdirSync('.github/workflows').map((name) => `.github/workfl
 test.each([...workflows, 'action.yml', 'docs/ci/github-actions.yml'])(
   '%s uses no action that needs Node.js 20',
   (file) => {
-    for (const [, action = '', major] of readFileSync(file, 'utf8').matchAll(/uses: (?!OWNER)(\S+)@v(\d+)/g))
+    for (const [, action = '', major] of readFileSync(file, 'utf8').matchAll(
+      /uses: (?!OWNER)(\S+)@(?:[\da-f]{40} # )?v(\d+)/g,
+    ))
       expect(Number(major), action).toBeGreaterThanOrEqual(firstSupported[action] ?? Infinity);
   },
 );
