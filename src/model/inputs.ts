@@ -22,6 +22,7 @@ export {
   type RecordListInput,
   type TextInput,
 } from './inputs/input.ts';
+export { type Evidence, type Excerpt, findConfigured, isBookkeeping, type UnreadTrace } from './inputs/evidence.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
 export { listPlaceholders, joinWords, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
 export { describeSetting, findNativeSetting } from './inputs/setting-names.ts';
@@ -64,6 +65,7 @@ export {
   isOpen,
   isStated,
   isTyped,
+  isUnlimited,
   type IgnoredQueue,
 } from './inputs/profile.ts';
 export {

@@ -53,9 +53,24 @@ export function readFileChain(text: ProfileText, sources: ProfileSources): Chain
   return chain;
 }
 
-/** The paths under `from`, each with the file that states it. As with other keys, the most specific file decides. */
-export const listFromPaths = ({ layers }: Chain): readonly ProfileHeading[] =>
-  layers.find(({ headings }) => headings.has('from'))?.headings.get('from') ?? [];
+/** An entry of `from` such as `#staging`, which selects an environment in the other entries. */
+export const isSelector = ({ text }: ProfileHeading): boolean => text.startsWith('#');
+
+/**
+ * The entries under `from`, each with the file that states it. As with other keys, the most specific file decides. If
+ * it only selects an environment, the paths are those of the next file that has any.
+ */
+export function listFromPaths({ layers }: Chain): readonly ProfileHeading[] {
+  const [own = [], ...inherited] = layers.flatMap(({ headings }) =>
+    headings.has('from') ? [headings.get('from') ?? []] : [],
+  );
+  if (own.length === 0 || !own.every(isSelector)) return own;
+  const paths = inherited.find((entries) => entries.length === 0 || !entries.every(isSelector)) ?? [];
+  // A shared variant also serves profiles that read no files.
+  return paths.length === 0 && layers[0]?.headings.get('from') !== own
+    ? []
+    : [...paths.filter((entry) => !isSelector(entry)), ...own];
+}
 
 /** Reads a preset, and whatever it extends. A name that no preset has is a fault of the `--preset` flag. */
 export function readPresetChain(name: string, sources: ProfileSources): Chain {

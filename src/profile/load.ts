@@ -1,10 +1,12 @@
 import {
   type Applicability,
+  type Evidence,
   type IgnoredQueue,
   inputAt,
   type InputDeclaration,
   inputPaths,
   isExplicit,
+  isTyped,
   listRecords,
   type NamedSystems,
   type Profile,
@@ -65,6 +67,8 @@ export interface ProfileRequest {
   readonly settings?: ReadonlyMap<string, SettingsValue>;
   /** What those files have of other brokers, for the reports. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
+  /** What those files showed besides their values. */
+  readonly evidence?: Evidence | undefined;
   /** A preset by name, with whatever it extends after it. */
   readonly preset?: string;
   /** A profile that was loaded before: counts as the texts that it was made of, without reading them again. */
@@ -80,7 +84,7 @@ export interface ProfileRequest {
  * InputError that holds all faults of all texts and flags.
  */
 export function loadProfile(request: ProfileRequest, sources: ProfileSources): Profile {
-  const { written, spoken, faults: unread } = readLayers(request, sources);
+  const { written, spoken, settings, evidence = request.base?.evidence, faults: unread } = readLayers(request, sources);
   for (const deprecation of spoken.flatMap(({ deprecations }) => deprecations)) request.onDeprecation?.(deprecation);
   const said = merge(written);
   const systems = systemDefaults((path) => said.get(path));
@@ -109,7 +113,9 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   return shareWindow({
-    ...withMeasuredWindow(withoutOutdated(withStatedCapacity(profileOf(merged, spoken, named, request.base)))),
+    ...withMeasuredWindow(
+      withoutOutdated(withStatedCapacity(profileOf(merged, settings, spoken, named, request.base))),
+    ),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
     ...listVariants(named),
@@ -117,6 +123,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...prices,
     ...(replacedBudgets.length > 0 && { replacedBudgets }),
     ...(ignoredQueues.length > 0 && { ignoredQueues }),
+    ...(evidence && { evidence }),
   });
 }
 
@@ -128,6 +135,9 @@ interface RequestLayers {
   /** The most specific first. */
   readonly written: readonly Layer[];
   readonly spoken: readonly Statements[];
+  /** The values of the configuration files that apply to this service. */
+  readonly settings: Layer | undefined;
+  readonly evidence: Evidence | undefined;
   readonly faults: readonly Fault[];
 }
 
@@ -152,7 +162,15 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...(request.base ? [layerOf(request.base)] : []),
   ];
   const stated = [...above, ...below];
-  const settings = request.settings && layerOfSettings(request.settings, merge([...stated, defaultStore(stated)]));
+  const others = request.settings && merge([...stated, defaultStore(stated)]);
+  const counts = ({ onlyWhen }: Pick<SettingsValue, 'onlyWhen'>): boolean => meets(others, onlyWhen);
+  const settings = request.settings && layerOfSettings([...request.settings.values()].filter(counts));
+  const paths = chains.flatMap(listFromPaths);
+  const evidence = request.evidence && {
+    ...request.evidence,
+    unread: request.evidence.unread.filter(counts),
+    paths: paths.map(({ text }) => text),
+  };
   const settled = settleShortNames(
     withoutOverridden([
       ...above.map((layer) => addUnread(nameClient(layer, settings), settings)),
@@ -164,11 +182,17 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...chains.flatMap((chain) => chain.faults),
     ...found.inOrder(),
     ...[...flags, ...(program ? [program] : [])].flatMap(rejectFileKeys),
-    ...(request.settings === undefined ? chains.flatMap(listFromPaths).slice(0, 1).map(reportUnread) : []),
+    ...(request.settings === undefined ? paths.slice(0, 1).map(reportUnread) : []),
   ];
   const grown = settleCapacities(withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? [])));
   // A value that could not be read would seem to be missing.
-  return { written: grown.layers, spoken, faults: faults.length > 0 ? faults : [...settled.faults, ...grown.faults] };
+  return {
+    written: grown.layers,
+    spoken,
+    settings,
+    evidence,
+    faults: faults.length > 0 ? faults : [...settled.faults, ...grown.faults],
+  };
 }
 
 /** Naming the broker must not hide the client that the files show. */
@@ -253,8 +277,15 @@ const reportUnread = (heading: ProfileHeading): Fault => ({
   example: 'loadProfile({ file, settings: await readSettings([], { profile: file }) })',
 });
 
+/** Only a setting has excerpts. What a reader infers, such as the name of the broker, is not hidden by stating it. */
+function findHidden(statement: Statement, settings: Layer | undefined): ResolvedInput | undefined {
+  const { path, value, written, origin, excerpts } = settings?.get(statement.path) ?? statement;
+  return isTyped(statement) && excerpts ? { path, value, written, origin, excerpts } : statement.hides;
+}
+
 function profileOf(
   merged: ReadonlyMap<string, Statement>,
+  settings: Layer | undefined,
   spoken: readonly Statements[],
   systems: NamedSystems,
   base: Profile | undefined,
@@ -263,7 +294,8 @@ function profileOf(
   for (const path of inputPaths) {
     const statement = merged.get(path);
     if (statement === undefined) continue;
-    const { value, range, written, origin, alias, growth } = statement;
+    const { value, range, written, origin, alias, growth, excerpts } = statement;
+    const hides = findHidden(statement, settings);
     inputs.set(path, {
       path,
       value,
@@ -272,6 +304,8 @@ function profileOf(
       origin,
       ...(alias !== undefined && { alias }),
       ...(growth && { growth }),
+      ...(excerpts && { excerpts }),
+      ...(hides && { hides }),
       ...(outranksWindow(statement) && { outranksWindow: true }),
     });
   }
@@ -298,15 +332,15 @@ function withoutUnknown(layer: Layer, said: Layer): Layer {
   return new Map([...layer].filter(([path]) => !unknown.some((each) => each === path)));
 }
 
-function layerOfSettings(inputs: ReadonlyMap<string, SettingsValue>, others: Layer): Layer {
-  const counting = [...inputs.values()].filter(({ onlyWhen }) => {
-    const value = onlyWhen === undefined ? undefined : others.get(onlyWhen.path)?.value;
-    return (
-      onlyWhen === undefined || (typeof value === 'string' && onlyWhen.is.includes(findEngine(value)?.id ?? value))
-    );
-  });
+function meets(layer: Layer | undefined, condition: Applicability | undefined): boolean {
+  if (condition === undefined) return true;
+  const value = layer?.get(condition.path)?.value;
+  return typeof value === 'string' && condition.is.includes(findEngine(value)?.id ?? value);
+}
+
+function layerOfSettings(inputs: readonly SettingsValue[]): Layer {
   return new Map(
-    counting.map((input) => {
+    inputs.map((input) => {
       const { origin } = input;
       if (origin.kind !== 'setting') return [input.path, { ...input, place: input.path }];
       const { file, line, setting } = origin;

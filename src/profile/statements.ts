@@ -191,7 +191,10 @@ class StatementReader {
     const items = (takesList && tree.kind === 'list' ? tree.items : [tree]).flatMap((item) => {
       const reading = readSingle(item, expected, (given: Scalar) => readText({}, given));
       if (reading.ok) return { text: reading.value, ...this.#provenance.where(item.position, path) };
-      for (const problem of reading.problems) {
+      const hint =
+        path === 'from' && item.kind === 'empty' ? ". A value that starts with # needs quotes: '#staging'" : '';
+      for (const found of reading.problems) {
+        const problem = { ...found, message: found.message + hint };
         // A URL under `from` can hold a password.
         const { given = '', ...unquoted } = problem;
         this.#faults.add(item.position, () =>

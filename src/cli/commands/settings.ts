@@ -7,13 +7,16 @@ import { updatedProfile, writtenProfile } from '../../tools/settings/written-pro
 import { version } from '../../version.ts';
 import { syntaxTitles } from '../../tools/settings/syntax.ts';
 import { command } from '../command.ts';
-import { readProfile } from '../../files/profile-files.ts';
+import { profileSources, readProfile } from '../../files/profile-files.ts';
 import { failOnFlag, fromFlag, reportsFlags } from '../flags.ts';
 import { openOutput } from '../output/output.ts';
 import { Configuration } from '../profile/settings-files.ts';
 import { report } from '../skeleton.ts';
 import { choosePolicy } from '../../gate/fail-on.ts';
 import { exitCodes } from '../verdict.ts';
+import { listFromPaths, readFileChain } from '../../profile/layers.ts';
+import type { SettingsReading } from '../../tools/settings/index.ts';
+import type { Io } from '../io.ts';
 
 /** `dedup-planner settings`: the configuration files of a service in, what they mean and what is wrong with them out. */
 export const settings = command({
@@ -62,7 +65,9 @@ export const settings = command({
               : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
           const read = await new Configuration(args, io, noSources).read(args.PATH);
           for (const note of read.absenceNotes) io.stderr.write(`${note}\n`);
-          target?.write(profile === undefined ? writtenProfile(read.reading) : updatedProfile(profile, read.reading));
+          target?.write(
+            profile === undefined ? writtenProfile(read.reading) : await updateProfile(profile, read.reading, io),
+          );
           return { ...read, isUpdated: profile !== undefined };
         },
         compute: ({ reading, unread }) => settingsDocument(reading, unread, version),
@@ -81,6 +86,19 @@ export const settings = command({
       io,
     ),
 });
+
+/** A copy of a value that the key `from` reads would hide every later edit to it. */
+async function updateProfile(profile: ProfileText, reading: SettingsReading, io: Io): Promise<string> {
+  const sources = profileSources(io.cwd);
+  if (listFromPaths(readFileChain(profile, sources)).length === 0) return updatedProfile(profile, reading);
+  const { hashes } = await new Configuration({}, io, sources).read([], { profile });
+  const layer = new Map(
+    [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !hashes.has(origin.file)),
+  );
+  if (layer.size < reading.layer.size)
+    io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key from.\n`);
+  return updatedProfile(profile, { ...reading, layer });
+}
 
 /** Opening a named pipe blocks until it has a reader. */
 function rejectNamedPipe(file: string | undefined, cwd: string): void {

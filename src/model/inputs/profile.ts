@@ -16,6 +16,7 @@ import { listMeanings } from './names.ts';
 import type { Library } from './library.ts';
 import { type NamedSystem, type NamedSystems } from './system.ts';
 import type { Pricing } from './prices.ts';
+import type { Evidence, Excerpt } from './evidence.ts';
 
 /** Where a value came from. */
 export type Origin =
@@ -87,6 +88,10 @@ export interface ResolvedInput {
   readonly followsWindow?: true;
   /** Present for a capacity that can grow with the throughput. */
   readonly growth?: Growth;
+  /** For the value of a setting: the text that it was computed from. */
+  readonly excerpts?: readonly Excerpt[];
+  /** For a stated value: that of the configuration files, which it overrides. */
+  readonly hides?: ResolvedInput | undefined;
 }
 
 /** A capacity of `factor` times the throughput in msg/s, and at least `least`. */
@@ -145,6 +150,8 @@ export interface Profile {
   readonly replacedBudgets?: readonly ResolvedInput[];
   /** Absent if there are none. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
+  /** Present if configuration files were read. Its structure is not part of the public API. */
+  readonly evidence?: Evidence | undefined;
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */
@@ -339,5 +346,5 @@ const endlessInputs = ['source.retention', 'horizons.producerRetry'] as const;
 /** Whether an input bounds a delay, so that "no limit" says more about it than "unknown". */
 export const canBeUnlimited = (path: string): boolean => endlessInputs.some((each) => each === path);
 
-export const isUnlimited = (profile: Profile, path: (typeof endlessInputs)[number]): boolean =>
+export const isUnlimited = (profile: Profile, path: string): boolean =>
   [profile.inputs.get('practices.unlimited')?.value].flat().includes(path) && !profile.inputs.has(path);

@@ -1,15 +1,26 @@
 import type { Fault } from '../../errors/input-error.ts';
 import { describeUnread, unreadRule } from '../../model/index.ts';
-import { listRecords } from '../../model/inputs.ts';
+import { type Evidence, listRecords, type UnreadTrace } from '../../model/inputs.ts';
 import type { SettingsFinding, SettingsLayer } from './profile-layer.ts';
 import type { UnreadSetting } from './section.ts';
+import { listExcerpts } from './excerpts.ts';
+import { scalar } from './tree.ts';
 
 const path = 'practices.unread';
 
 interface Result {
   readonly layer: SettingsLayer;
   readonly findings: readonly SettingsFinding[];
+  readonly evidence?: Evidence;
 }
+
+export const toTrace = ({ setting, place, node, input, hidesInput, isFile }: UnreadSetting): UnreadTrace => ({
+  setting,
+  ...place,
+  ...(hidesInput && input !== undefined && { input }),
+  ...(isFile && { isFile }),
+  excerpts: [...listExcerpts(scalar(setting, place)), ...(node ? listExcerpts(node) : [])],
+});
 
 function toRecord(
   { setting, place, reason, input, defaultAt, belowWindow, only }: UnreadSetting,
@@ -37,7 +48,7 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
   ];
   const [first] = unread;
   if (first === undefined) return base;
-  const { layer } = base;
+  const { layer, evidence } = base;
   const value = [...listRecords(layer.get(path)?.value), ...unread.map((each) => toRecord(each, layer))];
   const origin = layer.get(path)?.origin ?? { kind: 'setting', setting: first.setting, ...first.place };
   const findings = unread.map((each): SettingsFinding => {
@@ -48,6 +59,7 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
     ...base,
     layer: new Map(layer).set(path, { path, value, written: JSON.stringify(value), origin }),
     findings: [...base.findings, ...findings],
+    ...(evidence && { evidence: { ...evidence, unread: [...evidence.unread, ...unread.map(toTrace)] } }),
   };
 }
 
@@ -65,3 +77,9 @@ export const describeFault = (setting: string, { place, position, message }: Fau
   place: { file: position?.file ?? place, line: position?.line ?? 1 },
   reason: message,
 });
+
+/** @param hashes those of all files, by name */
+export function describeUnreadFile(setting: string, fault: Fault, hashes: Evidence['files']): UnreadSetting {
+  const unread = describeFault(setting, fault);
+  return { ...unread, isFile: true, node: scalar(hashes.get(unread.place.file) ?? '', unread.place) };
+}

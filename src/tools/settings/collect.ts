@@ -6,12 +6,20 @@ import { describeFault } from './add-unread.ts';
 import type { SettingsSection, UnreadSetting } from './section.ts';
 import { disable, skipDisabled } from './disabled.ts';
 import { embeddedDocuments } from './embedded.ts';
+import { disableOutputTopics } from './output-topics.ts';
 import { azureSections, isAzure } from './shapes/azure.ts';
 import { callsMessagingModule, isTerraform, reportUnreadModules, terraformSections } from './shapes/terraform.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
 import { countOf, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
-import { applyEnvironments, findEnvironment, findStage } from './environments.ts';
+import {
+  applyEnvironments,
+  findEnvironment,
+  findNamedEnvironment,
+  findStage,
+  isForDevelopment,
+  isStageName,
+} from './environments.ts';
 import { explainDisabled, listDisabledBlocks, withoutTemplates, withValues } from './shapes/helm.ts';
 import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
 import { mentionsTable, reportDedupTables } from './shapes/dynamodb.ts';
@@ -57,6 +65,8 @@ export interface Collection {
   readonly scanned: readonly string[];
   /** The environments and Spring profiles, of which somebody may choose one. */
   readonly profiles: readonly string[];
+  /** The files of other environments, except those for development. */
+  readonly unselected: readonly string[];
   /** The names that would select a disabled section. */
   readonly disabled: readonly string[];
 }
@@ -93,7 +103,7 @@ export async function collect(
       if (syntax !== undefined) texts.set(file.name, { ...file, text, syntax });
     });
   }
-  const requested = [...names, ...findNamedEnvironment(files)];
+  const requested = names.some(isStageName) ? names : [...names, ...findNamedEnvironment(files)];
   const parsed: TextDocument[] = [];
   const included = new Includes(contents);
   const relevant = wanted([...texts.values()]);
@@ -123,7 +133,11 @@ export async function collect(
     (left, right) => Number(left.file > right.file) - Number(left.file < right.file),
   );
   const terraform = documents.filter(isTerraform);
-  const scope = new TerraformScope(terraform, requested);
+  const scope = new TerraformScope(
+    terraform,
+    requested,
+    files.flatMap(({ name, isNamed }) => (isNamed === true ? name : [])),
+  );
   const profiles = [
     ...new Set([
       ...springProfiles(applications),
@@ -134,11 +148,12 @@ export async function collect(
     ]),
   ];
   const chosen = requested.filter((name) => profiles.includes(name));
-  const declared = nameContainers([
+  const named = nameContainers([
     ...springSections(applications, chosen, deployedProfiles(documents)),
     ...terraformSections(terraform, scope),
     ...(await sectionsOf(documents, texts, requested, faults)),
   ]);
+  const declared = disableOutputTopics(named, documents);
   const { sections: configured, skipped: disabled } = skipDisabled(declared, names);
   const enabled = new Set(configured);
   const sections = [
@@ -164,19 +179,20 @@ export async function collect(
     }),
     faults,
     skipped: [
-      ...modules,
+      ...modules.map(({ fault }) => fault),
       ...disabled,
       ...reportUnusedKeys(documents, sections),
       ...documents.flatMap(reportDedupTables),
       ...(chosen.length > 0 ? [] : unused.map(reportOtherEnvironment)),
     ],
     unread: [
-      ...modules.map((fault) => describeFault('a module', fault)),
+      ...modules.map(({ fault, call }) => ({ ...describeFault('a module', fault), node: call })),
       ...documents.flatMap(({ file, node }) =>
         isServerless(node) ? listMissingParts(node, (path) => texts.has(besides(path, file))) : [],
       ),
     ],
     profiles,
+    unselected: unused.flatMap(({ file, name }) => (isForDevelopment(name) ? [] : file)),
     disabled: declared.flatMap((section) => (enabled.has(section) ? [] : (section.name ?? section.kind.id))),
     questions: [...included.missing.values()],
     scanned,
@@ -198,15 +214,6 @@ async function readNodes(
     if (!(error instanceof InputError)) throw error;
     return undefined;
   }
-}
-
-/** Naming the file of one environment selects that environment. */
-function findNamedEnvironment(files: readonly SettingsFile[]): readonly string[] {
-  const named = files.flatMap(({ name, isNamed }) => {
-    if (isNamed !== true) return [];
-    return /(?<!terraform|\.auto)\.tfvars/.test(name) ? findStage(name) : (findEnvironment(name).name ?? []);
-  });
-  return new Set(named).size === 1 ? named.slice(0, 1) : [];
 }
 
 function reportOtherEnvironment({ file, name }: { readonly file: string; readonly name: string }): Fault {

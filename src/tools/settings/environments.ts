@@ -1,5 +1,14 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { itemsOf, type Node, type Place, type SettingEntry, type TextDocument, unresolved } from './tree.ts';
+import type { SettingsFile } from './syntax.ts';
+import {
+  itemsOf,
+  type Node,
+  type Place,
+  type SettingEntry,
+  type TextDocument,
+  traceUnresolved,
+  unresolved,
+} from './tree.ts';
 
 const production = 'prod|prd|production|live';
 const development = 'dev|devel|development|local|localhost|tests?|testing|it|integration|ci';
@@ -63,7 +72,9 @@ export const leaveOpen = (environment: string, { file, line }: Place, place: Pla
 
 /** A value without its places, to compare it with another one. */
 export const describeValue = (node: Node): string =>
-  JSON.stringify(node, (key, value: unknown) => (['place', 'from', 'defaults'].includes(key) ? undefined : value));
+  JSON.stringify(node, (key, value: unknown) =>
+    ['place', 'from', 'defaults', 'sources'].includes(key) ? undefined : value,
+  );
 
 /** The first group is the base file without its extension, and the second the environment. */
 const fileNames: readonly RegExp[] = [
@@ -101,6 +112,15 @@ export function findEnvironment(file: string): FileEnvironment {
 /** The environment of a `.tfvars` file that Terraform does not load by itself: its name, or that of its folder. */
 export const findStage = (file: string): string =>
   findEnvironment(file).name ?? /([^/]+?)(?:\/terraform)?\.tfvars(?:\.json)?$/.exec(file)?.[1] ?? file;
+
+/** Naming the file of one environment selects that environment. */
+export function findNamedEnvironment(files: readonly Pick<SettingsFile, 'name' | 'isNamed'>[]): readonly string[] {
+  const named = files.flatMap(({ name, isNamed }) => {
+    if (isNamed !== true) return [];
+    return /(?<!terraform|\.auto)\.tfvars/.test(name) ? findStage(name) : (findEnvironment(name).name ?? []);
+  });
+  return new Set(named).size === 1 ? named.slice(0, 1) : [];
+}
 
 interface Applied {
   readonly documents: readonly TextDocument[];
@@ -232,5 +252,5 @@ function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
   if (!outcomes.some(differs)) return first;
   const named = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
   const other = named.find(differs) ?? named[0];
-  return leaveOpen(other?.name ?? '', other?.node?.place ?? first.place, first.place);
+  return traceUnresolved(leaveOpen(other?.name ?? '', other?.node?.place ?? first.place, first.place), nodes);
 }

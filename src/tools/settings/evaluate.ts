@@ -1,4 +1,4 @@
-import { canBeUnlimited, inputAt, type InputValue } from '../../model/inputs.ts';
+import { canBeUnlimited, type Excerpt, inputAt, type InputValue } from '../../model/inputs.ts';
 import type {
   Reads,
   SettingQuestion,
@@ -7,6 +7,7 @@ import type {
   SettingValue,
   SectionView,
 } from '../../systems/setting.ts';
+import { listExcerpts } from './excerpts.ts';
 import { startsWithDays, valueOf } from './measure.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { isEmpty, plain, textOf, type Place } from './tree.ts';
@@ -18,6 +19,7 @@ export interface ReadValue extends Pick<Reads, 'prevails'> {
   readonly setting: string;
   readonly place: Place;
   readonly from?: Place;
+  readonly excerpts?: readonly Excerpt[];
   /** The store that it is a setting of. */
   readonly store?: string;
   /** Nobody set it: the client's default counts, and the place is where the section begins. */
@@ -250,7 +252,8 @@ function readsOf(setting: Setting, line: Line, value: SettingValue, view: Sectio
     const known = as === undefined ? value : as(value, view);
     if (known === undefined) return [];
     const from = line.node.kind === 'scalar' ? line.node.from : undefined;
-    return [{ ...reads, value: known, setting: line.label, place: line.place, ...(from && { from }) }];
+    const excerpts = listExcerpts(line.node);
+    return [{ ...reads, value: known, setting: line.label, place: line.place, ...(from && { from }), excerpts }];
   });
 }
 

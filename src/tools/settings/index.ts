@@ -1,7 +1,7 @@
-import type { IgnoredQueue } from '../../model/inputs.ts';
+import type { Evidence, IgnoredQueue } from '../../model/inputs.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
-import { addUnread, addUnreadSources } from './add-unread.ts';
+import { addUnread, addUnreadSources, toTrace } from './add-unread.ts';
 import {
   type Alternative,
   choose,
@@ -24,8 +24,11 @@ import {
   type ReadValue,
   withoutImpossible,
 } from './evaluate.ts';
+import { hashFiles } from './excerpts.ts';
 import { besidesBrokers, familiesOf, readersIn, serversApart, withinFamily, withOwnNames } from './families.ts';
 import {
+  declaresSource,
+  limitToStore,
   emptyLayer,
   findingsOf,
   repeatFindings,
@@ -44,7 +47,7 @@ import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
 import type { Place } from './tree.ts';
-import { createUnreadFinder, type UnreadFinder } from './unread.ts';
+import { createUnreadFinder, listUnresolvedOfStore, type UnreadFinder } from './unread.ts';
 
 export { mostBytes } from './tree.ts';
 export type { SettingsFile } from './syntax.ts';
@@ -96,6 +99,7 @@ export interface SettingsVariant {
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
   readonly ignoredQueues?: readonly IgnoredQueue[];
+  readonly evidence?: Evidence;
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
 }
@@ -122,7 +126,7 @@ interface Evaluated extends SortedSections {
 const mostEnvironments = 16;
 
 /** Opens settings files, in any order. They are evaluated once for each environment, however many queues are selected. */
-export function openSettings(files: readonly SettingsFile[]): SettingsSelector {
+export function openSettings(files: readonly SettingsFile[], hashes = hashFiles(files)): SettingsSelector {
   const cache = new Cache<Promise<Evaluated>>(mostEnvironments);
   return async (names, paths, onRead) => {
     const evaluateFor = (some: readonly string[]): Promise<Evaluated> =>
@@ -132,7 +136,7 @@ export function openSettings(files: readonly SettingsFile[]): SettingsSelector {
     const isShared = names
       .flatMap((name) => name.split('+'))
       .every((name) => environments.includes(name) || shared.choices.has(name));
-    return select(isShared ? shared : await evaluateFor(names), names, paths);
+    return select(isShared ? shared : await evaluateFor(names), names, paths, hashes);
   };
 }
 
@@ -152,7 +156,12 @@ const listNames = (parts: Parts): readonly string[] => [
   ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
 ];
 
-function select(declared: Evaluated, names: readonly string[], paths: readonly string[]): ReadingForBroker {
+function select(
+  declared: Evaluated,
+  names: readonly string[],
+  paths: readonly string[],
+  hashes: Evidence['files'],
+): ReadingForBroker {
   const { collection } = declared;
   const join = joinSelected(collection.sections, declared.parts, declared.links, names);
   const sorted = join === undefined ? declared : sortIntoParts(join.sections, names);
@@ -168,7 +177,7 @@ function select(declared: Evaluated, names: readonly string[], paths: readonly s
     // Files that describe another service do have settings, so the plan must not warn that they have none.
     const [firstFile] = isMismatch === true ? [] : collection.scanned;
     const empty = firstFile === undefined ? undefined : emptyLayer(firstFile);
-    const reading = describe({ ...collection, skipped }, parts, sorted, selected, paths, empty);
+    const reading = describe({ ...collection, skipped, hashes }, parts, sorted, selected, paths, empty);
     if (broker === undefined) return reading;
     const [first] = isMismatch === true ? ignored : [];
     return {
@@ -208,7 +217,7 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
 }
 
 function describe(
-  collection: Collection,
+  collection: Collection & { readonly hashes: Evidence['files'] },
   parts: Parts,
   { links, findUnread, misspelled }: SortedSections,
   names: ReadonlySet<string>,
@@ -257,6 +266,12 @@ function describe(
       isSecondary,
       layer: layer.size + mixed.conflicts.length === 0 ? (fallback ?? layer) : layer,
       conflicts: mixed.conflicts,
+      evidence: {
+        files: collection.hashes,
+        unselected: collection.unselected,
+        hasSource: declaresSource(all),
+        unread: traceStores(all),
+      },
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
     };
     const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
@@ -295,6 +310,14 @@ function describe(
   const unchecked = combined.every(({ isComplete }) => isComplete) ? [] : [reportUnchecked(between)];
   return addUnreadSources(reading, [...collection.unread, ...unchecked]);
 }
+
+const traceStores = (all: readonly Alternative[]): Evidence['unread'] =>
+  dropAnswered(all).flatMap((evaluation) =>
+    listUnresolvedOfStore(evaluation).map((entry) => ({
+      ...toTrace(entry),
+      ...limitToStore(evaluation.section.kind.store),
+    })),
+  );
 
 const locate = ([first]: readonly Alternative[]): Place =>
   first?.evaluations[0]?.section.place ?? { file: '', line: 1 };

@@ -24,7 +24,7 @@ import { findFramework, selectSource } from '../../systems/clients.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { systemDefaults } from '../../profile/system-defaults.ts';
-import { findSystem } from '../../systems/index.ts';
+import { findSettingNames, findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
 import { filledBy } from './links.ts';
 import type { Merged } from './merge.ts';
@@ -43,17 +43,9 @@ export function layerOf(
   misspelled: readonly Misspelled[],
 ): SettingsLayer {
   const layer = new Map<string, SettingsValue>();
-  for (const { input, value, setting, place, isDefault, store } of merged.values.values()) {
+  for (const { input, value, setting, place, isDefault, store, excerpts = [] } of merged.values.values()) {
     const origin: Origin = { kind: 'setting', setting, ...place, ...(isDefault && { isDefault }) };
-    put(
-      layer,
-      input,
-      value,
-      origin,
-      store === undefined
-        ? {}
-        : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } },
-    );
+    put(layer, input, value, origin, { excerpts, ...limitToStore(store) });
   }
   const [wrong] = misspelled;
   if (wrong !== undefined) {
@@ -77,15 +69,20 @@ export function layerOf(
   for (const { path, word, origin } of client ? [client, ...implied] : implied)
     if (!layer.has(path)) put(layer, path, word, origin);
   const source = layer.get('source.system');
-  const isDeclared = chosen.some(({ evaluations }) =>
+  if (source !== undefined && !declaresSource(chosen)) put(layer, 'practices.sourceRead', false, source.origin);
+  return layer;
+}
+
+export const declaresSource = (chosen: readonly Alternative[]): boolean =>
+  chosen.some(({ evaluations }) =>
     evaluations.some(
       ({ section, isDeadLetter }) =>
         section.kind.part === 'source' && section.kind.settings.length > 0 && isDeadLetter !== true,
     ),
   );
-  if (source !== undefined && !isDeclared) put(layer, 'practices.sourceRead', false, source.origin);
-  return layer;
-}
+
+export const limitToStore = (store: string | undefined): Pick<SettingsValue, 'onlyWhen'> =>
+  store === undefined ? {} : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } };
 
 interface Implied {
   readonly path: string;
@@ -118,9 +115,9 @@ function put(
   path: string,
   value: InputValue,
   origin: Origin,
-  condition: Pick<SettingsValue, 'onlyWhen'> = {},
+  details: Pick<SettingsValue, 'onlyWhen' | 'excerpts'> = {},
 ): void {
-  if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...condition });
+  if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...details });
 }
 
 /** The value as a person writes it in a profile. */
@@ -228,7 +225,8 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const asked: ResolvedInput[] = [];
   const known = addClientDefaults(layer);
   const profile = watched(known, asked);
-  const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
+  const system = findSystem(layer.get('source.system')?.written ?? '', 'source');
+  const source = system && { ...system, settings: findSettingNames(system.id, 'source') };
   const runner = layer.get('consumer.framework');
   const framework = findFramework(runner?.written, source?.id);
   const context = { profile: { ...profile, ...(source && { systems: { source } }), ...(framework && { framework }) } };

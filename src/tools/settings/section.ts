@@ -28,17 +28,23 @@ export interface Line {
   /** Where its program would read it, when it stands where nobody does. */
   readonly belongs?: string;
   /** A variable whose default the value uses, and where it is assigned another value. */
-  readonly override?: { readonly name: string; readonly place: Place };
+  readonly override?: { readonly name: string; readonly place: Place; readonly values: readonly Node[] };
 }
 
 /** A key, reference or file that can change the verdict, but is not in the plan. */
 export interface UnreadSetting {
   readonly setting: string;
   readonly place: Place;
+  /** The text behind it, by which an edit is noticed. */
+  readonly node?: Node | undefined;
   /** Absent for a key that the planner does not know. */
   readonly reason?: string;
   /** The input with which the user can make up for it. */
   readonly input?: SettingInput;
+  /** The planner knows the setting, but not the value that it gives `input`. */
+  readonly hidesInput?: true;
+  /** It is a whole file. */
+  readonly isFile?: true;
   /** For an assignment of a variable: the setting that uses its default instead. */
   readonly defaultAt?: Place;
   /** The dedup window from which it no longer matters, as a profile writes it. */
@@ -63,6 +69,8 @@ export interface SettingsSection {
   }[];
   /** Why it is not deployed, as a clause. */
   readonly disabled?: string;
+  /** A `for_each` that could not be evaluated, on which its unresolved values may depend. */
+  readonly instances?: Node;
   /** What its reader could not take into account. */
   readonly unread?: readonly UnreadSetting[];
   /** What people call it; never a value that could be a secret. */

@@ -21,7 +21,9 @@ export function selectVariant({ questions, variants }: SettingsReading, key?: Wh
 
 /** What the selected settings add to the request for a profile. */
 export const requestSettings = (variant: SettingsVariant | undefined): ProfileRequest =>
-  variant === undefined ? {} : { settings: variant.layer, ignoredQueues: variant.ignoredQueues ?? [] };
+  variant === undefined
+    ? {}
+    : { settings: variant.layer, ignoredQueues: variant.ignoredQueues ?? [], evidence: variant.evidence };
 
 /**
  * Refuses settings that contradict each other in something that nothing above them decides.

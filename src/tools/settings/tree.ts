@@ -25,6 +25,8 @@ export interface SettingScalar {
   readonly from?: Place;
   /** The defaults that the value was computed from. */
   readonly defaults?: readonly VariableDefault[];
+  /** The expression and the values that it was computed from, if `from` cannot tell them all. */
+  readonly sources?: readonly Node[];
 }
 
 export interface SettingList {
@@ -51,7 +53,7 @@ export interface Expression {
   readonly kind: 'expression';
   /** `reference`, `template`, `conditional`, `operator +`, or the name of a function (`call jsonencode`, `call Ref`). */
   readonly operation: string;
-  /** The words of a reference: `var`, `max_receives`. */
+  /** The words of a reference: `var`, `max_receives`. For an expression that is not evaluated, its text. */
   readonly path: readonly string[];
   readonly operands: readonly Node[];
   readonly place: Place;
@@ -64,6 +66,8 @@ export interface Unresolved {
   /** The variables that nobody gives. */
   readonly variables: readonly string[];
   readonly place: Place;
+  /** The expression and the values that it would be computed from. */
+  readonly sources?: readonly Node[];
 }
 
 /** A value that is another part of the configuration: a queue, a function, a topic. */
@@ -83,6 +87,8 @@ export const scalar = (value: SettingScalar['value'], place: Place, from?: Place
   ...(from && { from }),
 });
 
+export const listOf = (items: readonly Node[], place: Place): SettingList => ({ kind: 'list', items, place });
+
 export const mapping = (entries: readonly SettingEntry[], place: Place): SettingMapping => ({
   kind: 'mapping',
   entries,
@@ -95,6 +101,10 @@ export const unresolved = (why: string, place: Place, variables: readonly string
   variables,
   place,
 });
+
+/** Records what an unresolved value depends on, so that an edit there is noticed although the value is unknown. */
+export const traceUnresolved = (result: Node, sources: readonly (Node | undefined)[]): Node =>
+  result.kind === 'unresolved' ? { ...result, sources: sources.filter((source) => source !== undefined) } : result;
 
 /** The value of a key; where a key stands twice the last one counts, as in every syntax read here. */
 export function at(node: Node | undefined, ...path: readonly string[]): Node | undefined {

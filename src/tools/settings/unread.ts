@@ -8,7 +8,7 @@ import { misspelledIn } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { nameOnly } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
-import { isEmpty, type Node, plain, textOf } from './tree.ts';
+import { isEmpty, listOf, type Node, plain, textOf } from './tree.ts';
 
 /** The variables of a process are those of all its libraries. */
 const isForeignVariable = ({ label }: Line): boolean =>
@@ -42,7 +42,14 @@ function mergeShortRetry(
   if (retry === undefined || own[0] === undefined) return unread;
   const belowWindow = '1 d';
   const reason = `its retries wait up to ${printQuantity(retry.seconds, 's')} in total, which a plan ignores if its window is at least ${belowWindow}`;
-  return [{ ...own[0], reason, belowWindow, only: 'duplicates' }, ...unread.filter((each) => !own.includes(each))];
+  const node = listOf(
+    retry.lines.map((line) => line.node),
+    own[0].place,
+  );
+  return [
+    { ...own[0], node, reason, belowWindow, only: 'duplicates' },
+    ...unread.filter((each) => !own.includes(each)),
+  ];
 }
 
 const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetting[] =>
@@ -105,8 +112,10 @@ function listOverrides(evaluation: SectionEvaluation, known: ReadonlySet<Node>):
       {
         setting: nameOnly(override.name),
         place: override.place,
+        node: listOf(override.values, override.place),
         reason,
         input,
+        hidesInput: true,
         defaultAt: place,
         ...describeConsequence(input),
       },
@@ -118,7 +127,7 @@ const listUnresolved = ({ section, questions }: SectionEvaluation): UnreadSettin
   questions.flatMap(({ setting, place, input, why, isUnread }) =>
     isUnread !== true || !affectsVerdict(section, input)
       ? []
-      : { setting, place, input, reason: why, ...describeConsequence(input) },
+      : { setting, place, input, hidesInput: true, reason: why, ...describeConsequence(input) },
   );
 
 /** A plan takes the replay delay of a log from its retention, and no input can say that it has none. */
@@ -132,6 +141,20 @@ const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Li
       input: 'horizons.replay',
       only: findOnlyConsequence(setting, undefined) ?? 'replay',
     }));
+
+/** Unless its reader says otherwise, the text behind an entry is the value of its line. */
+function addText(entry: UnreadSetting, { lines, otherLines = [], instances }: SettingsSection): UnreadSetting {
+  const own = [...lines, ...otherLines].filter(({ place }) => place === entry.place).map(({ node }) => node);
+  return { node: listOf(instances ? [...own, instances] : own, entry.place), ...entry };
+}
+
+/** A server in a repository may be a cache, so its unresolved values get no warning. They matter if it has the keys. */
+export const listUnresolvedOfStore = ({ section, questions }: SectionEvaluation): readonly UnreadSetting[] =>
+  questions
+    .filter(
+      ({ input, isUnread }) => isUnread === true && section.kind.part === 'store' && !affectsVerdict(section, input),
+    )
+    .map(({ setting, place, input }) => addText({ setting, place, input, hidesInput: true }, section));
 
 /** Lists what a section says about delivery that reaches no input. */
 export type UnreadFinder = (evaluation: SectionEvaluation) => readonly UnreadSetting[];
@@ -153,13 +176,14 @@ export function createUnreadFinder(sections: readonly SettingsSection[], links: 
       ],
     ]),
   );
-  return (evaluation) => [
-    // The other settings of a dead-letter queue apply to its own consumers.
-    ...(ofSections.get(evaluation.section) ?? []).filter(
-      ({ input }) => evaluation.isDeadLetter !== true || input === 'horizons.replay',
-    ),
-    ...listUnresolved(evaluation),
-    ...listOverrides(evaluation, known),
-    ...listEndlessReplays(evaluation, links),
-  ];
+  return (evaluation) =>
+    [
+      // The other settings of a dead-letter queue apply to its own consumers.
+      ...(ofSections.get(evaluation.section) ?? []).filter(
+        ({ input }) => evaluation.isDeadLetter !== true || input === 'horizons.replay',
+      ),
+      ...listUnresolved(evaluation),
+      ...listOverrides(evaluation, known),
+      ...listEndlessReplays(evaluation, links),
+    ].map((entry) => addText(entry, evaluation.section));
 }

@@ -3,11 +3,12 @@ import { InputError } from '../../../errors/input-error.ts';
 import { displayName } from '../../../files/profile-files.ts';
 import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
 import { type ProfileRequest, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
-import { listFromPaths, readFileChain } from '../../../profile/layers.ts';
+import { isSelector, listFromPaths, readFileChain } from '../../../profile/layers.ts';
 import { whereOf } from '../../../profile/provenance.ts';
 import type { ProfileHeading } from '../../../profile/statements.ts';
 import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { Cache } from '../cache.ts';
+import { isStageName } from '../environments.ts';
 import { findStatedBroker } from '../stated-broker.ts';
 import { partsOf } from './search.ts';
 import { FileCache } from './settings-files.ts';
@@ -47,7 +48,7 @@ export class ProfileSettings {
   ): Promise<SettingsSources> {
     const { profile } = request;
     const paths = profile ? listFromPaths(readFileChain(profile, sources)) : [];
-    const own = paths.map((path) => this.#toOperand(path, findRepository(profile?.name ?? '', this.#cwd)));
+    const own = this.#listOperands(paths, profile?.name ?? '');
     const stated = readStatedInputs(request, sources);
     const broker = findStatedBroker(stated);
     const store = (stated.get('inbox.store') ?? stated.get('effect.system'))?.written;
@@ -60,9 +61,12 @@ export class ProfileSettings {
       .catch((error: unknown) => {
         if (!(error instanceof InputError) || key === undefined) throw error;
         throw new InputError(
-          error.faults.map(({ example: _command, ...fault }) =>
-            fault.position ? fault : { ...fault, ...whereOf(key), message: `${fault.place}: ${fault.message}` },
-          ),
+          error.faults.map(({ example: _command, ...fault }) => {
+            const entry = paths.find((each) => isSelector(each) && fault.place.endsWith(each.text)) ?? key;
+            return fault.position
+              ? fault
+              : { ...fault, ...whereOf(entry), message: `${fault.place}: ${fault.message}` };
+          }),
         );
       });
     const { mismatch, layer } = read.reading;
@@ -70,6 +74,24 @@ export class ProfileSettings {
     const isMistake = layer.size === 0 || own.some((each) => each.includes('#'));
     if (key !== undefined && mismatch !== undefined && isMistake) throw reject(key, mismatch);
     return read;
+  }
+
+  /** An entry that selects an environment replaces the one that the paths select. */
+  #listOperands(entries: readonly ProfileHeading[], profile: string): readonly string[] {
+    const paths = entries.filter((entry) => !isSelector(entry));
+    const operands = paths.map((path) => this.#toOperand(path, findRepository(profile, this.#cwd)));
+    const [selector] = entries.filter(isSelector);
+    if (selector === undefined) return operands;
+    if (operands.length === 0)
+      throw reject(selector, 'selects an environment, but neither this profile nor one that it extends names a path');
+    const parts = operands.map((operand) => partsOf(operand, this.#context.cwd));
+    return [
+      ...parts.map(({ path, name = '' }) => {
+        const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));
+        return kept.length === 0 ? path : `${path}#${kept.join('+')}`;
+      }),
+      ...entries.filter(isSelector).map(({ text }) => `${parts[0]?.path}${text}`),
+    ];
   }
 
   /** Anyone who can open a pull request can write this path, and reports quote what it leads to. */

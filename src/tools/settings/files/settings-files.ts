@@ -10,7 +10,7 @@ import {
   type SettingsReading,
   type SettingsSelector,
 } from '../index.ts';
-import { addUnreadSources, describeFault } from '../add-unread.ts';
+import { addUnreadSources, describeUnreadFile } from '../add-unread.ts';
 import { isCodeMigration } from '../table/code-migrations.ts';
 import {
   findTestEnvironments,
@@ -26,6 +26,9 @@ import { boundedBytes } from '../../../files/bounded-bytes.ts';
 import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
 import { filesOf, type Found, noSettings, partsOf } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
+import { hashFiles } from '../excerpts.ts';
+import { findNamedEnvironment } from '../environments.ts';
+import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
 /** Of files that cannot be read in a folder only these are worth a word. */
 const couldConfigure = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
@@ -49,12 +52,26 @@ const mostFileSets = 8;
 /** What one run has read. */
 export class FileCache {
   readonly #listings = new Cache<readonly Found[]>();
+  readonly #neighbours = new Cache<readonly Neighbour[]>();
   readonly contents = new Cache<Promise<Uint8Array>>();
   readonly opened = new Cache<Promise<OpenedFiles>>(mostFileSets);
   readonly tables = new Cache<Promise<FoundTables>>();
 
   listFiles(path: string, cwd: string): readonly Found[] {
     return this.#listings.get([path, cwd], () => filesOf(path, cwd));
+  }
+
+  /** The files that override those which these paths name. Naming the file of an environment leaves out the others. */
+  listOverrides(paths: readonly string[], cwd: string, selected: readonly string[]): readonly string[] {
+    const named = paths
+      .flatMap((path) => (path === '-' ? [] : this.listFiles(path, cwd)))
+      .flatMap(({ path, isNamed }) => (isNamed ? path : []));
+    const all = named.flatMap((path) => this.#neighbours.get(path, () => listNeighbours(path)));
+    const hasEnvironment = findNamedEnvironment(named.map((name) => ({ name, isNamed: true }))).length > 0;
+    const open = all.filter(
+      ({ environment }) => !hasEnvironment || environment === undefined || selected.includes(environment),
+    );
+    return selectNeighbours(open, selected);
   }
 }
 
@@ -72,6 +89,8 @@ export interface ReadOperands {
   readonly reading: SettingsReading;
   readonly forBroker: ReadingForBroker;
   readonly unread: readonly Fault[];
+  /** Of each file, by name. */
+  readonly hashes: ReadonlyMap<string, string>;
   /** What is valid, but was not read. */
   readonly leftOut: readonly Fault[];
   /** Found with the others, and left to the table reader. */
@@ -89,7 +108,12 @@ interface OpenedFiles extends Omit<ReadOperands, 'reading' | 'forBroker'> {
 }
 
 /** @param tests the test environments that were selected */
-async function openFiles(paths: readonly string[], tests: readonly string[], io: ReadContext): Promise<OpenedFiles> {
+async function openFiles(
+  paths: readonly string[],
+  overrides: readonly string[],
+  tests: readonly string[],
+  io: ReadContext,
+): Promise<OpenedFiles> {
   const { cache, openStdin } = io;
   const faults: Fault[] = [];
   const unread: Fault[] = [];
@@ -109,6 +133,7 @@ async function openFiles(paths: readonly string[], tests: readonly string[], io:
     if (named.length === 0) faults.push(nothingNamed(path));
     for (const each of named) if (found.get(each.path)?.isNamed !== true) found.set(each.path, each);
   }
+  for (const path of overrides) if (!found.has(path)) found.set(path, { path, isNamed: false });
   const forTests = findTestEnvironments([...found.keys()], tests);
   const opened = io.startProgress?.(found.size, 'files');
   for (const { path, isNamed, root } of found.values()) {
@@ -139,8 +164,13 @@ async function openFiles(paths: readonly string[], tests: readonly string[], io:
   if (faults.length > 0) throw new InputError(faults);
   const named = new Set([...found.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])));
   const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: named.has(file.name) }));
-  const select = openSettings(files.filter((file) => !isSql(file)));
-  return { files, named, select, sqlFiles, declarations: files.filter(isDeclaration), codeMigrations, leftOut, unread };
+  const hashes = hashFiles(files);
+  const select = openSettings(
+    files.filter((file) => !isSql(file)),
+    hashes,
+  );
+  const declarations = files.filter(isDeclaration);
+  return { files, hashes, named, select, sqlFiles, declarations, codeMigrations, leftOut, unread };
 }
 
 /**
@@ -155,8 +185,9 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const names = new Map(parts.flatMap(({ name, operand }) => (name === undefined ? [] : [[name, operand] as const])));
   const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];
   const tests = selected.filter(isTestEnvironment);
-  const { files, named, select, ...opened } = await io.cache.opened.get([io.cwd, paths, tests], () =>
-    openFiles(paths, tests, io),
+  const overrides = io.cache.listOverrides(paths, io.cwd, selected);
+  const { files, named, select, ...opened } = await io.cache.opened.get([io.cwd, paths, overrides, tests], () =>
+    openFiles(paths, overrides, tests, io),
   );
   let progress: Progress | undefined;
   const forBroker = await select(selected, paths, (done, total) => {
@@ -181,7 +212,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...failed.slice(0, 3)]);
   if (faults.length > 0) throw new InputError(faults);
   const missed = failed
-    .map((fault) => describeFault('a file', fault))
+    .map((fault) => describeUnreadFile('a file', fault, opened.hashes))
     .filter(({ place }) => !files.some((file) => file.name === place.file && !couldAffectPlan(file)));
   return {
     ...opened,

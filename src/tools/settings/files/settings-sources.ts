@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { parseStore } from '../../connections/store-url.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
-import { addUnreadSources, describeFault } from '../add-unread.ts';
+import { addUnreadSources, describeUnreadFile } from '../add-unread.ts';
 import type { SettingsReading } from '../index.ts';
 import { addTable, listFiles, listNotes } from '../table/add-table.ts';
 import { reportCodeMigrations } from '../table/code-migrations.ts';
@@ -103,7 +103,7 @@ export async function readSettingsSources(
   const addTables = (settings: SettingsReading): SettingsReading =>
     addUnreadSources(
       [...readings].reduce((reading, [role, source]) => addTable(reading, role, source, isRequested), settings),
-      missed.map((fault) => describeFault('SQL', fault)),
+      missed.map((fault) => describeUnreadFile('SQL', fault, files.hashes)),
     );
   return {
     ...files,

@@ -179,7 +179,7 @@ function markUnread(
   const unlimited = readings.filter(({ evaluation }) => evaluation.unlimited.some(({ input }) => !isSet(input)));
   const fresh = unlimited
     .flatMap(({ evaluation }) => listUnread(evaluation))
-    .map(({ place: _place, ...entry }) => entry);
+    .map(({ setting, reason, input, belowWindow, only }) => ({ setting, reason, input, belowWindow, only }));
   const [first] = unlimited;
   if (first === undefined || fresh.length === 0) return [];
   const earlier = listRecords(stated.get(path)?.value).filter((old) =>

@@ -145,7 +145,7 @@ class TreeMaker {
         );
       }
       default:
-        return expression(node.type, []);
+        return this.#unknown([node], place);
     }
   }
 
@@ -153,7 +153,8 @@ class TreeMaker {
   #traversal(children: readonly Parsed[], place: Place, depth: number): Node {
     const [first, ...steps] = children;
     if (first === undefined) return scalar(null, place);
-    if (first.type !== 'variable_expr') return steps.length === 0 ? this.value(first, depth + 1) : this.#unknown(place);
+    if (first.type !== 'variable_expr')
+      return steps.length === 0 ? this.value(first, depth + 1) : this.#unknown(children, place);
     const path = [first.text];
     for (const [index, step] of steps.entries()) {
       if (step.type === 'get_attr') path.push(namedOf(step)[0]?.text ?? '');
@@ -161,7 +162,7 @@ class TreeMaker {
         path.push(`[${step.text.replaceAll(/[[\]\s"]/g, '')}`);
       else if (step.type === 'index' && (first.text === 'var' || first.text === 'local'))
         return this.#picked(path, steps.slice(index), place, depth);
-      else if (step.type !== 'index' && step.type !== 'splat') return this.#unknown(place);
+      else if (step.type !== 'index' && step.type !== 'splat') return this.#unknown(children, place);
     }
     return { kind: 'expression', operation: 'reference', path, operands: [], place };
   }
@@ -173,13 +174,24 @@ class TreeMaker {
       if (step.type === 'get_attr') return scalar(inner?.text ?? '', place);
       const [key] = inner === undefined ? [] : namedOf(inner);
       if (key !== undefined) return this.value(key, depth + 1);
-      return step.type === 'index' ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.#unknown(place);
+      return step.type === 'index' ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.#unknown([step], place);
     });
     const root: Node = { kind: 'expression', operation: 'reference', path, operands: [], place };
     return { kind: 'expression', operation: 'index', path: [], operands: [root, ...keys], place };
   }
 
-  #unknown = (place: Place): Node => ({ kind: 'expression', operation: 'unknown', path: [], operands: [], place });
+  /** It is not evaluated, but its text and the variables in it show whether it was edited. */
+  #unknown(parts: readonly Parsed[], place: Place): Node {
+    const text = parts.map((part) => part.text).join('');
+    const operands = [...text.matchAll(/\b(?:var|local)\.[\w-]+/g)].map(([name]): Node => ({
+      kind: 'expression',
+      operation: 'reference',
+      path: name.split('.'),
+      operands: [],
+      place,
+    }));
+    return { kind: 'expression', operation: 'unknown', path: [text.replaceAll(/\s/g, '')], operands, place };
+  }
 
   #element(element: Parsed, depth: number): SettingEntry[] {
     const [key, value] = namedOf(element);
@@ -191,7 +203,7 @@ class TreeMaker {
     const parts = namedOf(node).flatMap((child): Node[] => {
       if (child.type === 'template_literal') return [scalar(unescaped(child.text, node.type), this.#placeOf(child))];
       if (child.type !== 'template_interpolation')
-        return child.type === 'template_directive' ? [this.#unknown(place)] : [];
+        return child.type === 'template_directive' ? [this.#unknown([child], place)] : [];
       return namedOf(child)
         .filter(({ type }) => type === 'expression')
         .map((inner) => this.value(inner, depth + 1));

@@ -7,8 +7,10 @@ import {
   itemsOf,
   mapping,
   type Node,
+  scalar,
   type TextDocument,
   textOf,
+  traceUnresolved,
   unresolved,
 } from '../tree.ts';
 import { markDefault } from '../variables/defaults.ts';
@@ -104,7 +106,12 @@ function valueIn(template: Template, node: Node, depth: number): Node {
   const text = textOf(node) ?? '';
   if (!/^\[[^[]/.test(text)) return node;
   const [, from, name = ''] = /^\[(parameters|variables)\('([\w-]+)'\)\]$/.exec(text) ?? [];
-  if (from === undefined) return unresolved('an expression that Azure evaluates at deployment', node.place);
+  if (from === undefined) {
+    const used = [...text.matchAll(/(?:parameters|variables)\('[\w-]+'\)/g)].map(([reference]) =>
+      valueIn(template, scalar(`[${reference}]`, node.place), depth + 2),
+    );
+    return traceUnresolved(unresolved('an expression that Azure evaluates at deployment', node.place), [node, ...used]);
+  }
   const given = from === 'parameters' ? template.given.get(name) : undefined;
   if (given !== undefined) {
     return given.kind === 'scalar' ? { ...given, place: node.place, from: given.from ?? given.place } : given;

@@ -14,6 +14,7 @@ import {
   scalar,
   type TextDocument,
   textOf,
+  traceUnresolved,
   unresolved,
 } from '../tree.ts';
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
@@ -65,7 +66,14 @@ export class TemplateScope {
     );
   }
 
-  #called({ operation, operands, place }: Expression, depth: number): Node {
+  #called(call: Expression, depth: number): Node {
+    const used: (Node | undefined)[] = [];
+    const result = this.#apply(call, depth, used);
+    return traceUnresolved(result, [call, result, ...used]);
+  }
+
+  /** @param used receives the values that the result depends on */
+  #apply({ operation, operands, place }: Expression, depth: number, used: (Node | undefined)[]): Node {
     const [first, second, third] = operands;
     switch (operation) {
       case 'call Ref':
@@ -77,18 +85,23 @@ export class TemplateScope {
       case 'call If': {
         const compared: Node[] = [];
         const condition = this.#condition(textOf(first) ?? '', depth, compared);
-        if (condition === undefined)
+        if (condition === undefined) {
+          const outcomes = [second, third].map((each) => each && this.resolve(each, depth + 1));
+          used.push(at(this.#template, 'Conditions', textOf(first) ?? ''), ...outcomes);
           return (
-            findCommonValue([second, third].map((each) => each && this.resolve(each, depth + 1))) ??
+            findCommonValue(outcomes) ??
             unresolved('depends on a condition that cannot be evaluated from these files', place)
           );
+        }
         return inheritDefaults(this.resolve((condition ? second : third) ?? scalar(null, place), depth + 1), compared);
       }
       case 'call FindInMap': {
         const steps = [first, second, third].map((operand) => operand && this.resolve(operand, depth + 1));
         const keys = steps.map(textOf);
         if (keys.includes(undefined)) {
-          const common = findCommonValue(listOutcomes(at(this.#template, 'Mappings'), keys));
+          const outcomes = listOutcomes(at(this.#template, 'Mappings'), keys);
+          const common = findCommonValue(outcomes);
+          used.push(...outcomes);
           // A fourth argument gives the value for any other key.
           return common === undefined || operands.length > keys.length
             ? unresolved('depends on a mapping whose key is unknown', place)
@@ -130,7 +143,9 @@ export class TemplateScope {
       return unresolved(`the parameter ${name} has no default`, place, [name]);
     }
     if (textOf(at(parameter, 'Type'))?.startsWith('AWS::SSM') === true)
-      return unresolved(`the parameter ${name} comes from Parameter Store`, place, [name]);
+      return traceUnresolved(unresolved(`the parameter ${name} comes from Parameter Store`, place, [name]), [
+        standard.value,
+      ]);
     return depth > deepest
       ? unresolved('circular reference', place)
       : markDefault({ ...standard.value, place, from: standard.place }, 'parameter', name);
@@ -214,7 +229,8 @@ export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string
   for (const { key, place, value } of entries) {
     const before = values.get(key);
     const isSame = before === undefined || textOf(before) === textOf(value);
-    values.set(key, isSame ? value : unresolved(`the parameter ${key} differs between parameter files`, place, [key]));
+    const open = unresolved(`the parameter ${key} differs between parameter files`, place, [key]);
+    values.set(key, isSame ? value : traceUnresolved(open, [before, value]));
   }
   return values;
 }

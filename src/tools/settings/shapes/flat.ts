@@ -129,7 +129,7 @@ function sectionsOfKinds(
   return identifiableKinds.flatMap((known): SettingsSection[] => {
     const { kind } = known;
     const about = { client: client ?? kind.id, name: called };
-    const own = isIdentified(body, above, known) ? ownEntries(body, kind) : undefined;
+    const own = isIdentified(body, above, known) ? ownEntries(withoutForeignSwitch(body, above), kind) : undefined;
     const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind)) ?? findDeclaringPrefix(body, known);
     // Images take variables with and without their prefix; files do not.
     const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
@@ -143,6 +143,13 @@ function sectionsOfKinds(
     return [{ ...sectionOf(kind, { ...part, entries }, { ...about, label }), prefix }];
   });
 }
+
+/** In Helm values, `enabled` switches what its block is named after, such as `persistence` or the subchart `kafka`. */
+const withoutForeignSwitch = (body: SettingMapping, above: string): SettingMapping =>
+  /(?:^|\/)values[^/]*$/.test(body.place.file) &&
+  !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(above)
+    ? { ...body, entries: body.entries.filter(({ key }) => key !== 'enabled') }
+    : body;
 
 /** The lines of blocks such as `retry:`. Other blocks next to the settings of a client are not its own. */
 function listNested(body: SettingMapping, kind: SettingsKind): SettingsSection['lines'] {

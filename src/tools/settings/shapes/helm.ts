@@ -1,4 +1,15 @@
-import { at, entriesOf, LineStarts, mapping, type Node, scalar, type SettingEntry, unresolved } from '../tree.ts';
+import {
+  at,
+  entriesOf,
+  LineStarts,
+  mapping,
+  type Node,
+  type Place,
+  scalar,
+  type SettingEntry,
+  traceUnresolved,
+  unresolved,
+} from '../tree.ts';
 import { markDefault } from '../variables/defaults.ts';
 
 const token = /__template_(\d+)__/;
@@ -39,19 +50,50 @@ export function withValues(node: Node, templates: readonly string[], values: rea
   const found = token.exec(node.value);
   const template = found === null ? undefined : templates[Number(found[1])];
   if (found === null || template === undefined) return node;
-  const path = /^(?:quote\s+)?\$?\.Values\.([\w.]+)/.exec(template)?.[1]?.split('.');
-  if (path === undefined || found[0] !== node.value)
-    return unresolved('a template expression that only Helm can evaluate', node.place);
+  const references = [...template.matchAll(/\.Values\.([\w.]+)/g)].map(([, path = '']) =>
+    lookUp(path, values, node.place),
+  );
+  const result = found[0] === node.value ? evaluate(template, references, node.place) : undefined;
+  return traceUnresolved(result ?? unresolved('a template expression that only Helm can evaluate', node.place), [
+    scalar(
+      node.value.replaceAll(new RegExp(token, 'g'), (_token, index: string) => templates[Number(index)] ?? ''),
+      node.place,
+    ),
+    ...references,
+  ]);
+}
+
+function lookUp(path: string, values: readonly Node[], place: Place): Node | undefined {
+  const keys = path.split('.');
   for (const root of values) {
-    const entry = entriesOf(at(root, ...path.slice(0, -1))).findLast(({ key }) => key === path.at(-1));
-    if (entry?.value.kind === 'scalar')
-      return markDefault(scalar(entry.value.value, node.place, entry.place), 'helm', path.join('.'));
-    if (entry?.value.kind === 'mapping') return unresolved('a block that only Helm can insert', node.place);
-    if (entry?.value.kind === 'unresolved') return { ...entry.value, place: node.place };
+    const entry = entriesOf(at(root, ...keys.slice(0, -1))).findLast(({ key }) => key === keys.at(-1));
+    if (entry?.value.kind === 'scalar') return markDefault(scalar(entry.value.value, place, entry.place), 'helm', path);
+    if (entry?.value.kind === 'mapping')
+      return traceUnresolved(unresolved('a block that only Helm can insert', place), [entry.value]);
+    if (entry?.value.kind === 'unresolved') return { ...entry.value, place };
   }
-  const fallback = /\|\s*default\s+"?([\w.-]+)"?/.exec(template)?.[1];
-  if (fallback !== undefined) return markDefault(scalar(fallback, node.place), 'helm', path.join('.'));
-  return unresolved(`.Values.${path.join('.')} is not set in these files`, node.place, [path.join('.')]);
+  return undefined;
+}
+
+/** Functions that keep the value of a setting. */
+const cast = String.raw`(?:s?quote|int|int64|float64|toString|toJson|toYaml|trim|lower|upper|required\s+"[^"]*")`;
+const fallback = String.raw`default\s+"?[\w.-]+"?`;
+
+/** One reference, with only casts and a default around it. Any other function could change the value. */
+const pipeline = new RegExp(
+  String.raw`^(?:[(\s]*(?:${cast}|${fallback})\s)*[(\s]*\$?\.Values\.([\w.]+)[)\s]*(?:\|\s*(?:${cast}|${fallback})[)\s]*)*$`,
+);
+
+const longestTemplate = 500;
+
+function evaluate(template: string, [value]: readonly (Node | undefined)[], place: Place): Node | undefined {
+  const [, path] = (template.length > longestTemplate ? null : pipeline.exec(template)) ?? [];
+  if (path === undefined) return undefined;
+  const standard = /\bdefault\s+"?([\w.-]+)/.exec(template)?.[1];
+  if (value !== undefined) return value;
+  return standard === undefined
+    ? unresolved(`.Values.${path} is not set in these files`, place, [path])
+    : markDefault(scalar(standard, place), 'helm', path);
 }
 
 /** A range of lines that a chart does not render. */

@@ -11,6 +11,7 @@ import {
   scalar,
   type TextDocument,
   textOf,
+  traceUnresolved,
   unresolved,
 } from '../tree.ts';
 import { readFallback } from '../variables/defaults.ts';
@@ -111,7 +112,9 @@ function variableOf(item: Node, beside: readonly TextDocument[]): SettingEntry[]
   const value =
     at(item, 'value') ??
     inConfigMap(at(item, 'valueFrom', 'configMapKeyRef'), beside) ??
-    unresolved('comes from a Secret, ConfigMap or pod field that was not read', item.place, [name]);
+    traceUnresolved(unresolved('comes from a Secret, ConfigMap or pod field that was not read', item.place, [name]), [
+      item,
+    ]);
   return [{ key: name, place: nameEntry?.place ?? item.place, value }];
 }
 
@@ -127,7 +130,12 @@ const listMissingConfigMaps = (container: SettingMapping, beside: readonly TextD
   itemsOf(at(container, 'envFrom'))
     .flatMap((source) => at(source, 'configMapRef') ?? [])
     .filter((reference) => findConfigMap(reference, beside) === undefined)
-    .map(({ place }) => ({ setting: 'envFrom', place, reason: 'its ConfigMap was not found in the same directory' }));
+    .map((node) => ({
+      setting: 'envFrom',
+      place: node.place,
+      node,
+      reason: 'its ConfigMap was not found in the same directory',
+    }));
 
 /** The value that a variable takes from a ConfigMap, where that is among the files. */
 function inConfigMap(reference: Node | undefined, beside: readonly TextDocument[]): Node | undefined {

@@ -1,4 +1,4 @@
-import { type Node, type Place, scalar, type SettingEntry, textOf, unresolved } from '../tree.ts';
+import { type Node, type Place, scalar, type SettingEntry, textOf, traceUnresolved, unresolved } from '../tree.ts';
 import { inheritDefaults, markDefault, readFallback } from '../variables/defaults.ts';
 
 const deepest = 20;
@@ -7,9 +7,10 @@ const deepest = 20;
 export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind === 'list') return { ...node, items: node.items.map((item) => springText(item, values)) };
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
-  if (/^@[\w.-]+@$/.test(node.value)) return unresolved(`${node.value} is substituted at build time`, node.place);
+  if (/^@[\w.-]+@$/.test(node.value))
+    return traceUnresolved(unresolved(`${node.value} is substituted at build time`, node.place), [node]);
   if (!node.value.includes('${')) return node;
-  return filled(
+  const result = filled(
     node.value,
     node.place,
     (name, fallback, depth) => {
@@ -29,6 +30,8 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
     },
     /:/,
   );
+  // The text can itself come from the values of a chart.
+  return traceUnresolved(result, [node, result]);
 }
 
 /** What a variable is, given its name and the default written beside it. */
@@ -39,10 +42,16 @@ export type LookUp = (name: string, fallback: string | undefined, depth: number)
  * the whole value open; the reason names the variable and not its text.
  */
 export function filled(text: string, place: Place, lookUp: LookUp, separator: RegExp): Node {
+  const used: (Node | undefined)[] = [];
+  const result = substitute(text, place, lookUp, separator, used);
+  return traceUnresolved(result, [scalar(text, place), ...used]);
+}
+
+/** @param used receives the value of each variable */
+function substitute(text: string, place: Place, lookUp: LookUp, separator: RegExp, used: (Node | undefined)[]): Node {
   let rest = text;
   let from: Place | undefined;
   const missing: string[] = [];
-  const used: (Node | undefined)[] = [];
   for (let depth = 0; depth <= deepest * 2; depth += 1) {
     const found = /\$\{([^${}]*)\}/.exec(rest);
     if (found === null) break;

@@ -221,5 +221,10 @@ export const listMissingParts = (service: Node, isRead: (path: string) => boolea
     itemsOf(at(service, setting))
       .flatMap((part) => [part, ...[part, at(part, 'Resources')].flatMap(entriesOf).map(({ value }) => value)])
       .filter((part) => !includedFiles(textOf(part) ?? '').every(isRead))
-      .map(({ place }) => ({ setting, place, reason: 'the included file is missing, or is not YAML or JSON' })),
+      .map((node) => ({
+        setting,
+        place: node.place,
+        node,
+        reason: 'the included file is missing, or is not YAML or JSON',
+      })),
   );

@@ -246,7 +246,12 @@ const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[
     .filter(({ value }) =>
       itemsOf(value).some((item) => /(?:configserver|consul|nacos|zookeeper|parameterstore):/.test(textOf(item) ?? '')),
     )
-    .map(({ key, place }) => ({ setting: key, place, reason: 'a configuration server can override any setting' }));
+    .map(({ key, place, value }) => ({
+      setting: key,
+      place,
+      node: value,
+      reason: 'a configuration server can override any setting',
+    }));
 
 /** Each binding of Spring Cloud Stream that reads, with what its binder says for all of them. */
 function bindingsIn(

@@ -10,6 +10,7 @@ import {
   scalar,
   type TextDocument,
   textOf,
+  traceUnresolved,
   unresolved,
 } from '../tree.ts';
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
@@ -35,7 +36,8 @@ export class TerraformScope {
 
   readonly #requested: readonly string[];
 
-  constructor(documents: readonly TextDocument[], requested: readonly string[]) {
+  /** @param named the files that the user named, as opposed to those that a search found */
+  constructor(documents: readonly TextDocument[], requested: readonly string[], named: readonly string[]) {
     this.#requested = requested;
     for (const document of documents) {
       const folder = folderOf(document.file);
@@ -43,11 +45,13 @@ export class TerraformScope {
     }
     for (const folder of this.#folders.keys()) this.#index(folder);
     const configured = new Set(documents.filter(({ file }) => !isVariables(file)).map(({ file }) => folderOf(file)));
+    const roots = [...configured].filter((folder) => !this.#calls.has(folder));
     for (const document of documents.filter(({ file }) => isVariables(file))) {
       const folder = folderOf(document.file);
-      const above = [...configured]
-        .filter((each) => folder.startsWith(each))
-        .toSorted((a, b) => b.length - a.length)[0];
+      // Like -var-file, a named file applies wherever it is, if there is only one root module to pass it to.
+      const above =
+        [...configured].filter((each) => folder.startsWith(each)).toSorted((a, b) => b.length - a.length)[0] ??
+        (named.includes(document.file) && roots.length === 1 ? roots[0] : undefined);
       if (above !== undefined) this.#owners.set(document.file, above);
       if (above === undefined || (above === folder && isLoaded(document.file))) continue;
       this.#stages.set(above, [...(this.#stages.get(above) ?? []), document]);
@@ -138,15 +142,16 @@ export class TerraformScope {
 
   #computed(node: Expression, folder: string, depth: number): Node {
     const { operation, place } = node;
-    if (operation === 'reference') return this.#reference(node.path, place, folder, depth);
+    if (operation === 'reference') return trace(node, this.#reference(node.path, place, folder, depth), []);
     const values = node.operands.map((operand) => this.resolve(operand, folder, depth + 1));
     // These return one of their operands, so the later ones do not affect the result.
     const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
     const deciding = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
-    return inheritDefaults(this.#apply(node, values), deciding);
+    return trace(node, inheritDefaults(this.#apply(node, values), deciding), values);
   }
 
   #apply({ operation, place }: Expression, values: readonly Node[]): Node {
+    if (operation === 'unknown') return unknown(place);
     const open = values.find((value) => value.kind === 'unresolved');
     if (operation === 'conditional') {
       const [condition, yes, no] = values;
@@ -275,7 +280,14 @@ export class TerraformScope {
       said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))
     )
       return first;
-    return { ...first, value: leaveOpen(candidates[0] ?? '', first.place, first.place) };
+    const open = leaveOpen(candidates[0] ?? '', first.place, first.place);
+    return {
+      ...first,
+      value: traceUnresolved(
+        open,
+        said.map((entry) => entry?.value),
+      ),
+    };
   }
 
   /** The argument of the one module call that uses this folder. */
@@ -286,10 +298,11 @@ export class TerraformScope {
     if (first === undefined) return undefined;
     if (calls.length === 1)
       return { ...first, value: this.resolve(first.value, folderOf(first.place.file), depth + 1) };
-    return {
-      ...first,
-      value: unresolved(`var.${name} can differ between ${calls.length} module calls`, first.place),
-    };
+    const open = unresolved(`var.${name} can differ between ${calls.length} module calls`, first.place);
+    const given = calls.flatMap((call) => at(call, name) ?? []);
+    const values = given.map((value) => this.resolve(value, folderOf(value.place.file), depth + 1));
+    const standard = at(this.#declared.get(`variable ${folder}${name}`)?.value, 'default');
+    return { ...first, value: traceUnresolved(open, given.length < calls.length ? [...values, standard] : values) };
   }
 
   #inFolder = (folder: string, block: string): readonly Node[] =>
@@ -306,9 +319,18 @@ export class TerraformScope {
   }
 
   #standing(node: Node, from: Place, place: Place): Node {
-    if (node.kind === 'scalar') return { ...node, place, from: node.from ?? from };
-    return node.kind === 'unresolved' ? { ...node, place } : node;
+    if (node.kind === 'scalar') return { ...node, place, from: node.from ?? from, sources: [node] };
+    return node.kind === 'unresolved' ? { ...node, place, sources: [node] } : node;
   }
+}
+
+/** Of a map or list, a known result depends only on the item that was picked. */
+function trace(expression: Expression, result: Node, operands: readonly Node[]): Node {
+  const own = { ...expression, operands: [] };
+  if (result.kind !== 'scalar') return traceUnresolved(result, [own, result, ...operands]);
+  const scalars = operands.filter(({ kind }) => kind === 'scalar');
+  const isCalculated = result.sources === undefined && scalars.length === operands.length && operands.length > 0;
+  return { ...result, sources: [own, ...(isCalculated ? [] : [result]), ...scalars] };
 }
 
 /** A body with the key and the value of one turn of `for_each` in it. */
@@ -361,7 +383,7 @@ const isVariables = (file: string): boolean =>
 const entryNamed = (files: readonly TextDocument[], name: string): SettingEntry | undefined =>
   files.flatMap(({ node }) => entriesOf(node)).findLast(({ key }) => key === name);
 
-const isLoaded = (file: string): boolean => /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
+export const isLoaded = (file: string): boolean => /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 
 const byPrecedence = (left: TextDocument, right: TextDocument): number => {
   const rank = ({ file }: TextDocument): string =>

@@ -39,23 +39,22 @@ export function terraformSections(
         const kind = kindOfResource(type);
         if (kind === undefined) return [];
         const turns = turnsOf(entry.value, scope, folder);
-        const sections = turns.flatMap(({ body: plain, key }): SettingsSection[] => {
+        const sections = turns.flatMap(({ body: plain, key, instances }): SettingsSection[] => {
           const body = scope.resolve(plain, folder);
           if (body.kind !== 'mapping') return [];
           const own = { ...body, entries: [...body.entries, ...namedPairs(body)] };
           const ids = [`${folder}${id}`, id];
           const name = key === undefined ? entry.key : `${entry.key}.${key}`;
           const indexed = key === undefined ? [] : ids.map((each) => `${each}[${key}`);
-          return [
-            sectionOf(kind, withoutLists(own), {
-              name,
-              ids: [...indexed, ...ids],
-              client: kind.id,
-              keyCase: 'snake',
-              links,
-              place: entry.place,
-            }),
-          ];
+          const section = sectionOf(kind, withoutLists(own), {
+            name,
+            ids: [...indexed, ...ids],
+            client: kind.id,
+            keyCase: 'snake',
+            links,
+            place: entry.place,
+          });
+          return [{ ...section, ...(instances && { instances }) }];
         });
         return disable(sections, scope.explainDisabled(owner, folder));
       },
@@ -70,10 +69,18 @@ const messagingWords =
 /** A quick test of whether a file is worth parsing for such calls. */
 export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
 
+interface UnreadModule {
+  readonly fault: Fault;
+  readonly call: Node;
+}
+
 /** Calls of modules that seem to declare messaging resources, and whose source is not among the files. */
-export const reportUnreadModules = (documents: readonly TextDocument[], scope: TerraformScope): readonly Fault[] =>
+export const reportUnreadModules = (
+  documents: readonly TextDocument[],
+  scope: TerraformScope,
+): readonly UnreadModule[] =>
   documents.flatMap(({ file, node }) =>
-    blocks(node, 'module').flatMap(({ key, value, place }): Fault[] => {
+    blocks(node, 'module').flatMap(({ key, value, place }): UnreadModule[] => {
       const source = textOf(at(value, 'source')) ?? '';
       const isKnown = modulesOf(node).some(
         ({ id, type }) => `${id}.`.startsWith(`module.${key}.`) && kindOfResource(type) !== undefined,
@@ -83,7 +90,8 @@ export const reportUnreadModules = (documents: readonly TextDocument[], scope: T
       if (scope.explainDisabled(value, folderOf(file)) !== undefined) return [];
       // The source is not printed, because a URL can contain a token.
       const message = `the source of the Terraform module "${key}" is not among the files. Set its values in a profile or with --set`;
-      return [{ place: `${file}:${place.line}`, position: place, message }];
+      const fault = { place: `${file}:${place.line}`, position: place, message };
+      return [{ fault, call: scope.resolve(value, folderOf(file)) }];
     }),
   );
 
@@ -94,7 +102,7 @@ function turnsOf(
   body: Node,
   scope: TerraformScope,
   folder: string,
-): readonly { readonly body: Node; readonly key?: string }[] {
+): readonly { readonly body: Node; readonly key?: string; readonly instances?: Node | undefined }[] {
   const each = at(body, 'for_each');
   const over = each && scope.resolve(each, folder);
   const items = over?.kind === 'list' ? over.items : [];
@@ -107,7 +115,9 @@ function turnsOf(
     entriesOf(body).filter(({ key }) => key !== 'for_each'),
     body.place,
   );
-  return turns.length === 0 ? [{ body }] : turns.map(({ key, value }) => ({ key, body: withEach(rest, key, value) }));
+  return turns.length === 0
+    ? [{ body, instances: over }]
+    : turns.map(({ key, value }) => ({ key, body: withEach(rest, key, value) }));
 }
 
 interface Block {

@@ -2,7 +2,7 @@
 // that file applies, so the assignment is reported and not used.
 import { chooseEnvironment, findEnvironment, isStageName } from '../environments.ts';
 import type { Line, SettingsSection } from '../section.ts';
-import { at, type Node, type Place, plain, textOf, type VariableDefault } from '../tree.ts';
+import { at, type Node, plain, scalar, textOf, type VariableDefault } from '../tree.ts';
 import { type Assignment, listAssignments, listWords, removeComments } from './assignments.ts';
 import { listDefaults } from './defaults.ts';
 import { findProject, variableKinds } from './kinds.ts';
@@ -95,12 +95,11 @@ function differs(
 }
 
 /** An invalid file may assign any environment variable or Terragrunt input that it names. */
-function findMention({ file, text, isInvalid }: Candidate, { kind, name }: VariableDefault): Place[] {
+function findMention({ file, text, isInvalid }: Candidate, { kind, name }: VariableDefault): Node[] {
   if (!isInvalid || !(kind === 'terraform' ? file.endsWith('.hcl') : /^[A-Z\d_]+$/.test(name))) return [];
-  const index = removeComments(text)
-    .split('\n')
-    .findIndex((line) => line.split(/[^\w-]/).includes(name));
-  return index < 0 ? [] : [{ file, line: index + 1 }];
+  const lines = removeComments(text).split('\n');
+  const index = lines.findIndex((line) => line.split(/[^\w-]/).includes(name));
+  return index < 0 ? [] : [scalar(lines[index] ?? '', { file, line: index + 1 })];
 }
 
 /** The files that mention each stem. Others are not parsed. */
@@ -139,7 +138,7 @@ export async function markOverrides(
   const stages = [
     ...new Set([...repository.contents.keys()].flatMap((file) => findPathStage(file, used[0]?.file ?? '') ?? [])),
   ];
-  const found = new Map<string, { readonly assignments: readonly Assignment[]; readonly mention: Place | undefined }>();
+  const found = new Map<string, { readonly assignments: readonly Assignment[]; readonly mention: Node | undefined }>();
   for (const [id, variable] of new Map(used.map((each) => [identify(each), each]))) {
     const files = listApplicable(candidates.get(findStem(variable.name)) ?? [], variable, stages, repository);
     found.set(id, {
@@ -152,8 +151,10 @@ export async function markOverrides(
   const mark = (line: Line): Line => {
     for (const variable of listDefaults(line.node)) {
       const { assignments = [], mention } = found.get(identify(variable)) ?? {};
-      const place = assignments.find((each) => differs(each, variable, assignments))?.place ?? mention;
-      if (place !== undefined) return { ...line, override: { name: variable.name, place } };
+      const others = assignments.filter((each) => differs(each, variable, assignments)).map(({ value }) => value);
+      const place = assignments.find(({ value }) => value === others[0])?.place ?? mention?.place;
+      if (place !== undefined)
+        return { ...line, override: { name: variable.name, place, values: mention ? [...others, mention] : others } };
     }
     return line;
   };

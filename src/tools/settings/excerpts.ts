@@ -1,0 +1,48 @@
+// Reduces the text behind a setting to hashes, which stay the same when lines move or comments change.
+import { createHash } from 'node:crypto';
+import type { Excerpt } from '../../model/inputs.ts';
+import type { SettingsFile } from './syntax.ts';
+import type { Node, Place } from './tree.ts';
+
+const hash = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('base64');
+
+export const hashFiles = (files: readonly SettingsFile[]): ReadonlyMap<string, string> =>
+  new Map(files.map(({ name, bytes }) => [name, hash(bytes)]));
+
+const quote = (text: string, { file, line }: Place): Excerpt => ({ file, line, digest: hash(text) });
+
+/** The text that a node contributes itself, and the nodes below it. */
+function split(node: Node): readonly [own: readonly Excerpt[], below: readonly Node[]] {
+  switch (node.kind) {
+    case 'scalar':
+      return node.sources ? [[], node.sources] : [[quote(String(node.value), node.from ?? node.place)], []];
+    case 'unresolved':
+      return node.sources ? [[], node.sources] : [[quote(node.variables.join(), node.place)], []];
+    case 'expression':
+      return [[quote([node.operation, ...node.path].join(), node.place)], node.operands];
+    case 'resource':
+      // An id starts with its directory or file.
+      return [[quote(node.id.replace(/.*[/#]/, ''), node.place)], []];
+    case 'list':
+      return [[], node.items];
+    default:
+      return [node.entries.map(({ key, place }) => quote(key, place)), node.entries.map(({ value }) => value)];
+  }
+}
+
+/** Many services can share one unread module or file. */
+const known = new WeakMap<Node, readonly Excerpt[]>();
+
+/** From the setting itself to the definitions that it refers to. */
+export function listExcerpts(root: Node): readonly Excerpt[] {
+  const seen = new Set<Node>();
+  const visit = (node: Node): readonly Excerpt[] => {
+    if (seen.has(node)) return [];
+    seen.add(node);
+    const [own, below] = split(node);
+    return [...own, ...below.flatMap(visit)];
+  };
+  const excerpts = known.get(root) ?? visit(root);
+  known.set(root, excerpts);
+  return excerpts;
+}

@@ -1,0 +1,58 @@
+// A file that the user names is deployed together with those that override it, so they are read too.
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
+import { isLoaded } from '../shapes/terraform-variables.ts';
+import { mostBytes } from '../tree.ts';
+import { noSettings } from './search.ts';
+
+/** A file that can override another one, and the environment in which it does. */
+export interface Neighbour {
+  readonly path: string;
+  readonly environment?: string;
+  /** The named file activates that environment itself, as Spring profiles do. */
+  readonly isDeclared?: boolean;
+}
+
+function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
+  if (/\.tf(?:\.json)?$/.test(named)) {
+    if (!/\.tfvars(?:\.json)?$/.test(name)) return undefined;
+    return isLoaded(name) ? {} : { environment: findStage(name) };
+  }
+  if (/AWS::|"Microsoft\./.test(text)) return /^samconfig\.|param[^.]*\.json$/i.test(name) ? {} : undefined;
+  const [own, other] = [findEnvironment(named), findEnvironment(name)];
+  if (own.name !== undefined || other.name === undefined || other.base !== own.base) return undefined;
+  const active = /profiles\W+(?:active|include)\b(.*)/.exec(text)?.[1] ?? '';
+  return { environment: other.name, isDeclared: active.split(/[^\w-]+/).includes(other.name) };
+}
+
+/** Links are left out, because they can lead out of the repository. */
+export function listNeighbours(path: string): readonly Neighbour[] {
+  try {
+    const status = lstatSync(path);
+    if (!status.isFile() || status.size > mostBytes) return [];
+    const text = readFileSync(path, 'utf8');
+    return readdirSync(dirname(path), { withFileTypes: true })
+      .filter((entry) => entry.isFile() && !noSettings.test(entry.name))
+      .flatMap(({ name }) => {
+        const neighbour = describeNeighbour(basename(path), text, name);
+        return neighbour === undefined ? [] : { ...neighbour, path: join(dirname(path), name) };
+      });
+  } catch {
+    // Reading the file itself reports why it cannot be read.
+    return [];
+  }
+}
+
+/** Those that apply in the requested environment, or else in production. */
+export function selectNeighbours(all: readonly Neighbour[], requested: readonly string[]): readonly string[] {
+  const { active } = chooseEnvironment(
+    all.flatMap(({ environment }) => environment ?? []),
+    requested,
+  );
+  return all
+    .filter(
+      ({ environment, isDeclared }) => environment === undefined || isDeclared === true || active.includes(environment),
+    )
+    .map(({ path }) => path);
+}
