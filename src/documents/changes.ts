@@ -25,6 +25,19 @@ const summary = v.object({
   protection: v.exactOptional(protection),
 });
 
+const unseenEdit = v.object({
+  kind: described(
+    v.picklist(['unread', 'hidden', 'removed-path']),
+    'unread: the setting cannot be read. hidden: the profile states its input. removed-path: the key from no longer has the path in file.',
+  ),
+  setting: text,
+  file: text,
+  line: v.exactOptional(described(count, 'Absent if the line was deleted.')),
+  input: v.exactOptional(text),
+  base: v.exactOptional(described(text, 'The configured value of a hidden setting in the baseline.')),
+  head: v.exactOptional(described(text, 'The same in the change.')),
+});
+
 export const profileChanges = v.array(
   v.object({
     profile: text,
@@ -36,6 +49,9 @@ export const profileChanges = v.array(
     findings: v.object({ came: changedFindings, went: changedFindings }),
     accepted: v.exactOptional(described(v.array(acceptance), 'The findings that the change accepts.')),
     inputs: changedInputs,
+    unseen: v.exactOptional(
+      described(v.array(unseenEdit), 'The edits to the configuration that the plans do not reflect.'),
+    ),
     pricesChanged: described(flag, 'Whether the two sides use price files with different contents.'),
     base: v.exactOptional(summary),
     head: v.exactOptional(summary),

@@ -5,10 +5,11 @@ import {
   hasShortWindow,
   inputDelays,
   listDelayInputs,
+  pinWindows,
   type Protection,
   type Risk,
 } from '../model/index.ts';
-import { isStated, type Profile, withValues } from '../model/inputs.ts';
+import { isStated, type Profile } from '../model/inputs.ts';
 import { inputChanges, swapped } from './input-changes.ts';
 
 /** From the lowest impact to the highest. */
@@ -66,9 +67,14 @@ export function holdParts(base: Protection, head: Protection): Protection | unde
 
 /** The inputs whose deletion shortens a delay of the baseline, unless the change states that delay in another way. */
 export function listDeletedDelays({ profile: base }: Protection, { profile: head }: Protection): readonly string[] {
+  // Without its setting, a service runs with the default. One that can no longer be read has its own rule.
+  const isDeleted = (path: string): boolean =>
+    isStated(base, path) &&
+    !isStated(head, path) &&
+    !(base.inputs.get(path)?.origin.kind === 'setting' && head.evidence);
   const deleted = inputDelays.flatMap((delay) => {
     const { id, input, alternatives = [] } = delay;
-    const gone = listDelayInputs(delay).filter((path) => isStated(base, path) && !isStated(head, path));
+    const gone = listDelayInputs(delay).filter(isDeleted);
     // A new timeout or retention says nothing against a delay that the baseline stated.
     const isRestated = [input, ...alternatives].some((path) => isStated(head, path) && !isStated(base, path));
     if (gone.length === 0 || isRestated) return [];
@@ -85,12 +91,7 @@ export function assessAsBaseline(base: Protection, stated: Protection, deleted: 
       ? assessDesignIn(swapped(stated.profile, base.profile, ['effect.harm']), stated.key)
       : stated;
   if (deleted.length === 0) return head;
-  // A window that the planner chose would grow with the delays.
-  const { read } = evaluateProfile(head.profile);
-  const windows = { 'inbox.window': read('window.configured'), 'inbox.shortWindow.length': read('narrowCheck.window') };
-  const pinned = Object.entries(windows).filter(([path, seconds]) => seconds > 0 && !isStated(head.profile, path));
-  const profile = withValues(head.profile, Object.fromEntries(pinned));
-  const restored = assessDesignIn(swapped(profile, base.profile, deleted), head.key);
+  const restored = assessDesignIn(swapped(pinWindows(head.profile), base.profile, deleted), head.key);
   // The default that replaces a timeout or a retention has risks of its own, which the restored value must not hide.
   return { ...restored, risks: keepLargest([...restored.risks, ...head.risks]) };
 }

@@ -1,10 +1,20 @@
-import { assessProtection, type Cause, isRegression, plan, type Plan, unprinted } from '../model/index.ts';
+import {
+  assessProtection,
+  type Cause,
+  type FixStep,
+  isRegression,
+  plan,
+  type Plan,
+  unprinted,
+} from '../model/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Budget } from './budget.ts';
 import type { FleetRowOptions } from './fleet.ts';
-import { type Candidate, listCandidates } from './fix-candidates.ts';
+import { listCandidates } from './fix-candidates.ts';
 import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
 import { holds } from './judge.ts';
 import { compareProtection } from './regressions.ts';
+import { type Candidate, listSettingReverts } from './setting-reverts.ts';
 
 /** What a profile is checked against. */
 interface Terms extends FleetRowOptions {
@@ -27,12 +37,27 @@ const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Term
     .map(({ expression }) => expression),
 ];
 
-/** Undefined if the candidate makes something else fail. */
+/** The rules that fail, and that the baseline does not report at the same level. */
+function listNewRules(result: GateResult, terms: Terms): readonly string[] {
+  const failures = listFailures(result, terms);
+  const old = terms.baseline.kind === 'plan' ? terms.baseline.findings : [];
+  return result.plan.findings
+    .filter(
+      ({ rule, level }) => failures.includes(rule) && !old.some((each) => each.rule === rule && each.level === level),
+    )
+    .map(({ rule }) => rule);
+}
+
+/** Undefined if the candidate makes something else fail. Undoing an edit may bring back a failure of the baseline. */
 function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
   const planned = plan(candidate.apply(from.plan.profile), unprinted);
   const result = judgeGate(planned, terms.budgets, terms.baseline);
   const [before, after] = [listFailures(from, terms), listFailures(result, terms)];
-  if (after.some((id) => !before.includes(id))) return undefined;
+  const isRevert = candidate.steps.every(({ kind }) => kind !== 'set');
+  const fresh = listNewRules(result, terms);
+  const isOld = (id: string): boolean =>
+    isRevert && !fresh.includes(id) && result.plan.findings.some(({ rule }) => rule === id);
+  if (after.some((id) => !before.includes(id) && !isOld(id))) return undefined;
   const rules = from.plan.findings
     .filter(({ rule, level }) => level !== 'info' && !after.includes(rule))
     .filter(({ rule, level }) => !result.plan.findings.some((each) => each.rule === rule && each.level === level))
@@ -43,18 +68,30 @@ function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Tri
 /** The first candidate that removes a failure which the baseline does not have. */
 function findFix(from: GateResult, terms: Terms): Trial | undefined {
   const base = terms.baseline.kind === 'plan' ? terms.baseline : undefined;
-  const failures = listFailures(from, terms);
-  const open = from.plan.findings.filter(
-    ({ rule, level }) =>
-      failures.includes(rule) && !base?.findings.some((each) => each.rule === rule && each.level === level),
-  );
+  const open = listNewRules(from, terms);
   if (open.length === 0) return undefined;
   // A saved plan without a protection has inputs that this version cannot plan.
   for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
     const trial = tryCandidate(candidate, from, terms);
-    if (open.some(({ rule }) => trial?.rules.includes(rule))) return trial;
+    if (open.some((rule) => trial?.rules.includes(rule))) return trial;
   }
   return undefined;
+}
+
+/** Each one costs a plan. */
+const mostUndos = 3;
+
+/** A fix elsewhere does not say which edit of the configuration made it necessary. */
+function findUndo({ candidate, rules }: Trial, from: GateResult, base: Profile, terms: Terms): readonly FixStep[] {
+  if (candidate.steps.some(({ kind, text }) => kind !== 'set' && text !== undefined)) return [];
+  const { singles, all } = listSettingReverts(base, from.plan.profile);
+  const failures = listNewRules(from, terms).filter((rule) => rules.includes(rule));
+  const works = (revert: Candidate): boolean => {
+    const trial = revert.steps.length === 0 ? undefined : tryCandidate(revert, from, terms);
+    return failures.every((id) => trial?.rules.includes(id));
+  };
+  const steps = [...singles.slice(0, mostUndos), all].find(works)?.steps ?? [];
+  return steps.every(({ place }) => candidate.steps.some((step) => place && step.place === place)) ? [] : steps;
 }
 
 /**
@@ -77,6 +114,7 @@ export function findCauses(stated: Plan, judged: GateResult, terms: Terms): read
   return trials.map((trial) => ({
     rules: trial.rules,
     fix: trial.candidate.steps,
+    alternative: base ? findUndo(trial, judged, base.profile, terms) : [],
     notes:
       base && trial === regressed
         ? compareProtection(base, assessProtection(stated)).notes.map((note) => terms.fill(note, stated))

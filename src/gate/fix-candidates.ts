@@ -1,28 +1,33 @@
-import { type FixStep, type InputChange, type Plan, restate, toValues } from '../model/index.ts';
-import type { Profile } from '../model/inputs.ts';
+import { type Correction, type FixStep, type InputChange, type Plan, restate, toValues } from '../model/index.ts';
+import { inputAt, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
-import { findLeadingEdit, inputChanges, swapped } from './input-changes.ts';
-
-/** Edits that may remove a failure. */
-export interface Candidate {
-  readonly steps: readonly FixStep[];
-  readonly apply: (profile: Profile) => Profile;
-}
+import { printQuantity } from '../units/index.ts';
+import { findLeadingEdit, inputChanges, isConfigured, swapped } from './input-changes.ts';
+import { findSettingEdit, printPlace } from './setting-edits.ts';
+import { type Candidate, listSettingReverts, type Reverts } from './setting-reverts.ts';
 
 /** Each one costs a plan. */
 const mostSingleReverts = 6;
 
-/** The first fix of each finding. */
-function listProposals({ findings, profile }: Plan): readonly Candidate[] {
+/** The first fix of each finding. The value of a setting belongs in its file, at the line that was edited if there is one. */
+function listProposals({ findings, profile }: Plan, base: Profile | undefined): readonly Candidate[] {
+  const describe = ({ input: path, value, text }: Correction): Pick<FixStep, 'text' | 'place'> => {
+    const input = profile.inputs.get(path);
+    const edit = input?.origin.kind === 'setting' ? findSettingEdit(base ?? profile, profile, path) : undefined;
+    if (edit === undefined) return {};
+    const declaration = inputAt(path);
+    const place = printPlace(edit);
+    const setting = `${edit.setting} (${place})`;
+    return typeof value === 'number' && declaration?.kind === 'quantity'
+      ? { place, text: `set ${setting} to ${printQuantity(value, declaration.unit)}` }
+      : { place, text: `${text} by changing ${setting}` };
+  };
   return findings.flatMap(({ fix }) =>
     (fix?.options ?? []).slice(0, 1).map((option) => ({
-      steps: option.map(({ input: path, value, text }): FixStep => ({
-        kind: 'set',
-        path,
-        key: nameKey(path, profile),
-        value,
-        ...(profile.inputs.get(path)?.origin.kind === 'setting' && { text }),
-      })),
+      steps: option.map((correction): FixStep => {
+        const { input: path, value } = correction;
+        return { kind: 'set', path, key: nameKey(path, profile), value, ...describe(correction) };
+      }),
       apply: (current) => restate(current, toValues(option)),
     })),
   );
@@ -31,14 +36,6 @@ function listProposals({ findings, profile }: Plan): readonly Candidate[] {
 function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
   const before = base.inputs.get(path);
   const origin = head.inputs.get(path)?.origin;
-  // The old value in the profile would only hide the edit of the configuration.
-  if (origin?.kind === 'setting' && before?.origin.kind === 'setting')
-    return {
-      kind: 'restore',
-      path,
-      key: nameKey(path, base),
-      text: `undo the change to ${origin.setting} (${origin.file}:${origin.line})`,
-    };
   const isAdded = origin?.kind === 'file' && before?.origin.kind !== 'file' && before?.origin.kind !== 'preset';
   // One spelling of a design can say more than its value, such as how its table is cleaned.
   const isWord = typeof before?.value === 'string';
@@ -52,31 +49,43 @@ function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
       };
 }
 
-/** Each edit undone alone, and then all of them. Accepted findings and budgets stay as they are. */
-function listReverts(base: Profile, head: Profile): readonly Candidate[] {
-  const changes = inputChanges(base, head).filter(({ path }) => path !== 'accept' && path !== 'budgets');
+/** The edits of the profile, each as a candidate, and all of them as one. Accepted findings and budgets stay as they are. */
+function listProfileReverts(base: Profile, head: Profile): Reverts {
+  const changes = inputChanges(base, head).filter(
+    (change) => change.path !== 'accept' && change.path !== 'budgets' && !isConfigured(change),
+  );
   const written = changes.filter(({ isEdit }) => isEdit);
   const edits = written.filter((edit) => findLeadingEdit(edit, written) === undefined);
   const implied = changes.filter(({ isEdit }) => !isEdit);
   const revert = (undone: readonly InputChange[]): Candidate => {
     // A choice, such as a system, brings its own defaults.
     const hasChoice = undone.some((edit) => typeof (edit.head ?? edit.base)?.value === 'string');
-    const steps = undone.map((edit) => undo(edit, base, head));
     const led = written.filter((edit) => findLeadingEdit(edit, undone) !== undefined);
     const paths = [...undone, ...led, ...(hasChoice || undone === edits ? implied : [])].map(({ path }) => path);
-    return {
-      // One setting can give several inputs.
-      steps: [...new Map(steps.map((step) => [step.text ?? step.path, step])).values()],
-      apply: (current) => swapped(current, base, paths),
-    };
+    return { steps: undone.map((edit) => undo(edit, base, head)), apply: (current) => swapped(current, base, paths) };
   };
-  const singles = edits.length > 1 && edits.length <= mostSingleReverts ? edits.map((edit) => revert([edit])) : [];
-  return edits.length === 0 ? [] : [...singles, revert(edits)];
+  return { singles: edits.map((edit) => revert([edit])), all: revert(edits) };
+}
+
+/** Each edit undone alone, then all those of the configuration or of the profile, and then both. */
+function listReverts(base: Profile, head: Profile): readonly Candidate[] {
+  const [settings, profile] = [listSettingReverts(base, head), listProfileReverts(base, head)];
+  const singles = [...settings.singles, ...profile.singles];
+  const both: Candidate = {
+    steps: [...settings.all.steps, ...profile.all.steps],
+    apply: (current) => profile.all.apply(settings.all.apply(current)),
+  };
+  const isMixed = settings.all.steps.length > 0 && profile.all.steps.length > 0;
+  return [
+    ...(singles.length > 1 && singles.length <= mostSingleReverts ? singles : []),
+    ...(isMixed ? [settings.all, profile.all] : []),
+    ...(both.steps.length > 0 ? [both] : []),
+  ];
 }
 
 /** The least work first: a new number, then what the service already runs, then another design or store. */
 export function listCandidates(plan: Plan, base: Profile | undefined): readonly Candidate[] {
-  const proposals = listProposals(plan);
+  const proposals = listProposals(plan, base);
   const numeric = proposals.filter(({ steps }) => steps.every(({ value }) => typeof value === 'number'));
   return [...new Set([...numeric, ...(base ? listReverts(base, plan.profile) : []), ...proposals])];
 }

@@ -8,6 +8,7 @@ export { judgeWithFixes } from './budget-fix.ts';
 export { judgeSnapshot } from './judge-change.ts';
 export { type Counterpart, judgeGate } from './judge-gate.ts';
 export { pairRenames, type UnpairedProfile } from './renames.ts';
+export { listUnselectedEdits } from './setting-edits.ts';
 export { findCauses } from './causes.ts';
 export { compareBudgets } from './budget-changes.ts';
 export { affectsPlan, compareVersions, type ProfileVersion } from './profile-change.ts';

@@ -3,6 +3,7 @@ import {
   applies,
   drainInput,
   growTo,
+  isBookkeeping,
   type NamedSystem,
   type Profile,
   type ResolvedInput,
@@ -44,7 +45,8 @@ const isSame = (one: ResolvedInput | undefined, other: ResolvedInput | undefined
 function isWritten(input: ResolvedInput | undefined): boolean {
   if (input === undefined) return false;
   const { origin } = input;
-  return origin.kind === 'setting' ? origin.isDefault !== true : origin.kind !== 'default' && origin.kind !== 'system';
+  if (origin.kind === 'setting') return origin.isDefault !== true && !isBookkeeping(input.path);
+  return origin.kind !== 'default' && origin.kind !== 'system';
 }
 
 /** The profile with the values at these paths taken from another one; a value that the other lacks is taken away. */
@@ -67,11 +69,16 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
   const { pricing: own, ...rest } = profile;
   const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
   const { library } = paths.includes('library') ? from : profile;
-  return { ...rest, inputs, systems, library, ...(pricing && { pricing }) };
+  const { evidence } = paths.includes('practices.unread') ? from : profile;
+  return { ...rest, inputs, systems, library, evidence, ...(pricing && { pricing }) };
 }
 
 export const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
+
+/** Whether the change is one of the configuration files, and not of what the user states. */
+export const isConfigured = (change: InputChange): boolean =>
+  !isByAuthor(change) && [change.base, change.head].some((input) => input?.origin.kind === 'setting');
 
 /** The edit that brought this one about: `window` also sets the short window, and a design or system overrides a preset. */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {

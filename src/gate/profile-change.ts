@@ -7,8 +7,10 @@ import {
   summarizeProtection,
 } from '../model/index.ts';
 import { findingChanges } from './diff.ts';
-import { inputChanges } from './input-changes.ts';
+import type { Profile } from '../model/inputs.ts';
+import { inputChanges, isConfigured } from './input-changes.ts';
 import { listNewlyAccepted } from './judge-change.ts';
+import { findSettingEdit, listUnseenEdits } from './setting-edits.ts';
 
 /** A plan, or only the findings of a service whose settings are checked without a throughput. */
 export type ProfileVersion =
@@ -29,12 +31,14 @@ export function compareVersions(
   const { came, went } = findingChanges(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
   const sides = [before, after].filter((side) => side !== undefined);
+  const unseen = before && after ? listUnseenEdits(before.profile, after.profile) : [];
   const change: ProfileChange = {
     profile,
     status: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
     findings: { came, went },
     accepted: listNewlyAccepted(before?.profile, head?.accepted),
-    inputs: before === undefined || after === undefined ? [] : inputChanges(before.profile, after.profile),
+    inputs: before && after ? locateChanges(before.profile, after.profile) : [],
+    ...(unseen.length > 0 && { unseen }),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
     ...(before && { base: summarizeDesign(before, chooseComparedMetric(before, sides)) }),
     ...(after && { head: summarizeDesign(after, chooseComparedMetric(after, sides)) }),
@@ -42,6 +46,12 @@ export function compareVersions(
   };
   return change.inputs.length > 0 || affectsPlan(change) ? change : undefined;
 }
+
+const locateChanges = (base: Profile, head: Profile): readonly InputChange[] =>
+  inputChanges(base, head).map((change) => {
+    const edit = isConfigured(change) ? findSettingEdit(base, head, change.path) : undefined;
+    return { ...change, ...(edit && { edit }) };
+  });
 
 const sortEntries = (input: InputChange['base']): string =>
   JSON.stringify(
@@ -56,8 +66,9 @@ const isPlanInput = ({ path, base, head }: InputChange): boolean =>
   path === 'accept' ? sortEntries(base) !== sortEntries(head) : path !== 'budgets';
 
 /** Whether anything but the budgets of a profile changed. */
-export const affectsPlan = ({ status, renamedFrom, findings, inputs, base, head }: ProfileChange): boolean =>
+export const affectsPlan = ({ status, renamedFrom, findings, inputs, unseen, base, head }: ProfileChange): boolean =>
   status !== 'changed' ||
+  unseen !== undefined ||
   renamedFrom !== undefined ||
   findings.came.length + findings.went.length > 0 ||
   inputs.some(isPlanInput) ||

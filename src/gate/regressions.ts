@@ -10,11 +10,15 @@ import {
   type Finding,
   type Protection,
   type Risk,
+  sanitize,
+  summarizeRule,
   type UncoveredDelay,
 } from '../model/index.ts';
+import { constants, isStated, joinWords } from '../model/inputs.ts';
 import { printEstimate } from '../units/index.ts';
 import { assessAsBaseline, holdParts, listDeletedDelays, listWaivers } from './baseline-terms.ts';
 import { inputChanges, swapped } from './input-changes.ts';
+import { listLostSettings } from './lost-settings.ts';
 
 /** Measured rates drift, which must not fail every change that updates them. */
 const tolerance = 1.1;
@@ -96,7 +100,10 @@ function findRegressions(
   const risks = [
     ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, earlier))),
     ...widened,
+    ...compareRetention(base, head),
+    ...compareHidden(base, stated),
   ];
+  const unread = describeUnread(base, stated);
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
@@ -114,8 +121,48 @@ function findRegressions(
     ...(!isWeaker && risks.length > 0
       ? report('baseline.messages-at-risk', 'More messages are at risk', risks, widened.length > 0)
       : []),
+    ...(unread.length > 0 ? report('baseline.setting-not-read', 'The change cannot be checked', unread, false) : []),
   ];
 }
+
+const mostNamed = 3;
+
+function listSome(all: readonly string[]): string {
+  const names = [...new Set(all)].map(sanitize);
+  return joinWords(
+    names.length > mostNamed ? [...names.slice(0, mostNamed), `${names.length - mostNamed} more`] : names,
+  );
+}
+
+function describeUnread(
+  base: Protection,
+  { profile, keptFor = Infinity, unreadDelays }: Protection,
+): readonly string[] {
+  const lost = listLostSettings(base.profile, profile).map(({ name }) => name);
+  if (lost.length > 0) return [`${listSome(lost)} could be read in the baseline, but no longer can`];
+  // A window that the planner chose follows the delays that it can see.
+  const isShortened = keptFor < (base.keptFor ?? 0) && isStated(profile, 'inbox.window');
+  return isShortened && unreadDelays.length > 0
+    ? [`keys are now kept for only ${printTime(keptFor)}, and ${listSome(unreadDelays)} may allow a later duplicate`]
+    : [];
+}
+
+/** Without a stated outage, a retention of a day is taken to outlast one. */
+function compareRetention(
+  { survivedOutage: before = 0 }: Protection,
+  { survivedOutage: after = Infinity }: Protection,
+): readonly string[] {
+  return after < constants.oneDay.value && tolerance * after < before
+    ? [`messages expire if the consumers are down for more than ${printTime(after)}`]
+    : [];
+}
+
+/** A problem of the deployed service counts although a stated value hides it, unless the baseline had it too. */
+const compareHidden = (base: Protection, { hiddenRules }: Protection): readonly string[] =>
+  hiddenRules
+    .filter((rule) => !base.rules.includes(rule) && !base.hiddenRules.includes(rule))
+    .slice(0, 1)
+    .map((rule) => `with the configured values, which the profile overrides, ${summarizeRule(rule)}`);
 
 /** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {
@@ -125,7 +172,8 @@ function scaleToTraffic(base: Protection, head: Protection): readonly Protection
   return paths.length === 0 ? [] : [assessDesignIn(swapped(base.profile, head.profile, paths), base.key)];
 }
 
-function compareRisk({ id, text, messages, unit }: Risk, earlier: readonly Protection[]): readonly string[] {
+function compareRisk({ id, text, messages, unit, partOf }: Risk, earlier: readonly Protection[]): readonly string[] {
+  if (earlier.some(({ risks }) => risks.some((risk) => partOf?.includes(risk.id)))) return [];
   const print = (value: number): string => printEstimate(value, unit);
   const known = earlier.flatMap(({ risks }) => risks.filter((risk) => risk.id === id));
   const [before] = known;

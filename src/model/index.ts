@@ -137,6 +137,7 @@ export {
   isRegression,
   ruleCatalogue,
   type RuleDescription,
+  summarizeRule,
 } from './rules/catalogue.ts';
 export { spellDesign } from './recommend/stated-parts.ts';
 export { rules, settingsRules } from './rules/index.ts';
@@ -186,7 +187,8 @@ export {
   type TableSpec,
 } from './tables/table.ts';
 export type { Correction, Cure } from './results/cure.ts';
-export { describeUnread, type UnreadConsequence, unreadRule } from './rules/unread-settings.ts';
+export { pinWindows } from './evaluation/pinned-windows.ts';
+export { describeUnread, sanitize, type UnreadConsequence, unreadRule } from './rules/unread-settings.ts';
 export { isUncleaned, keepsKeysForever } from './tables/uncleaned.ts';
 export { findDeclaredTable, findPayload } from './schema/declared-table.ts';
 export { needsConsumer } from './recommend/producer.ts';

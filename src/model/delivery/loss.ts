@@ -30,11 +30,14 @@ export function findFirstRetry(profile: Profile): number {
   return timeout + delay;
 }
 
-/** Whether the broker deletes a message before it can deliver it again. A dead-letter exchange receives it instead. */
+/** Whether a dead-letter exchange receives a message that expires. */
+export const deadLettersExpired = (profile: Profile): boolean =>
+  hasTrait(profile, 'source', 'amqp-queues') && flag(profile, 'source.deadLetters') === true;
+
+/** Whether the broker deletes a message before it can deliver it again. */
 export function expiresBeforeRetry(profile: Profile): boolean {
   const retry = choice(profile, 'source.kind') === 'queue' && !acknowledgesFirst(profile) ? findFirstRetry(profile) : 0;
-  const isKept = hasTrait(profile, 'source', 'amqp-queues') && flag(profile, 'source.deadLetters') === true;
-  return retry > 0 && retry >= (quantity(profile, 'source.retention') ?? Infinity) && !isKept;
+  return retry > 0 && retry >= (quantity(profile, 'source.retention') ?? Infinity) && !deadLettersExpired(profile);
 }
 
 /** Whether a message is gone after one failed delivery. */

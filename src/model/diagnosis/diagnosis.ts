@@ -51,12 +51,12 @@ const rate = (finding: Finding, context: RuleContext): readonly number[] =>
       ];
 
 /** Every finding, the worst first: by level, then stated before assumed, then by duplicates, then wrong data before housekeeping. */
-export function diagnose(context: RuleContext): readonly Finding[] {
+export function diagnose(context: RuleContext, others: readonly Finding[] = []): readonly Finding[] {
   const found = rules.flatMap((rule) => {
     const judged = judgeRule(rule, context);
     return judged === undefined ? [] : complete(judged, rule, context);
   });
-  return [...found, ...reportRequirements(context, found)]
+  return [...others, ...found, ...reportRequirements(context, found)]
     .map((finding) => ({ finding, rating: rate(finding, context) }))
     .toSorted((one, other) => other.rating.map((part, at) => part - (one.rating[at] ?? 0)).find(Boolean) ?? 0)
     .map(({ finding }) => finding);

@@ -9,6 +9,7 @@ import { allDesigns, allTables, hasShortWindow } from '../designs/index.ts';
 import { acceptFindings } from '../diagnosis/acceptance.ts';
 import { correctPlan } from '../diagnosis/corrected.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
+import { reportHidden } from '../diagnosis/hidden.ts';
 import { listUnusedInputs } from '../diagnosis/unused.ts';
 import { missingInputs, openCauses } from '../evaluation/causes.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
@@ -117,7 +118,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     unused,
     choice: () => choice,
   };
-  const diagnosis = diagnose(ruleContext);
+  const diagnosis = diagnose(ruleContext, reportHidden(ruleContext));
   const outcome = acceptFindings(profile, diagnosis);
   const { findings, accepted } = outcome;
   const verdict = reachVerdict(ruleContext, outcome);

@@ -1,18 +1,22 @@
+import { deadLettersExpired } from '../delivery/loss.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
+import { listHiddenProblems } from '../diagnosis/hidden.ts';
 import { findAssumedResend, findKeyLimit } from '../evaluation/assumed-resend.ts';
 import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { isStated, isUnknown, isUnlimited, type Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf, weaknessOf } from '../recommend/guarantee.ts';
 import type { Guarantee, Plan } from '../results/plan.ts';
 import type { Protection, ProtectionSummary } from '../results/protection.ts';
 import type { Verdict } from '../results/verdict.ts';
+import { hiddenRule } from '../rules/catalogue.ts';
 import { createRuleContext } from '../rules/rule.ts';
+import { listUnreadDelays, nameUnread } from '../rules/unread-settings.ts';
 import { listUncovered } from '../verdict/delays.ts';
 import { reachVerdict } from '../verdict/verdict.ts';
 import { listRisks } from './risks.ts';
@@ -46,6 +50,12 @@ export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'v
     risks: listRisks(context, design, requirements),
     uncovered: late.length > 0 ? late : [findAssumedResend(context, design) ?? []].flat(),
     keptFor: findKeyLimit(context, design)?.seconds,
+    survivedOutage: findSurvivedOutage(context),
+    unreadDelays: listUnreadDelays(context, design).map(nameUnread),
+    rules: requirements.flatMap(({ rule }) => rule ?? []),
+    hiddenRules: requirements.some(({ rule, accepted }) => rule === hiddenRule.id && accepted !== true)
+      ? listHiddenProblems(profile, { ...context.choice(), selected: designOf({ key }) }).map(({ rule }) => rule)
+      : [],
   };
   assessed.set(verdict, protection);
   return protection;
@@ -57,6 +67,12 @@ export function assessDesignIn(profile: Profile, key: string): Protection {
   const choice = { ...chooseDesigns(contextOf(profile, read)), selected: designOf({ key }) };
   const context = createRuleContext(profile, read, () => choice);
   return assessProtection({ profile, verdict: reachVerdict(context, { findings: diagnose(context) }) });
+}
+
+function findSurvivedOutage({ profile, value }: DesignContext): number | undefined {
+  if (isStated(profile, 'horizons.outage')) return undefined;
+  if (isUnknown(profile, 'source.retention') && !isUnlimited(profile, 'source.retention')) return undefined;
+  return deadLettersExpired(profile) ? Infinity : (value('retention.longestOutage') ?? Infinity);
 }
 
 /** A design removes no duplicates if it cannot run on these systems, or needs another effect than the stated one. */

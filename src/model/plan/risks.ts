@@ -35,9 +35,10 @@ export function listRisks(
   requirements: readonly Requirement[],
 ): readonly Risk[] {
   if (!isHarmful(context.profile)) return [];
-  const measure = ({ id, text, count, isIncident }: RiskDeclaration, isOfGuarantee: boolean): Risk => {
+  const measure = ({ id, text, count, isIncident, partOf }: RiskDeclaration, isOfGuarantee: boolean): Risk => {
     const messages = (count && context.value(count)) ?? 0;
-    return { id, text, ...(messages > 0 && { messages }), unit: isIncident ? 'msg' : 'msg/day', isOfGuarantee };
+    const unit = isIncident ? 'msg' : 'msg/day';
+    return { id, text, ...(messages > 0 && { messages }), unit, isOfGuarantee, ...(partOf && { partOf }) };
   };
   const ofDesign = listDesignRisks(context, design)
     .filter(({ count = '' }) => !isKnownZero(context, count))

@@ -188,12 +188,16 @@ export interface FixStep {
   readonly value?: ResolvedInput['value'];
   /** The instruction, if the value comes from a native setting. */
   readonly text?: string;
+  /** The line of that setting, if it is a single one. */
+  readonly place?: string;
 }
 
 /** The findings that one fix removes. */
 export interface Cause {
   readonly rules: readonly string[];
   readonly fix: readonly FixStep[];
+  /** The edits of configuration files to undo instead, if the fix changes something else. */
+  readonly alternative: readonly FixStep[];
   /** What the comparison took from the baseline instead of the profile. */
   readonly notes: readonly string[];
 }
@@ -212,6 +216,8 @@ export interface Fleet {
   readonly budgetChanges?: readonly BudgetChange[];
   /** Present with a baseline: whether the change affects any plan or budget. */
   readonly differs?: boolean;
+  /** The edited files of environments that no profile selects. */
+  readonly unselected?: readonly string[];
 }
 
 /** The result of `diff` for two directories. */

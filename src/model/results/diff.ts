@@ -55,6 +55,24 @@ export interface InputChange {
   readonly head?: ResolvedInput;
   /** False if it only follows from another change, as the defaults of a system do. */
   readonly isEdit: boolean;
+  /** Present in the changes of a profile, if the value comes from configuration files. */
+  readonly edit?: SettingEdit;
+}
+
+/** Where a setting was edited, which can be in a file of variables. A deleted line has no number. */
+export interface SettingEdit {
+  readonly setting: string;
+  readonly file: string;
+  readonly line?: number;
+}
+
+/** An edit that the plans do not reflect. For a path that `from` no longer has, `file` is that path. */
+export interface UnseenEdit extends SettingEdit {
+  readonly kind: 'unread' | 'hidden' | 'removed-path';
+  /** For a hidden setting: the input that the profile states, and the configured value on each side. */
+  readonly input?: string;
+  readonly base?: string;
+  readonly head?: string;
 }
 
 export interface FigureChange {
@@ -115,6 +133,8 @@ export interface ProfileChange {
   readonly accepted: readonly SnapshotAcceptance[];
   /** Empty unless both sides exist. */
   readonly inputs: readonly InputChange[];
+  /** Absent if there are none. */
+  readonly unseen?: readonly UnseenEdit[];
   /** Whether the two sides use price files with different contents. */
   readonly pricesChanged: boolean;
   readonly base?: DesignSummary;

@@ -15,6 +15,8 @@ export interface Risk {
   readonly isOfGuarantee: boolean;
   /** The rule that reports it, if it is a failure that breaks the guarantee. */
   readonly failure?: string;
+  /** The ids of the risks that include it. */
+  readonly partOf?: readonly string[];
 }
 
 /** A cause of duplicates that can arrive after the window. Both durations are in seconds. */
@@ -43,6 +45,14 @@ export interface Protection {
   readonly uncovered: readonly UncoveredDelay[];
   /** How long the design keeps a key, in seconds, if it has keys. */
   readonly keptFor?: number | undefined;
+  /** The longest outage that loses no message, in seconds. Absent if it is unknown, or if a rule judges a stated outage. */
+  readonly survivedOutage?: number | undefined;
+  /** The unread settings that can lengthen a delay, each with its place. */
+  readonly unreadDelays: readonly string[];
+  /** The rules that fail or warn. */
+  readonly rules: readonly string[];
+  /** The rules that would do so too, if stated values did not hide those of the configuration. */
+  readonly hiddenRules: readonly string[];
 }
 
 /** What reports show of a `Protection`. */

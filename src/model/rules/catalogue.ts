@@ -1,5 +1,6 @@
 import type { RuleId } from '../../generated/ids.ts';
 import type { Profile } from '../inputs/profile.ts';
+import { lowerFirst } from '../inputs/template.ts';
 import type { Finding } from '../results/finding.ts';
 import { rules } from './index.ts';
 import { hasNoImpact } from './no-impact.ts';
@@ -28,6 +29,12 @@ const regressionRules = [
     when: 'Messages can be lost or applied twice in a new way, or a known risk grows by more than 10% at the same traffic.',
     why: 'The change exposes messages that the baseline protected.',
   },
+  {
+    id: 'baseline.setting-not-read',
+    level: 'failure',
+    when: 'A setting that was read in the baseline cannot be read, or the window is shortened while a delay is not read.',
+    why: 'The check cannot tell whether the change is safe, and would pass later edits to that setting.',
+  },
 ] as const satisfies readonly RuleDescription[];
 
 /** These compare two plans, so `gate` judges them. */
@@ -55,10 +62,19 @@ export const requirementRule = {
   why: 'The guarantee of a design holds only if its requirements do.',
 } as const satisfies RuleDescription;
 
+/** It diagnoses the profile a second time, so `plan` judges it after the others. */
+export const hiddenRule = {
+  id: 'settings.hidden',
+  level: 'warning',
+  when: 'A stated value overrides a setting in the configuration files, and with that setting the plan would fail or put messages at risk.',
+  why: 'The plan uses the stated value, but the files are what is deployed.',
+} as const satisfies RuleDescription;
+
 /** Every rule that a finding can name and a profile can accept. */
 export const ruleCatalogue: readonly RuleDescription[] = [
   ...rules.map(({ id, level, when, why }) => ({ id, level, when, ...(why !== undefined && { why }) })),
   requirementRule,
+  hiddenRule,
   ...baselineRules,
 ];
 
@@ -77,6 +93,10 @@ const risks: ReadonlyMap<string, RiskDeclaration | undefined> = new Map(
 export const findRisk = (rule: string): RiskDeclaration | undefined => risks.get(rule);
 
 const byId: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, rule]));
+
+/** What a rule reports, as a clause without numbers. */
+export const summarizeRule = (id: string): string =>
+  findRisk(id)?.text ?? lowerFirst(ruleCatalogue.find((rule) => rule.id === id)?.when.replace(/\.(?: .*)?$/, '') ?? id);
 
 /** Whether a finding is a note about a setting that would do harm in another plan. */
 export function isHarmlessNote({ rule: id, level }: Pick<Finding, 'rule' | 'level'>, profile: Profile): boolean {

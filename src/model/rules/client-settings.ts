@@ -114,6 +114,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'A failed stream batch is retried until its records expire.',
     why: 'One poison record blocks the shard and repeats its whole batch for a day or more.',
+    risk: 'no-delivery-limit',
     applies: ({ profile }) => retriesUntilExpiry(profile),
     message:
       '{subject consumer.poisonBatch} does not limit retries, so a failing batch is reprocessed until its records expire.',

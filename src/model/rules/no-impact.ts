@@ -4,7 +4,9 @@ import type { RiskId } from './risks.ts';
 
 /** These have a risk, but can also stop or overload the service, which no impact excuses. */
 const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
+  'broker.redelivers-forever',
   'claim.shorter-than-work',
+  'consumer.poison-batch-repeats',
   'inbox.key-without-handler',
   'outbox.slot-lost',
   'producer.acks-with-idempotence',
@@ -14,7 +16,6 @@ const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
 
 /** These have no risk, because the gate compares their windows and delays instead. They too only repeat or lose messages. */
 const repeatsOrLoses: ReadonlySet<RuleId> = new Set<RuleId>([
-  'broker.dead-letters-at-most-once',
   'broker.exactly-once-short-deadline',
   'consumer.errors-repeat-work',
   'consumer.shutdown-below-work',

@@ -21,7 +21,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: "A standard dead-letter queue's retention is no longer than that of its source queue.",
     why: 'Messages keep their original enqueue time, so they can expire before anyone inspects them.',
-    risk: 'no-dead-letters',
+    risk: 'dead-letters-lost',
     check: ({ profile }) => {
       const kept = quantity(profile, 'source.deadLetterRetention');
       const source = quantity(profile, 'source.retention');
@@ -32,7 +32,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
         inputs: ['source.deadLetterRetention', 'source.retention'],
         advice:
           source < longestSqsRetention
-            ? 'Give the dead-letter queue a longer retention than the source queue (at most 14 days).'
+            ? 'Give the dead-letter queue a longer retention than the source queue, but no longer than the dedup window or 14 days.'
             : 'Shorten the retention of the source queue to less than {source.deadLetterRetention}. A dead-letter queue cannot retain messages for more than 14 days.',
       };
     },
@@ -103,12 +103,14 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'There is no delivery limit for failing messages.',
     why: 'A poison message repeats its side effects on every delivery and uses up consumer capacity.',
+    risk: 'no-delivery-limit',
     check: ({ profile }) =>
       flag(profile, 'source.redeliversForever') === true
         ? {
             message: `${subjectOf(profile, 'source.redeliversForever')} ${isLeftOut(profile, 'source.redeliversForever') ? 'is not set, so there is' : 'sets'} no delivery limit. A failing message is redelivered until its retention ends.`,
             inputs: ['source.redeliversForever'],
-            advice: 'Set a delivery limit and a dead-letter destination.',
+            advice:
+              'Set a delivery limit and a dead-letter destination. The dedup window must cover a redrive from there.',
           }
         : undefined,
   },
@@ -154,6 +156,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'At-least-once dead-lettering is configured without overflow=reject-publish.',
     why: 'The broker silently falls back to at-most-once dead-lettering.',
+    risk: 'dead-letters-lost',
     applies: ({ profile }) =>
       chosen(profile, 'source.deadLetterStrategy') === 'at-least-once' &&
       chosen(profile, 'source.overflow') !== 'reject-publish',

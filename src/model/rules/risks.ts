@@ -9,6 +9,8 @@ export interface RiskDeclaration {
   readonly count?: FigureId;
   /** It takes a rare incident, such as a long outage, so the guarantee holds for all other messages. */
   readonly isIncident?: true;
+  /** The risks that include it, so that a change from one of them to this one is an improvement. */
+  readonly partOf?: readonly string[];
   /** Its sentence under "Safe if", while the finding is only a note. */
   readonly limit?: string;
 }
@@ -24,6 +26,7 @@ const declared = {
   'connector-restart': { text: 'a connector restart loses events' },
   'counted-twice': { text: 'a non-idempotent update counts every duplicate', count: 'duplicates.total' },
   'crash-loses': { text: 'a crash loses messages', count: 'loss.atMostOnce' },
+  'dead-letters-lost': { text: 'dead letters can be lost', partOf: ['no-dead-letters', 'no-delivery-limit'] },
   'deliberate-resends': { text: 'deliberate resends are dropped' },
   'dual-write': { text: 'a crash separates an event from its change' },
   'early-commit': { text: 'a crash can skip a record that is not processed yet' },
@@ -39,6 +42,10 @@ const declared = {
   'lost-offsets': { text: 'a consumer without its offsets skips or repeats records', isIncident: true },
   'new-keys': { text: 'resends have new keys', count: 'duplicates.hop1' },
   'no-dead-letters': { text: 'messages that keep failing are dropped' },
+  'no-delivery-limit': {
+    text: 'a message that keeps failing never reaches a dead-letter queue',
+    partOf: ['no-dead-letters'],
+  },
   'no-retry': {
     text: 'a failed delivery is lost',
     count: 'loss.notRetried',

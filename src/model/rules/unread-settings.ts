@@ -1,4 +1,5 @@
 import { parseQuantity } from '../../units/index.ts';
+import { inputDelays, listDelayInputs } from '../delivery/delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isTyped, type Profile } from '../inputs/profile.ts';
@@ -53,6 +54,12 @@ const listUnsettled = (context: DesignContext): readonly UnreadEntry[] =>
 export const listUnread = (context: DesignContext, design: Design): readonly UnreadEntry[] =>
   listUnsettled(context).filter((entry) => isHarmful(context.profile) && !isCovered(context, design, entry));
 
+const delayInputs: ReadonlySet<string> = new Set(inputDelays.flatMap(listDelayInputs));
+
+/** Those that can lengthen a delay. An entry without an input, such as a file, can hold any setting. */
+export const listUnreadDelays = (context: DesignContext, design: Design): readonly UnreadEntry[] =>
+  listUnread(context, design).filter(({ input }) => input === undefined || delayInputs.has(input));
+
 const isHarmless = (context: RuleContext): boolean => listUnread(context, context.choice().selected).length === 0;
 
 export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly string[] => [
@@ -60,7 +67,7 @@ export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly st
 ];
 
 /** A name in braces would be a placeholder in a template. */
-const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '').replaceAll(placeholder, '($1)');
+export const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '').replaceAll(placeholder, '($1)');
 
 export const nameUnread = ({ setting = '', at }: UnreadEntry): string =>
   sanitize(at === undefined ? setting : `${setting} (${at})`);

@@ -9,7 +9,17 @@ import { findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
 import { dropsByKey } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inboxWindowLimit } from '../evaluation/horizons.ts';
-import { choice, flag, isDefault, isOpen, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  flag,
+  isDefault,
+  isOpen,
+  isStated,
+  nameOf,
+  type Profile,
+  quantity,
+  type Values,
+} from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import type { HorizonVerdict } from '../results/plan.ts';
 import { storeName, storeOf } from '../stores/index.ts';
@@ -94,26 +104,52 @@ function outgrowsCache(context: RuleContext, window: number): boolean {
   );
 }
 
+interface Limit {
+  readonly values: Values;
+  /** What is limited, and by which input or setting. */
+  readonly action: string;
+}
+
+/** How to limit a delay. A stated dead-letter retention counts even next to a shorter redrive delay. */
+function findLimit(profile: Profile, id: string, seconds: number): Limit | undefined {
+  const delay = findDelay(id);
+  if (delay === undefined) return undefined;
+  const paths = [delay.input, ...(delay.alternatives ?? []).filter((path) => isStated(profile, path))];
+  const limits = paths.map((path): Limit => {
+    const name = nameOf<string>(profile, path);
+    // One setting can give several of them.
+    const same = paths.filter((other) => nameOf<string>(profile, other) === name);
+    return {
+      values: Object.fromEntries(same.map((each) => [each, seconds])),
+      action: `${nameBriefly(delay)} ${name === path ? `(${path})` : `with ${name}`}`,
+    };
+  });
+  return limits.find(
+    ({ values }) => paths.length === 1 || (evaluateWith(profile, values).value(delay.metric) ?? Infinity) <= seconds,
+  );
+}
+
 /** A window for every delay, or a shorter one with a limit on what operators do. */
 export function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pick<Found, 'fix' | 'advice'> {
   const window = chooseWindow(context, open);
   const automatic = open.filter((delay) => !needsOperator(delay));
   const least = automatic.length === 0 ? 0 : chooseWindow(context, automatic);
   const manual = open.filter(({ seconds }) => seconds > least);
-  const actions = manual
-    .flatMap(({ id }) => findDelay(id) ?? [])
-    .map((delay) => `${nameBriefly(delay)} (${delay.input})`)
-    .join(' and ');
+  const kept = least || (context.value('window.effective') ?? 0);
+  const limits = manual.flatMap(({ id }) => findLimit(context.profile, id, kept) ?? []);
+  const canLimit = manual.length > 0 && limits.length === manual.length;
+  const actions = limits.map(({ action }) => action).join(' and ');
   const other =
     least === 0
       ? `limit ${actions} to {window.effective}`
       : `to ${printQuantity(least, 's')} if you limit ${actions} to that`;
-  if (manual.length > 0 && outgrowsCache(context, window)) {
-    const kept = least || (context.value('window.effective') ?? 0);
-    const limits = manual.flatMap(({ id }) => findDelay(id) ?? []).map(({ input }) => [input, kept] as const);
+  if (canLimit && outgrowsCache(context, window)) {
     const limit = `${actions} to ${printQuantity(kept, 's')}`;
     return {
-      fix: { ...(least > 0 && { 'inbox.window': least }), ...Object.fromEntries(limits) },
+      fix: {
+        ...(least > 0 && { 'inbox.window': least }),
+        ...Object.fromEntries(limits.flatMap(({ values }) => Object.entries(values))),
+      },
       advice: `${least > 0 ? `Lengthen the window to ${printQuantity(least, 's')}, and limit` : 'Limit'} ${limit}. Keys for ${printQuantity(window, 's')} would need too much RAM.`,
     };
   }
@@ -135,7 +171,7 @@ export function adviseWindow(context: RuleContext, open: readonly HorizonVerdict
     settings.length === Object.keys(fix).length
       ? `Raise ${settings.join(' and ')}`
       : `Lengthen the window${isDeletedEarly ? ' and the row retention' : ''} to ${printQuantity(window, 's')}`;
-  return { fix, advice: `${change}${manual.length === 0 ? '' : `, or ${other}`}.` };
+  return { fix, advice: `${change}${canLimit ? `, or ${other}` : ''}.` };
 }
 
 /** Such delays would be printed with many digits to tell them apart. */

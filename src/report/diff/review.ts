@@ -89,7 +89,8 @@ function summarizeDiff(diff: PrintedDiff, most: number): Section {
   const { base, head, findings, cause, full } = diff;
   const change = compareVersions(head.name, base, head);
   const blocks = change ? reviewChange(change, most).blocks : [];
-  const isSame = diff.inputs.length + diff.figures.length + findings.came.length + findings.went.length === 0;
+  const differences = [diff.inputs, diff.figures, findings.came, findings.went, change?.unseen ?? []];
+  const isSame = differences.every(({ length }) => length === 0);
   const notes = present([
     cause &&
       recommendationText(diff)

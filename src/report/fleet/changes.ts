@@ -12,6 +12,7 @@ import {
   type SnapshotFinding,
 } from '../../model/index.ts';
 import { isByAuthor } from '../../gate/input-changes.ts';
+import { printPlace } from '../../gate/setting-edits.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
@@ -23,6 +24,7 @@ import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
 import { printBesideLabel } from '../headline.ts';
 import { negligible } from '../answer/provision.ts';
 import { nameKey } from '../../profile/input-names.ts';
+import { describeUnseen } from './unseen.ts';
 
 /** The new findings that a reviewer must read: failures, and any others that fail the run. */
 export function listNewFailures({ findings }: ProfileChange, row: FleetRow | undefined): readonly SnapshotFinding[] {
@@ -121,6 +123,7 @@ export function reviewChange(change: ProfileChange, most: number): Section {
       accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeEntry(entry) })),
       most,
     ),
+    ...listRemarks((change.unseen ?? []).map(describeUnseen), most),
     ...(lines.length === 0 ? [] : [tabulate(lines)]),
     ...noteHidden(inputs.length - most, 'changed inputs are not shown'),
     ...(notes.length === 0 ? [] : [paragraph(notes.join(' '))]),
@@ -137,11 +140,8 @@ export function tabulate(rows: readonly (readonly Cell[])[]): Block {
 }
 
 /** An input can have the name of a result, such as `window`, so its label says what it is or where it was read. */
-const compareInput = ({ path, base, head }: InputChange): Cell[] => [
-  [
-    { code: nameKey(path) },
-    head?.origin.kind === 'setting' ? ` (${head.origin.file}:${head.origin.line})` : ' (input)',
-  ],
+const compareInput = ({ path, base, head, edit }: InputChange): Cell[] => [
+  [{ code: nameKey(path) }, ` (${edit ? printPlace(edit) : 'input'})`],
   ...[base, head].map(
     (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
   ),

@@ -9,6 +9,13 @@ import { describeEntry, describeFault, describeFinding, type Extent, remarksSect
 
 export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
 
+export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: Extent): Section | undefined =>
+  remarksSection(
+    'Not checked',
+    unselected.map((about) => ({ about, text: 'It was edited, but no profile selects its environment.' })),
+    remarks,
+  );
+
 /** A check with a baseline: what changed or fails the run, and the remaining results. Nothing is in both. */
 export function reviewComparison(
   fleet: Fleet,
@@ -52,6 +59,7 @@ export function reviewComparison(
   return {
     main: present([
       ...(news.length === 0 ? [noChanges] : news),
+      noteUnselected(fleet, extent),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
       list('Replaced budgets', (row) => (changes.has(row) ? listReplaced(row) : [])),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),

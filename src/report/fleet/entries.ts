@@ -8,6 +8,8 @@ import {
   type SnapshotFinding,
 } from '../../model/index.ts';
 import { findLeadingEdit } from '../../gate/input-changes.ts';
+import { printPlace } from '../../gate/setting-edits.ts';
+import type { RuleId } from '../../generated/ids.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { type Block, type Cell, joinSentences, noteHidden, plainText, type Section, type Text } from '../content.ts';
 import { describeInput, isNoticeable, printChange, printSides } from '../diff/cells.ts';
@@ -20,6 +22,7 @@ import { describeUnpinned } from './guarantees.ts';
 import { isLate, listProblems, type Problem } from './problems.ts';
 import { describeEntry, describeFinding, type Extent, listRemarks, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
+import { describeUnseen } from './unseen.ts';
 
 /** A changed profile, with what its entry in the report says. A removed one has no row. */
 export interface Changed {
@@ -45,10 +48,19 @@ export function listChanged({ changes = [] }: Fleet): readonly Changed[] {
 const listPlanEdits = (change: CheckedChange): readonly InputChange[] =>
   listEdits(change).filter((edit, _, edits) => edit.path !== 'budgets' && findLeadingEdit(edit, edits) === undefined);
 
+/** One variable can give each service another value. */
+function identifyInput({ path, head, edit }: InputChange): string {
+  const isVariable = edit && head?.origin.kind === 'setting' && printPlace(edit) !== printPlace(head.origin);
+  return isVariable ? printPlace(edit) : `${nameKey(path)}: ${describeInput(head)}`;
+}
+
 /** An edit is the same if it gives the same inputs the same values, whatever they were before. */
 function identifyEdit({ change }: Changed): unknown {
   if (change.status !== 'changed') return change.profile;
-  const edits = listPlanEdits(change).map(({ path, head }) => `${nameKey(path)}: ${describeInput(head)}`);
+  const edits = [
+    ...listPlanEdits(change).map(identifyInput),
+    ...(change.unseen ?? []).map((edit) => (edit.kind === 'removed-path' ? edit.kind : printPlace(edit))),
+  ];
   return [[...new Set(edits)].toSorted(), change.pricesChanged, change.renamedFrom === undefined];
 }
 
@@ -70,6 +82,7 @@ const mark = ({ row }: Changed): string => (row === undefined ? '' : `${markVerd
 const name = ({ change }: Changed): string => shorten(change.profile) + describeStatus(change);
 
 const mostNames = 20;
+const unreadRegression: RuleId = 'baseline.setting-not-read';
 
 function reviewEdit(group: Group<Changed>, most: number): Section {
   const [first] = group;
@@ -149,12 +162,12 @@ export const remarkOnBudget = (profile: string, label: string, budget: FleetBudg
 });
 
 function listOtherResults({ change, row, problems, warnings }: Changed): readonly ProfileRemark[] {
-  const { profile, accepted, status, findings } = change;
-  // A finding that gave way to a failure is not resolved.
+  const { profile, accepted, status, findings, unseen = [] } = change;
+  // A finding that gave way to a failure is not resolved, and neither is one whose setting is out of sight.
   const resolved = findings.went.filter(
     ({ rule, level }) =>
       status !== 'removed' &&
-      problems.length === 0 &&
+      problems.length + unseen.length === 0 &&
       level !== 'info' &&
       !findings.came.some((each) => each.rule === rule && each.level !== 'info'),
   );
@@ -166,6 +179,10 @@ function listOtherResults({ change, row, problems, warnings }: Changed): readonl
       about: `Accepted ${entry.rule}`,
       text: describeEntry(entry),
     })),
+    ...unseen
+      // The failure of a setting that became unreadable already names it.
+      .filter(({ kind }) => kind !== 'unread' || !problems.some(({ quoted }) => quoted.includes(unreadRegression)))
+      .map((edit) => ({ profile, key: edit.kind === 'removed-path' || printPlace(edit), ...describeUnseen(edit) })),
     ...warnings.map((each) => ({ profile, key: '', about: `New warning ${each.rule}`, text: describeFinding(each) })),
     ...resolved.map(({ rule, message }) => ({ profile, key: rule, about: 'Resolved', text: message })),
   ];

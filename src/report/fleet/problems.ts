@@ -45,14 +45,17 @@ const isRevert = ({ fix }: Cause): boolean => fix.some(({ kind }) => kind !== 's
 const isFact = ({ kind, path }: FixStep): boolean => kind !== 'set' && /^(?:workload|horizons)\./.test(path);
 
 function describeFix(cause: Cause, failures: readonly FleetFinding[]): Text {
-  const { fix, notes } = cause;
-  const steps =
-    isRevert(cause) && fix.length > mostSteps ? ['revert the edits below'] : joinWithAnd(fix.map(describeStep));
+  const { fix, alternative, notes } = cause;
+  // The table has the edits of the profile, but only a step names a configuration file.
+  const inFiles = fix.filter(({ text }) => text !== undefined);
+  const isLong = isRevert(cause) && fix.length - inFiles.length > mostSteps;
+  const steps = joinWithAnd(isLong ? [...inFiles.map(describeStep), 'revert the edits below'] : fix.map(describeStep));
+  const other = alternative.length === 0 ? [] : [', or ', ...joinWithAnd(alternative.map(describeStep))];
   const advice = fix.every(isFact)
     ? failures.filter(({ rule }) => !isRegression(rule)).flatMap((each) => each.advice ?? [])
     : [];
   return joinSentences([
-    ['Fix: ', ...steps, '.'],
+    ['Fix: ', ...steps, ...other, '.'],
     ...notes,
     ...(advice.length === 0 ? [] : ['If you keep the new value, start with this instead:', ...new Set(advice)]),
   ]);

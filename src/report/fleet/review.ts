@@ -6,7 +6,15 @@ import { present } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
-import { isMetWithNote, isNew, listReplaced, noChanges, remarkOnFinding, reviewComparison } from './comparison.ts';
+import {
+  isMetWithNote,
+  isNew,
+  listReplaced,
+  noChanges,
+  noteUnselected,
+  remarkOnFinding,
+  reviewComparison,
+} from './comparison.ts';
 import { groupBy } from '../group-by.ts';
 import { mergeRemarks, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
@@ -126,6 +134,8 @@ export function renderFleetMarkdown(fleet: Fleet): string {
   const note = fleet.budgetChanges?.some(mayAllowMore) === true ? '; budget changes need review' : '';
   const isQuiet = fleet.differs === false && fleet.rows.every(({ passes }) => passes);
   return fitComment(`Deduplication check: ${countVerdicts(fleet)}${note}`, count, (extent) =>
-    isQuiet ? [noChanges, ...ignoredSection(fleet.rows, extent)] : reviewFleet(fleet, extent),
+    isQuiet
+      ? present([noChanges, noteUnselected(fleet, extent), ...ignoredSection(fleet.rows, extent)])
+      : reviewFleet(fleet, extent),
   );
 }

@@ -24,6 +24,7 @@ import {
   type Plan,
   plan,
 } from '../../../model/index.ts';
+import type { Evidence } from '../../../model/inputs.ts';
 import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
@@ -55,6 +56,8 @@ export interface SubjectResult {
   readonly row: FleetRow;
   readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
+  /** What the configuration files of each side showed, if it has any. A new profile is its own baseline. */
+  readonly evidence?: readonly [base: Evidence, head: Evidence] | undefined;
 }
 
 /** A profile has one result for each queue or consumer in its configuration. */
@@ -124,8 +127,10 @@ async function checkVariant(
     const head = snapshotPlan(name, judged.plan, judged.protection);
     const change = compareVersions(row.profile, toVersion(baseline), head, renamedFrom);
     const terms = { ...checker.row, budgets: [...checker.budgets, ...budgets], baseline };
+    const { evidence } = planned.profile;
     return {
       row,
+      evidence: evidence && [toVersion(baseline)?.profile?.evidence ?? evidence, evidence],
       change: change && { ...change, causes: findCauses(planned, judged, terms) },
       budgetChanges:
         baseline.kind === 'plan' ? compareBudgets(row.profile, readOwnBudgets(baseline, checker) ?? [], budgets) : [],

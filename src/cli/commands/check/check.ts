@@ -1,7 +1,14 @@
 import { resolve } from 'node:path';
 import { readProfile, remembering } from '../../../files/profile-files.ts';
 import { choosePolicy } from '../../../gate/fail-on.ts';
-import { affectsPlan, BudgetBook, compareVersions, faultyRow, fleetOf } from '../../../gate/index.ts';
+import {
+  affectsPlan,
+  BudgetBook,
+  compareVersions,
+  faultyRow,
+  fleetOf,
+  listUnselectedEdits,
+} from '../../../gate/index.ts';
 import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, present } from '../../../report/template.ts';
@@ -147,7 +154,7 @@ async function collectChanges(
   invalid: readonly Subject[],
   args: { readonly PROFILE?: readonly string[] | undefined; readonly budgets?: string | undefined },
   checker: Checker,
-): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs'>> {
+): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected'>> {
   const { directories, find } = checker.baseline;
   const removed = listRemovals(args.PROFILE ?? [], checker);
   const changes = present([
@@ -163,7 +170,8 @@ async function collectChanges(
     changes.some(affectsPlan) ||
     (await Promise.all(invalid.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
     removed.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
-  return { changes, budgetChanges, differs };
+  const unselected = listUnselectedEdits(present(results.map(({ evidence }) => evidence)));
+  return { changes, budgetChanges, differs, unselected };
 }
 
 function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly string[] {

@@ -1,0 +1,121 @@
+// Finds the line that a change edited in the configuration files. It is not that of the setting if a variable has the value.
+import type { SettingEdit, UnseenEdit } from '../model/index.ts';
+import {
+  type Evidence,
+  type Excerpt,
+  findConfigured,
+  isTyped,
+  type Profile,
+  type ResolvedInput,
+  type UnreadTrace,
+} from '../model/inputs.ts';
+import { listRemovedPaths } from './lost-settings.ts';
+
+/** One version of a setting, whether or not it was read. */
+type Version = Pick<UnreadTrace, 'setting' | 'file' | 'line' | 'excerpts'>;
+
+/** The excerpts that the other side does not have, or has less often. */
+function subtract(some: readonly Excerpt[], others: readonly Excerpt[]): readonly Excerpt[] {
+  const counts = new Map<string, number>();
+  for (const { digest } of others) counts.set(digest, (counts.get(digest) ?? 0) + 1);
+  return some.filter(({ digest }) => {
+    const left = counts.get(digest) ?? 0;
+    counts.set(digest, left - 1);
+    return left <= 0;
+  });
+}
+
+const listExcerpts = (versions: readonly Version[]): readonly Excerpt[] => versions.flatMap(({ excerpts }) => excerpts);
+
+/** Deleting a line of variables also brings in the default of another file, so the first place in a changed file counts. */
+function locateEdit(
+  base: Profile,
+  head: Profile,
+  before: readonly Version[],
+  after: readonly Version[],
+): SettingEdit | undefined {
+  const [was, is] = [listExcerpts(before), listExcerpts(after)];
+  const [added, removed] = [subtract(is, was), subtract(was, is)];
+  const places: readonly Omit<SettingEdit, 'setting'>[] = [
+    ...added,
+    ...removed.map(({ file }) => ({ file })),
+    ...after,
+    ...[...before, ...was].map(({ file }) => ({ file })),
+    ...is,
+  ];
+  const place =
+    places.find(({ file }) => base.evidence?.files.get(file) !== head.evidence?.files.get(file)) ?? places[0];
+  const setting = (after.find(({ excerpts }) => excerpts.length > 0) ?? before[0] ?? after[0])?.setting;
+  if (place === undefined || setting === undefined) return undefined;
+  return { setting, file: place.file, ...(place.line !== undefined && { line: place.line }) };
+}
+
+const toVersions = (input: ResolvedInput | undefined): readonly Version[] =>
+  input?.origin.kind === 'setting' ? [{ ...input.origin, excerpts: input.excerpts ?? [] }] : [];
+
+function listVersions(profile: Profile, path: string): readonly Version[] {
+  const unread = profile.evidence?.unread.filter(({ input }) => input === path) ?? [];
+  return unread.length > 0 ? unread : toVersions(findConfigured(profile, path));
+}
+
+/** The edit that changed the configured value of an input. Undefined if neither side has one. */
+export const findSettingEdit = (base: Profile, head: Profile, path: string): SettingEdit | undefined =>
+  locateEdit(base, head, listVersions(base, path), listVersions(head, path));
+
+export const printPlace = ({ file, line }: Omit<SettingEdit, 'setting'>): string =>
+  line === undefined ? file : `${file}:${line}`;
+
+/** A setting that is read now, or no longer, changes an input, which the report shows. */
+function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
+  const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.unread);
+  return [...new Set([...after, ...before].map(({ setting }) => setting))].flatMap((name): UnseenEdit[] => {
+    const [was = [], is = []] = [before, after].map((traces) => traces.filter(({ setting }) => setting === name));
+    const isReadNow = is.length === 0 && was.every(({ input }) => findConfigured(head, input ?? '') !== undefined);
+    const [old, now] = [listExcerpts(was), listExcerpts(is)];
+    const isSame = old.length === now.length && subtract(old, now).length === 0;
+    const earlier = was.length > 0 ? was : is.flatMap(({ input = '' }) => toVersions(findConfigured(base, input)));
+    const edit = isReadNow || isSame ? undefined : locateEdit(base, head, earlier, is);
+    return edit === undefined ? [] : [{ kind: 'unread', ...edit }];
+  });
+}
+
+/** One setting can give several inputs. It is hidden only if the profile states them all, and is then listed once. */
+function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
+  const inputs = [...head.inputs.values()];
+  const listed = new Set(inputs.map(({ origin }) => JSON.stringify(origin)));
+  return inputs.filter(isTyped).flatMap(({ path }): UnseenEdit[] => {
+    const [before, after] = [base, head].map((side) => findConfigured(side, path));
+    const { excerpts, origin } = after ?? before ?? {};
+    const isSame = JSON.stringify(before?.value) === JSON.stringify(after?.value);
+    const edit =
+      isSame || !excerpts || listed.has(JSON.stringify(origin)) ? undefined : findSettingEdit(base, head, path);
+    if (edit === undefined) return [];
+    listed.add(JSON.stringify(origin));
+    const values = { ...(before && { base: before.written }), ...(after && { head: after.written }) };
+    return [{ kind: 'hidden', ...edit, input: path, ...values }];
+  });
+}
+
+/** The edits that the two plans do not reflect. */
+export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
+  const removed = listRemovedPaths(base, head).map((file): UnseenEdit => ({
+    kind: 'removed-path',
+    setting: 'from',
+    file,
+  }));
+  if (base.evidence === undefined || head.evidence === undefined) return removed;
+  return [...removed, ...listUnreadEdits(base, head), ...listHiddenEdits(base, head)];
+}
+
+/**
+ * The edited files of environments that no profile selects. No service reads them, so they get no comment.
+ * @param pairs the baseline and the change of each profile
+ */
+export function listUnselectedEdits(pairs: readonly (readonly [base: Evidence, head: Evidence])[]): readonly string[] {
+  const edited = pairs.flatMap(([base, head]) =>
+    head.unselected.filter((file) => base.files.get(file) !== head.files.get(file)),
+  );
+  return [...new Set(edited)].filter((file) =>
+    pairs.every(([, { files, unselected }]) => !files.has(file) || unselected.includes(file)),
+  );
+}

@@ -1,0 +1,72 @@
+// A stated value overrides the configuration files. This finds out whether it hides a problem of the deployed service.
+import { evaluateProfile } from '../evaluation/evaluation.ts';
+import { pinWindows } from '../evaluation/pinned-windows.ts';
+import type { Profile, ResolvedInput } from '../inputs/profile.ts';
+import { joinWords } from '../inputs/template.ts';
+import type { DesignChoice } from '../recommend/choice.ts';
+import { type Finding, levels } from '../results/finding.ts';
+import { findRisk, hiddenRule, isOfRule, summarizeRule } from '../rules/catalogue.ts';
+import { createRuleContext, type RuleContext } from '../rules/rule.ts';
+import { sanitize } from '../rules/unread-settings.ts';
+import { lateDuplicateRules } from '../verdict/delays.ts';
+import { listAcceptEntries } from './acceptance.ts';
+import { diagnose } from './diagnosis.ts';
+
+/** The settings that differ from the stated values. A default is left out, because code often sets what a file omits. */
+const listHidden = ({ inputs }: Profile): readonly ResolvedInput[] =>
+  [...inputs.values()].flatMap(({ value, hides }) =>
+    hides?.origin.kind === 'setting' && !hides.origin.isDefault && JSON.stringify(hides.value) !== JSON.stringify(value)
+      ? hides
+      : [],
+  );
+
+const isHarm = (finding: Finding): boolean =>
+  finding.level === 'failure' ||
+  (finding.level === 'warning' && (findRisk(finding.rule) !== undefined || isOfRule(finding, ...lateDuplicateRules)));
+
+/** The problems that the same design and windows have only with these settings. */
+export function listHiddenProblems(
+  stated: Profile,
+  choice: DesignChoice,
+  settings = listHidden(stated),
+): readonly Finding[] {
+  const pinned = pinWindows(stated);
+  const revealed = new Map([...pinned.inputs, ...settings.map((input) => [input.path, input] as const)]);
+  const [known = [], deployed = []] = [pinned, { ...pinned, inputs: revealed }].map((profile) =>
+    diagnose(createRuleContext(profile, evaluateProfile(profile).read, () => choice)),
+  );
+  const isKnown = ({ rule, level }: Finding): boolean =>
+    known.some((each) => each.rule === rule && levels.indexOf(each.level) >= levels.indexOf(level)) ||
+    listAcceptEntries(stated).some((entry) => entry.rule === rule);
+  return deployed.filter((finding) => isHarm(finding) && !isKnown(finding));
+}
+
+function describeHidden({ path, written, origin }: ResolvedInput, { inputs }: Profile): string {
+  const source = origin.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : path;
+  return `${path} is stated as ${inputs.get(path)?.written}, but ${source} gives ${written}`;
+}
+
+export function reportHidden({ profile, choice }: RuleContext): readonly Finding[] {
+  const hidden = listHidden(profile);
+  const [problem] = hidden.length === 0 ? [] : listHiddenProblems(profile, choice());
+  if (problem === undefined) return [];
+  const alone = hidden.filter(
+    (input) => hidden.length > 1 && listHiddenProblems(profile, choice(), [input]).length > 0,
+  );
+  const causes = alone.length > 0 ? alone : hidden;
+  const differences = causes.map((input) => describeHidden(input, profile)).join('; ');
+  const inputs = causes.map(({ path }) => path);
+  return [
+    {
+      rule: hiddenRule.id,
+      level: hiddenRule.level,
+      message: sanitize(
+        `The plan does not use what is configured: ${differences}. As configured, ${summarizeRule(problem.rule)}.`,
+      ),
+      advice: `Correct the configuration, and remove the stated ${joinWords(inputs)}. If your value is the deployed one, add ${hiddenRule.id} and a reason under accept in the profile.`,
+      figures: [],
+      inputs,
+      basis: 'stated',
+    },
+  ];
+}

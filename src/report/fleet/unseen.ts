@@ -1,0 +1,19 @@
+import { printPlace } from '../../gate/setting-edits.ts';
+import type { UnseenEdit } from '../../model/index.ts';
+import { nameKey } from '../../profile/input-names.ts';
+import type { Remark } from './remarks.ts';
+
+const about = 'Not checked';
+
+export function describeUnseen(edit: UnseenEdit): Remark {
+  const { kind, setting, file, input = '', base = 'not set', head = 'not set' } = edit;
+  if (kind === 'removed-path')
+    return { about, text: `The key from no longer names ${file}, so edits to those files are not checked.` };
+  const place = printPlace(edit);
+  return kind === 'unread'
+    ? { about, text: `An edit to ${place} affects ${setting}, which the plan cannot read. Review it yourself.` }
+    : {
+        about,
+        text: `${setting} (${place}) changed from ${base} to ${head}, but the plan uses the stated ${nameKey(input)}.`,
+      };
+}

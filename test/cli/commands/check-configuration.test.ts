@@ -1,0 +1,430 @@
+// Pull requests to a repository whose services have their queues in configuration files.
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { below, edit, type Files, review, without } from '../../gate/laws/pull-request.ts';
+import { folderWith } from '../folder.ts';
+import { runInMemory } from '../program.ts';
+
+const [days5, days14] = ['432000', '1209600'];
+const stated = 'database: postgres\ndesign: inbox-table\nwindow: 7 d\nthroughput: 100/s\n';
+const service = (from: string): string => `from: ${from}\n${stated}`;
+const profile = 'services/billing.yaml';
+
+const redrive = (name: string): string =>
+  `  redrive_policy = jsonencode({ deadLetterTargetArn = aws_sqs_queue.${name}_dlq.arn, maxReceiveCount = 5 })\n`;
+const queue = (name: string, keep: string): string => `resource "aws_sqs_queue" "${name}" {
+${redrive(name)}}
+resource "aws_sqs_queue" "${name}_dlq" {
+  message_retention_seconds = ${keep}
+}
+`;
+
+const literal: Files = { [profile]: service('../infra#billing'), 'infra/queues.tf': queue('billing', days5) };
+const variable: Files = {
+  ...literal,
+  'infra/queues.tf': `${queue('billing', 'var.keep')}variable "keep" { default = ${days5} }\n`,
+};
+const add = (files: Files, name: string, text: string): Files => ({ ...files, [name]: (files[name] ?? '') + text });
+const check = (base: Files, head: Files, ...flags: string[]) => review(base, head, '--fail-on=failure', ...flags);
+async function run(command: string, cwd: string) {
+  const { stdout, ...rest } = await runInMemory(command.split(' '), { cwd });
+  return { ...rest, stdout: stdout.replaceAll(/\s+/g, ' ') };
+}
+
+describe('what the change cannot read', () => {
+  const spring = 'spring.kafka.consumer.auto-offset-reset=${RESET:none}\nspring.kafka.listener.ack-mode=record\n';
+  const application: Files = { [profile]: `${service('../app')}replay: 1 d\n`, 'app/application.properties': spring };
+  const overridden: Files = {
+    ...variable,
+    [profile]: service('[../infra#billing, ../prod.tfvars]'),
+    'prod.tfvars': 'keep = 518400\n',
+  };
+  const module = 'module "billing" {\n  source = "git::https://example.com/queue"\n  keep = 1\n}\n';
+
+  it.each<[string, Files, Files, string]>([
+    [
+      'a variable without a default',
+      literal,
+      edit(literal, 'infra/queues.tf', days5, 'var.keep'),
+      'undo the change to message_retention_seconds (infra/queues.tf:5)',
+    ],
+    [
+      'a default that becomes a variable',
+      literal,
+      edit(literal, 'infra/queues.tf', '{\n', '{\n  visibility_timeout_seconds = var.x\n'),
+      'visibility_timeout_seconds (infra/queues.tf:2)',
+    ],
+    [
+      'a dead-letter queue in another stack',
+      literal,
+      edit(literal, 'infra/queues.tf', 'aws_sqs_queue.billing_dlq.arn', 'data.aws_sqs_queue.other.arn'),
+      'infra/queues.tf',
+    ],
+    [
+      'an invalid file of variables',
+      add(variable, 'infra/terraform.tfvars', 'keep = 1\n'),
+      add(variable, 'infra/terraform.tfvars', 'keep = {{\n'),
+      'infra/terraform.tfvars',
+    ],
+    [
+      'a queue that moves into a remote module',
+      edit(literal, profile, '#billing', ''),
+      { [profile]: service('../infra'), 'infra/queues.tf': module },
+      'infra/queues.tf',
+    ],
+    [
+      'a placeholder that a chart sets',
+      add(application, 'app/values.yaml', 'env:\n  RESET: none\n'),
+      add(application, 'app/values.yaml', 'env:\n  RESET: latest\n'),
+      'app/values.yaml:2',
+    ],
+    [
+      'a file that leaves the directory',
+      application,
+      {
+        ...without(application, 'app/application.properties'),
+        'app/a.yaml': 'a: 1\n',
+        'other/application.properties': spring,
+      },
+      'app/application.properties',
+    ],
+    [
+      'a deleted key from',
+      literal,
+      edit(literal, profile, 'from: ../infra#billing', 'source: sqs'),
+      'set the key from back to ../infra#billing',
+    ],
+    [
+      'a path that from loses',
+      overridden,
+      edit(overridden, profile, ', ../prod.tfvars', ''),
+      'set the key from back to ../infra#billing, ../prod.tfvars',
+    ],
+  ])('fails %s', async (_name, base, head, fix) => {
+    const { code, regressions, fixes } = await check(base, head);
+    expect({ code, regressions }).toMatchObject({
+      code: 1,
+      regressions: expect.arrayContaining(['baseline.setting-not-read']),
+    });
+    expect(fixes.join()).toContain(fix);
+  });
+
+  it('passes if the profile states the value', async () => {
+    const head = add(edit(literal, 'infra/queues.tf', days5, 'var.keep'), profile, 'source.deadLetterRetention: 5 d\n');
+    expect((await check(literal, head)).code).toBe(0);
+  });
+
+  it('names a deleted key from, also if the profile states every value', async () => {
+    const values = 'source: sqs\nmax-deliveries: 5\nsource.deadLetterRetention: 5 d\nredrive: 5 d';
+    const { code, comment } = await check(literal, edit(literal, profile, 'from: ../infra#billing', values));
+    expect({ code, comment }).toMatchObject({
+      code: 0,
+      comment: expect.stringContaining('from no longer names ../infra#billing'),
+    });
+  });
+
+  it('passes a renamed file or directory, and a new key from, whatever it cannot read', async () => {
+    const moved = { [profile]: service('../terraform#billing'), 'terraform/sqs.tf': queue('billing', days5) };
+    expect(await check(literal, moved)).toMatchObject({ code: 0, comment: '' });
+    const unread = edit(literal, 'infra/queues.tf', '{\n', '{\n  visibility_timeout_seconds = var.x\n');
+    expect((await check(edit(unread, profile, 'from: ../infra#billing', 'source: sqs'), unread)).code).toBe(0);
+  });
+
+  it('fails a shorter window while a delay is unread, and passes a longer one', async () => {
+    const base = edit(literal, 'infra/queues.tf', days5, 'var.keep');
+    const { code, fixes } = await check(base, edit(base, profile, '7 d', '1 d'));
+    expect({ code, fixes }).toEqual({ code: 1, fixes: ['Fix: set window back to 7 d.'] });
+    expect((await check(base, edit(base, profile, '7 d', '17 d'))).code).toBe(0);
+  });
+
+  const calls = (keep: string): string =>
+    `module "billing" {\n  source = "./queue"\n  keep = ${keep}\n}\nmodule "shipping" {\n  source = "./queue"\n  keep = 1\n}\n`;
+  const template = (value: string): string =>
+    `AWSTemplateFormatVersion: x\nMappings: { M: { a: { k: 1 }, b: { k: ${value} } } }\nResources:\n  Q:\n    Type: AWS::SQS::Queue\n    Properties:\n      VisibilityTimeout: !FindInMap [M, !Ref AWS::Region, k]\n`;
+  const topic =
+    'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: { name: a }\nspec:\n  config:\n    retention.ms: {{ .Values.days | mul 86400000 }}\n';
+
+  it.each<[string, (value: string) => Files, string]>([
+    [
+      'a module with two calls',
+      (value) => ({
+        'infra/main.tf': calls(value),
+        'infra/queue/main.tf': `${queue('this', 'var.keep')}variable "keep" {}\n`,
+      }),
+      'infra/main.tf:3',
+    ],
+    [
+      'a remote module',
+      (value) => ({
+        'infra/main.tf': module.replace('keep = 1', 'keep = var.keep'),
+        'infra/terraform.tfvars': `keep = ${value}\n`,
+      }),
+      'infra/terraform.tfvars:1',
+    ],
+    [
+      'a function of a local value',
+      (value) => ({
+        'infra/main.tf': queue('a', 'pow(local.n, 2)'),
+        'infra/locals.tf': `locals {\n  n = ${value}\n}\n`,
+      }),
+      'infra/locals.tf:2',
+    ],
+    [
+      'a for expression',
+      (value) => ({
+        'infra/main.tf': queue('a', 'one([for n in local.n : n])'),
+        'infra/locals.tf': `locals {\n  n = [${value}]\n}\n`,
+      }),
+      'infra/locals.tf:2',
+    ],
+    [
+      'an unknown for_each',
+      (value) => ({
+        'infra/main.tf': `resource "aws_sqs_queue" "a" {\n  for_each = { for q in local.all : q.name => q }\n  visibility_timeout_seconds = each.value.n\n}\n`,
+        'infra/locals.tf': `locals {\n  all = [{ name = "a", n = ${value} }]\n}\n`,
+      }),
+      'infra/locals.tf:2',
+    ],
+    [
+      'environments that differ',
+      (value) => ({
+        'infra/main.tf': `${queue('a', 'var.n')}variable "n" {}\n`,
+        'infra/eu.tfvars': 'n = 1\n',
+        'infra/us.tfvars': `n = ${value}\n`,
+      }),
+      'infra/us.tfvars:1',
+    ],
+    ['a mapping of CloudFormation', (value) => ({ 'infra/stack.yaml': template(value) }), 'infra/stack.yaml:2'],
+    [
+      'a function of Helm',
+      (value) => ({ 'infra/templates/topic.yaml': topic, 'infra/values.yaml': `days: ${value}\n` }),
+      'infra/values.yaml:1',
+    ],
+    [
+      'an unknown key',
+      (value) => ({ 'infra/consumer.properties': `max.poll.records=9\nmy.retry.delay.ms=${value}\n` }),
+      'infra/consumer.properties:2',
+    ],
+    [
+      'an invalid file',
+      (value) => ({ 'infra/a.tf': queue('a', days5), 'infra/b.tf': `a = ${value} {{\n` }),
+      'infra/b.tf',
+    ],
+  ])('names an edit behind %s', async (_name, write, place) => {
+    const [base, head] = ['600', '700'].map((value) => ({ [profile]: service('../infra'), ...write(value) }));
+    const { comment, json } = await review(base ?? {}, head ?? {});
+    expect(comment).toContain(`Not checked: An edit to ${place}`);
+    expect(comment).not.toContain('practices.');
+    expect(json.changes?.[0]?.unseen).toMatchObject([{ kind: 'unread' }]);
+    expect(JSON.stringify(json) + comment).not.toMatch(/\b700\b(?<!,700)/);
+  });
+});
+
+describe('a stated value that hides a setting', () => {
+  const copied = add(literal, profile, 'source.deadLetterRetention: 5 d\nredrive: 5 d\n');
+  const unsafe = edit(copied, 'infra/queues.tf', days5, days14);
+
+  it('keeps its precedence, but loses the tick if the setting is less safe', async () => {
+    const { code, stdout } = await run(`plan ${profile} --fail-on failure`, folderWith(unsafe));
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/stated as 5 d, but message_retention_seconds \(infra\/queues.tf:5\) gives 14 d/);
+    expect(stdout).not.toContain('✓');
+  });
+
+  it('keeps the tick if the setting differs without harm', async () => {
+    const head = edit(copied, 'infra/queues.tf', days5, '518400');
+    expect((await run(`plan ${profile} --fail-on warning`, folderWith(head))).code).toBe(0);
+    expect(await check(copied, head)).toMatchObject({
+      code: 0,
+      comment: expect.stringContaining('changed from 5 d to 6 d'),
+    });
+  });
+
+  it('fails the edit that makes the setting unsafe, but no later change', async () => {
+    expect(await check(copied, unsafe)).toMatchObject({
+      code: 1,
+      fixes: ['Fix: undo the change to message_retention_seconds (infra/queues.tf:5).'],
+    });
+    expect((await check(literal, unsafe)).code).toBe(1);
+    expect(await check(unsafe, unsafe)).toMatchObject({ code: 0, comment: '' });
+  });
+
+  it('can be declared to be the deployed value', async () => {
+    const accepted = add(unsafe, profile, 'accept: [{ rule: settings.hidden, reason: A script sets it. }]\n');
+    expect((await review(copied, accepted, '--fail-on=warning')).code).toBe(0);
+  });
+
+  it('is not written by settings --write', async () => {
+    const cwd = folderWith({ ...literal, 'app/consumer.properties': 'max.poll.records=7\n' });
+    const { stderr } = await run(`settings infra#billing --write ${profile}`, cwd);
+    expect(stderr).toContain('Not copied');
+    expect(readFileSync(join(cwd, profile), 'utf8')).toBe(literal[profile]);
+    await run(`settings app --write ${profile}`, cwd);
+    expect(readFileSync(join(cwd, profile), 'utf8')).toContain('app/consumer.properties:1');
+  });
+});
+
+describe('a file that overrides a named one', () => {
+  const ack = (mode: string): string => `spring.rabbitmq.listener.simple.acknowledge-mode=${mode}\n`;
+  const stack = `Parameters: { N: { Type: Number, Default: 600 } }\nResources:\n  Q: { Type: AWS::SQS::Queue, Properties: { MessageRetentionPeriod: !Ref N } }\n`;
+
+  it.each<[string, Files, string, string]>([
+    ['infra/queues.tf', variable, 'infra/terraform.tfvars', `keep = ${days14}\n`],
+    ['infra/queues.tf', variable, 'infra/prod.tfvars', `keep = ${days14}\n`],
+    [
+      'app/application.properties',
+      { 'app/application.properties': ack('auto') },
+      'app/application-prod.properties',
+      ack('none'),
+    ],
+    [
+      'app/application.properties',
+      { 'app/application.properties': `spring.profiles.active=cloud\n${ack('auto')}` },
+      'app/application-cloud.properties',
+      ack('none'),
+    ],
+    [
+      'infra/stack.yaml',
+      { 'infra/stack.yaml': stack },
+      'infra/parameters.json',
+      '[{ "ParameterKey": "N", "ParameterValue": "60" }]',
+    ],
+  ])('is read with %s: %#', async (named, files, override, text) => {
+    const base = { ...files, [profile]: service(`../${named}`) };
+    const { code, fixes } = await check(base, add(base, override, text));
+    expect({ code, fix: fixes.join() }).toMatchObject({ code: 1, fix: expect.stringContaining(override) });
+  });
+
+  it('is left out if it is for another environment, or a link', async () => {
+    const files = { ...variable, [profile]: service('../infra/queues.tf'), 'infra/dev.tfvars': `keep = ${days14}\n` };
+    const cwd = folderWith(files);
+    symlinkSync(join(folderWith({ a: `keep = ${days14}\n` }), 'a'), join(cwd, 'infra/terraform.tfvars'));
+    expect((await run('check services --fail-on warning', cwd)).code).toBe(0);
+  });
+
+  it('can be a named file of variables outside the module', async () => {
+    const base = {
+      ...variable,
+      [profile]: service('[../infra, ../env/prod.tfvars]'),
+      'env/prod.tfvars': 'keep = 518400\n',
+    };
+    const { regressions, fixes } = await check(base, edit(base, 'env/prod.tfvars', '518400', days14));
+    expect(regressions).toEqual(['baseline.delay-not-covered']);
+    expect(fixes).toEqual([
+      'Fix: set window to 17 d, or undo the change to message_retention_seconds (env/prod.tfvars:1).',
+    ]);
+  });
+});
+
+describe('a variant that selects an environment', () => {
+  const base: Files = {
+    ...variable,
+    'infra/shipping.tf': queue('shipping', days5),
+    'infra/prod.tfvars': `keep = ${days5}\n`,
+    'infra/staging.tfvars': `keep = ${days5}\n`,
+    'services/shipping.yaml': service('../infra#shipping'),
+    'shared/staging.yaml': "from: '#staging'\n",
+    'services/billing-staging.yaml': 'extends: [billing.yaml, ../shared/staging.yaml]\n',
+    'services/shipping-staging.yaml': 'extends: [shipping.yaml, ../shared/staging.yaml]\n',
+  };
+  const listFailed = async (files: Files, name: string): Promise<string[]> =>
+    (await check(files, edit(files, name, days5, days14))).json.profiles.flatMap((row) =>
+      row.passes ? [] : row.profile,
+    );
+
+  it.each([
+    '../infra#billing',
+    '../infra#billing+prod',
+    '../infra/queues.tf',
+    '[../infra#billing, ../infra/prod.tfvars]',
+  ])('keeps the queue of %s', async (from) => {
+    const files = { ...base, [profile]: service(from) };
+    expect(await listFailed(files, 'infra/staging.tfvars')).toEqual(['services/billing-staging.yaml']);
+    expect(await listFailed(files, 'infra/prod.tfvars')).toEqual([profile]);
+  });
+
+  it.each([
+    ["from: '#stagign'", 'shared/staging.yaml:1:7 from infra#stagign: no queue'],
+    ['from: #staging', 'quotes'],
+  ])('rejects %s', async (line, message) => {
+    const { code, stdout } = await run(
+      'check services',
+      folderWith({ ...base, 'shared/staging.yaml': `${line}\nthroughput: 5/s\n` }),
+    );
+    expect({ code, stdout }).toMatchObject({ code: 2, stdout: expect.stringContaining(message) });
+  });
+
+  it('is not assumed, but the report names an edited file that no profile selects', async () => {
+    const files = { ...base, 'shared/staging.yaml': 'throughput: 5/s\n' };
+    const head = edit(files, 'infra/staging.tfvars', days5, days14);
+    const cwd = folderWith({ ...head, ...below('.base', files) });
+    expect((await run('check services --baseline .base', cwd)).stdout).toMatch(
+      /infra\/staging.tfvars.*no profile selects its environment/,
+    );
+  });
+});
+
+describe('the direction of a risk', () => {
+  const bare = { ...literal, 'infra/queues.tf': 'resource "aws_sqs_queue" "billing" {}\n' };
+  const equal = edit(literal, 'infra/queues.tf', days5, '345600');
+  const retain = (seconds: number): Files =>
+    edit(literal, 'infra/queues.tf', '{\n', `{\n  message_retention_seconds = ${seconds}\n`);
+
+  it.each<[string, Files, Files]>([
+    ['a dead-letter queue with the default retention', bare, equal],
+    ['one with a longer retention', bare, literal],
+    ['a longer retention of dead letters', equal, literal],
+    ['a retention that outlasts an outage', retain(60), retain(86_400)],
+    ['more hours of retention', retain(3600), retain(7200)],
+  ])('passes %s, and fails its removal', async (_name, worse, better) => {
+    expect((await check(worse, better)).code).toBe(0);
+    const { regressions, fixes } = await check(better, worse);
+    expect(regressions).toEqual(['baseline.messages-at-risk']);
+    expect(fixes).toEqual([expect.stringMatching(/^Fix: undo the changes? .*infra\/queues.tf/)]);
+  });
+
+  it('passes a shorter retention of at least a day, or one that outlasts the stated outage', async () => {
+    expect((await check(literal, retain(86_400))).code).toBe(0);
+    expect((await check(literal, add(retain(7200), profile, 'outage: 1 h\n'))).code).toBe(0);
+  });
+});
+
+describe('a fix', () => {
+  it('is reported once for 30 services that share a variable, whatever value each derives from it', async () => {
+    const names = Array.from({ length: 30 }, (_, at) => `s${at}`);
+    const base: Files = {
+      'infra/variables.tf': 'variable "keep" {}\n',
+      'infra/prod.tfvars': `keep = ${days5}\n`,
+      ...Object.fromEntries(names.map((name, at) => [`infra/${name}.tf`, queue(name, `var.keep - ${at * 600}`)])),
+      ...Object.fromEntries(names.map((name) => [`services/${name}.yaml`, service(`../infra#${name}`)])),
+    };
+    const { fixes, comment } = await check(
+      base,
+      edit(base, 'infra/prod.tfvars', days5, days14),
+      '--budget=size <= 20 GB',
+    );
+    expect(fixes).toEqual(['Fix: undo the change to message_retention_seconds (infra/prod.tfvars:1).']);
+    expect(comment).toContain('30 profiles with the same edit');
+  });
+
+  it('names the file of a local value, where neither the setting nor the variable changed', async () => {
+    const base = {
+      ...literal,
+      'infra/queues.tf': queue('billing', 'local.keep'),
+      'infra/locals.tf': 'locals {\n  keep = var.days * 86400\n}\n',
+      'infra/variables.tf': 'variable "days" { default = 5 }\n',
+    };
+    expect((await check(base, edit(base, 'infra/locals.tf', '86400', '172800'))).fixes.join()).toContain(
+      '(infra/locals.tf:2)',
+    );
+  });
+
+  it('limits redrives by the retention of dead letters, which a stated redrive delay does not override', async () => {
+    const cwd = folderWith(edit(literal, 'infra/queues.tf', days5, days14));
+    expect((await run(`plan ${profile}`, cwd)).stdout).toContain(
+      'limit redrives with message_retention_seconds (infra/queues.tf:5) to 7 d',
+    );
+    expect((await check(literal, edit(literal, 'infra/queues.tf', days5, '604800'))).code).toBe(0);
+  });
+});
