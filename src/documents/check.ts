@@ -138,7 +138,7 @@ export const checkSchema = documentSchema(
     differs: v.exactOptional(
       described(
         flag,
-        'With --baseline: whether a budget changed, or a profile is added, removed, renamed, newly invalid or changed. Comments and formatting do not count.',
+        'With --baseline: whether a budget changed, or a profile is added, removed, renamed, newly invalid or changed, also behind a setting that is not read. Comments and formatting do not count.',
       ),
     ),
     changes: v.exactOptional(described(profileChanges, 'With --baseline: the profiles that differ from it.')),

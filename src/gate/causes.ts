@@ -10,11 +10,11 @@ import {
 import type { Profile } from '../model/inputs.ts';
 import type { Budget } from './budget.ts';
 import type { FleetRowOptions } from './fleet.ts';
-import { listCandidates } from './fix-candidates.ts';
+import { listCandidates, listReverts } from './fix-candidates.ts';
 import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
 import { holds } from './judge.ts';
 import { compareProtection } from './regressions.ts';
-import { type Candidate, listSettingReverts } from './setting-reverts.ts';
+import type { Candidate } from './setting-reverts.ts';
 
 /** What a profile is checked against. */
 interface Terms extends FleetRowOptions {
@@ -78,19 +78,18 @@ function findFix(from: GateResult, terms: Terms): Trial | undefined {
   return undefined;
 }
 
-/** Each one costs a plan. */
-const mostUndos = 3;
-
 /** A fix elsewhere does not say which edit of the configuration made it necessary. */
 function findUndo({ candidate, rules }: Trial, from: GateResult, base: Profile, terms: Terms): readonly FixStep[] {
   if (candidate.steps.some(({ kind, text }) => kind !== 'set' && text !== undefined)) return [];
-  const { singles, all } = listSettingReverts(base, from.plan.profile);
+  const reverts = listReverts(base, from.plan.profile).filter(({ steps }) =>
+    steps.some(({ text }) => text !== undefined),
+  );
   const failures = listNewRules(from, terms).filter((rule) => rules.includes(rule));
   const works = (revert: Candidate): boolean => {
-    const trial = revert.steps.length === 0 ? undefined : tryCandidate(revert, from, terms);
+    const trial = tryCandidate(revert, from, terms);
     return failures.every((id) => trial?.rules.includes(id));
   };
-  const steps = [...singles.slice(0, mostUndos), all].find(works)?.steps ?? [];
+  const steps = reverts.find(works)?.steps ?? [];
   return steps.every(({ place }) => candidate.steps.some((step) => place && step.place === place)) ? [] : steps;
 }
 

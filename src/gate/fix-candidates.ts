@@ -12,15 +12,19 @@ const mostSingleReverts = 6;
 /** The first fix of each finding. The value of a setting belongs in its file, at the line that was edited if there is one. */
 function listProposals({ findings, profile }: Plan, base: Profile | undefined): readonly Candidate[] {
   const describe = ({ input: path, value, text }: Correction): Pick<FixStep, 'text' | 'place'> => {
-    const input = profile.inputs.get(path);
-    const edit = input?.origin.kind === 'setting' ? findSettingEdit(base ?? profile, profile, path) : undefined;
+    const origin = profile.inputs.get(path)?.origin;
+    if (origin?.kind !== 'setting') return {};
+    const edit = findSettingEdit(base ?? profile, profile, path);
     if (edit === undefined) return {};
-    const declaration = inputAt(path);
-    const place = printPlace(edit);
+    const [declaration, place] = [inputAt(path), printPlace(edit)];
     const setting = `${edit.setting} (${place})`;
-    return typeof value === 'number' && declaration?.kind === 'quantity'
-      ? { place, text: `set ${setting} to ${printQuantity(value, declaration.unit)}` }
-      : { place, text: `${text} by changing ${setting}` };
+    if (typeof value !== 'number' || declaration?.kind !== 'quantity')
+      return { place, text: `${text} by changing ${setting}` };
+    const quantity = printQuantity(value, declaration.unit);
+    // A variable can have another name and unit than the setting.
+    return place === printPlace(origin)
+      ? { place, text: `set ${setting} to ${quantity}` }
+      : { place, text: `change ${place} so that ${edit.setting} is ${quantity}` };
   };
   return findings.flatMap(({ fix }) =>
     (fix?.options ?? []).slice(0, 1).map((option) => ({
@@ -68,7 +72,7 @@ function listProfileReverts(base: Profile, head: Profile): Reverts {
 }
 
 /** Each edit undone alone, then all those of the configuration or of the profile, and then both. */
-function listReverts(base: Profile, head: Profile): readonly Candidate[] {
+export function listReverts(base: Profile, head: Profile): readonly Candidate[] {
   const [settings, profile] = [listSettingReverts(base, head), listProfileReverts(base, head)];
   const singles = [...settings.singles, ...profile.singles];
   const both: Candidate = {

@@ -2,12 +2,13 @@ import {
   chooseComparedMetric,
   type DesignSummary,
   type InputChange,
+  isOfRule,
   type PlanSnapshot,
   type ProfileChange,
   summarizeProtection,
 } from '../model/index.ts';
 import { findingChanges } from './diff.ts';
-import type { Profile } from '../model/inputs.ts';
+import { isBookkeeping, type Profile } from '../model/inputs.ts';
 import { inputChanges, isConfigured } from './input-changes.ts';
 import { listNewlyAccepted } from './judge-change.ts';
 import { findSettingEdit, listUnseenEdits } from './setting-edits.ts';
@@ -61,16 +62,19 @@ const sortEntries = (input: InputChange['base']): string =>
       .toSorted(),
   );
 
-/** Budgets are compared by their meaning elsewhere, and the order of accepted findings has none. */
-const isPlanInput = ({ path, base, head }: InputChange): boolean =>
-  path === 'accept' ? sortEntries(base) !== sortEntries(head) : path !== 'budgets';
+/** Budgets are compared by their meaning elsewhere, and so is what a reader could not find. The order of accepted findings has none. */
+function isPlanInput(change: InputChange): boolean {
+  const { path, base, head } = change;
+  if (path === 'accept') return sortEntries(base) !== sortEntries(head);
+  return path !== 'budgets' && !(isBookkeeping(path) && isConfigured(change));
+}
 
 /** Whether anything but the budgets of a profile changed. */
 export const affectsPlan = ({ status, renamedFrom, findings, inputs, unseen, base, head }: ProfileChange): boolean =>
   status !== 'changed' ||
   unseen !== undefined ||
   renamedFrom !== undefined ||
-  findings.came.length + findings.went.length > 0 ||
+  [...findings.came, ...findings.went].some((finding) => !isOfRule(finding, 'inputs.unknown')) ||
   inputs.some(isPlanInput) ||
   JSON.stringify({ ...base, headline: null }) !== JSON.stringify({ ...head, headline: null });
 

@@ -15,6 +15,7 @@ import {
   type UncoveredDelay,
 } from '../model/index.ts';
 import { constants, isStated, joinWords } from '../model/inputs.ts';
+import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
 import { assessAsBaseline, holdParts, listDeletedDelays, listWaivers } from './baseline-terms.ts';
 import { inputChanges, swapped } from './input-changes.ts';
@@ -55,7 +56,7 @@ function compareAsGiven(base: Protection, stated: Protection): Comparison {
   return {
     protection,
     regressions: findRegressions(base, stated, protection, deleted),
-    notes: deleted.length === 0 ? [] : [describeDeleted(deleted)],
+    notes: [...(deleted.length === 0 ? [] : [describeDeleted(deleted)]), ...adviseStating(base, stated)],
   };
 }
 
@@ -107,7 +108,13 @@ function findRegressions(
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
-    const advice = `${fix}${restate}If this is intended, add ${rule} and a reason under accept in the profile.`;
+    const state =
+      rule === 'baseline.setting-not-read'
+        ? adviseStating(base, stated)
+            .map((text) => `${text} `)
+            .join('')
+        : '';
+    const advice = `${fix}${restate}${state}If this is intended, add ${rule} and a reason under accept in the profile.`;
     const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;
     return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
   };
@@ -145,6 +152,11 @@ function describeUnread(
   return isShortened && unreadDelays.length > 0
     ? [`keys are now kept for only ${printTime(keptFor)}, and ${listSome(unreadDelays)} may allow a later duplicate`]
     : [];
+}
+
+function adviseStating(base: Protection, { profile }: Protection): readonly string[] {
+  const keys = listLostSettings(base.profile, profile).flatMap(({ path }) => (path ? nameKey(path, profile) : []));
+  return keys.length === 0 ? [] : [`If you know what is deployed, state ${listSome(keys)} in the profile instead.`];
 }
 
 /** Without a stated outage, a retention of a day is taken to outlast one. */

@@ -9,6 +9,7 @@ import {
   type ResolvedInput,
   type UnreadTrace,
 } from '../model/inputs.ts';
+import { inputChanges } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 
 /** One version of a setting, whether or not it was read. */
@@ -79,11 +80,14 @@ function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   });
 }
 
-/** One setting can give several inputs. It is hidden only if the profile states them all, and is then listed once. */
+/** One setting can give several inputs. Its edit is listed once, and only if it changes none of them in the plan. */
 function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
-  const inputs = [...head.inputs.values()];
-  const listed = new Set(inputs.map(({ origin }) => JSON.stringify(origin)));
-  return inputs.filter(isTyped).flatMap(({ path }): UnseenEdit[] => {
+  const listed = new Set(
+    inputChanges(base, head)
+      .filter(({ isEdit }) => isEdit)
+      .map((change) => JSON.stringify((change.head ?? change.base)?.origin)),
+  );
+  return [...head.inputs.values()].filter(isTyped).flatMap(({ path }): UnseenEdit[] => {
     const [before, after] = [base, head].map((side) => findConfigured(side, path));
     const { excerpts, origin } = after ?? before ?? {};
     const isSame = JSON.stringify(before?.value) === JSON.stringify(after?.value);

@@ -4,6 +4,8 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
+import { flag, type Profile } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
 import type { Risk } from '../results/protection.ts';
 import type { Requirement } from '../results/verdict.ts';
@@ -28,6 +30,10 @@ function listDesignRisks({ profile }: DesignContext, design: Design): readonly R
   return risks;
 }
 
+/** On a broker that has no dead-letter queues, a delivery limit would protect no message. */
+const skipsDeadLetters = (profile: Profile): boolean =>
+  flag(profile, 'source.redeliversForever') === true && !hasTrait(profile, 'source', 'no-dead-letter-queue');
+
 /** The ways in which messages are lost or applied twice, apart from duplicates that arrive after the window. */
 export function listRisks(
   context: DesignContext,
@@ -48,5 +54,6 @@ export function listRisks(
     const risk = findRisk(rule) ?? { id: `requirement.${id}`, text };
     return { ...measure(risk, false), ...(level === 'failure' && !risk.isIncident && { failure: rule }) };
   });
-  return [...new Map([...ofDesign, ...ofVerdict].map((risk) => [risk.id, risk])).values()];
+  const ofQueue = skipsDeadLetters(context.profile) ? [measure(readRisk('no-delivery-limit'), false)] : [];
+  return [...new Map([...ofDesign, ...ofQueue, ...ofVerdict].map((risk) => [risk.id, risk])).values()];
 }

@@ -4,7 +4,6 @@ import type { RiskId } from './risks.ts';
 
 /** These have a risk, but can also stop or overload the service, which no impact excuses. */
 const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
-  'broker.redelivers-forever',
   'claim.shorter-than-work',
   'consumer.poison-batch-repeats',
   'inbox.key-without-handler',

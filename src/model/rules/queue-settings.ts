@@ -103,7 +103,6 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'There is no delivery limit for failing messages.',
     why: 'A poison message repeats its side effects on every delivery and uses up consumer capacity.',
-    risk: 'no-delivery-limit',
     check: ({ profile }) =>
       flag(profile, 'source.redeliversForever') === true
         ? {

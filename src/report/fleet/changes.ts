@@ -141,7 +141,10 @@ export function tabulate(rows: readonly (readonly Cell[])[]): Block {
 
 /** An input can have the name of a result, such as `window`, so its label says what it is or where it was read. */
 const compareInput = ({ path, base, head, edit }: InputChange): Cell[] => [
-  [{ code: nameKey(path) }, ` (${edit ? printPlace(edit) : 'input'})`],
+  [
+    { code: nameKey(path) },
+    ` (${edit ? printPlace(edit) : head?.origin.kind === 'setting' ? printPlace(head.origin) : 'input'})`,
+  ],
   ...[base, head].map(
     (input) => shorten(describeInput(input)) + (input?.origin.kind === 'default' ? ' (default)' : ''),
   ),

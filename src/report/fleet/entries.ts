@@ -6,6 +6,7 @@ import {
   type FleetRow,
   type InputChange,
   type SnapshotFinding,
+  type UnseenEdit,
 } from '../../model/index.ts';
 import { findLeadingEdit } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
@@ -54,13 +55,13 @@ function identifyInput({ path, head, edit }: InputChange): string {
   return isVariable ? printPlace(edit) : `${nameKey(path)}: ${describeInput(head)}`;
 }
 
+const identifyUnseen = (edit: UnseenEdit): string => (edit.kind === 'removed-path' ? edit.kind : printPlace(edit));
+
 /** An edit is the same if it gives the same inputs the same values, whatever they were before. */
 function identifyEdit({ change }: Changed): unknown {
   if (change.status !== 'changed') return change.profile;
-  const edits = [
-    ...listPlanEdits(change).map(identifyInput),
-    ...(change.unseen ?? []).map((edit) => (edit.kind === 'removed-path' ? edit.kind : printPlace(edit))),
-  ];
+  const inputs = listPlanEdits(change).map(identifyInput);
+  const edits = inputs.length > 0 ? inputs : (change.unseen ?? []).map(identifyUnseen);
   return [[...new Set(edits)].toSorted(), change.pricesChanged, change.renamedFrom === undefined];
 }
 
@@ -182,7 +183,7 @@ function listOtherResults({ change, row, problems, warnings }: Changed): readonl
     ...unseen
       // The failure of a setting that became unreadable already names it.
       .filter(({ kind }) => kind !== 'unread' || !problems.some(({ quoted }) => quoted.includes(unreadRegression)))
-      .map((edit) => ({ profile, key: edit.kind === 'removed-path' || printPlace(edit), ...describeUnseen(edit) })),
+      .map((edit) => ({ profile, key: identifyUnseen(edit), ...describeUnseen(edit) })),
     ...warnings.map((each) => ({ profile, key: '', about: `New warning ${each.rule}`, text: describeFinding(each) })),
     ...resolved.map(({ rule, message }) => ({ profile, key: rule, about: 'Resolved', text: message })),
   ];

@@ -81,9 +81,11 @@ describe('rules', () => {
     expect(document.rules.map(({ id }) => id)).toEqual([
       ...rules.map(({ id }) => id),
       'design.requirement-broken',
+      'settings.hidden',
       'baseline.weaker-guarantee',
       'baseline.delay-not-covered',
       'baseline.messages-at-risk',
+      'baseline.setting-not-read',
       'baseline.growth',
       'baseline.invalid',
     ]);

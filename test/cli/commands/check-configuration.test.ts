@@ -110,8 +110,10 @@ describe('what the change cannot read', () => {
     expect(fixes.join()).toContain(fix);
   });
 
-  it('passes if the profile states the value', async () => {
-    const head = add(edit(literal, 'infra/queues.tf', days5, 'var.keep'), profile, 'source.deadLetterRetention: 5 d\n');
+  it('passes if the profile states what the fix names', async () => {
+    const unread = edit(literal, 'infra/queues.tf', days5, 'var.keep');
+    expect((await check(literal, unread)).fixes.join()).toContain('state source.deadLetterRetention in the profile');
+    const head = add(unread, profile, 'source.deadLetterRetention: 5 d\n');
     expect((await check(literal, head)).code).toBe(0);
   });
 

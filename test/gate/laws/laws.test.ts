@@ -62,8 +62,8 @@ describe('following our advice is no regression', () => {
   const improves = (one: Review, other: Review): boolean =>
     listProblems(one).length < listProblems(other).length &&
     listProblems(one).every((rule) => listProblems(other).includes(rule));
-  // A retention below a day is a risk that has no finding, and we never advise one.
-  const losesBacklog = ({ comment }: Review): boolean => comment.includes('messages expire if');
+  // Neither has a finding of its own: a retention below a day, and a problem that disappears with its unread setting.
+  const isWorse = ({ comment }: Review): boolean => /messages expire if|cannot be checked/.test(comment);
 
   test.each(some(5, (sample) => listOtherTexts(sample).length > 0))(
     'an edit that only removes problems: $name',
@@ -71,8 +71,8 @@ describe('following our advice is no regression', () => {
       for (const other of [sample.remove(), ...listOtherTexts(sample).map(sample.write)]) {
         const [forth, back] = [await review(sample.files, other), await review(other, sample.files)];
         const better = [improves(forth, back) ? forth : [], improves(back, forth) ? back : []].flat();
-        for (const each of better.filter((one) => !losesBacklog(one)))
-          expect(each.regressions, each.comment).toEqual([]);
+        const failed = better.filter((each) => each.regressions.length > 0 && !isWorse(each));
+        expect(failed.map(({ comment }) => comment)).toEqual([]);
       }
     },
   );

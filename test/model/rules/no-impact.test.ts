@@ -8,7 +8,6 @@ import { settingsRuleCases } from './settings-cases.ts';
 
 /** What each does besides repeating or losing single messages. */
 const stillProblems: Readonly<Record<string, string>> = {
-  'broker.redelivers-forever': 'a poison message uses up capacity',
   'claim.shorter-than-work': 'several workers run every message',
   'consumer.poison-batch-repeats': 'a poison record blocks its shard',
   'inbox.key-without-handler': 'all handlers but one never run',

@@ -140,7 +140,7 @@ export class TemplateScope {
     const standard = entriesOf(parameter).findLast(({ key }) => key === 'Default');
     if (standard?.value.kind === 'unresolved') return { ...standard.value, place };
     if (standard === undefined || standard.value.kind !== 'scalar') {
-      return unresolved(`the parameter ${name} has no default`, place, [name]);
+      return traceUnresolved(unresolved(`the parameter ${name} has no default`, place, [name]), [standard?.value]);
     }
     if (textOf(at(parameter, 'Type'))?.startsWith('AWS::SSM') === true)
       return traceUnresolved(unresolved(`the parameter ${name} comes from Parameter Store`, place, [name]), [
