@@ -52,7 +52,8 @@ function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrac
     const kind = base.inputs.get(path)?.origin.kind;
     // A value such as "no limit" sets another input than a number does.
     const hadSetting = [...base.inputs.values()].some(
-      ({ origin }) => origin.kind === 'setting' && origin.setting === setting && origin.file === file,
+      ({ path: other, origin }) =>
+        origin.kind === 'setting' && origin.setting === setting && origin.file === file && !findConfigured(head, other),
     );
     const wasKnown = kind === 'setting' || hadSetting || (kind === 'system' && base.evidence?.files.has(file) === true);
     return wasKnown && !isTyped(head.inputs.get(path)) ? { path, name: locate(trace) } : [];

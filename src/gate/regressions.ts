@@ -10,16 +10,18 @@ import {
   type Finding,
   type Protection,
   type Risk,
-  sanitize,
-  summarizeRule,
   type UncoveredDelay,
 } from '../model/index.ts';
-import { constants, isStated, joinWords } from '../model/inputs.ts';
-import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
 import { assessAsBaseline, holdParts, listDeletedDelays, listWaivers } from './baseline-terms.ts';
 import { inputChanges, swapped } from './input-changes.ts';
-import { listLostSettings } from './lost-settings.ts';
+import {
+  adviseStating,
+  compareDeadLetters,
+  compareHidden,
+  compareRetention,
+  describeUnread,
+} from './setting-regressions.ts';
 
 /** Measured rates drift, which must not fail every change that updates them. */
 const tolerance = 1.1;
@@ -98,23 +100,20 @@ function findRegressions(
   const widened = longestFirst(uncovered)
     .flatMap((delay) => compareDelay(delay, base, earlier))
     .slice(0, 1);
-  const risks = [
+  const added = [
     ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, earlier))),
     ...widened,
     ...compareRetention(base, head),
     ...compareHidden(base, stated),
   ];
+  const risks = added.length > 0 ? added : compareDeadLetters(base.profile, stated.profile);
   const unread = describeUnread(base, stated);
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
-    const state =
-      rule === 'baseline.setting-not-read'
-        ? adviseStating(base, stated)
-            .map((text) => `${text} `)
-            .join('')
-        : '';
-    const advice = `${fix}${restate}${state}If this is intended, add ${rule} and a reason under accept in the profile.`;
+    const state = rule === 'baseline.setting-not-read' ? adviseStating(base, stated) : [];
+    const accept = `If this is intended, add ${rule} and a reason under accept in the profile.`;
+    const advice = fix + restate + [...state, accept].join(' ');
     const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;
     return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
   };
@@ -131,50 +130,6 @@ function findRegressions(
     ...(unread.length > 0 ? report('baseline.setting-not-read', 'The change cannot be checked', unread, false) : []),
   ];
 }
-
-const mostNamed = 3;
-
-function listSome(all: readonly string[]): string {
-  const names = [...new Set(all)].map(sanitize);
-  return joinWords(
-    names.length > mostNamed ? [...names.slice(0, mostNamed), `${names.length - mostNamed} more`] : names,
-  );
-}
-
-function describeUnread(
-  base: Protection,
-  { profile, keptFor = Infinity, unreadDelays }: Protection,
-): readonly string[] {
-  const lost = listLostSettings(base.profile, profile).map(({ name }) => name);
-  if (lost.length > 0) return [`${listSome(lost)} could be read in the baseline, but no longer can`];
-  // A window that the planner chose follows the delays that it can see.
-  const isShortened = keptFor < (base.keptFor ?? 0) && isStated(profile, 'inbox.window');
-  return isShortened && unreadDelays.length > 0
-    ? [`keys are now kept for only ${printTime(keptFor)}, and ${listSome(unreadDelays)} may allow a later duplicate`]
-    : [];
-}
-
-function adviseStating(base: Protection, { profile }: Protection): readonly string[] {
-  const keys = listLostSettings(base.profile, profile).flatMap(({ path }) => (path ? nameKey(path, profile) : []));
-  return keys.length === 0 ? [] : [`If you know what is deployed, state ${listSome(keys)} in the profile instead.`];
-}
-
-/** Without a stated outage, a retention of a day is taken to outlast one. */
-function compareRetention(
-  { survivedOutage: before = 0 }: Protection,
-  { survivedOutage: after = Infinity }: Protection,
-): readonly string[] {
-  return after < constants.oneDay.value && tolerance * after < before
-    ? [`messages expire if the consumers are down for more than ${printTime(after)}`]
-    : [];
-}
-
-/** A problem of the deployed service counts although a stated value hides it, unless the baseline had it too. */
-const compareHidden = (base: Protection, { hiddenRules }: Protection): readonly string[] =>
-  hiddenRules
-    .filter((rule) => !base.rules.includes(rule) && !base.hiddenRules.includes(rule))
-    .slice(0, 1)
-    .map((rule) => `with the configured values, which the profile overrides, ${summarizeRule(rule)}`);
 
 /** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {

@@ -57,13 +57,17 @@ function restoreSettings(current: Profile, base: Profile, paths: readonly string
 function listConfiguredPaths(base: Profile, head: Profile): readonly string[] {
   const describe = (profile: Profile, path: string): string => JSON.stringify(findConfigured(profile, path)?.value);
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
-  return [...paths].filter((path) => !isBookkeeping(path) && describe(base, path) !== describe(head, path));
+  // A saved plan does not record what a stated value hides.
+  const isKnown = (path: string): boolean => base.evidence !== undefined || !isTyped(base.inputs.get(path));
+  return [...paths].filter(
+    (path) => !isBookkeeping(path) && isKnown(path) && describe(base, path) !== describe(head, path),
+  );
 }
 
 const countExcerpts = (profile: Profile, path: string): number => findConfigured(profile, path)?.excerpts?.length ?? 0;
 
 function describeKey(paths: readonly string[]): FixStep {
-  const text = paths.length === 0 ? 'remove the key from' : `set the key from back to ${paths.join(', ')}`;
+  const text = paths.length === 0 ? 'remove "from"' : `set "from" back to ${paths.join(', ')}`;
   return toStep(`${text} in the profile`);
 }
 
@@ -82,7 +86,9 @@ export function listSettingReverts(base: Profile, head: Profile): Reverts {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.paths);
   const isRedirected =
     before.join() !== after.join() && (listRemovedPaths(base, head).length > 0 || !edits.some(isEdited));
-  const steps = isRedirected ? [describeKey(before)] : describeUndo(edits);
+  // Files that are read for the first time have no edits, and to stop reading them would be no fix.
+  const wasRead = base.evidence !== undefined || paths.some((path) => findConfigured(base, path));
+  const steps = wasRead ? (isRedirected ? [describeKey(before)] : describeUndo(edits)) : [];
   // The defaults of a system follow the settings that name it.
   const implied = inputChanges(base, head).flatMap(({ path, isEdit }) => (isEdit ? [] : path));
   const all = [...paths, ...implied, 'practices.unread'];

@@ -22,7 +22,7 @@ export {
   type RecordListInput,
   type TextInput,
 } from './inputs/input.ts';
-export { type Evidence, type Excerpt, findConfigured, isBookkeeping, type UnreadTrace } from './inputs/evidence.ts';
+export { type Evidence, type Excerpt, isBookkeeping, type UnreadTrace } from './inputs/evidence.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
 export { listPlaceholders, joinWords, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
 export { describeSetting, findNativeSetting } from './inputs/setting-names.ts';
@@ -42,6 +42,7 @@ export {
   choice,
   chosen,
   type DerivedInput,
+  findConfigured,
   findOwner,
   flag,
   type InputValue,
@@ -65,6 +66,7 @@ export {
   isOpen,
   isStated,
   isTyped,
+  isUnknown,
   isUnlimited,
   type IgnoredQueue,
 } from './inputs/profile.ts';

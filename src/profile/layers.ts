@@ -54,7 +54,7 @@ export function readFileChain(text: ProfileText, sources: ProfileSources): Chain
 }
 
 /** An entry of `from` such as `#staging`, which selects an environment in the other entries. */
-export const isSelector = ({ text }: ProfileHeading): boolean => text.startsWith('#');
+export const isSelector = ({ text }: ProfileHeading): boolean => /^#[\w.+-]+$/.test(text);
 
 /**
  * The entries under `from`, each with the file that states it. As with other keys, the most specific file decides. If

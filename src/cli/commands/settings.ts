@@ -14,7 +14,6 @@ import { Configuration } from '../profile/settings-files.ts';
 import { report } from '../skeleton.ts';
 import { choosePolicy } from '../../gate/fail-on.ts';
 import { exitCodes } from '../verdict.ts';
-import { listFromPaths, readFileChain } from '../../profile/layers.ts';
 import type { SettingsReading } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
 
@@ -87,16 +86,25 @@ export const settings = command({
     ),
 });
 
+/** The files that a profile reads through its key `from`. An error in that key is left to `plan`. */
+async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {
+  try {
+    const { hashes } = await new Configuration({}, io, profileSources(io.cwd)).read([], { profile });
+    return [...hashes.keys()];
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
 /** A copy of a value that the key `from` reads would hide every later edit to it. */
 async function updateProfile(profile: ProfileText, reading: SettingsReading, io: Io): Promise<string> {
-  const sources = profileSources(io.cwd);
-  if (listFromPaths(readFileChain(profile, sources)).length === 0) return updatedProfile(profile, reading);
-  const { hashes } = await new Configuration({}, io, sources).read([], { profile });
+  const own = await listOwnFiles(profile, io);
   const layer = new Map(
-    [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !hashes.has(origin.file)),
+    [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !own.includes(origin.file)),
   );
   if (layer.size < reading.layer.size)
-    io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key from.\n`);
+    io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key "from".\n`);
   return updatedProfile(profile, { ...reading, layer });
 }
 

@@ -12,12 +12,14 @@ import { lateDuplicateRules } from '../verdict/delays.ts';
 import { listAcceptEntries } from './acceptance.ts';
 import { diagnose } from './diagnosis.ts';
 
-/** The settings that differ from the stated values. A default is left out, because code often sets what a file omits. */
+/** Code often sets what the file of a client omits, but the definition of a queue or topic is complete. */
+const isDeployed = ({ path, origin }: ResolvedInput): boolean =>
+  origin.kind === 'setting' && (origin.isDefault !== true || path.startsWith('source.'));
+
+/** The settings that differ from the stated values. */
 const listHidden = ({ inputs }: Profile): readonly ResolvedInput[] =>
   [...inputs.values()].flatMap(({ value, hides }) =>
-    hides?.origin.kind === 'setting' && !hides.origin.isDefault && JSON.stringify(hides.value) !== JSON.stringify(value)
-      ? hides
-      : [],
+    hides && isDeployed(hides) && JSON.stringify(hides.value) !== JSON.stringify(value) ? hides : [],
   );
 
 const isHarm = (finding: Finding): boolean =>
@@ -43,7 +45,8 @@ export function listHiddenProblems(
 
 function describeHidden({ path, written, origin }: ResolvedInput, { inputs }: Profile): string {
   const source = origin.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : path;
-  return `${path} is stated as ${inputs.get(path)?.written}, but ${source} gives ${written}`;
+  const verb = origin.kind === 'setting' && origin.isDefault ? 'defaults to' : 'gives';
+  return `${path} is stated as ${inputs.get(path)?.written}, but ${source} ${verb} ${written}`;
 }
 
 export function reportHidden({ profile, choice }: RuleContext): readonly Finding[] {

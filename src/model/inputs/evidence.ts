@@ -1,6 +1,5 @@
 // What configuration files showed besides their values. The gate compares it; no report or saved plan contains it.
 import type { Applicability } from './input.ts';
-import type { Profile, ResolvedInput } from './profile.ts';
 
 /** A piece of text that a setting depends on. Only its hash is kept, because it can be a secret. */
 export interface Excerpt {
@@ -43,9 +42,3 @@ const bookkeeping: ReadonlySet<string> = new Set([
 ]);
 
 export const isBookkeeping = (path: string): boolean => bookkeeping.has(path);
-
-/** The value that the configuration files give an input, whether or not a stated one overrides it. */
-export function findConfigured({ inputs }: Profile, path: string): ResolvedInput | undefined {
-  const input = inputs.get(path);
-  return input?.origin.kind === 'setting' ? input : input?.hides;
-}

@@ -337,6 +337,12 @@ export function memoize<Result>(
   };
 }
 
+/** The value that the configuration files give an input, whether or not a stated one overrides it. */
+export function findConfigured(profile: Profile, path: string): ResolvedInput | undefined {
+  const input = profile.inputs.get(path);
+  return input?.origin.kind === 'setting' ? input : input?.hides;
+}
+
 /** Whether the configuration files leave an input open, and nothing else sets it. */
 export const isUnknown = (profile: Profile, path: string): boolean =>
   [profile.inputs.get('practices.unknown')?.value].flat().includes(path) && !profile.inputs.has(path);

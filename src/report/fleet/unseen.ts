@@ -8,7 +8,7 @@ const about = 'Not checked';
 export function describeUnseen(edit: UnseenEdit): Remark {
   const { kind, setting, file, input = '', base = 'not set', head = 'not set' } = edit;
   if (kind === 'removed-path')
-    return { about, text: `The key from no longer names ${file}, so edits to those files are not checked.` };
+    return { about, text: `The key "from" no longer names ${file}, so edits to those files are not checked.` };
   const place = printPlace(edit);
   return kind === 'unread'
     ? { about, text: `An edit to ${place} affects ${setting}, which the plan cannot read. Review it yourself.` }

@@ -55,11 +55,12 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
     const { message, advice } = describeUnread([toRecord(each, layer)]);
     return { rule: unreadRule.id, level: unreadRule.level, setting: each.setting, ...each.place, message, advice };
   });
+  const traces = unread.filter(({ isUnlimited }) => !isUnlimited).map(toTrace);
   return {
     ...base,
     layer: new Map(layer).set(path, { path, value, written: JSON.stringify(value), origin }),
     findings: [...base.findings, ...findings],
-    ...(evidence && { evidence: { ...evidence, unread: [...evidence.unread, ...unread.map(toTrace)] } }),
+    ...(evidence && { evidence: { ...evidence, unread: [...evidence.unread, ...traces] } }),
   };
 }
 

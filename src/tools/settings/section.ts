@@ -43,6 +43,8 @@ export interface UnreadSetting {
   readonly input?: SettingInput;
   /** The planner knows the setting, but not the value that it gives `input`. */
   readonly hidesInput?: true;
+  /** Its value was read, and only the delay that it allows is unknown. */
+  readonly isUnlimited?: true;
   /** It is a whole file. */
   readonly isFile?: true;
   /** For an assignment of a variable: the setting that uses its default instead. */

@@ -139,6 +139,7 @@ const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Li
       place,
       reason: 'it keeps records without a time limit, so a replay can be of any age',
       input: 'horizons.replay',
+      isUnlimited: true,
       only: findOnlyConsequence(setting, undefined) ?? 'replay',
     }));
 

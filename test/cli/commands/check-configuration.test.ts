@@ -93,13 +93,13 @@ describe('what the change cannot read', () => {
       'a deleted key from',
       literal,
       edit(literal, profile, 'from: ../infra#billing', 'source: sqs'),
-      'set the key from back to ../infra#billing',
+      'set "from" back to ../infra#billing',
     ],
     [
       'a path that from loses',
       overridden,
       edit(overridden, profile, ', ../prod.tfvars', ''),
-      'set the key from back to ../infra#billing, ../prod.tfvars',
+      'set "from" back to ../infra#billing, ../prod.tfvars',
     ],
   ])('fails %s', async (_name, base, head, fix) => {
     const { code, regressions, fixes } = await check(base, head);
@@ -122,7 +122,7 @@ describe('what the change cannot read', () => {
     const { code, comment } = await check(literal, edit(literal, profile, 'from: ../infra#billing', values));
     expect({ code, comment }).toMatchObject({
       code: 0,
-      comment: expect.stringContaining('from no longer names ../infra#billing'),
+      comment: expect.stringContaining('"from" no longer names ../infra#billing'),
     });
   });
 
@@ -131,6 +131,17 @@ describe('what the change cannot read', () => {
     expect(await check(literal, moved)).toMatchObject({ code: 0, comment: '' });
     const unread = edit(literal, 'infra/queues.tf', '{\n', '{\n  visibility_timeout_seconds = var.x\n');
     expect((await check(edit(unread, profile, 'from: ../infra#billing', 'source: sqs'), unread)).code).toBe(0);
+  });
+
+  it('passes a new dead-letter queue whose retention is unread', async () => {
+    const kept = 'resource "aws_sqs_queue" "billing" {\n  message_retention_seconds = 86400\n';
+    const head = edit(
+      edit(literal, 'infra/queues.tf', days5, 'var.keep'),
+      'infra/queues.tf',
+      'resource "aws_sqs_queue" "billing" {\n',
+      kept,
+    );
+    expect((await check({ ...literal, 'infra/queues.tf': `${kept}}\n` }, head)).code).toBe(0);
   });
 
   it('fails a shorter window while a delay is unread, and passes a longer one', async () => {
@@ -252,6 +263,19 @@ describe('a stated value that hides a setting', () => {
     expect(await check(unsafe, unsafe)).toMatchObject({ code: 0, comment: '' });
   });
 
+  it('judges a deleted setting of the queue like its default', async () => {
+    const lambda = `resource "aws_lambda_function" "f" { timeout = 50 }
+resource "aws_lambda_event_source_mapping" "m" {
+  event_source_arn = aws_sqs_queue.billing.arn
+  function_name = aws_lambda_function.f.arn
+}
+`;
+    const slow = add(add(literal, 'infra/function.tf', lambda), profile, 'ack-timeout: 5 min\n');
+    const base = edit(slow, 'infra/queues.tf', '{\n', '{\n  visibility_timeout_seconds = 300\n');
+    for (const head of [slow, edit(base, 'infra/queues.tf', '300', '30')])
+      expect((await check(base, head)).regressions).toEqual(['baseline.messages-at-risk']);
+  });
+
   it('can be declared to be the deployed value', async () => {
     const accepted = add(unsafe, profile, 'accept: [{ rule: settings.hidden, reason: A script sets it. }]\n');
     expect((await review(copied, accepted, '--fail-on=warning')).code).toBe(0);
@@ -305,6 +329,19 @@ describe('a file that overrides a named one', () => {
     expect((await run('check services --fail-on warning', cwd)).code).toBe(0);
   });
 
+  const topic = (retention: number): string =>
+    `apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: { name: a }\nspec: { config: { retention.ms: ${retention} } }\n`;
+
+  it.each<Files>([
+    { 'topic.yaml': topic(86_400_000), 'topic-prod.yaml': topic(172_800_000) },
+    { 'consumer.properties': 'max.poll.records=7\n', 'consumer-prod.yaml': 'max.poll.records: 8\n' },
+    { 'stack.yaml': stack, 'params-dev.json': '[{ "ParameterKey": "N", "ParameterValue": "60" }]' },
+  ])('is not a file that only describes the same thing: %#', async (files) => {
+    const [named = ''] = Object.keys(files);
+    const plan = (some: Files) => run(`plan --from ${named} --throughput 5/s`, folderWith(some));
+    expect(await plan(files)).toEqual(await plan({ [named]: files[named] ?? '' }));
+  });
+
   it('can be a named file of variables outside the module', async () => {
     const base = {
       ...variable,
@@ -348,6 +385,7 @@ describe('a variant that selects an environment', () => {
 
   it.each([
     ["from: '#stagign'", 'shared/staging.yaml:1:7 from infra#stagign: no queue'],
+    ["from: '#a/../../../..'", 'leads outside the files of the repository'],
     ['from: #staging', 'quotes'],
   ])('rejects %s', async (line, message) => {
     const { code, stdout } = await run(
@@ -370,12 +408,17 @@ describe('a variant that selects an environment', () => {
 describe('the direction of a risk', () => {
   const bare = { ...literal, 'infra/queues.tf': 'resource "aws_sqs_queue" "billing" {}\n' };
   const equal = edit(literal, 'infra/queues.tf', days5, '345600');
+  const rabbit = (more: string): Files => ({
+    [profile]: service('../infra'),
+    'infra/queues.yaml': `apiVersion: rabbitmq.com/v1beta1\nkind: Queue\nspec: { name: a, type: quorum, arguments: { x-delivery-limit: 5${more} } }\n`,
+  });
   const retain = (seconds: number): Files =>
     edit(literal, 'infra/queues.tf', '{\n', `{\n  message_retention_seconds = ${seconds}\n`);
 
   it.each<[string, Files, Files]>([
     ['a dead-letter queue with the default retention', bare, equal],
     ['one with a longer retention', bare, literal],
+    ['a dead-letter exchange', rabbit(''), rabbit(', x-dead-letter-exchange: failed')],
     ['a longer retention of dead letters', equal, literal],
     ['a retention that outlasts an outage', retain(60), retain(86_400)],
     ['more hours of retention', retain(3600), retain(7200)],
@@ -383,7 +426,7 @@ describe('the direction of a risk', () => {
     expect((await check(worse, better)).code).toBe(0);
     const { regressions, fixes } = await check(better, worse);
     expect(regressions).toEqual(['baseline.messages-at-risk']);
-    expect(fixes).toEqual([expect.stringMatching(/^Fix: undo the changes? .*infra\/queues.tf/)]);
+    expect(fixes).toEqual([expect.stringMatching(/^Fix: undo the changes? .*infra\/queues\./)]);
   });
 
   it('passes a shorter retention of at least a day, or one that outlasts the stated outage', async () => {
@@ -408,6 +451,23 @@ describe('a fix', () => {
     );
     expect(fixes).toEqual(['Fix: undo the change to message_retention_seconds (infra/prod.tfvars:1).']);
     expect(comment).toContain('30 profiles with the same edit');
+  });
+
+  it('does not undo a file that is read for the first time', async () => {
+    const head = edit(literal, 'infra/queues.tf', days5, days14);
+    const { fixes } = await check(edit(head, profile, 'from: ../infra#billing', 'source: sqs'), head);
+    expect(fixes).toEqual(['Fix: set window to 17 d.']);
+  });
+
+  it('names the setting that a saved plan could read', async () => {
+    const base = add(literal, profile, 'ack-timeout: 1 min\n');
+    const { stdout: saved } = await runInMemory(['plan', profile, '--format=json'], { cwd: folderWith(base) });
+    const compare = (head: Files) =>
+      run('check services --baseline plan.json', folderWith({ ...head, 'plan.json': saved }));
+    expect((await compare(base)).stdout).toContain('No plan differs');
+    expect((await compare(edit(base, 'infra/queues.tf', days5, 'var.keep'))).stdout).toContain(
+      'Fix: undo the change to message_retention_seconds (infra/queues.tf:5).',
+    );
   });
 
   it('names the file of a local value, where neither the setting nor the variable changed', async () => {

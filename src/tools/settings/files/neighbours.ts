@@ -1,6 +1,6 @@
 // A file that the user names is deployed together with those that override it, so they are read too.
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, extname, join } from 'node:path';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
 import { isLoaded } from '../shapes/terraform-variables.ts';
 import { mostBytes } from '../tree.ts';
@@ -9,19 +9,26 @@ import { noSettings } from './search.ts';
 /** A file that can override another one, and the environment in which it does. */
 export interface Neighbour {
   readonly path: string;
-  readonly environment?: string;
+  readonly environment?: string | undefined;
   /** The named file activates that environment itself, as Spring profiles do. */
   readonly isDeclared?: boolean;
 }
 
+const findFormat = (name: string): string => extname(name).replace('.yml', '.yaml');
+
 function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
   if (/\.tf(?:\.json)?$/.test(named)) {
+    if (/(?:^|_)override\.tf(?:\.json)?$/.test(name)) return {};
     if (!/\.tfvars(?:\.json)?$/.test(name)) return undefined;
     return isLoaded(name) ? {} : { environment: findStage(name) };
   }
-  if (/AWS::|"Microsoft\./.test(text)) return /^samconfig\.|param[^.]*\.json$/i.test(name) ? {} : undefined;
   const [own, other] = [findEnvironment(named), findEnvironment(name)];
-  if (own.name !== undefined || other.name === undefined || other.base !== own.base) return undefined;
+  if (/AWS::|"Microsoft\./.test(text))
+    return /^samconfig\.|param[^/]*\.json$/i.test(name) ? { environment: other.name } : undefined;
+  // Such a file for another environment is a second description, and would only conflict with this one.
+  if (/^(?:apiVersion|services?):|"apiVersion"/m.test(text)) return undefined;
+  const isSameFormat = /^(?:application|\.env)\b/.test(named) || findFormat(named) === findFormat(name);
+  if (own.name !== undefined || other.name === undefined || other.base !== own.base || !isSameFormat) return undefined;
   const active = /profiles\W+(?:active|include)\b(.*)/.exec(text)?.[1] ?? '';
   return { environment: other.name, isDeclared: active.split(/[^\w-]+/).includes(other.name) };
 }

@@ -24,6 +24,11 @@ const isInRepository = (path: string, root: string): boolean =>
     .split(sep)
     .some((part) => /^\.git$|^\.dedup-planner-/i.test(part));
 
+function removeStages(name = ''): string | undefined {
+  const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));
+  return kept.length === 0 ? undefined : kept.join('+');
+}
+
 /** Without the key, there is one reading for each broker and store. */
 const mostReadings = 16;
 
@@ -71,36 +76,38 @@ export class ProfileSettings {
       });
     const { mismatch, layer } = read.reading;
     // A service's own directory can have its table, and a queue to which it only publishes.
-    const isMistake = layer.size === 0 || own.some((each) => each.includes('#'));
+    const isMistake = layer.size === 0 || paths.some((each) => !isSelector(each) && each.text.includes('#'));
     if (key !== undefined && mismatch !== undefined && isMistake) throw reject(key, mismatch);
     return read;
   }
 
   /** An entry that selects an environment replaces the one that the paths select. */
   #listOperands(entries: readonly ProfileHeading[], profile: string): readonly string[] {
-    const paths = entries.filter((entry) => !isSelector(entry));
-    const operands = paths.map((path) => this.#toOperand(path, findRepository(profile, this.#cwd)));
-    const [selector] = entries.filter(isSelector);
-    if (selector === undefined) return operands;
-    if (operands.length === 0)
+    const [paths, selectors] = [entries.filter((entry) => !isSelector(entry)), entries.filter(isSelector)];
+    const toOperand = (path: ProfileHeading, select?: (name: string | undefined) => string | undefined): string =>
+      this.#toOperand(path, findRepository(profile, this.#cwd), select);
+    const [[first], [selector]] = [paths, selectors];
+    if (selector === undefined) return paths.map((path) => toOperand(path));
+    if (first === undefined)
       throw reject(selector, 'selects an environment, but neither this profile nor one that it extends names a path');
-    const parts = operands.map((operand) => partsOf(operand, this.#context.cwd));
     return [
-      ...parts.map(({ path, name = '' }) => {
-        const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));
-        return kept.length === 0 ? path : `${path}#${kept.join('+')}`;
-      }),
-      ...entries.filter(isSelector).map(({ text }) => `${parts[0]?.path}${text}`),
+      ...paths.map((path) => toOperand(path, removeStages)),
+      ...selectors.map(({ text }) => toOperand(first, () => text.slice(1))),
     ];
   }
 
   /** Anyone who can open a pull request can write this path, and reports quote what it leads to. */
-  #toOperand(heading: ProfileHeading, root: string): string {
+  #toOperand(
+    heading: ProfileHeading,
+    root: string,
+    select = (name: string | undefined): string | undefined => name,
+  ): string {
     const { cache, cwd } = this.#context;
     const directory = dirname(resolve(this.#cwd, heading.position?.file ?? '.'));
     if (isDatabaseUrl(heading.text) || heading.text === '-' || /\p{Cc}/u.test(heading.text))
       throw reject(heading, 'takes only paths. To read a database or standard input, use --from');
-    const { path, name } = partsOf(heading.text, directory);
+    const { path, name: written } = partsOf(heading.text, directory);
+    const name = select(written);
     // A baseline would otherwise read the files of the change.
     if (isAbsolute(path)) throw reject(heading, 'must be relative to this file');
     const [target, start] = [resolve(directory, path), resolveLinks(cwd)];
