@@ -20,7 +20,9 @@ function listProposals({ findings, profile }: Plan, base: Profile | undefined): 
     const setting = `${edit.setting} (${place})`;
     if (typeof value !== 'number' || declaration?.kind !== 'quantity')
       return { place, text: `${text} by changing ${setting}` };
-    const quantity = printQuantity(value, declaration.unit);
+    // The unit of a setting is not known here, but a count has none.
+    const hasUnit = declaration.unit === 's' || declaration.unit === 'B';
+    const quantity = hasUnit ? `the equivalent of ${printQuantity(value, declaration.unit)}` : String(value);
     // A variable can have another name and unit than the setting.
     return place === printPlace(origin)
       ? { place, text: `set ${setting} to ${quantity}` }

@@ -60,8 +60,21 @@ function listVersions(profile: Profile, path: string): readonly Version[] {
 }
 
 /** The edit that changed the configured value of an input. Undefined if neither side has one. */
-export const findSettingEdit = (base: Profile, head: Profile, path: string): SettingEdit | undefined =>
-  locateEdit(base, head, listVersions(base, path), listVersions(head, path));
+export function findSettingEdit(base: Profile, head: Profile, path: string): SettingEdit | undefined {
+  const [before, after] = [listVersions(base, path), listVersions(head, path)];
+  // Without a dead-letter exchange, it is the unchanged delivery limit that says that there is none.
+  const wasThere = ({ setting, excerpts }: Version): boolean =>
+    before.some((other) => other.setting !== setting) &&
+    [...base.inputs.values()]
+      .flatMap(toVersions)
+      .some((other) => other.setting === setting && subtract(excerpts, other.excerpts).length === 0);
+  return locateEdit(
+    base,
+    head,
+    before,
+    after.filter((version) => !wasThere(version)),
+  );
+}
 
 export const printPlace = ({ file, line }: Omit<SettingEdit, 'setting'>): string =>
   line === undefined ? file : `${file}:${line}`;

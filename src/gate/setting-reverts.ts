@@ -33,10 +33,18 @@ function describeUndo(edits: readonly SettingEdit[]): readonly FixStep[] {
         : inFile.findIndex((other) => other.line === line) === at,
     );
     const [first] = own;
-    if (first !== undefined && own.length === 1)
-      return { ...toStep(`undo the change to ${first.setting} (${printPlace(first)})`), place: printPlace(first) };
+    if (first !== undefined && own.length === 1) {
+      const place = printPlace(first);
+      const text =
+        first.line === undefined
+          ? `restore ${first.setting} in ${file}`
+          : `undo the change to ${first.setting} (${place})`;
+      return { ...toStep(text), place };
+    }
+    // A setting also disappears with the reference to its resource, without being edited itself.
     const settings = [...new Set(own.map(({ setting }) => setting))];
-    return toStep(`undo the changes ${settings.length > mostSettings ? 'in' : `to ${joinWords(settings)} in`} ${file}`);
+    const isExact = settings.length <= mostSettings && own.every(({ line }) => line !== undefined);
+    return toStep(`undo the changes ${isExact ? `to ${joinWords(settings)} ` : ''}in ${file}`);
   });
 }
 

@@ -58,7 +58,8 @@ export class Configuration {
     if (key === undefined && operands.length === 0) return [];
     const read = await this.read(operands, request);
     const { variants } = read.reading;
-    this.#note(read.skipNotes);
+    // Another profile may select those environments. If none does, the report names their edits.
+    this.#note([...read.skipNotes, ...(key === undefined ? read.environmentNotes : [])]);
     if (request.profile && key === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
       this.#note([
         '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
@@ -71,7 +72,7 @@ export class Configuration {
     const key = this.#findKey(request);
     if ((key ?? from) === undefined) return undefined;
     const read = await this.read(from ?? [], request);
-    this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes]);
+    this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes, ...read.environmentNotes]);
     const variant = selectVariant(read.reading, key);
     const others = new Set(
       read.reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),

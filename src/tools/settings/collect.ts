@@ -18,6 +18,7 @@ import {
   findNamedEnvironment,
   findStage,
   isForDevelopment,
+  isProduction,
   isStageName,
 } from './environments.ts';
 import { explainDisabled, listDisabledBlocks, withoutTemplates, withValues } from './shapes/helm.ts';
@@ -48,6 +49,7 @@ import {
   syntaxOf,
   textOfFile,
 } from './syntax.ts';
+import { mergeOverrides } from './shapes/terraform-overrides.ts';
 import { folderOf, TerraformScope } from './shapes/terraform-variables.ts';
 import { markOverrides } from './variables/overrides.ts';
 
@@ -132,7 +134,7 @@ export async function collect(
   const documents = [...own.filter((document) => !layered.has(document)), ...applied.documents].toSorted(
     (left, right) => Number(left.file > right.file) - Number(left.file < right.file),
   );
-  const terraform = documents.filter(isTerraform);
+  const terraform = mergeOverrides(documents.filter(isTerraform));
   const scope = new TerraformScope(
     terraform,
     requested,
@@ -147,7 +149,7 @@ export async function collect(
       ...scope.listEnvironments(),
     ]),
   ];
-  const chosen = requested.filter((name) => profiles.includes(name));
+  const chosen = requested.filter((name) => profiles.includes(name) || (profiles.length > 0 && isProduction(name)));
   const named = nameContainers([
     ...springSections(applications, chosen, deployedProfiles(documents)),
     ...terraformSections(terraform, scope),

@@ -27,7 +27,7 @@ const stageName = new RegExp(`^${regionalStages}$`, 'i');
 
 export const isStageName = (word: string): boolean => stageName.test(word);
 
-const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
+export const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
 
 const isSame = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase() || (isProduction(one) && isProduction(other));
@@ -73,7 +73,7 @@ export const leaveOpen = (environment: string, { file, line }: Place, place: Pla
 /** A value without its places, to compare it with another one. */
 export const describeValue = (node: Node): string =>
   JSON.stringify(node, (key, value: unknown) =>
-    ['place', 'from', 'defaults', 'sources'].includes(key) ? undefined : value,
+    ['place', 'from', 'defaults', 'sources', 'otherwise'].includes(key) ? undefined : value,
   );
 
 /** The first group is the base file without its extension, and the second the environment. */

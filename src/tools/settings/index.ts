@@ -47,7 +47,7 @@ import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
 import type { Place } from './tree.ts';
-import { createUnreadFinder, listUnresolvedOfStore, type UnreadFinder } from './unread.ts';
+import { createUnreadFinder, listSilent, type UnreadFinder } from './unread.ts';
 
 export { mostBytes } from './tree.ts';
 export type { SettingsFile } from './syntax.ts';
@@ -270,7 +270,7 @@ function describe(
         files: collection.hashes,
         unselected: collection.unselected,
         hasSource: declaresSource(all),
-        unread: traceStores(all),
+        unread: traceSilent(all),
       },
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
     };
@@ -311,9 +311,9 @@ function describe(
   return addUnreadSources(reading, [...collection.unread, ...unchecked]);
 }
 
-const traceStores = (all: readonly Alternative[]): Evidence['unread'] =>
+const traceSilent = (all: readonly Alternative[]): Evidence['unread'] =>
   dropAnswered(all).flatMap((evaluation) =>
-    listUnresolvedOfStore(evaluation).map((entry) => ({
+    listSilent(evaluation).map((entry) => ({
       ...toTrace(entry),
       ...limitToStore(evaluation.section.kind.store),
     })),

@@ -27,6 +27,8 @@ export interface SettingScalar {
   readonly defaults?: readonly VariableDefault[];
   /** The expression and the values that it was computed from, if `from` cannot tell them all. */
   readonly sources?: readonly Node[];
+  /** For the value of an environment that nobody selected: the one that applies without it. */
+  readonly otherwise?: Node;
 }
 
 export interface SettingList {

@@ -9,6 +9,7 @@ import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { nameOnly } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
 import { isEmpty, listOf, type Node, plain, textOf } from './tree.ts';
+import { listOtherwise } from './variables/defaults.ts';
 
 /** The variables of a process are those of all its libraries. */
 const isForeignVariable = ({ label }: Line): boolean =>
@@ -149,13 +150,21 @@ function addText(entry: UnreadSetting, { lines, otherLines = [], instances }: Se
   return { node: listOf(instances ? [...own, instances] : own, entry.place), ...entry };
 }
 
-/** A server in a repository may be a cache, so its unresolved values get no warning. They matter if it has the keys. */
-export const listUnresolvedOfStore = ({ section, questions }: SectionEvaluation): readonly UnreadSetting[] =>
-  questions
+/**
+ * What gets no warning, although the gate must notice an edit to it: the unresolved values of a server that may be a
+ * cache, and a default that the file of an unselected environment replaces.
+ */
+export function listSilent({ section, questions, values }: SectionEvaluation): readonly UnreadSetting[] {
+  const ofStore = questions
     .filter(
       ({ input, isUnread }) => isUnread === true && section.kind.part === 'store' && !affectsVerdict(section, input),
     )
     .map(({ setting, place, input }) => addText({ setting, place, input, hidesInput: true }, section));
+  const replaced = section.lines
+    .filter((line) => values.some(({ place }) => place === line.place))
+    .map(({ label, place, node }) => ({ setting: label, place, node: listOf(listOtherwise(node), place) }));
+  return [...ofStore, ...replaced.filter(({ node }) => node.items.length > 0)];
+}
 
 /** Lists what a section says about delivery that reaches no input. */
 export type UnreadFinder = (evaluation: SectionEvaluation) => readonly UnreadSetting[];

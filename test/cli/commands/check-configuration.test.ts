@@ -215,6 +215,22 @@ describe('what the change cannot read', () => {
       'infra/values.yaml:1',
     ],
     [
+      'a default that the only environment replaces',
+      (value) => ({
+        'infra/main.tf': `${queue('a', 'var.n * 1000')}variable "n" { default = ${value} }\n`,
+        'infra/staging.tfvars': 'n = 500\n',
+      }),
+      'infra/main.tf:7',
+    ],
+    [
+      'a value that a Spring profile overrides',
+      (value) => ({
+        'infra/application.properties': `spring.kafka.consumer.max-poll-records=${value}\n`,
+        'infra/application-staging.properties': 'spring.kafka.consumer.max-poll-records=5\n',
+      }),
+      'infra/application.properties:1',
+    ],
+    [
       'an unknown key',
       (value) => ({ 'infra/consumer.properties': `max.poll.records=9\nmy.retry.delay.ms=${value}\n` }),
       'infra/consumer.properties:2',
@@ -297,6 +313,19 @@ describe('a file that overrides a named one', () => {
 
   it.each<[string, Files, string, string]>([
     ['infra/queues.tf', variable, 'infra/terraform.tfvars', `keep = ${days14}\n`],
+    ['infra/queues.tf', variable, 'infra/queues_override.tf', `variable "keep" { default = ${days14} }\n`],
+    [
+      'infra',
+      literal,
+      'infra/a_override.tf',
+      `resource "aws_sqs_queue" "billing_dlq" { message_retention_seconds = ${days14} }\n`,
+    ],
+    [
+      'infra#billing',
+      literal,
+      'infra/override.tf',
+      'resource "aws_sqs_queue" "billing" { message_retention_seconds = 60 }\n',
+    ],
     ['infra/queues.tf', variable, 'infra/prod.tfvars', `keep = ${days14}\n`],
     [
       'app/application.properties',
@@ -395,6 +424,12 @@ describe('a variant that selects an environment', () => {
     expect({ code, stdout }).toMatchObject({ code: 2, stdout: expect.stringContaining(message) });
   });
 
+  it('leaves the defaults to a production that has no file', async () => {
+    const files = { ...without(base, 'infra/prod.tfvars'), [profile]: service('../infra#billing+prod') };
+    expect(await listFailed(files, 'infra/staging.tfvars')).toEqual(['services/billing-staging.yaml']);
+    expect(await listFailed(files, 'infra/queues.tf')).toEqual([profile]);
+  });
+
   it('is not assumed, but the report names an edited file that no profile selects', async () => {
     const files = { ...base, 'shared/staging.yaml': 'throughput: 5/s\n' };
     const head = edit(files, 'infra/staging.tfvars', days5, days14);
@@ -426,7 +461,7 @@ describe('the direction of a risk', () => {
     expect((await check(worse, better)).code).toBe(0);
     const { regressions, fixes } = await check(better, worse);
     expect(regressions).toEqual(['baseline.messages-at-risk']);
-    expect(fixes).toEqual([expect.stringMatching(/^Fix: undo the changes? .*infra\/queues\./)]);
+    expect(fixes).toEqual([expect.stringMatching(/^Fix: (?:undo the changes?|restore) .*infra\/queues\./)]);
   });
 
   it('passes a shorter retention of at least a day, or one that outlasts the stated outage', async () => {
@@ -451,6 +486,18 @@ describe('a fix', () => {
     );
     expect(fixes).toEqual(['Fix: undo the change to message_retention_seconds (infra/prod.tfvars:1).']);
     expect(comment).toContain('30 profiles with the same edit');
+  });
+
+  it('names a deleted dead-letter exchange, and not the delivery limit that then drops messages', async () => {
+    const define = (more: object): Files => ({
+      [profile]: service('../infra'),
+      'infra/definitions.json': JSON.stringify({
+        rabbit_version: '4.0.0',
+        queues: [{ name: 'a', vhost: '/', arguments: { 'x-queue-type': 'quorum', 'x-delivery-limit': 5, ...more } }],
+      }),
+    });
+    const { fixes } = await check(define({ 'x-dead-letter-exchange': 'failed' }), define({}));
+    expect(fixes).toEqual(['Fix: restore x-dead-letter-exchange in infra/definitions.json.']);
   });
 
   it('does not undo a file that is read for the first time', async () => {

@@ -70,8 +70,8 @@ describe('the key from', () => {
       {},
       {
         ...editFile('infra/queues.tf', '432000', 'var.keep'),
-        'infra/prod.tfvars': 'keep = 432000',
-        'infra/staging.tfvars': 'keep = 1209600',
+        'infra/prod.tfvars': `${manyServices['infra/prod.tfvars']}keep = 432000`,
+        'infra/staging.tfvars': `${manyServices['infra/staging.tfvars']}keep = 1209600`,
         'services/x.yaml': `${service}from: ../infra#billing+staging`,
         'services/y.yaml': `${service}from: ../infra#shipping+staging`,
       },

@@ -2,6 +2,7 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
+import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { isLoaded } from '../shapes/terraform-variables.ts';
 import { mostBytes } from '../tree.ts';
 import { noSettings } from './search.ts';
@@ -18,7 +19,7 @@ const findFormat = (name: string): string => extname(name).replace('.yml', '.yam
 
 function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
   if (/\.tf(?:\.json)?$/.test(named)) {
-    if (/(?:^|_)override\.tf(?:\.json)?$/.test(name)) return {};
+    if (isOverrideFile(name)) return {};
     if (!/\.tfvars(?:\.json)?$/.test(name)) return undefined;
     return isLoaded(name) ? {} : { environment: findStage(name) };
   }

@@ -27,7 +27,7 @@ import { boundedText, displayName, noteRead, reasonOf } from '../../../files/pro
 import { filesOf, type Found, noSettings, partsOf } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
 import { hashFiles } from '../excerpts.ts';
-import { findNamedEnvironment } from '../environments.ts';
+import { findNamedEnvironment, isProduction, isStageName } from '../environments.ts';
 import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
 /** Of files that cannot be read in a folder only these are worth a word. */
@@ -202,10 +202,11 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     const file = fault.position?.file ?? fault.place;
     (named.has(file) || file === 'standard input' ? faults : unread).push(fault);
   }
+  // Production often has no file of its own, and runs on what the files of other environments override.
+  const isKnown = (name: string): boolean =>
+    reading.names.includes(name) || (isProduction(name) && reading.names.some(isStageName));
   const unknown = [...names].flatMap(([name, operand]) =>
-    reading.names.includes(name) || splitNames(name).every((each) => reading.names.includes(each))
-      ? []
-      : [unknownName(operand, name, reading.names)],
+    isKnown(name) || splitNames(name).every(isKnown) ? [] : [unknownName(operand, name, reading.names)],
   );
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
   // The name may be in a file that could not be parsed.

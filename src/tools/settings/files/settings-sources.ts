@@ -26,6 +26,8 @@ export interface SettingsSources extends ReadOperands {
   readonly absenceNotes: readonly string[];
   /** Which files could not be read. */
   readonly skipNotes: readonly string[];
+  /** Which files are for another environment. */
+  readonly environmentNotes: readonly string[];
 }
 
 async function findTables(
@@ -99,6 +101,8 @@ export async function readSettingsSources(
         readings.size === 0 || [...readings.values()].some(({ table }) => dirname(table.place.file) === dirname(name)),
     ),
   );
+  const isUnselected = ({ place }: Fault): boolean =>
+    files.reading.variants[0]?.evidence?.unselected.includes(place) === true;
   const isRequested = context.tables.length > 0;
   const addTables = (settings: SettingsReading): SettingsReading =>
     addUnreadSources(
@@ -115,9 +119,10 @@ export async function readSettingsSources(
       ...listNotes(source),
     ]),
     absenceNotes: absence === undefined ? [] : [new InputError([absence]).message],
+    environmentNotes: noteLeftOut(files.leftOut.filter(isUnselected)),
     skipNotes: [
       ...noteSkipped('configuration', files.unread),
-      ...noteLeftOut(files.leftOut),
+      ...noteLeftOut(files.leftOut.filter((fault) => !isUnselected(fault))),
       ...inCode.map((fault) => new InputError([fault]).message),
       ...noteSkipped('SQL', skipped),
     ],

@@ -9,6 +9,7 @@ import {
   type SettingEntry,
   type TextDocument,
   textOf,
+  traceUnresolved,
 } from '../tree.ts';
 import { chooseEnvironment, isForDevelopment, leaveOpen } from '../environments.ts';
 import { springText } from './placeholders.ts';
@@ -83,9 +84,10 @@ function withOthers(
       const before = values.get(key);
       // A profile file that is given without its base file was chosen deliberately.
       if (before === undefined && merged.size === 0) values.set(key, entry);
-      else if (before === undefined || (before.value.kind !== 'unresolved' && !isSame(before.value, entry.value))) {
+      else if (before === undefined || before.value.kind === 'unresolved' || !isSame(before.value, entry.value)) {
         const shown = before ?? entry;
-        values.set(key, { ...shown, value: leaveOpen(profile, entry.place, shown.place) });
+        const open = before?.value.kind === 'unresolved' ? before.value : leaveOpen(profile, entry.place, shown.place);
+        values.set(key, { ...shown, value: traceUnresolved(open, [before?.value, entry.value]) });
       }
     }
   }

@@ -13,7 +13,7 @@ import {
   traceUnresolved,
   unresolved,
 } from '../tree.ts';
-import { inheritDefaults, markDefault } from '../variables/defaults.ts';
+import { inheritDefaults, markDefault, markOtherwise } from '../variables/defaults.ts';
 import { chooseEnvironment, describeValue, findStage, leaveOpen } from '../environments.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { calculated, template } from './terraform-operations.ts';
@@ -275,11 +275,13 @@ export class TerraformScope {
         ) ?? usual,
     );
     const first = said.find((entry) => entry !== undefined);
-    if (
-      first === undefined ||
-      said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))
-    )
-      return first;
+    if (first === undefined) return undefined;
+    if (said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))) {
+      const isSelected = chooseEnvironment(candidates, this.#requested).active.length > 0;
+      return isSelected || usual === undefined || first === usual
+        ? first
+        : { ...first, value: markOtherwise(first.value, usual.value) };
+    }
     const open = leaveOpen(candidates[0] ?? '', first.place, first.place);
     return {
       ...first,

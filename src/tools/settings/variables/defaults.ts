@@ -1,5 +1,14 @@
 // Records on each value which variable defaults it was computed from.
-import { itemsOf, type Node, type Place, scalar, type SettingScalar, textOf, type VariableDefault } from '../tree.ts';
+import {
+  at,
+  itemsOf,
+  type Node,
+  type Place,
+  scalar,
+  type SettingScalar,
+  textOf,
+  type VariableDefault,
+} from '../tree.ts';
 
 function mapScalars(
   node: Node,
@@ -37,4 +46,14 @@ export const readFallback = (name: string, fallback: string | undefined, place: 
 export function inheritDefaults(result: Node, operands: readonly (Node | undefined)[]): Node {
   const defaults = operands.flatMap((operand) => (operand?.kind === 'scalar' ? (operand.defaults ?? []) : []));
   return defaults.length === 0 ? result : mapScalars(result, (leaf) => addDefaults(leaf, defaults));
+}
+
+export const markOtherwise = (node: Node, usual: Node): Node =>
+  mapScalars(node, (leaf, path) => ({ ...leaf, otherwise: at(usual, ...path) ?? usual }));
+
+/** What would replace the values that a node was computed from, if their environment is not the deployed one. */
+export function listOtherwise(node: Node, seen = new Set<Node>()): readonly Node[] {
+  if (node.kind !== 'scalar' || seen.has(node)) return [];
+  seen.add(node);
+  return node.sources?.flatMap((source) => listOtherwise(source, seen)) ?? [node.otherwise ?? []].flat();
 }
