@@ -15,6 +15,7 @@ const input = v.object({
   followsWindow: v.exactOptional(v.literal(true)),
   growth: v.exactOptional(v.object({ factor: v.number(), least: v.number() })),
   origin,
+  hides: v.exactOptional(v.object({ path: v.string(), value: inputValue, written: v.string(), origin })),
 });
 
 const embedded = v.object({

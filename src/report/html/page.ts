@@ -11,6 +11,7 @@ import { titlePage } from './heading.ts';
 import { Html, html, pageFile, scriptData } from './markup.ts';
 import { regions } from './regions.ts';
 import { renderDefinitions } from './terms.ts';
+import type { ResolvedInput } from '../../model/inputs.ts';
 
 /** The program and the styles of the page, and the hashes by which its policy lets just these two in. */
 export interface PageAsset {
@@ -146,8 +147,14 @@ const renderDiagram = (id: string, title: string, content: Html): Html =>
     <div id="${id}" class="diagram">${content}</div>
   </section>`;
 
+/** The hash of a short secret can be guessed, so none leaves the process. */
+const omitExcerpts = ({ excerpts: _excerpts, hides, ...input }: ResolvedInput): ResolvedInput => ({
+  ...input,
+  ...(hides && { hides: omitExcerpts(hides) }),
+});
+
 /** What the program in the page starts from: the inputs, and how their ranges were sampled. */
 function embeddedPlan({ profile: { name, description, inputs, priceFile }, uncertainty }: Plan) {
   const sampling = uncertainty && { samples: uncertainty.samples, seed: uncertainty.seed };
-  return { name, description, inputs: [...inputs.values()], priceFile, sampling };
+  return { name, description, inputs: [...inputs.values()].map(omitExcerpts), priceFile, sampling };
 }

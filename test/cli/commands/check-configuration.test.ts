@@ -2,6 +2,7 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { embeddedIn, replan } from '../../../src/page/replan.ts';
 import { below, edit, type Files, review, without } from '../../gate/laws/pull-request.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
@@ -259,6 +260,16 @@ describe('a stated value that hides a setting', () => {
     expect(code).toBe(0);
     expect(stdout).toMatch(/stated as 5 d, but message_retention_seconds \(infra\/queues.tf:5\) gives 14 d/);
     expect(stdout).not.toContain('✓');
+  });
+
+  it('keeps its warning when the page plans again, and no output has a hash of the files', async () => {
+    const print = async (format: string): Promise<string> =>
+      (await runInMemory(['plan', profile, `--format=${format}`], { cwd: folderWith(unsafe) })).stdout;
+    const [page, json] = [await print('html'), await print('json')];
+    expect(page + json).not.toMatch(/"(?:digest|excerpts|evidence)":/);
+    const [, embedded = ''] = /<script type="application\/json"[^>]*>(.*?)<\/script>/s.exec(page) ?? [];
+    const again = replan(embeddedIn(embedded), { changes: new Map([['workload.throughput', '9/s']]) });
+    expect(again.ok && again.plan.findings.map(({ rule }) => rule)).toContain('settings.hidden');
   });
 
   it('keeps the tick if the setting differs without harm', async () => {
