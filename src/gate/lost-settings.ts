@@ -4,6 +4,7 @@ import {
   findConfigured,
   isTyped,
   isUnlimited,
+  listRecords,
   type Profile,
   type ResolvedInput,
   type UnreadTrace,
@@ -23,7 +24,7 @@ const isSameTrace = (one: UnreadTrace, other: UnreadTrace): boolean =>
 /** A saved plan has no traces, but its list of unread settings has their names. */
 const wasUnread = (trace: UnreadTrace, { evidence, inputs }: Profile): boolean =>
   evidence === undefined
-    ? JSON.stringify(inputs.get('practices.unread')?.value ?? []).includes(`"setting":${JSON.stringify(trace.setting)}`)
+    ? listRecords(inputs.get('practices.unread')?.value).some(({ setting }) => setting === trace.setting)
     : evidence.unread.some((other) => isSameTrace(trace, other));
 
 const locate = ({ setting, file, line }: Pick<UnreadTrace, 'setting' | 'file' | 'line'>): string =>

@@ -62,7 +62,7 @@ export const requirementRule = {
   why: 'The guarantee of a design holds only if its requirements do.',
 } as const satisfies RuleDescription;
 
-/** It diagnoses the profile a second time, so `plan` judges it after the others. */
+/** It diagnoses the profile a second time, so it cannot be one of the rules that `diagnose` runs. */
 export const hiddenRule = {
   id: 'settings.hidden',
   level: 'warning',

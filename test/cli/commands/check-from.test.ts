@@ -7,13 +7,10 @@ import { loadProfile, readSettings } from '../../../src/index.ts';
 import * as collector from '../../../src/tools/settings/collect.ts';
 import * as hcl from '../../../src/tools/settings/readers/hcl.ts';
 import { changedQueue, editFile, manyServices } from '../../docs/many-services.ts';
+import { below, type Files } from '../../gate/laws/pull-request.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
 
-type Files = Readonly<Record<string, string>>;
-
-const below = (folder: string, files: Files) =>
-  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
 const repository = (change: Files, base: Files = {}) =>
   folderWith({ ...below('.base', { ...manyServices, ...base }), ...manyServices, ...base, ...change });
 const run = (command: string, cwd: string) => runInMemory(command.split(' '), { cwd, env: { COLUMNS: '300' } });
