@@ -1,8 +1,15 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 
 export const isInside = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep);
+
+/** `.git` can hold the token of a CI job, and the job keeps its baseline and its cache in `.dedup-planner-*`. */
+export const isInRepository = (path: string, root: string): boolean =>
+  isInside(path, root) &&
+  !relative(root, path)
+    .split(sep)
+    .some((part) => /^\.git$|^\.dedup-planner-/i.test(part));
 
 /** From the root down to the path itself. */
 export const listAncestors = (path: string): readonly string[] =>

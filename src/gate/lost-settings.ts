@@ -99,6 +99,16 @@ export function listRemovedPaths(base: Profile, head: Profile): readonly string[
   return listOnly(after, before).length > 0 ? [] : listOnly(before, after);
 }
 
+/** A queue may have been deleted, but if something new is unread, it may have moved there. */
+function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
+  if (fresh.every(({ input }) => input !== undefined)) return [];
+  const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.queues);
+  const remaining = new Set(after);
+  return before.length > after.length
+    ? before.flatMap((name) => (remaining.has(name) ? [] : { name: `the queue ${name}` }))
+    : [];
+}
+
 export function listLostSettings(base: Profile, head: Profile): readonly LostSetting[] {
   const fresh = (head.evidence?.unread ?? []).filter((trace) => !wasUnread(trace, base));
   const files = fresh.filter(({ isFile, file }) => isFile && base.evidence?.files.has(file));
@@ -106,5 +116,6 @@ export function listLostSettings(base: Profile, head: Profile): readonly LostSet
   if (files.length > 0) return files.map(({ file, line }) => ({ name: `${file}:${line}` }));
   const unresolved = listUnresolved(base, head, fresh);
   const missing = listMissing(base, head, fresh).filter(({ path }) => !unresolved.some((each) => each.path === path));
-  return [...unresolved, ...missing];
+  const lost = [...unresolved, ...missing];
+  return lost.length > 0 ? lost : listMovedQueues(base, head, fresh);
 }

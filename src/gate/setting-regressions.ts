@@ -1,18 +1,11 @@
 // The regressions of a configuration that no finding of its plan shows. Each function returns clauses for a message.
 import { type Protection, sanitize, summarizeRule } from '../model/index.ts';
-import { constants, findConfigured, isStated, isUnknown, joinWords, type Profile } from '../model/inputs.ts';
+import { constants, findConfigured, isStated, isUnknown, joinFirstWords, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
 import { listLostSettings } from './lost-settings.ts';
 
-const mostNamed = 3;
-
-function listSome(all: readonly string[]): string {
-  const names = [...new Set(all)].map(sanitize);
-  return joinWords(
-    names.length > mostNamed ? [...names.slice(0, mostNamed), `${names.length - mostNamed} more`] : names,
-  );
-}
+const listSome = (all: readonly string[]): string => joinFirstWords([...new Set(all)].map(sanitize));
 
 /** Why the change cannot be compared with its baseline. */
 export function describeUnread(

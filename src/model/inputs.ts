@@ -24,7 +24,14 @@ export {
 } from './inputs/input.ts';
 export { type Evidence, type Excerpt, isBookkeeping, type UnreadTrace } from './inputs/evidence.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';
-export { listPlaceholders, joinWords, lowerFirst, placeholder, sentenceCase } from './inputs/template.ts';
+export {
+  listPlaceholders,
+  joinFirstWords,
+  joinWords,
+  lowerFirst,
+  placeholder,
+  sentenceCase,
+} from './inputs/template.ts';
 export { describeSetting, findNativeSetting } from './inputs/setting-names.ts';
 export {
   type BillingModel,

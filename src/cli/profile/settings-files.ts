@@ -1,4 +1,4 @@
-import type { Profile } from '../../model/inputs.ts';
+import { joinFirstWords, type Profile } from '../../model/inputs.ts';
 import { type ProfileRequest, type ProfileSources } from '../../profile/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { listFromPaths, readFileChain } from '../../profile/layers.ts';
@@ -74,13 +74,7 @@ export class Configuration {
     const read = await this.read(from ?? [], request);
     this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes, ...read.environmentNotes]);
     const variant = selectVariant(read.reading, key);
-    const others = new Set(
-      read.reading.variants.flatMap(({ names }) => names).filter((name) => !variant.names.includes(name)),
-    );
-    if (others.size > 0)
-      this.#note([
-        `This plan is for ${variant.names.join(', ')}. Other consumers have no settings of their own: ${[...others].join(', ')}. To plan one, append #NAME to the path. The check command covers all of them.`,
-      ]);
+    this.#note(describeSelection(variant, read.reading.variants));
     return variant;
   }
 
@@ -99,6 +93,25 @@ export class Configuration {
       this.#notes.add(note);
     }
   }
+}
+
+/** Says what a single plan covers, if the files describe more than that. */
+function describeSelection({ names, isShared }: SettingsVariant, all: readonly SettingsVariant[]): readonly string[] {
+  const rest = all.filter((each) => each.names.some((name) => !names.includes(name)));
+  const others = [...new Set(rest.flatMap((each) => each.names))].filter((name) => !names.includes(name));
+  if (others.length === 0 && isShared !== true) return [];
+  const sentences = [
+    isShared === true
+      ? `This plan uses the settings that ${joinFirstWords(names)} have in common.`
+      : `This plan is for ${names.join(', ')}.`,
+    others.length === 0
+      ? []
+      : rest.every(({ isSecondary }) => isSecondary)
+        ? `Other consumers have no settings of their own: ${others.join(', ')}.`
+        : `The files also describe ${joinFirstWords(others)}.`,
+    'To plan one, append #NAME to the path. The check command covers all of them.',
+  ];
+  return [sentences.flat().join(' ')];
 }
 
 /** Says which settings of a store were left out because nobody says that the keys are there. */

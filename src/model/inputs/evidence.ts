@@ -28,6 +28,8 @@ export interface Evidence {
   readonly unselected: readonly string[];
   /** Whether the files declare the queue or topic. */
   readonly hasSource: boolean;
+  /** The names of all queues that the selection covers. */
+  readonly queues?: readonly string[];
   readonly unread: readonly UnreadTrace[];
   /** The profile's key `from`, as written. */
   readonly paths?: readonly string[];

@@ -15,3 +15,9 @@ export const joinWords = (words: readonly string[]): string =>
 
 /** A sentence as the continuation of another. */
 export const lowerFirst = (sentence: string): string => sentence.charAt(0).toLowerCase() + sentence.slice(1);
+
+const mostJoined = 3;
+
+/** `a, b, c and 2 more`. */
+export const joinFirstWords = (words: readonly string[]): string =>
+  joinWords(words.length > mostJoined ? [...words.slice(0, mostJoined), `${words.length - mostJoined} more`] : words);

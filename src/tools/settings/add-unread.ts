@@ -14,19 +14,27 @@ interface Result {
   readonly evidence?: Evidence;
 }
 
-export const toTrace = ({ setting, place, node, input, hidesInput, isFile }: UnreadSetting): UnreadTrace => ({
+export const toTrace = ({
+  setting,
+  place,
+  node,
+  excerpts = [],
+  input,
+  hidesInput,
+  isFile,
+}: UnreadSetting): UnreadTrace => ({
   setting,
   ...place,
   ...(hidesInput && input !== undefined && { input }),
   ...(isFile && { isFile }),
-  excerpts: [...listExcerpts(scalar(setting, place)), ...(node ? listExcerpts(node) : [])],
+  excerpts: [...listExcerpts(scalar(setting, place)), ...(node ? listExcerpts(node) : excerpts)],
 });
 
 function toRecord(
   { setting, place, reason, input, defaultAt, belowWindow, only }: UnreadSetting,
   layer: SettingsLayer,
 ): Record<string, string> {
-  const read = input && layer.get(input);
+  const read = input === undefined ? undefined : layer.get(input);
   return {
     setting,
     at: `${place.file}:${place.line}`,
@@ -55,7 +63,8 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
     const { message, advice } = describeUnread([toRecord(each, layer)]);
     return { rule: unreadRule.id, level: unreadRule.level, setting: each.setting, ...each.place, message, advice };
   });
-  const traces = unread.filter(({ isUnlimited }) => !isUnlimited).map(toTrace);
+  // The instances of a module share their places, but not their values.
+  const traces = all.filter(({ isUnlimited }) => !isUnlimited).map(toTrace);
   return {
     ...base,
     layer: new Map(layer).set(path, { path, value, written: JSON.stringify(value), origin }),

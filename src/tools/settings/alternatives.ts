@@ -2,8 +2,8 @@ import type { Fault } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { isForFailures, type Part } from '../../systems/setting.ts';
 import type { SectionEvaluation, Links } from './evaluate.ts';
-import type { SettingsSection } from './section.ts';
-import { countOf, identifySections, nameDistinctly } from './identity.ts';
+import type { BlockOrigin, SettingsSection } from './section.ts';
+import { countOf, identifySections, listOwnNames, nameDistinctly } from './identity.ts';
 import { isDeadLetter, listPipelines, type Pipeline } from './pipelines.ts';
 import { plain } from './tree.ts';
 import type { UnreadFinder } from './unread.ts';
@@ -16,8 +16,15 @@ export interface Alternative {
   readonly sourceName?: string;
   /** Whether the files declare a consumer of this source. */
   readonly isConsumed?: boolean;
+  /** The queue or client itself, and the event source that reads it. */
+  readonly heads: readonly SettingsSection[];
   readonly evaluations: readonly SectionEvaluation[];
 }
+
+export const findCall = ({ heads }: Alternative): BlockOrigin['call'] => heads[0]?.block?.call;
+
+const isRequested = (section: SettingsSection, requested: readonly string[]): boolean =>
+  listOwnNames(section).some((name) => requested.includes(name));
 
 const isNamedBy = ({ name, sourceName = name }: Alternative, names: ReadonlySet<string>): boolean =>
   names.has(name) || names.has(sourceName);
@@ -47,7 +54,8 @@ export function partsOf(
     const all = new Set([...(before?.evaluations ?? []), ...pipeline.evaluations]);
     parts.set(part, groups.set(id, { ...(before ?? pipeline), evaluations: [...all] }));
   };
-  for (const pipeline of listPipelines(evaluations, links)) add('source', pipeline);
+  for (const pipeline of listPipelines(evaluations, links, (section) => isRequested(section, requested)))
+    add('source', pipeline);
   for (const evaluation of evaluations) {
     const { section } = evaluation;
     if (section.kind.part === 'source') continue;
@@ -96,16 +104,21 @@ function alternativesOf(
       name: names.get(heads[index]) ?? part,
       ...(isShared(group) && { sourceName: names.get(group.source) ?? part }),
       isConsumed: group.consumer !== undefined || links.linked(group.source, 'stream of') !== undefined,
+      heads: group.consumer ? [group.source, group.consumer] : [group.source],
       evaluations: group.evaluations,
     })),
   );
   if (part === 'broker' || part === 'worker' || part === 'store') {
-    return [{ part, name: part, evaluations: all.flatMap(({ evaluations }) => evaluations) }];
+    return [{ part, name: part, heads: [], evaluations: all.flatMap(({ evaluations }) => evaluations) }];
   }
   // A queue that nobody refers to can still be one for what failed, by its name.
   const read = all.filter(
-    ({ name, isConsumed }) =>
-      part !== 'source' || isConsumed === true || !isForFailures(name) || requested.includes(name),
+    ({ name, isConsumed, heads: own }) =>
+      part !== 'source' ||
+      isConsumed === true ||
+      !isForFailures(name) ||
+      requested.includes(name) ||
+      own.some((section) => isRequested(section, requested)),
   );
   const relevant = (read.length > 0 ? read : all).filter(
     ({ evaluations, isConsumed }) =>
@@ -185,8 +198,14 @@ export interface Choice {
 export const sectionsIn = (alternatives: readonly Alternative[]): readonly SettingsSection[] =>
   alternatives.flatMap(({ evaluations }) => evaluations.map(({ section }) => section));
 
-/** Whether a consumer reads the stream that it is put beside, as far as its file says which one it reads. */
+/**
+ * Whether a consumer reads the stream that it is put beside, as far as its file says which one it reads. What two calls
+ * of one module create belongs to different services.
+ */
 function reads(consumer: Alternative, others: readonly Alternative[], links: Links): boolean {
+  const own = findCall(consumer);
+  if (own && others.map(findCall).some((call) => call?.module === own.module && call.instance !== own.instance))
+    return false;
   const sources = sectionsIn(others.filter(({ part }) => part === 'source'));
   return sectionsIn([consumer]).every((section) => {
     const stream = links.linked(section, 'stream');

@@ -1,14 +1,13 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../profile/index.ts';
 import { Cache } from './cache.ts';
-import { entriesOf, type Node, type TextDocument } from './tree.ts';
-import { describeFault } from './add-unread.ts';
+import { entriesOf, folderOf, type Node, type TextDocument } from './tree.ts';
 import type { SettingsSection, UnreadSetting } from './section.ts';
 import { disable, skipDisabled } from './disabled.ts';
 import { embeddedDocuments } from './embedded.ts';
 import { disableOutputTopics } from './output-topics.ts';
 import { azureSections, isAzure } from './shapes/azure.ts';
-import { callsMessagingModule, isTerraform, reportUnreadModules, terraformSections } from './shapes/terraform.ts';
+import { callsMessagingModule, isTerraform, readTerraform } from './shapes/terraform.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
 import { countOf, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
@@ -49,8 +48,7 @@ import {
   syntaxOf,
   textOfFile,
 } from './syntax.ts';
-import { mergeOverrides } from './shapes/terraform-overrides.ts';
-import { folderOf, TerraformScope } from './shapes/terraform-variables.ts';
+import { findLocalSource, listBlocks } from './shapes/terraform-modules.ts';
 import { markOverrides } from './variables/overrides.ts';
 
 /** What the files hold, and what could not be read of them. */
@@ -134,25 +132,20 @@ export async function collect(
   const documents = [...own.filter((document) => !layered.has(document)), ...applied.documents].toSorted(
     (left, right) => Number(left.file > right.file) - Number(left.file < right.file),
   );
-  const terraform = mergeOverrides(documents.filter(isTerraform));
-  const scope = new TerraformScope(
-    terraform,
-    requested,
-    files.flatMap(({ name, isNamed }) => (isNamed === true ? name : [])),
-  );
+  const terraform = readTerraform(documents.filter(isTerraform), files, requested);
   const profiles = [
     ...new Set([
       ...springProfiles(applications),
       ...applied.names,
       ...stages,
       ...documents.flatMap(({ node }) => (isServerless(node) ? listServiceStages(node) : [])),
-      ...scope.listEnvironments(),
+      ...terraform.variables.listEnvironments(),
     ]),
   ];
   const chosen = requested.filter((name) => profiles.includes(name) || (profiles.length > 0 && isProduction(name)));
   const named = nameContainers([
     ...springSections(applications, chosen, deployedProfiles(documents)),
-    ...terraformSections(terraform, scope),
+    ...terraform.sections,
     ...(await sectionsOf(documents, texts, requested, faults)),
   ]);
   const declared = disableOutputTopics(named, documents);
@@ -167,9 +160,8 @@ export async function collect(
   ];
   const unused = [
     ...applied.unused.filter(({ file }) => holdsSettings(contents.get(file) ?? '')),
-    ...scope.listUnused().map((file) => ({ file, name: findStage(file) })),
+    ...terraform.variables.listUnused().map((file) => ({ file, name: findStage(file) })),
   ];
-  const modules = reportUnreadModules(terraform, scope);
   const scanned = files.map(({ name }) => name).toSorted();
   return {
     files: listFiles(parsed, sections),
@@ -177,18 +169,18 @@ export async function collect(
       contents,
       requested,
       parse: (file) => readNodes(file, parsed, texts, requested),
-      isClaimed: (file, name) => scope.claims(file, name),
+      isClaimed: (file, name) => terraform.variables.claims(file, name),
     }),
     faults,
     skipped: [
-      ...modules.map(({ fault }) => fault),
+      ...terraform.skipped,
       ...disabled,
       ...reportUnusedKeys(documents, sections),
       ...documents.flatMap(reportDedupTables),
       ...(chosen.length > 0 ? [] : unused.map(reportOtherEnvironment)),
     ],
     unread: [
-      ...modules.map(({ fault, call }) => ({ ...describeFault('a module', fault), node: call })),
+      ...terraform.unread,
       ...documents.flatMap(({ file, node }) =>
         isServerless(node) ? listMissingParts(node, (path) => texts.has(besides(path, file))) : [],
       ),
@@ -278,12 +270,12 @@ function wanted(texts: readonly Text[]): readonly Text[] {
   const folders = new Set([...relevant].map(({ name }) => folderOf(name)));
   const bases = new Set([...relevant].map(({ name }) => findEnvironment(name).base));
   const usesHelm = [...relevant].some(({ text }) => text.includes('.Values.'));
-  const usesHcl = [...relevant].some(({ syntax }) => syntax === 'hcl');
+  const usesTerraform = [...relevant].some(({ name, syntax }) => isTerraform({ file: name, syntax }));
   const withConfigMaps = new Set(
     [...relevant].flatMap(({ name, text }) => (/configMap(?:Key)?Ref/.test(text) ? folderOf(name) : [])),
   );
   const isBeside = ({ name, text, syntax }: Text): boolean =>
-    (usesHcl && (syntax === 'hcl' || name.endsWith('.tfvars.json'))) ||
+    (usesTerraform && isTerraform({ file: name, syntax })) ||
     (usesHelm && /(?:^|\/)values[^/]*\.ya?ml$/.test(name)) ||
     (withConfigMaps.has(folderOf(name)) && /\bkind"?: *["']?ConfigMap\b/.test(text)) ||
     bases.has(findEnvironment(name).base) ||
@@ -295,6 +287,25 @@ function wanted(texts: readonly Text[]): readonly Text[] {
 /** A file is parsed once, whichever environments and other files it is read with. */
 const parsedFiles = new WeakMap<Uint8Array, Cache<Promise<readonly Node[]>>>();
 
+function parseOnce({ name, bytes, text, syntax }: Text): Promise<readonly Node[]> {
+  const byName = parsedFiles.get(bytes) ?? new Cache();
+  parsedFiles.set(bytes, byName);
+  return byName.get(name, () => readSyntax(syntax, text, name));
+}
+
+/** The local sources of the module calls in a Terraform file. An invalid file has none, and `collect` reports it. */
+export async function listLocalSources(file: SettingsFile): Promise<readonly string[]> {
+  try {
+    const text = textOfFile(file);
+    const syntax = /\bsource"?\s*[=:]\s*"\./.test(text) ? syntaxOf(file.name, text) : undefined;
+    const nodes = syntax === undefined ? [] : await parseOnce({ ...file, text, syntax });
+    return nodes.flatMap((node) => listBlocks(node, 'module')).flatMap(({ value }) => findLocalSource(value) ?? []);
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
 async function documentsOf(
   { name, bytes, text, syntax }: Text,
   texts: ReadonlyMap<string, Text>,
@@ -302,9 +313,7 @@ async function documentsOf(
 ): Promise<TextDocument[]> {
   const { text: plain, templates } =
     syntax === 'yaml' ? withoutTemplates(unifyParameters(text)) : { text, templates: [] };
-  const byName = parsedFiles.get(bytes) ?? new Cache();
-  parsedFiles.set(bytes, byName);
-  const nodes = await byName.get(name, () => readSyntax(syntax, plain, name));
+  const nodes = await parseOnce({ name, bytes, syntax, text: plain });
   const values = templates.length === 0 ? [] : await chartValues(name, texts, requested);
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
   const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];

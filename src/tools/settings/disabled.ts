@@ -24,9 +24,12 @@ export function skipDisabled(
 ): { readonly sections: readonly SettingsSection[]; readonly skipped: readonly Fault[] } {
   const sections: SettingsSection[] = [];
   const skipped: Fault[] = [];
+  // The label of a resource in a module also names its other instances.
+  const enabled = new Set(all.flatMap((each) => (findReason(each) === undefined ? (each.block?.labels ?? []) : [])));
   for (const section of all) {
-    const { kind, name, place } = section;
-    const reason = requested.includes(name ?? kind.id) ? undefined : findReason(section);
+    const { kind, name, place, block } = section;
+    const names = [name ?? kind.id, ...(block?.labels.filter((label) => !enabled.has(label)) ?? [])];
+    const reason = names.some((each) => requested.includes(each)) ? undefined : findReason(section);
     if (reason === undefined) sections.push(section);
     else {
       const message = `the ${kind.name}${name === undefined ? '' : ` "${name}"`} is disabled: ${reason}`;

@@ -251,7 +251,8 @@ function readsOf(setting: Setting, line: Line, value: SettingValue, view: Sectio
   return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
     const known = as === undefined ? value : as(value, view);
     if (known === undefined) return [];
-    const from = line.node.kind === 'scalar' ? line.node.from : undefined;
+    const origin = line.node.kind === 'scalar' ? line.node.from : undefined;
+    const from = origin?.file === line.place.file && origin.line === line.place.line ? undefined : origin;
     const excerpts = listExcerpts(line.node);
     return [{ ...reads, value: known, setting: line.label, place: line.place, ...(from && { from }), excerpts }];
   });

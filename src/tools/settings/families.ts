@@ -1,5 +1,5 @@
 import type { Part } from '../../systems/setting.ts';
-import { type Alternative, narrow, type Parts } from './alternatives.ts';
+import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { familyOf, filledBy } from './links.ts';
 
@@ -7,7 +7,7 @@ import { familyOf, filledBy } from './links.ts';
 const ofABroker: readonly Part[] = ['broker', 'source', 'consumer'];
 const readers: readonly Part[] = ['source', 'consumer'];
 
-const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string[] =>
+export const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string[] =>
   evaluations.flatMap(({ section }) => familyOf(section, links) ?? []);
 
 /** The brokers that the files have something to read of; those of the chosen names where there are any. */
@@ -53,7 +53,9 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
           [undefined, family].includes(familyOf(section, links)),
         );
         if (evaluations.length === alternative.evaluations.length) return [alternative];
-        return evaluations.length === 0 ? [] : [{ ...alternative, evaluations }];
+        // The function of another broker's queue is no source of this one.
+        const isKept = part === 'source' ? evaluations[0] === alternative.evaluations[0] : evaluations.length > 0;
+        return isKept ? [{ ...alternative, evaluations }] : [];
       });
       return own.length === 0 ? [] : [[part, own]];
     }),
@@ -69,15 +71,21 @@ export const besidesBrokers = (parts: Parts): Parts =>
 
 /** A queue of one broker and a consumer of another may have one name: then their kinds tell them apart. */
 export function withOwnNames(parts: Parts, links: Links): Parts {
-  const all = readersIn(parts);
-  const families = new Map<string, Set<string | undefined>>();
-  for (const alternative of all) {
-    const known = families.get(alternative.name) ?? new Set();
-    families.set(alternative.name, known.add(familiesIn(alternative, links)[0]));
-  }
+  const listFamilies = (some: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
+    const families = new Map<string, Set<string | undefined>>();
+    for (const each of some)
+      families.set(
+        each.name,
+        (families.get(each.name) ?? new Set<string | undefined>()).add(familiesIn(each, links)[0]),
+      );
+    return families;
+  };
+  const all = listFamilies(readersIn(parts));
+  // What has the name itself keeps it, if a module call has the same one.
+  const declared = listFamilies(readersIn(parts).filter((each) => findCall(each) === undefined));
   const ownName = (alternative: Alternative): Alternative => {
     const { name, evaluations } = alternative;
-    return Number(families.get(name)?.size) > 1
+    return Number((findCall(alternative) ? all : declared).get(name)?.size) > 1
       ? { ...alternative, name: `${name}.${evaluations[0]?.section.kind.id}` }
       : alternative;
   };

@@ -1,7 +1,7 @@
 import type { Links } from './evaluate.ts';
 import { familyOf } from './links.ts';
-import type { SettingsSection } from './section.ts';
-import { folderOf } from './shapes/terraform-variables.ts';
+import { safeName, type SettingsSection } from './section.ts';
+import { folderOf, type Place } from './tree.ts';
 
 /** The directory of the application that a client belongs to, if its path shows one. */
 function findApplication({ kind, place: { file }, isDeployed, name }: SettingsSection): string | undefined {
@@ -42,17 +42,41 @@ export function identifySections(
   );
 }
 
+const qualify = (name: string, kind: string, { file, line }: Place): readonly string[] => [
+  ...new Set([
+    name,
+    `${folderOf(file)}${name}`,
+    `${folderOf(file)}${name}.${kind}`,
+    `${file}/${name}`,
+    `${file}:${line}/${name}`,
+  ]),
+];
+
+/** Its name, and in a module also the label of its resource. Either reads a section that would be skipped. */
+export const listOwnNames = ({ kind, name = kind.id, block }: SettingsSection): readonly string[] => [
+  name,
+  ...(block?.labels ?? []),
+];
+
+/** Every name that selects a section, alone or among others. */
+export function listAliases(section: SettingsSection): readonly string[] {
+  const { kind, place, block } = section;
+  const { call } = block ?? {};
+  return [
+    ...listOwnNames(section).flatMap((name) => [...qualify(name, kind.id, place), `${name}.${kind.id}`]),
+    ...(call?.names.flatMap((name) => qualify(name, kind.id, call.place)) ?? []),
+  ];
+}
+
 /** Names for `FILE#NAME`, each qualified only as far as needed to be unique. */
 export function nameDistinctly(sections: readonly SettingsSection[]): readonly string[] {
-  const candidates = sections.map(({ kind, name = kind.id, place: { file, line } }) => [
-    ...new Set([
-      name,
-      `${folderOf(file)}${name}`,
-      `${folderOf(file)}${name}.${kind.id}`,
-      `${file}/${name}`,
-      `${file}:${line}/${name}`,
-    ]),
-  ]);
+  const declared = new Set(sections.map(({ name, block }) => block?.labels.at(-1) ?? name));
+  const candidates = sections.map(({ kind, name = kind.id, place, block }) => {
+    if (block?.call === undefined) return qualify(name, kind.id, place);
+    // A resource keeps its name if a module call has the same one.
+    const isTaken = declared.has(name) && !block.labels.includes(name);
+    return qualify((isTaken ? safeName(block.call.names.at(-1) ?? '') : name) ?? kind.id, kind.id, block.call.place);
+  });
   const counts = countOf(candidates.flat());
   // The instances of a for_each share their line.
   return candidates.map(

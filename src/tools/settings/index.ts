@@ -6,6 +6,7 @@ import {
   type Alternative,
   choose,
   combine,
+  findCall,
   mostCombinations,
   narrow,
   type Parts,
@@ -13,6 +14,7 @@ import {
   reportFailureQueues,
   sectionsIn,
 } from './alternatives.ts';
+import { Aliases } from './aliases.ts';
 import { Cache } from './cache.ts';
 import { collect, type Collection, type OnRead } from './collect.ts';
 import { listEnvironmentNames } from './environments.ts';
@@ -37,10 +39,12 @@ import {
   type SettingsFinding,
   type SettingsLayer,
 } from './profile-layer.ts';
+import { hasOnlyFollowed, keepDeclaredBrokers } from './followed-modules.ts';
 import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
 import { linksOf } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { type Misspelled, misspelledIn } from './misspelled.ts';
+import { leaveConflictsOpen, type Provenance, traceProvenance } from './module-instances.ts';
 import { listSecondary, markRead } from './secondary.ts';
 import { keepBroker, markQueued, type StatedBroker } from './stated-broker.ts';
 import { suggestSelection } from './suggestion.ts';
@@ -81,6 +85,8 @@ export interface SettingsReading {
   readonly skipped: Collection['skipped'];
   /** What there is to choose from, by name. */
   readonly names: readonly string[];
+  /** The selected names that are not among those, but select a queue or client too. */
+  readonly aliases?: readonly string[];
   /** What the files give a profile, once every choice is made. */
   readonly layer: SettingsLayer;
   /** Each combination of what there is to choose from; one without a name where nothing is. */
@@ -93,8 +99,11 @@ export interface SettingsReading {
 export interface SettingsVariant {
   /** Its consumer has no settings of its own, and the same file declares another that a single plan can take. */
   readonly isSecondary?: boolean;
-  /** The names of all its queues and clients, including those that needed no choice. */
+  /** The names of all its queues and clients, including those that needed no choice, and those of their Terraform blocks. */
   readonly members?: readonly string[];
+  /** It has only what several queues have in common. */
+  readonly isShared?: boolean;
+  readonly provenance?: Provenance;
   /** What was chosen. */
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
@@ -119,8 +128,9 @@ export type SettingsSelector = (
 
 interface Evaluated extends SortedSections {
   readonly collection: Collection;
-  /** The names that only choose among the parts. Another can add one, such as a disabled queue. */
-  readonly choices: ReadonlySet<string>;
+  readonly aliases: Aliases;
+  /** Whether a name only chooses among the parts. Another can add one, such as a disabled queue. */
+  readonly isChoice: (name: string) => boolean;
 }
 
 const mostEnvironments = 16;
@@ -135,7 +145,7 @@ export function openSettings(files: readonly SettingsFile[], hashes = hashFiles(
     const shared = await evaluateFor(environments);
     const isShared = names
       .flatMap((name) => name.split('+'))
-      .every((name) => environments.includes(name) || shared.choices.has(name));
+      .every((name) => environments.includes(name) || shared.isChoice(name));
     return select(isShared ? shared : await evaluateFor(names), names, paths, hashes);
   };
 }
@@ -147,9 +157,8 @@ async function evaluateFiles(
 ): Promise<Evaluated> {
   const collection = await collect(files, names, onRead);
   const sorted = sortIntoParts(collection.sections, names);
-  const choices = new Set(listNames(sorted.parts));
-  for (const name of collection.disabled) choices.delete(name);
-  return { ...sorted, collection, choices };
+  const [aliases, disabled] = [new Aliases(sorted.parts, sorted.links), new Set(collection.disabled)];
+  return { ...sorted, collection, aliases, isChoice: (name) => aliases.has(name) && !disabled.has(name) };
 }
 
 const listNames = (parts: Parts): readonly string[] => [
@@ -158,12 +167,16 @@ const listNames = (parts: Parts): readonly string[] => [
 
 function select(
   declared: Evaluated,
-  names: readonly string[],
+  written: readonly string[],
   paths: readonly string[],
   hashes: Evidence['files'],
 ): ReadingForBroker {
   const { collection } = declared;
-  const join = joinSelected(collection.sections, declared.parts, declared.links, names);
+  const aliases = written.filter((name) => declared.aliases.has(name) && !collection.profiles.includes(name));
+  const names = [...new Set([...written, ...declared.aliases.resolve(aliases)])];
+  const join =
+    joinSelected(collection.sections, declared.parts, declared.links, written) ??
+    joinSelected(collection.sections, declared.parts, declared.links, names);
   const sorted = join === undefined ? declared : sortIntoParts(join.sections, names);
   const all = join === undefined ? sorted.parts : keepJoined(sorted.parts, join);
   const skipped = [
@@ -173,11 +186,20 @@ function select(
   ];
   const selected = new Set(names);
   return (broker) => {
-    const { parts = all, ignored = [], isMismatch } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
+    const own = broker ? { parts: all, unread: [] } : keepDeclaredBrokers(all, selected, sorted.links);
+    const {
+      parts = own.parts,
+      ignored = [],
+      isMismatch,
+    } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
+    const unread = [...collection.unread, ...own.unread];
     // Files that describe another service do have settings, so the plan must not warn that they have none.
     const [firstFile] = isMismatch === true ? [] : collection.scanned;
     const empty = firstFile === undefined ? undefined : emptyLayer(firstFile);
-    const reading = describe({ ...collection, skipped, hashes }, parts, sorted, selected, paths, empty);
+    const reading = {
+      ...describe({ ...collection, skipped, unread, hashes }, parts, sorted, selected, paths, empty),
+      aliases,
+    };
     if (broker === undefined) return reading;
     const [first] = isMismatch === true ? ignored : [];
     return {
@@ -187,9 +209,10 @@ function select(
         layer: markQueued(variant.layer, broker),
         ignoredQueues: ignored,
       })),
-      ...(first && {
-        mismatch: `the ${first.kind} at ${first.file}:${first.line} does not belong to the source ${broker.name}`,
-      }),
+      ...(first &&
+        !hasOnlyFollowed(all, selected) && {
+          mismatch: `the ${first.kind} at ${first.file}:${first.line} does not belong to the source ${broker.name}`,
+        }),
     };
   };
 }
@@ -206,7 +229,7 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
   const links = linksOf(sections);
   const evaluations = sections.map((section) => withoutImpossible(evaluate(section, links)));
   const findUnread = createUnreadFinder(sections, links);
-  const parts = withOwnNames(partsOf(evaluations, links, findUnread, names), links);
+  const parts = withOwnNames(leaveConflictsOpen(partsOf(evaluations, links, findUnread, names)), links);
   return {
     parts,
     links,
@@ -254,15 +277,19 @@ function describe(
     readersIn(parts).filter((each) => between.includes(each)),
     findUnread,
   );
+  const queues = (choices.get('source') ?? []).map(({ name }) => name);
   const build = (all: readonly Alternative[], fallback?: SettingsLayer): SettingsVariant => {
     const mixed = merge(all);
     const unknown = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
     const isSecondary = all.some((each) => secondary.has(each));
     const read = layerOf(mixed, all, links, unknown);
     const layer = isSecondary ? markRead(read) : read;
+    const provenance = traceProvenance(all, links);
+    const chosenNames = all.filter((alternative) => between.includes(alternative)).map(({ name }) => name);
     const variant = {
-      names: all.filter((alternative) => between.includes(alternative)).map(({ name }) => name),
-      members: all.map(({ name }) => name),
+      names: provenance.hasCall ? [...new Set(chosenNames)] : chosenNames,
+      members: all.flatMap((each) => [each.name, ...(findCall(each)?.names ?? each.heads[0]?.block?.labels ?? [])]),
+      provenance,
       isSecondary,
       layer: layer.size + mixed.conflicts.length === 0 ? (fallback ?? layer) : layer,
       conflicts: mixed.conflicts,
@@ -270,6 +297,7 @@ function describe(
         files: collection.hashes,
         unselected: collection.unselected,
         hasSource: declaresSource(all),
+        queues,
         unread: traceSilent(all),
       },
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),

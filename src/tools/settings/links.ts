@@ -1,7 +1,6 @@
 import { lambdaAliasKind } from '../../systems/sqs-settings.ts';
 import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
-import { folderOf } from './shapes/terraform-variables.ts';
 import type { Node } from './tree.ts';
 import { findBroker } from '../../systems/brokers.ts';
 
@@ -23,11 +22,9 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
     }),
   ]);
   const byName = namedSections(sections.filter(({ kind }) => kind !== lambdaAliasKind));
-  // An address names a queue or topic by the name that a file gives it. A module is known only in its own folder.
-  const findTarget = ({ from, relation, to }: Link): SettingsSection | undefined =>
-    byId.get(`${folderOf(from.place.file)}${to}`) ??
-    byId.get(to) ??
-    byName.get(keyOf(readName(to, relation), relation === 'function'));
+  // An address names a queue or topic by the name that a file gives it.
+  const findTarget = ({ relation, to }: Link): SettingsSection | undefined =>
+    byId.get(to) ?? byName.get(keyOf(readName(to, relation), relation === 'function'));
   const forward = new Map<SettingsSection, Map<string, Link>>();
   const found = (link: Link): SettingsSection | undefined => {
     const section = findTarget(link);
@@ -69,7 +66,7 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
 function target(node: Node): string | undefined {
   if (node.kind === 'resource') return node.id;
   if (node.kind === 'unresolved')
-    return node.variables.find((name) => /\w\.\w/.test(name) && !/^(?:var|local)\./.test(name));
+    return node.refersTo ?? node.variables.find((name) => /\w\.\w/.test(name) && !/^(?:var|local)\./.test(name));
   if (node.kind !== 'scalar' || node.value === null) return undefined;
   const text = String(node.value);
   return /<([^>]+)>/.exec(text)?.[1] ?? text;

@@ -28,8 +28,13 @@ export function isDeadLetter(section: SettingsSection, links: Links): boolean {
 /**
  * Follows references from each consumer to its source, and from there to the dead-letter queue. Whatever several of
  * them refer to is part of each.
+ * @param isRequested whether a dead-letter queue is planned although the files declare no consumer for it
  */
-export function listPipelines(all: readonly SectionEvaluation[], links: Links): readonly Pipeline[] {
+export function listPipelines(
+  all: readonly SectionEvaluation[],
+  links: Links,
+  isRequested: (section: SettingsSection) => boolean,
+): readonly Pipeline[] {
   const bySection = new Map(all.map((evaluation) => [evaluation.section, evaluation]));
   const follow = (sections: readonly SettingsSection[], relation: string): SectionEvaluation[] =>
     sections.flatMap((section) => {
@@ -64,7 +69,7 @@ export function listPipelines(all: readonly SectionEvaluation[], links: Links): 
     if (section.kind.part === 'source') {
       const consumers = links.referrers(section, 'queue');
       if (consumers.length > 0) return consumers.map((consumer) => gather(evaluation, consumer));
-      return isDeadLetter(section, links) ? [] : [gather(evaluation)];
+      return isDeadLetter(section, links) && !isRequested(section) ? [] : [gather(evaluation)];
     }
     if (section.kind.part !== 'link' || isAttached(section, links)) return [];
     if (links.linked(section, 'function') !== undefined || links.target(section, 'queue') !== undefined)

@@ -1,4 +1,5 @@
 import type { UnreadConsequence } from '../../model/index.ts';
+import type { Excerpt } from '../../model/inputs.ts';
 import type { Setting, SettingInput, SettingsKind, SettingValue } from '../../systems/setting.ts';
 import { settingsKinds } from '../../systems/settings-registry.ts';
 import {
@@ -37,10 +38,12 @@ export interface UnreadSetting {
   readonly place: Place;
   /** The text behind it, by which an edit is noticed. */
   readonly node?: Node | undefined;
+  /** The same, if it is in several places. */
+  readonly excerpts?: readonly Excerpt[];
   /** Absent for a key that the planner does not know. */
   readonly reason?: string;
   /** The input with which the user can make up for it. */
-  readonly input?: SettingInput;
+  readonly input?: string;
   /** The planner knows the setting, but not the value that it gives `input`. */
   readonly hidesInput?: true;
   /** Its value was read, and only the delay that it allows is unknown. */
@@ -53,6 +56,24 @@ export interface UnreadSetting {
   readonly belowWindow?: string;
   /** Absent if it may lose messages. */
   readonly only?: UnreadConsequence;
+}
+
+/** The Terraform block that a section is an instance of. */
+export interface BlockOrigin {
+  /** The label of the block, and for an instance of its `for_each` also `label.key`. */
+  readonly labels: readonly string[];
+  /** The places of the block and of its key, which the instances of a module share. Empty in a followed file. */
+  readonly declarations: readonly Place[];
+  /** Present in a called module. */
+  readonly call?: {
+    /** From the outermost call to the full address: `billing`, `billing.queue`, `billing.queue.this`. */
+    readonly names: readonly string[];
+    /** Of the outermost call. */
+    readonly place: Place;
+    /** The directory that the outermost call names, and that call with its key. */
+    readonly module: string;
+    readonly instance: object;
+  };
 }
 
 /** A part of the configuration that is one thing: a queue, a client, a server. */
@@ -73,6 +94,7 @@ export interface SettingsSection {
   readonly disabled?: string;
   /** A `for_each` that could not be evaluated, on which its unresolved values may depend. */
   readonly instances?: Node;
+  readonly block?: BlockOrigin;
   /** What its reader could not take into account. */
   readonly unread?: readonly UnreadSetting[];
   /** What people call it; never a value that could be a secret. */
@@ -99,7 +121,7 @@ export interface SectionParts {
   readonly ids?: readonly string[];
   readonly client?: string | undefined;
   readonly keyCase?: SettingsSection['keyCase'];
-  readonly links?: SettingsSection['links'];
+  readonly links?: SettingsSection['links'] | undefined;
   readonly place?: Place;
   /** The label of a path of keys; the last key where none is given. */
   readonly label?: (path: readonly string[]) => string;
@@ -221,7 +243,7 @@ function withoutGroup(path: readonly string[], groups: readonly string[]): strin
 }
 
 /** Names of things are shown; whatever could be an address or a credential is not. */
-const safeName = (name: string): string | undefined =>
+export const safeName = (name: string): string | undefined =>
   /^[\w.$/ -]{1,120}$/.test(name) && !/pass|secret|token|credential/i.test(name) ? name : undefined;
 
 /** The mapping with only the entries below a prefix, which they lose. */

@@ -5,18 +5,20 @@ import type { ProfileRequest } from '../../profile/index.ts';
 import { type Where, whereOf } from '../../profile/provenance.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 import { nameKey } from '../../profile/input-names.ts';
+import { findSharedVariant } from './shared-variant.ts';
 
 /**
  * Returns the settings for a single plan.
  * @param key the place of `from`, if a profile named the files
- * @throws InputError if the files describe several queues or consumers and none is selected.
+ * @throws InputError if the files describe several unrelated queues or consumers and none is selected.
  */
 export function selectVariant({ questions, variants }: SettingsReading, key?: Where): SettingsVariant {
   const choices = questions.filter(({ among }) => among !== undefined);
   const [variant, rival] = variants.filter(({ isSecondary }) => isSecondary !== true);
   const isClear = choices.length === 0 || (rival === undefined && variants.length > 1);
-  if (!isClear || variant === undefined) throw new InputError(choices.map((choice) => unchosen(choice, key)));
-  return variant;
+  const selected = isClear ? variant : findSharedVariant(variants);
+  if (selected === undefined) throw new InputError(choices.map((choice) => unchosen(choice, key)));
+  return selected;
 }
 
 /** What the selected settings add to the request for a profile. */

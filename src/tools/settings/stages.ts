@@ -1,7 +1,6 @@
 // One file can describe several environments, and tell them apart by a variable. Its default is usually for development.
 import { chooseEnvironment, isForDevelopment, isStageName, leaveOpen } from './environments.ts';
-import { folderOf } from './shapes/terraform-variables.ts';
-import { type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
+import { folderOf, type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
 
 function listWords(node: Node): readonly string[] {
   if (node.kind === 'mapping') {

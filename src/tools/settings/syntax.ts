@@ -9,6 +9,10 @@ export interface SettingsFile {
   readonly bytes: Uint8Array;
   /** Named itself, not found in a directory. */
   readonly isNamed?: boolean;
+  /** Read only because a Terraform file calls its directory as a module. */
+  readonly isFollowed?: boolean;
+  /** The directory that each of its local module sources leads to, under the name that the files in it have. */
+  readonly modules?: ReadonlyMap<string, string>;
 }
 
 /** The text of a file: Unicode, or whatever programs take that look at bytes. */

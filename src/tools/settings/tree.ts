@@ -6,6 +6,8 @@ export interface Place {
   readonly line: number;
 }
 
+export const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1);
+
 /** The default of a variable, which a deployment can replace. */
 export interface VariableDefault {
   readonly kind: 'terraform' | 'environment' | 'parameter' | 'helm';
@@ -70,6 +72,10 @@ export interface Unresolved {
   readonly place: Place;
   /** The expression and the values that it would be computed from. */
   readonly sources?: readonly Node[];
+  /** It is known to have no value, like a missing key, so a fallback for it applies. */
+  readonly isAbsent?: boolean;
+  /** The id of the resource that it is an attribute of. */
+  readonly refersTo?: string;
 }
 
 /** A value that is another part of the configuration: a queue, a function, a topic. */
@@ -77,6 +83,12 @@ export interface Reference {
   readonly kind: 'resource';
   readonly id: string;
   readonly place: Place;
+  /** The resource is disabled, so a fallback for it applies. */
+  readonly isAbsent?: boolean;
+  /** It is the resource itself or its address, and so neither null nor empty. */
+  readonly isAddress?: boolean;
+  /** Its attribute or instance. Each is evaluated on demand, because two modules can use outputs of each other. */
+  readonly pick?: (key: string | undefined) => Node;
 }
 
 /** What all syntaxes have in common: what was said and on which line, not yet what it means. */

@@ -63,7 +63,7 @@ const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetti
   });
 
 /** Sizes and names, which a deployment usually supplies. They remain open questions. */
-const deploymentInputs: ReadonlySet<SettingInput> = new Set([
+const deploymentInputs: ReadonlySet<string> = new Set<SettingInput>([
   'source.partitions',
   'source.replicas',
   'source.basicTier',
@@ -77,8 +77,10 @@ const deploymentInputs: ReadonlySet<SettingInput> = new Set([
   'practices.transactionalId',
 ]);
 
+export const isSize = (input: string): boolean => deploymentInputs.has(input);
+
 const affectsVerdict = ({ kind }: SettingsSection, input: SettingInput): boolean =>
-  !deploymentInputs.has(input) && (kind.part !== 'store' || input === 'inbox.window');
+  !isSize(input) && (kind.part !== 'store' || input === 'inbox.window');
 
 /** Whatever their values are, these only decide how many duplicates the broker stores. */
 const duplicateInputs: ReadonlySet<SettingInput> = new Set(['producer.idempotent', 'source.duplicateDetection']);

@@ -161,10 +161,10 @@ describe('what the change cannot read', () => {
 
   it.each<[string, (value: string) => Files, string]>([
     [
-      'a module with two calls',
+      'an argument that a module passes to a function',
       (value) => ({
         'infra/main.tf': calls(value),
-        'infra/queue/main.tf': `${queue('this', 'var.keep')}variable "keep" {}\n`,
+        'infra/queue/main.tf': `${queue('this', 'pow(var.keep, 2)')}variable "keep" {}\n`,
       }),
       'infra/main.tf:3',
     ],
@@ -195,7 +195,7 @@ describe('what the change cannot read', () => {
     [
       'an unknown for_each',
       (value) => ({
-        'infra/main.tf': `resource "aws_sqs_queue" "a" {\n  for_each = { for q in local.all : q.name => q }\n  visibility_timeout_seconds = each.value.n\n}\n`,
+        'infra/main.tf': `resource "aws_sqs_queue" "a" {\n  for_each = { for q in local.all : upper(q.name) => q }\n  visibility_timeout_seconds = each.value.n\n}\n`,
         'infra/locals.tf': `locals {\n  all = [{ name = "a", n = ${value} }]\n}\n`,
       }),
       'infra/locals.tf:2',

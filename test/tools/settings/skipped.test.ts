@@ -45,7 +45,10 @@ const writeStack = (isOn: boolean): object => ({
 test.each<[string, (isOn: boolean) => Files]>([
   ['count is 0', (isOn) => ({ 'a.tf': writeStream(`count = ${isOn} ? 1 : 0`) })],
   ['for_each is empty', (isOn) => ({ 'a.tf': writeStream(`for_each = {${isOn ? 'a = 1' : ''}}`) })],
-  ['every call', (isOn) => ({ 'a.tf': writeCall('a', `count = ${Number(isOn)}`), 'm/a.tf': writeStream('') })],
+  [
+    'in the call of its module',
+    (isOn) => ({ 'a.tf': writeCall('a', `count = ${Number(isOn)}`), 'm/a.tf': writeStream('') }),
+  ],
   [
     'create is false',
     (isOn) => ({
@@ -95,12 +98,20 @@ test.each<[string, (isOn: boolean) => Files]>([
 test.each<Files>([
   { 'a.tf': writeStream('count = var.on ? 1 : 0') },
   { 'a.tf': writeStream('count = data.aws_region.here.name == "eu-west-1" ? 1 : 0') },
-  {
-    'a.tf': writeCall('a', 'n = 0') + writeCall('b', ''),
-    'm/a.tf': `variable "n" { default = 1 }\n${writeStream('count = var.n')}`,
-  },
+  { 'a.tf': writeCall('a', 'count = var.n'), 'm/a.tf': writeStream('') },
 ])('a resource that may exist is read (%#)', async (files) => {
   expect(await readFolder(files)).toMatchObject({ values: [{ value: 7 }], unread: [] });
+});
+
+test('a resource that one call of its module disables is read for the other', async () => {
+  const files = {
+    'a.tf': writeCall('a', 'n = 0') + writeCall('b', ''),
+    'm/a.tf': `variable "n" { default = 1 }\n${writeStream('count = var.n')}`,
+  };
+  expect(await readFolder(files)).toMatchObject({
+    values: [{ value: 7 }],
+    unread: [{ why: 'the Kinesis stream "a" is disabled: count is 0' }],
+  });
 });
 
 test.each<[string, Files]>([

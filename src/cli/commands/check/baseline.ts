@@ -8,6 +8,7 @@ import { type FlagValue, InputError, type ProfileSources } from '../../../profil
 import { renewBaseline } from '../../../report/plan/snapshot.ts';
 import { Cache } from '../../../tools/settings/cache.ts';
 import type { SettingsVariant } from '../../../tools/settings/index.ts';
+import { findSharedVariant } from '../../../tools/settings/shared-variant.ts';
 import type { Service } from '../../gate/fleet-files.ts';
 import { Configuration, type SettingsArguments } from '../../profile/settings-files.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
@@ -116,11 +117,17 @@ function matchVariant(
   head: SettingsVariant | undefined,
 ): SettingsVariant | undefined {
   if (earlier.length === 0) return undefined;
+  // A single plan is compared with the one that the same command would have made.
+  const shared = head === undefined ? findSharedVariant(earlier) : undefined;
   const primary = earlier.filter(({ isSecondary }) => !isSecondary);
+  const [queue, ...others] = (head?.names.length ? head.names : head?.evidence?.queues) ?? [];
   const match =
+    shared ??
     earlier.find(({ names }) => names.join('+') === head?.names.join('+')) ??
     (primary.length === 1 && !head?.isSecondary ? primary[0] : undefined) ??
-    earlier.find(({ names }) => names.length > 0 && names.every((name) => head?.members?.includes(name)));
+    earlier.find(({ names }) => names.length > 0 && names.every((name) => head?.members?.includes(name))) ??
+    // The instances of a for_each that can no longer be evaluated become one.
+    earlier.find(({ members }) => others.length === 0 && queue !== undefined && members?.includes(queue));
   // A conflict must not keep the change that resolves it from being compared.
   return { names: [], layer: new Map(), findings: [], ...match, conflicts: [] };
 }

@@ -1,7 +1,7 @@
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { InputError } from '../../../errors/input-error.ts';
 import { displayName } from '../../../files/profile-files.ts';
-import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
+import { findRepository, isInRepository, resolveLinks } from '../../../files/repository.ts';
 import { type ProfileRequest, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { isSelector, listFromPaths, readFileChain } from '../../../profile/layers.ts';
 import { whereOf } from '../../../profile/provenance.ts';
@@ -16,13 +16,6 @@ import { readSettingsSources, type SettingsSources, type SourceContext } from '.
 
 const reject = (heading: ProfileHeading, message: string): InputError =>
   new InputError([{ ...whereOf(heading), message }]);
-
-/** `.git` can hold the token of a CI job, and the job keeps its baseline and its cache in `.dedup-planner-*`. */
-const isInRepository = (path: string, root: string): boolean =>
-  isInside(path, root) &&
-  !relative(root, path)
-    .split(sep)
-    .some((part) => /^\.git$|^\.dedup-planner-/i.test(part));
 
 function removeStages(name = ''): string | undefined {
   const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));

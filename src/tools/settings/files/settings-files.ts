@@ -28,6 +28,7 @@ import { filesOf, type Found, noSettings, partsOf } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
 import { hashFiles } from '../excerpts.ts';
 import { findNamedEnvironment, isProduction, isStageName } from '../environments.ts';
+import { addLocalModules } from './local-modules.ts';
 import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
 /** Of files that cannot be read in a folder only these are worth a word. */
@@ -117,16 +118,26 @@ async function openFiles(
   const { cache, openStdin } = io;
   const faults: Fault[] = [];
   const unread: Fault[] = [];
-  const leftOut: Fault[] = [];
+  const skipped: Fault[] = [];
   const found = new Map<string, Found>();
-  const files: SettingsFile[] = [];
+  const given: SettingsFile[] = [];
   const codeMigrations: string[] = [];
+  const open = async (path: string, name: string, isNamed = false): Promise<SettingsFile | undefined> => {
+    try {
+      const bytes = await cache.contents.get(path, () => Promise.resolve(boundedBytes(path, mostBytes)));
+      noteRead(path, io.cwd, io.filesRead);
+      return { name, bytes, isNamed };
+    } catch (error) {
+      (isNamed ? faults : unread).push(unreadable(name, error));
+      return undefined;
+    }
+  };
   for (const path of paths) {
     if (path === '-' && openStdin !== undefined) {
       const bytes = await cache.contents.get(path, async () =>
         new TextEncoder().encode(await boundedText(openStdin(), mostBytes)),
       );
-      files.push({ name: 'standard input', bytes });
+      given.push({ name: 'standard input', bytes });
       continue;
     }
     const named = cache.listFiles(path, io.cwd);
@@ -137,31 +148,29 @@ async function openFiles(
   const forTests = findTestEnvironments([...found.keys()], tests);
   const opened = io.startProgress?.(found.size, 'files');
   for (const { path, isNamed, root } of found.values()) {
-    opened?.at(files.length);
+    opened?.at(given.length);
     if (marksProgram(path) && existsSync(path)) {
-      leftOut.push(...reportProgram(displayName(path, io.cwd)));
+      skipped.push(...reportProgram(displayName(path, io.cwd)));
       if (noSettings.test(path)) continue;
     }
     if (isCodeMigration(displayName(path, io.cwd)) && existsSync(path)) {
       codeMigrations.push(displayName(path, io.cwd));
       if (noSettings.test(path)) continue;
     }
-    try {
-      const bytes = await cache.contents.get(path, () => Promise.resolve(boundedBytes(path, mostBytes)));
-      const file = { name: displayName(path, io.cwd), bytes, isNamed };
-      const reasons =
-        (isNamed ? undefined : leaveOutCopy(file, path, root ?? dirname(path))) ??
-        (root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path)));
-      leftOut.push(...(reasons ?? []));
-      // It still counts as examined, so that a plan from nothing else warns.
-      files.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
-      noteRead(path, io.cwd, io.filesRead);
-    } catch (error) {
-      (isNamed ? faults : unread).push(unreadable(displayName(path, io.cwd), error));
-    }
+    const file = await open(path, displayName(path, io.cwd), isNamed);
+    if (file === undefined) continue;
+    const reasons =
+      (isNamed ? undefined : leaveOutCopy(file, path, root ?? dirname(path))) ??
+      (root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path)));
+    skipped.push(...(reasons ?? []));
+    // It still counts as examined, so that a plan from nothing else warns.
+    given.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
   }
   opened?.end();
   if (faults.length > 0) throw new InputError(faults);
+  const files = await addLocalModules(given, io.cwd, open);
+  const followed = new Set(files.flatMap(({ name, isFollowed }) => (isFollowed === true ? name : [])));
+  const leftOut = skipped.filter(({ place }) => !followed.has(place));
   const named = new Set([...found.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])));
   const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: named.has(file.name) }));
   const hashes = hashFiles(files);
@@ -204,13 +213,18 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   }
   // Production often has no file of its own, and runs on what the files of other environments override.
   const isKnown = (name: string): boolean =>
-    reading.names.includes(name) || (isProduction(name) && reading.names.some(isStageName));
+    reading.names.includes(name) ||
+    reading.aliases?.includes(name) === true ||
+    (isProduction(name) && reading.names.some(isStageName));
   const unknown = [...names].flatMap(([name, operand]) =>
     isKnown(name) || splitNames(name).every(isKnown) ? [] : [unknownName(operand, name, reading.names)],
   );
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
-  // The name may be in a file that could not be parsed.
-  if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...failed.slice(0, 3)]);
+  // The name may be in a file that could not be parsed, or be that of a module that was not read.
+  const modules = reading.skipped.filter(({ message }) =>
+    selected.some((name) => message.includes(`module "${name}"`)),
+  );
+  if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...modules, ...failed.slice(0, 3)]);
   if (faults.length > 0) throw new InputError(faults);
   const missed = failed
     .map((fault) => describeUnreadFile('a file', fault, opened.hashes))

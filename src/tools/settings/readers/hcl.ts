@@ -9,6 +9,7 @@ import {
   type Place,
   refuse,
   scalar,
+  textOf,
 } from '../tree.ts';
 
 /**
@@ -104,7 +105,11 @@ class TreeMaker {
       case 'template_expr':
       case 'collection_value':
       case 'operation':
+      case 'for_expr':
         return inner(children[0]);
+      case 'for_tuple_expr':
+      case 'for_object_expr':
+        return this.#loop(node, place, depth);
       case 'numeric_lit':
         return scalar(Number(node.text), place);
       case 'bool_lit':
@@ -149,41 +154,56 @@ class TreeMaker {
     }
   }
 
-  /** `var.a.b`, `aws_sqs_queue.orders["eu"].arn`, or a value in parentheses. A key in brackets begins with one. */
+  /** `var.a.b` or `aws_sqs_queue.orders["eu"].arn`. From the first computed key on, it is an `index` operation. */
   #traversal(children: readonly Parsed[], place: Place, depth: number): Node {
     const [first, ...steps] = children;
     if (first === undefined) return scalar(null, place);
-    if (first.type !== 'variable_expr')
-      return steps.length === 0 ? this.value(first, depth + 1) : this.#unknown(children, place);
-    const path = [first.text];
-    for (const [index, step] of steps.entries()) {
-      if (step.type === 'get_attr') path.push(namedOf(step)[0]?.text ?? '');
-      else if (step.type === 'index' && /^\[\s*(?:"[^"$]*"|each\.(?:key|value))\s*\]$/.test(step.text))
-        path.push(`[${step.text.replaceAll(/[[\]\s"]/g, '')}`);
-      else if (step.type === 'index' && (first.text === 'var' || first.text === 'local'))
-        return this.#picked(path, steps.slice(index), place, depth);
-      else if (step.type !== 'index' && step.type !== 'splat') return this.#unknown(children, place);
-    }
-    return { kind: 'expression', operation: 'reference', path, operands: [], place };
+    const keys = steps.flatMap((step) => this.#keys(step, place, depth));
+    const computed = first.type === 'variable_expr' ? keys.findIndex(({ kind }) => kind !== 'scalar') : 0;
+    const rest = computed < 0 ? [] : keys.splice(computed);
+    const path = [first.text, ...keys.map((key) => textOf(key) ?? '')];
+    const root: Node =
+      first.type === 'variable_expr'
+        ? { kind: 'expression', operation: 'reference', path, operands: [], place }
+        : this.value(first, depth + 1);
+    return rest.length === 0
+      ? root
+      : { kind: 'expression', operation: 'index', path: [], operands: [root, ...rest], place };
   }
 
-  /** What a computed key picks from a map or a list, as in `local.timeouts[var.stage].lease`. */
-  #picked(path: readonly string[], steps: readonly Parsed[], place: Place, depth: number): Node {
-    const keys = steps.map((step): Node => {
-      const [inner] = namedOf(step);
-      if (step.type === 'get_attr') return scalar(inner?.text ?? '', place);
-      const [key] = inner === undefined ? [] : namedOf(inner);
-      if (key !== undefined) return this.value(key, depth + 1);
-      return step.type === 'index' ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.#unknown([step], place);
-    });
-    const root: Node = { kind: 'expression', operation: 'reference', path, operands: [], place };
-    return { kind: 'expression', operation: 'index', path: [], operands: [root, ...keys], place };
+  #keys(step: Parsed, place: Place, depth: number): readonly Node[] {
+    const [inner] = namedOf(step);
+    const parts = inner === undefined ? [] : namedOf(inner);
+    if (step.type === 'get_attr') return [scalar(inner?.text ?? '', place)];
+    if (step.type === 'splat')
+      return [this.#unknown([step], place), ...parts.flatMap((part) => this.#keys(part, place, depth))];
+    if (step.type !== 'index') return [this.#unknown([step], place)];
+    return [parts[0] === undefined ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.value(parts[0], depth + 1)];
+  }
+
+  /** Its path has the names that it binds. Its operands are the collection, the condition, and the item or the key and value. */
+  #loop(loop: Parsed, place: Place, depth: number): Node {
+    const children = namedOf(loop);
+    const listParts = (parent: string, type: string): readonly Parsed[] =>
+      children.flatMap((child) => (child.type === parent ? namedOf(child) : [])).filter((part) => part.type === type);
+    // Grouping by key is not evaluated.
+    if (children.some(({ type }) => type === 'ellipsis')) return this.#unknown([loop], place);
+    const read = (parts: readonly Parsed[]): Node[] => parts.map((part) => this.value(part, depth + 1));
+    const [condition = scalar(true, place)] = read(listParts('for_cond', 'expression'));
+    const results = read(children.filter(({ type }) => type === 'expression'));
+    return {
+      kind: 'expression',
+      operation: 'for',
+      path: listParts('for_intro', 'identifier').map(({ text }) => text),
+      operands: [...read(listParts('for_intro', 'expression')), condition, ...results],
+      place,
+    };
   }
 
   /** It is not evaluated, but its text and the variables in it show whether it was edited. */
   #unknown(parts: readonly Parsed[], place: Place): Node {
     const text = parts.map((part) => part.text).join('');
-    const operands = [...text.matchAll(/\b(?:var|local)\.[\w-]+/g)].map(([name]): Node => ({
+    const operands = [...text.matchAll(/\b(?:var|local|each)\.[\w-]+/g)].map(([name]): Node => ({
       kind: 'expression',
       operation: 'reference',
       path: name.split('.'),

@@ -24,12 +24,14 @@ function variablesIn(node: Node): readonly SettingEntry[] {
   return entriesOf(node).flatMap((entry) => (isVariable(entry.key) ? [entry] : variablesIn(entry.value)));
 }
 
+export const hasVariables = (body: Node): boolean => variablesIn(body).length > 0;
+
 /** The sections of a resource's variables; its values are computed only where it has some. */
 export function sectionsOfVariables(
   body: Node,
   name: string,
   resolve: (node: Node) => Node,
 ): readonly SettingsSection[] {
-  if (variablesIn(body).length === 0) return [];
+  if (!hasVariables(body)) return [];
   return variablesSections(mapping(variablesIn(resolve(body)), body.place), name);
 }

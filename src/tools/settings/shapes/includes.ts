@@ -1,7 +1,15 @@
 import { posix } from 'node:path';
 import { readPostgresConf, readRedisConf } from '../readers/lines.ts';
-import { deepest, entriesOf, mapping, type Place, type SettingEntry, type TextDocument, textOf } from '../tree.ts';
-import { folderOf } from './terraform-variables.ts';
+import {
+  deepest,
+  entriesOf,
+  folderOf,
+  mapping,
+  type Place,
+  type SettingEntry,
+  type TextDocument,
+  textOf,
+} from '../tree.ts';
 
 export interface MissingInclude {
   readonly setting: string;

@@ -3,10 +3,12 @@ import { entriesOf, type Node, textOf, unresolved } from '../tree.ts';
 /** In values and characters. References can double the size at every step. */
 const largest = 1_000_000;
 
+/** Shared, because many module calls can receive the same large map. */
+const sizes = new WeakMap<Node, number>();
+
 /** Resolves each node once, and detects circular references. */
 export class ResolutionCache {
   readonly #results = new WeakMap<Node, Node>();
-  readonly #sizes = new WeakMap<Node, number>();
 
   resolve(node: Node, compute: () => Node): Node {
     const known = this.#results.get(node);
@@ -21,11 +23,11 @@ export class ResolutionCache {
   }
 
   #measure(node: Node): number {
-    const known = this.#sizes.get(node);
+    const known = sizes.get(node);
     if (known !== undefined) return known;
     const children = node.kind === 'list' ? node.items : entriesOf(node).map(({ value }) => value);
     const size = children.reduce((sum, child) => sum + this.#measure(child), 1 + (textOf(node)?.length ?? 0));
-    this.#sizes.set(node, size);
+    sizes.set(node, size);
     return size;
   }
 }

@@ -4,13 +4,14 @@ import { kindById, type Line, type SettingsSection, sectionOf, settingNamed, typ
 import {
   at,
   entriesOf,
+  folderOf,
   itemsOf,
-  type SettingEntry,
-  type SettingMapping,
   mapping,
   type Node,
   type Place,
   plain,
+  type SettingEntry,
+  type SettingMapping,
   type TextDocument,
   textOf,
 } from '../tree.ts';
@@ -18,7 +19,6 @@ import { findNearestSetting } from '../misspelled.ts';
 import { clientOf, flatSections, isSpringKey, prefixedSections } from './flat.ts';
 import { springText } from './placeholders.ts';
 import { profilesOf, type SpringDocument, valuesInEffect } from './spring-profiles.ts';
-import { folderOf } from './terraform-variables.ts';
 
 const kinds = [
   'spring-kafka-consumer',

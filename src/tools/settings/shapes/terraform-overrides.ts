@@ -1,6 +1,5 @@
 // Terraform merges the blocks of override.tf and *_override.tf into those of the same name in their directory.
-import { at, entriesOf, type Node, type TextDocument } from '../tree.ts';
-import { folderOf } from './terraform-variables.ts';
+import { at, entriesOf, folderOf, type Node, type TextDocument } from '../tree.ts';
 
 export const isOverrideFile = (file: string): boolean => /(?:^|[/_])override\.tf(?:\.json)?$/.test(file);
 

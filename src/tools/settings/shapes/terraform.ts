@@ -1,67 +1,37 @@
 import { disable } from '../disabled.ts';
 import type { Fault } from '../../../errors/input-error.ts';
-import { kindOfResource, type SettingsSection, sectionOf } from '../section.ts';
+import type { SettingsKind } from '../../../systems/setting.ts';
+import { describeFault } from '../add-unread.ts';
+import { kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
+import type { SettingsFile } from '../syntax.ts';
 import {
   at,
   entriesOf,
+  listOf,
   type SettingEntry,
   type SettingMapping,
-  mapping,
   mappings,
-  refuse,
   type Node,
   type TextDocument,
   textOf,
 } from '../tree.ts';
-import { sectionsOfVariables } from './container-variables.ts';
-import { folderOf, type TerraformScope, withEach } from './terraform-variables.ts';
+import { hasVariables, sectionsOfVariables } from './container-variables.ts';
+import {
+  findLocalSource,
+  indexModules,
+  listBlocks,
+  listResources,
+  listRoots,
+  type TerraformModule,
+} from './terraform-modules.ts';
+import { type DeclaredSection, nameSections } from './terraform-names.ts';
+import { mergeOverrides } from './terraform-overrides.ts';
+import { Effort, TerraformScope } from './terraform-scope.ts';
+import { VariableFiles } from './terraform-variables.ts';
 
 /** Whether a document is one of Terraform's: HCL, or JSON with its blocks. */
-export const isTerraform = ({ file, syntax }: TextDocument): boolean =>
+export const isTerraform = ({ file, syntax }: Pick<TextDocument, 'file' | 'syntax'>): boolean =>
   syntax === 'hcl' || /\.(?:tf|tfvars)\.json$/.test(file);
-
-/** The resources and modules of a kind that somebody knows, with their variables filled in. */
-export function terraformSections(
-  documents: readonly TextDocument[],
-  scope: TerraformScope,
-): readonly SettingsSection[] {
-  return documents.flatMap(({ file, node }): readonly SettingsSection[] => {
-    const folder = folderOf(file);
-    const started = [...resourcesOf(node).map(({ entry }) => entry), ...blocks(node, 'module'), ...blocks(node, 'job')];
-    const variables = started.flatMap(({ key, value }) =>
-      disable(
-        sectionsOfVariables(value, key, (body) => scope.resolve(body, folder)),
-        scope.explainDisabled(value, folder),
-      ),
-    );
-    const resources = [...resourcesOf(node), ...modulesOf(node)].flatMap(
-      ({ type, id, entry, links, owner = entry.value }): readonly SettingsSection[] => {
-        const kind = kindOfResource(type);
-        if (kind === undefined) return [];
-        const turns = turnsOf(entry.value, scope, folder);
-        const sections = turns.flatMap(({ body: plain, key, instances }): SettingsSection[] => {
-          const body = scope.resolve(plain, folder);
-          if (body.kind !== 'mapping') return [];
-          const own = { ...body, entries: [...body.entries, ...namedPairs(body)] };
-          const ids = [`${folder}${id}`, id];
-          const name = key === undefined ? entry.key : `${entry.key}.${key}`;
-          const indexed = key === undefined ? [] : ids.map((each) => `${each}[${key}`);
-          const section = sectionOf(kind, withoutLists(own), {
-            name,
-            ids: [...indexed, ...ids],
-            client: kind.id,
-            keyCase: 'snake',
-            links,
-            place: entry.place,
-          });
-          return [{ ...section, ...(instances && { instances }) }];
-        });
-        return disable(sections, scope.explainDisabled(owner, folder));
-      },
-    );
-    return [...resources, ...variables];
-  });
-}
 
 const messagingWords =
   /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
@@ -69,55 +39,177 @@ const messagingWords =
 /** A quick test of whether a file is worth parsing for such calls. */
 export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
 
-interface UnreadModule {
-  readonly fault: Fault;
-  readonly call: Node;
+export interface TerraformReading {
+  readonly variables: VariableFiles;
+  /** The resources and registry modules of a known kind, once for each instance. */
+  readonly sections: readonly SettingsSection[];
+  /** The calls of modules that seem to declare messaging resources, and whose source is not among the files. */
+  readonly skipped: readonly Fault[];
+  /** Those of them that may belong to any queue. */
+  readonly unread: readonly UnreadSetting[];
 }
 
-/** Calls of modules that seem to declare messaging resources, and whose source is not among the files. */
-export const reportUnreadModules = (
+/** @throws InputError for a cycle of modules, or too many calls. */
+export function readTerraform(
   documents: readonly TextDocument[],
-  scope: TerraformScope,
-): readonly UnreadModule[] =>
-  documents.flatMap(({ file, node }) =>
-    blocks(node, 'module').flatMap(({ key, value, place }): UnreadModule[] => {
-      const source = textOf(at(value, 'source')) ?? '';
-      const isKnown = modulesOf(node).some(
-        ({ id, type }) => `${id}.`.startsWith(`module.${key}.`) && kindOfResource(type) !== undefined,
+  files: readonly SettingsFile[],
+  requested: readonly string[],
+): TerraformReading {
+  const byName = new Map(files.map((file) => [file.name, file]));
+  const modules = indexModules(mergeOverrides(documents), (file, source) => byName.get(file)?.modules?.get(source));
+  const named = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
+  const variables = new VariableFiles(modules, requested, named);
+  const [contents, effort] = [new ModuleContents(), new Effort()];
+  // All scopes are listed before any is evaluated, so that too many calls are rejected at once.
+  const scopes = listRoots(modules).flatMap((root) =>
+    listScopes(new TerraformScope(root, variables, effort), contents),
+  );
+  const declared = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module)));
+  const calls = scopes.flatMap((scope) =>
+    contents
+      .list(scope.module)
+      .unread.flatMap((block) => (scope.explainDisabled(block.value) === undefined ? { scope, block } : [])),
+  );
+  const { sections, others } = assignUnread(declared, calls);
+  return {
+    variables,
+    sections: nameSections(sections, (file) => byName.get(file)?.isFollowed === true),
+    skipped: [...new Set(calls.map(({ block }) => block))].map(reportUnread),
+    unread: others,
+  };
+}
+
+/** The blocks of a module that can give a section or a warning. */
+interface Contents {
+  readonly known: readonly (Block & { readonly kind: SettingsKind })[];
+  /** Those that give environment variables to a program. */
+  readonly programs: readonly SettingEntry[];
+  readonly unread: readonly SettingEntry[];
+  /** The calls of local modules that have any contents. Others are evaluated only if one of their outputs is used. */
+  readonly calls: readonly SettingEntry[];
+}
+
+class ModuleContents {
+  readonly #known = new Map<TerraformModule, Contents>();
+
+  list(module: TerraformModule): Contents {
+    const contents = this.#known.get(module) ?? this.#find(module);
+    this.#known.set(module, contents);
+    return contents;
+  }
+
+  #find({ documents, callees }: TerraformModule): Contents {
+    const listAll = (kind: string): readonly SettingEntry[] => documents.flatMap(({ node }) => listBlocks(node, kind));
+    const [resources, calls] = [documents.flatMap(({ node }) => listResources(node)), listAll('module')];
+    const isUnread = (call: SettingEntry): boolean => {
+      const words = [call.key, textOf(at(call.value, 'source')), ...entriesOf(call.value).map(({ key }) => key)];
+      return (
+        !callees.has(call.key) &&
+        messagingWords.test(words.join(' ')) &&
+        keepKnown(listRegistryBlocks(call)).length === 0
       );
-      const words = [key, source, ...entriesOf(value).map((entry) => entry.key)].join(' ');
-      if (isKnown || !messagingWords.test(words) || scope.findModule(key, folderOf(file)) !== undefined) return [];
-      if (scope.explainDisabled(value, folderOf(file)) !== undefined) return [];
-      // The source is not printed, because a URL can contain a token.
-      const message = `the source of the Terraform module "${key}" is not among the files. Set its values in a profile or with --set`;
-      const fault = { place: `${file}:${place.line}`, position: place, message };
-      return [{ fault, call: scope.resolve(value, folderOf(file)) }];
+    };
+    return {
+      known: documents.flatMap(({ node }) =>
+        keepKnown([
+          ...listResources(node).map(({ type, entry }) => ({ type, id: `${type}.${entry.key}`, entry })),
+          ...listBlocks(node, 'module').flatMap(listRegistryBlocks),
+        ]),
+      ),
+      programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(({ value }) =>
+        hasVariables(value),
+      ),
+      unread: calls.filter(isUnread),
+      calls: calls.filter(({ key }) => {
+        const callee = callees.get(key);
+        return callee !== undefined && Object.values(this.list(callee)).some(({ length }) => length > 0);
+      }),
+    };
+  }
+}
+
+const keepKnown = (blocks: readonly Block[]): Contents['known'] =>
+  blocks.flatMap((block) => {
+    const kind = kindOfResource(block.type);
+    return kind === undefined ? [] : { ...block, kind };
+  });
+
+const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly TerraformScope[] => [
+  scope,
+  ...contents.list(scope.module).calls.flatMap((call) =>
+    scope.listInstances(call.value).flatMap((instance) => {
+      const callee = scope.enter(call, instance);
+      return callee === undefined ? [] : listScopes(callee, contents);
+    }),
+  ),
+];
+
+function declareSections(scope: TerraformScope, { known, programs }: Contents): readonly DeclaredSection[] {
+  const resources = known.flatMap(({ kind, id, entry, owner }) =>
+    scope.listInstances(entry.value).flatMap((instance): readonly DeclaredSection[] => {
+      const { key, unevaluated } = instance;
+      const body = scope.resolve(instance.body);
+      if (body.kind !== 'mapping') return [];
+      const section = sectionOf(kind, withoutLists({ ...body, entries: [...body.entries, ...namedPairs(body)] }), {
+        ids: [scope.identify(id, key)],
+        client: kind.id,
+        keyCase: 'snake',
+        links: owner && [{ relation: 'topic', id: scope.identify(`module.${owner.key}`) }],
+        place: entry.place,
+      });
+      const loops = [unevaluated, ...scope.listCalls().map((call) => call.unevaluated)].flatMap((each) => each ?? []);
+      const traced = { ...section, ...(loops.length > 0 && { instances: listOf(loops, entry.place) }) };
+      return disable([traced], scope.explainDisabled((owner ?? entry).value)).map((each) => ({
+        section: each,
+        scope,
+        entry,
+        instance,
+      }));
     }),
   );
-
-const mostTurns = 10_000;
-
-/** A resource once, or once for each entry of its `for_each` where the files give it. */
-function turnsOf(
-  body: Node,
-  scope: TerraformScope,
-  folder: string,
-): readonly { readonly body: Node; readonly key?: string; readonly instances?: Node | undefined }[] {
-  const each = at(body, 'for_each');
-  const over = each && scope.resolve(each, folder);
-  const items = over?.kind === 'list' ? over.items : [];
-  const turns = [
-    ...entriesOf(over).map(({ key, value }) => ({ key, value })),
-    ...items.flatMap((value) => (value.kind === 'scalar' ? [{ key: String(value.value), value }] : [])),
-  ];
-  if (turns.length > mostTurns) refuse(body.place, `has a for_each with more than ${mostTurns} entries`);
-  const rest = mapping(
-    entriesOf(body).filter(({ key }) => key !== 'for_each'),
-    body.place,
+  const clients = programs.flatMap((entry) =>
+    disable(sectionsOfVariables(entry.value, entry.key, scope.resolve), scope.explainDisabled(entry.value)).map(
+      (section) => ({ section, scope, entry }),
+    ),
   );
-  return turns.length === 0
-    ? [{ body, instances: over }]
-    : turns.map(({ key, value }) => ({ key, body: withEach(rest, key, value) }));
+  return [...resources, ...clients];
+}
+
+interface UnreadCall {
+  readonly scope: TerraformScope;
+  readonly block: SettingEntry;
+}
+
+/** The source is not printed, because a URL can contain a token. */
+function reportUnread({ key, value, place }: SettingEntry): Fault {
+  const where = findLocalSource(value) === undefined ? 'is not among the files' : 'was not found in the repository';
+  const message = `the source of the Terraform module "${key}" ${where}. Set its values in a profile or with --set`;
+  return { place: `${place.file}:${place.line}`, position: place, message };
+}
+
+/** An unread module belongs to the queues of the nearest call around it that has any, or else to all queues. */
+function assignUnread(
+  declared: readonly DeclaredSection[],
+  calls: readonly UnreadCall[],
+): { readonly sections: readonly DeclaredSection[]; readonly others: readonly UnreadSetting[] } {
+  const isQueue = ({ section }: DeclaredSection): boolean => section.kind.part === 'source' && !section.disabled;
+  const withQueues = new Set(declared.filter(isQueue).flatMap(({ scope }) => scope.listCalls()));
+  const owned = new Map<object | undefined, Map<SettingEntry, Node[]>>();
+  for (const { scope, block } of calls) {
+    const owner = scope.listCalls().findLast((call) => withQueues.has(call));
+    const blocks = owned.get(owner) ?? new Map<SettingEntry, Node[]>();
+    owned.set(owner, blocks.set(block, [...(blocks.get(block) ?? []), scope.resolve(block.value)]));
+  }
+  const describe = (owner: object | undefined): readonly UnreadSetting[] =>
+    [...(owned.get(owner) ?? [])].map(([block, nodes]) => ({
+      ...describeFault('a module', reportUnread(block)),
+      node: listOf(nodes, block.place),
+    }));
+  const sections = declared.map((each) => {
+    const unread = isQueue(each) ? each.scope.listCalls().flatMap(describe) : [];
+    return unread.length === 0 ? each : { ...each, section: { ...each.section, unread } };
+  });
+  return { sections, others: describe(undefined) };
 }
 
 interface Block {
@@ -125,37 +217,24 @@ interface Block {
   readonly id: string;
   readonly entry: SettingEntry;
   /** The module call that lists it. */
-  readonly owner?: Node;
-  readonly links?: SettingsSection['links'];
+  readonly owner?: SettingEntry;
 }
 
-const blocks = (node: Node, kind: string): readonly SettingEntry[] =>
-  entriesOf(node)
-    .filter(({ key }) => key === kind)
-    .flatMap(({ value }) => entriesOf(value));
-
-const resourcesOf = (node: Node): readonly Block[] =>
-  blocks(node, 'resource').flatMap(({ key: type, value }) =>
-    entriesOf(value).map((entry) => ({ type, id: `${type}.${entry.key}`, entry })),
-  );
-
 /** Modules of the registry that make a resource of a kind, or one for each entry of a list; the source is their type. */
-const modulesOf = (node: Node): readonly Block[] =>
-  blocks(node, 'module').flatMap((entry): Block[] => {
-    const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
-    const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
-      (value.kind === 'list' ? value.items : []).map((item, index) => ({
-        type: `${type}#${key}`,
-        id: `module.${entry.key}.${key}.${index}`,
-        owner: entry.value,
-        links: [{ relation: 'topic', id: `module.${entry.key}` }],
-        entry: { key: textOf(at(item, 'name')) ?? `${entry.key}.${index}`, place: item.place, value: item },
-      })),
-    );
-    // Next to lists of subscriptions, the other arguments describe their topic.
-    const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
-    return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
-  });
+function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
+  const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
+  const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
+    (value.kind === 'list' ? value.items : []).map((item, index) => ({
+      type: `${type}#${key}`,
+      id: `module.${entry.key}.${key}.${index}`,
+      owner: entry,
+      entry: { key: textOf(at(item, 'name')) ?? `${entry.key}.${index}`, place: item.place, value: item },
+    })),
+  );
+  // Next to lists of subscriptions, the other arguments describe their topic.
+  const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
+  return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
+}
 
 /**
  * The name of a module in the registry, also where it comes from a mirror of it or from the repository behind it:

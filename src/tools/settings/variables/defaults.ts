@@ -48,6 +48,10 @@ export function inheritDefaults(result: Node, operands: readonly (Node | undefin
   return defaults.length === 0 ? result : mapScalars(result, (leaf) => addDefaults(leaf, defaults));
 }
 
+/** Records what switches a block on, so that the edit which switches it off can be found. */
+export const addCondition = (node: Node, condition: Node): Node =>
+  mapScalars(node, (leaf) => ({ ...leaf, sources: [leaf, condition] }));
+
 export const markOtherwise = (node: Node, usual: Node): Node =>
   mapScalars(node, (leaf, path) => ({ ...leaf, otherwise: at(usual, ...path) ?? usual }));
 

@@ -1,7 +1,6 @@
 // How each kind of variable is assigned. The name alone is not enough: `timeout` is a key in many unrelated files.
 import { findEnvironment } from '../environments.ts';
-import { folderOf } from '../shapes/terraform-variables.ts';
-import { loosely, plain, type VariableDefault } from '../tree.ts';
+import { folderOf, loosely, plain, type VariableDefault } from '../tree.ts';
 import type { Assignment } from './assignments.ts';
 
 interface VariableKind {

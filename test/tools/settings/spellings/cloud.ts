@@ -104,6 +104,41 @@ Resources:
     values: { 'source.lease': [45, 6], 'source.retention': [86_400, 7], 'source.deliveries': [3, 11] },
   },
   {
+    name: 'an SQS queue of a local module, with arguments and defaults',
+    files: {
+      'main.tf': `module "jobs" {
+  source       = "./queue"
+  visibility   = 900
+  keep_days    = 5
+}
+`,
+      'queue/main.tf': `variable "visibility" {}
+variable "keep_days" {}
+variable "receives" {
+  default = 4
+}
+resource "aws_sqs_queue" "dlq" {
+  message_retention_seconds = var.keep_days * 86400
+}
+resource "aws_sqs_queue" "this" {
+  visibility_timeout_seconds = var.visibility
+  message_retention_seconds  = 86400
+  redrive_policy = jsonencode({
+    deadLetterTargetArn = aws_sqs_queue.dlq.arn
+    maxReceiveCount     = var.receives
+  })
+}
+`,
+    },
+    values: {
+      'source.lease': [900, 3],
+      'source.retention': [86_400, 11],
+      'source.deliveries': [4, 14],
+      'source.deadLetterRetention': [432_000, 7],
+      'horizons.deadLetter': [432_000, 7],
+    },
+  },
+  {
     name: 'Terraform with a heredoc, a conditional and variables of a workspace',
     files: {
       'queue.tf': `variable "env" { default = "prod" }

@@ -1,0 +1,65 @@
+// Besides its name, a queue can be selected by its module call, its resource, its event source or its function.
+import { type Alternative, findCall, type Parts } from './alternatives.ts';
+import type { Links } from './evaluate.ts';
+import { listAliases } from './identity.ts';
+
+const listOwn = ({ name, sourceName = name }: Alternative): readonly string[] => [...new Set([name, sourceName])];
+
+function indexBy(
+  all: readonly Alternative[],
+  listKeys: (alternative: Alternative) => readonly string[],
+): ReadonlyMap<string, readonly Alternative[]> {
+  const index = new Map<string, Alternative[]>();
+  for (const alternative of all) {
+    for (const key of new Set(listKeys(alternative))) {
+      const found = index.get(key) ?? [];
+      found.push(alternative);
+      index.set(key, found);
+    }
+  }
+  return index;
+}
+
+export class Aliases {
+  readonly #byName: ReadonlyMap<string, readonly Alternative[]>;
+  readonly #byAlias: ReadonlyMap<string, readonly Alternative[]>;
+
+  constructor(parts: Parts, links: Links) {
+    const all = [...parts.values()].flat();
+    this.#byName = indexBy(all, listOwn);
+    this.#byAlias = indexBy(all, ({ heads }) =>
+      heads.flatMap((section) => [section, links.linked(section, 'function') ?? []].flat()).flatMap(listAliases),
+    );
+  }
+
+  has(name: string): boolean {
+    return this.#byName.has(name) || this.#byAlias.has(name);
+  }
+
+  /** The names of what the aliases among these select. Two that overlap select what they have in common. */
+  resolve(names: readonly string[]): readonly string[] {
+    return names.flatMap((name) => {
+      const others = names.flatMap((other) => (other === name ? [] : [this.#match(other)]));
+      const named = this.#byName.get(name) ?? [];
+      return others
+        .map((other) => new Set(other))
+        .reduce((own, other) => {
+          const shared = new Set(own.filter((each) => other.has(each)).map(({ part }) => part));
+          return own.filter((each) => !shared.has(each.part) || other.has(each));
+        }, this.#match(name))
+        .flatMap((each) => (named.includes(each) ? [] : each.name));
+    });
+  }
+
+  /** A name comes first, then the label of a resource. The name of a call also selects what else the call creates. */
+  #match(name: string): readonly Alternative[] {
+    const named = this.#byName.get(name) ?? [];
+    if (named.some((each) => findCall(each) === undefined)) return named;
+    const aliased = this.#byAlias.get(name) ?? [];
+    const labelled = aliased.filter(({ heads }) => heads.some(({ block }) => block?.labels.includes(name)));
+    return [labelled, aliased].reduce(
+      (found, others) => [...found, ...others.filter(({ part }) => found.every((each) => each.part !== part))],
+      named,
+    );
+  }
+}

@@ -1,0 +1,109 @@
+// A Terraform module is a directory. This file indexes its blocks, and finds the directories that it calls.
+import { posix } from 'node:path';
+import {
+  at,
+  deepest,
+  entriesOf,
+  folderOf,
+  type Node,
+  refuse,
+  type SettingEntry,
+  type TextDocument,
+  textOf,
+} from '../tree.ts';
+
+export interface Resource {
+  readonly type: string;
+  readonly entry: SettingEntry;
+}
+
+export interface TerraformModule {
+  readonly folder: string;
+  readonly documents: readonly TextDocument[];
+  /** By the name that refers to each: `var.x`, `local.x`, `module.x`, `output.x` or `TYPE.x`. */
+  readonly blocks: ReadonlyMap<string, SettingEntry>;
+  /** The local module of each call, if its files were read. */
+  readonly callees: ReadonlyMap<string, TerraformModule>;
+}
+
+/** The directory that a file's local `source` names, where the names of the files do not show it. */
+export type SourceResolver = (file: string, source: string) => string | undefined;
+
+export const listBlocks = (node: Node, kind: string): readonly SettingEntry[] =>
+  entriesOf(node)
+    .filter(({ key }) => key === kind)
+    .flatMap(({ value }) => entriesOf(value));
+
+export const listResources = (node: Node): readonly Resource[] =>
+  listBlocks(node, 'resource').flatMap(({ key: type, value }) => entriesOf(value).map((entry) => ({ type, entry })));
+
+/** Terraform downloads every source that does not start with `./` or `../`. */
+export function findLocalSource(call: Node): string | undefined {
+  const source = textOf(at(call, 'source'));
+  return source !== undefined && /^\.{1,2}\//.test(source) ? source : undefined;
+}
+
+const prefixes = { variable: 'var', locals: 'local', module: 'module', output: 'output' };
+
+const nameBlocks = ({ node }: TextDocument): readonly (readonly [string, SettingEntry])[] => [
+  ...Object.entries(prefixes).flatMap(([kind, prefix]) =>
+    listBlocks(node, kind).map((entry) => [`${prefix}.${entry.key}`, entry] as const),
+  ),
+  ...listResources(node).map(({ type, entry }) => [`${type}.${entry.key}`, entry] as const),
+];
+
+/**
+ * The modules among the documents, by directory.
+ * @throws InputError if modules call each other in a cycle, or are nested too deeply.
+ */
+export function indexModules(
+  documents: readonly TextDocument[],
+  resolveSource: SourceResolver,
+): ReadonlyMap<string, TerraformModule> {
+  const folders = new Map<string, TextDocument[]>();
+  for (const document of documents) {
+    const own = folders.get(folderOf(document.file)) ?? [];
+    own.push(document);
+    folders.set(folderOf(document.file), own);
+  }
+  const modules = new Map<string, TerraformModule>();
+  const heights = new Map<TerraformModule, number>();
+  const index = (folder: string, callers: readonly string[]): TerraformModule => {
+    const own = folders.get(folder) ?? [];
+    const callees = new Map<string, TerraformModule>();
+    const chain = [...callers, folder];
+    let height = 0;
+    for (const { key, value, place } of own.flatMap(({ node }) => listBlocks(node, 'module'))) {
+      const source = findLocalSource(value);
+      const target = source && (resolveSource(place.file, source) ?? joinFolder(folder, source));
+      if (target === undefined || !folders.has(target)) continue;
+      if (chain.includes(target)) {
+        const cycle = [...chain.slice(chain.indexOf(target)), target].map((each) => each || './').join(' → ');
+        refuse(
+          place,
+          `the Terraform module "${key}" is part of a cycle: ${cycle}`,
+          'modules that do not call themselves',
+        );
+      }
+      const known = modules.get(target);
+      if (chain.length + ((known && heights.get(known)) ?? 0) > deepest)
+        refuse(place, `Terraform modules are nested deeper than ${deepest} levels`, 'fewer levels of modules');
+      const callee = known ?? index(target, chain);
+      callees.set(key, callee);
+      height = Math.max(height, 1 + (heights.get(callee) ?? 0));
+    }
+    const module = { folder, documents: own, blocks: new Map(own.flatMap(nameBlocks)), callees };
+    modules.set(folder, module);
+    heights.set(module, height);
+    return module;
+  };
+  return new Map([...folders.keys()].map((folder) => [folder, modules.get(folder) ?? index(folder, [])]));
+}
+
+const joinFolder = (caller: string, source: string): string => posix.join(caller, source, '/').replace(/^\.\/$/, '');
+
+/** The modules that no other one calls. Terraform is run in those. */
+export function listRoots(modules: ReadonlyMap<string, TerraformModule>): readonly TerraformModule[] {
+  const called = new Set([...modules.values()].flatMap(({ callees }) => [...callees.values()]));
+  return [...modules.values()].filter((module) => !called.has(module));
+}

@@ -1,0 +1,239 @@
+import {
+  at,
+  entriesOf,
+  type Expression,
+  mapping,
+  type Node,
+  type Place,
+  refuse,
+  scalar,
+  type SettingEntry,
+  textOf,
+  unresolved,
+} from '../tree.ts';
+import { markDefault } from '../variables/defaults.ts';
+import { ResolutionCache } from './resolution-cache.ts';
+import { evaluateLoop, expandDynamic, type Instance, listInstances, mostInstances } from './terraform-loops.ts';
+import type { TerraformModule } from './terraform-modules.ts';
+import { applyOperation, isNull, pick, trace } from './terraform-operations.ts';
+import { fillOptional } from './terraform-types.ts';
+import type { VariableFiles } from './terraform-variables.ts';
+
+const deepest = 300;
+
+/** Nested loops and calls multiply, so a few lines can describe more than any memory holds. */
+const mostSteps = 5_000_000;
+
+/** The work that all scopes of one reading have done. */
+export class Effort {
+  depth = 0;
+  #calls = 0;
+  #steps = 0;
+
+  /** @returns a number that identifies the call */
+  countCall(place: Place): number {
+    this.#calls += 1;
+    if (this.#calls > mostInstances)
+      refuse(place, `the files have more than ${mostInstances} calls of local Terraform modules`, smaller);
+    return this.#calls;
+  }
+
+  countStep(place: Place): void {
+    this.#steps += 1;
+    if (this.#steps > mostSteps) refuse(place, `the Terraform files expand to more than ${mostSteps} values`, smaller);
+  }
+}
+
+const smaller = 'a smaller part of the configuration, such as the directory of one environment';
+
+export interface ModuleCall extends Instance {
+  readonly caller: TerraformScope;
+  readonly block: SettingEntry;
+}
+
+const addresses = new Set(['arn', 'id', 'url', 'name', 'function_name', 'invoke_arn']);
+
+const isRepeated = (body: Node | undefined): boolean => (at(body, 'count') ?? at(body, 'for_each')) !== undefined;
+
+/** Evaluates a root module, or a local module for one call. */
+export class TerraformScope {
+  readonly module: TerraformModule;
+  readonly #call: ModuleCall | undefined;
+  /** Starts the ids of its resources. It has no names of calls, because ids are searched for words such as `sqs`. */
+  readonly #prefix: string;
+  readonly #files: VariableFiles;
+  readonly #effort: Effort;
+  readonly #cache = new ResolutionCache();
+  /** The values of variables, resources and module calls, by the name that refers to them. */
+  readonly #values = new Map<string, Node | undefined>();
+  readonly #instances = new Map<Node, readonly Instance[]>();
+  readonly #callees = new Map<Instance, TerraformScope>();
+
+  constructor(module: TerraformModule, files: VariableFiles, effort: Effort, call?: ModuleCall) {
+    this.module = module;
+    this.#call = call;
+    this.#prefix = call ? `${module.folder}#${effort.countCall(call.block.place)}/` : module.folder;
+    this.#files = files;
+    this.#effort = effort;
+  }
+
+  /** A node with everything computed that the files allow; resources become references. */
+  readonly resolve = (node: Node): Node => {
+    const effort = this.#effort;
+    effort.countStep(node.place);
+    if (node.kind !== 'list' && node.kind !== 'mapping' && node.kind !== 'expression') return node;
+    if (effort.depth > deepest) return unresolved('references are nested too deeply', node.place);
+    effort.depth += 1;
+    const value = this.#cache.resolve(node, () => this.#evaluate(node));
+    effort.depth -= 1;
+    return value;
+  };
+
+  /** The calls that lead to it from the root module. */
+  listCalls(): readonly ModuleCall[] {
+    return this.#call ? [...this.#call.caller.listCalls(), this.#call] : [];
+  }
+
+  /** What references call a resource or registry module, or one of its instances. */
+  identify(name: string, key?: string): string {
+    return `${this.#prefix}${name}${key === undefined ? '' : `[${key}`}`;
+  }
+
+  listInstances(body: Node): readonly Instance[] {
+    const instances = this.#instances.get(body) ?? listInstances(body, this.resolve);
+    this.#instances.set(body, instances);
+    return instances;
+  }
+
+  /** The scope of one instance of a call, if its module was read. */
+  enter(block: SettingEntry, instance: Instance): TerraformScope | undefined {
+    const module = this.module.callees.get(block.key);
+    if (module === undefined) return undefined;
+    const scope =
+      this.#callees.get(instance) ??
+      new TerraformScope(module, this.#files, this.#effort, { ...instance, caller: this, block });
+    this.#callees.set(instance, scope);
+    return scope;
+  }
+
+  /** Why a resource or module call has no instance, if the files show that. */
+  explainDisabled(body: Node): string | undefined {
+    for (const { caller, block } of this.listCalls()) {
+      const reason = caller.#explainEmpty(block.value);
+      if (reason !== undefined) return `${reason} in the call of its module`;
+    }
+    return this.#explainEmpty(body);
+  }
+
+  #explainEmpty(body: Node): string | undefined {
+    const [count, each] = [at(body, 'count'), at(body, 'for_each')].map((node) => node && this.resolve(node));
+    if (textOf(count) === '0') return 'count is 0';
+    const entries = each?.kind === 'list' ? each.items : each?.kind === 'mapping' ? each.entries : undefined;
+    return entries?.length === 0 ? 'for_each is empty' : undefined;
+  }
+
+  #evaluate(node: Node): Node {
+    if (node.kind === 'list') return { ...node, items: node.items.map(this.resolve) };
+    if (node.kind === 'expression') {
+      if (node.operation === 'reference') return trace(node, this.#follow(node), []);
+      if (node.operation === 'for') return evaluateLoop(node, this.resolve);
+      return applyOperation(node, node.operands.map(this.resolve));
+    }
+    const entries = entriesOf(node).flatMap((entry) => expandDynamic(entry, this.resolve));
+    return mapping(
+      entries.map((entry) => ({ ...entry, place: this.#locate(entry), value: this.resolve(entry.value) })),
+      node.place,
+    );
+  }
+
+  /** A setting that only passes on an argument is located there, so that advice to change it affects no other call. */
+  #locate({ place, value }: SettingEntry): Place {
+    const [root, name, key] = value.kind === 'expression' && value.operation === 'reference' ? value.path : [];
+    if (this.#call === undefined || root !== 'var' || key !== undefined) return place;
+    const argument = entriesOf(this.#call.body).findLast((entry) => entry.key === name);
+    return argument === undefined ? place : this.#call.caller.#locate(argument);
+  }
+
+  #follow({ path, place }: Expression): Node {
+    const [root = '', label = '', ...keys] = path;
+    const name = `${root}.${label}`;
+    if (['each', 'count', 'self', 'path', 'terraform'].includes(root))
+      return unresolved(`${name} is resolved only when Terraform runs`, place, [name]);
+    if (root === 'data') return { kind: 'resource', id: this.identify(path.slice(0, 3).join('.')), place };
+    const block = this.module.blocks.get(name);
+    if (root === 'local')
+      return block === undefined
+        ? unresolved(`${name} is not defined in these files`, place, [name])
+        : pick(this.resolve(block.value), keys, place);
+    if (!this.#values.has(name))
+      this.#values.set(name, root === 'var' ? this.#readVariable(label, block) : this.#refer(name, block, place));
+    const value = this.#values.get(name);
+    // In a root module, null is the default of a variable that the deployment can still set.
+    if (value !== undefined && (this.#call !== undefined || !isNull(value))) return pick(value, keys, place);
+    const open = unresolved(`${name} has no default and is not set in these files`, place, [name]);
+    return { ...open, isAbsent: value !== undefined };
+  }
+
+  #readVariable(name: string, block: SettingEntry | undefined): Node | undefined {
+    const standard = entriesOf(block?.value).findLast(({ key }) => key === 'default');
+    const value = this.#call
+      ? this.#readArgument(name, this.#call, block?.value)
+      : this.#readAssignment(name, this.#files.find(name, this.module, standard), standard);
+    return value && fillOptional(value, at(block?.value, 'type'), this.resolve);
+  }
+
+  #readAssignment(name: string, entry: SettingEntry | undefined, standard: SettingEntry | undefined): Node | undefined {
+    const value = entry && this.resolve(entry.value);
+    return value && entry === standard ? markDefault(value, 'terraform', name) : value;
+  }
+
+  /** Only the call can set the variable of a called module: `.tfvars` files and `TF_VAR_` do not reach it. */
+  #readArgument(name: string, { caller, body, block }: ModuleCall, declaration: Node | undefined): Node | undefined {
+    const [argument, standard] = [at(body, name), at(declaration, 'default')];
+    const given = argument && caller.resolve(argument);
+    const isIgnored = isNull(given) && textOf(at(declaration, 'nullable')) === 'false';
+    const value = (isIgnored ? undefined : given) ?? (standard && this.resolve(standard));
+    // A default also depends on the call, which an edit can give the argument.
+    return value?.kind === 'scalar' ? { ...value, sources: [value, scalar(name, block.place)] } : value;
+  }
+
+  /** A resource or module call. With a known `for_each`, it is a map of its instances. */
+  #refer(name: string, block: SettingEntry | undefined, place: Place): Node {
+    const describe = (instance: Instance | undefined): Node =>
+      name.startsWith('module.')
+        ? this.#referToModule(name, block && instance && this.enter(block, instance), instance?.key, place)
+        : this.#referToResource(this.identify(name, instance?.key), instance?.body, place);
+    const instances = block ? this.listInstances(block.value) : [];
+    const [first] = instances;
+    if (block !== undefined && first?.key !== undefined) {
+      const entries = instances.map((each) => ({ key: each.key ?? '', place: block.place, value: describe(each) }));
+      return mapping(entries, block.place);
+    }
+    const single = describe(first);
+    return single.kind === 'resource' && isRepeated(block?.value) ? { ...single, pick: () => single } : single;
+  }
+
+  /** An attribute that the resource sets, such as `aws_lambda_function.x.timeout`, is a value. Any other is the resource. */
+  #referToResource(id: string, body: Node | undefined, place: Place): Node {
+    const isAbsent = body !== undefined && this.explainDisabled(body) !== undefined;
+    const resource = { kind: 'resource', id, place, isAbsent } as const;
+    const pickAttribute = (key = ''): Node => {
+      const attribute = addresses.has(key) ? undefined : at(body, key);
+      const value = attribute && this.resolve(attribute);
+      return value === undefined || isNull(value) ? { ...resource, isAddress: addresses.has(key) } : value;
+    };
+    return { ...resource, isAddress: true, pick: pickAttribute };
+  }
+
+  #referToModule(name: string, scope: TerraformScope | undefined, key: string | undefined, place: Place): Node {
+    const id = this.identify(name, key);
+    const open = { ...unresolved(`${name} is resolved only when Terraform runs`, place, [name]), refersTo: id };
+    if (scope === undefined) return open;
+    const isAbsent = scope.explainDisabled(mapping([], place)) !== undefined;
+    const pickOutput = (output = ''): Node => {
+      const value = at(scope.module.blocks.get(`output.${output}`)?.value, 'value');
+      return value === undefined ? open : scope.resolve(value);
+    };
+    return { kind: 'resource', id, place, isAbsent, isAddress: true, pick: pickOutput };
+  }
+}

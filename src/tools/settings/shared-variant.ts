@@ -1,0 +1,88 @@
+// The settings of a single plan, if nobody selected one of the queues that a Terraform block creates.
+import { isBookkeeping, joinFirstWords, listRecords } from '../../model/inputs.ts';
+import type { SettingsValue } from '../../profile/index.ts';
+import { findBroker } from '../../systems/brokers.ts';
+import { addUnread } from './add-unread.ts';
+import type { SettingsVariant } from './index.ts';
+import type { UnreadSetting } from './section.ts';
+import { isSize } from './unread.ts';
+
+const findSource = ({ layer }: SettingsVariant): string => layer.get('source.system')?.written ?? '';
+
+/** The variants with the most declarations, if every other one has only some of those and comes from a module. */
+function listInstances(variants: readonly SettingsVariant[]): readonly SettingsVariant[] {
+  const count = ({ provenance }: SettingsVariant): number => provenance?.declarations.length ?? 0;
+  const [fullest] = variants.toSorted((one, other) => count(other) - count(one));
+  if (fullest === undefined) return [];
+  const declared = new Set(fullest.provenance?.declarations);
+  const isCovered = (variant: SettingsVariant): boolean =>
+    variant.provenance?.declarations.every((each) => declared.has(each)) === true &&
+    (variant.provenance.hasCall || count(variant) === count(fullest));
+  if (!variants.every(isCovered)) return [];
+  return variants.filter(
+    (each) => count(each) === count(fullest) && findBroker(findSource(each)) === findBroker(findSource(fullest)),
+  );
+}
+
+const distinct = <Item>(items: readonly Item[]): Item[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+];
+
+/** The lists of what is unknown or unread add up. */
+function joinLists(first: SettingsValue, all: readonly SettingsValue[], more: readonly string[]): SettingsValue {
+  if (first.path === 'practices.unread') {
+    const value = distinct(all.flatMap((each) => listRecords(each.value)));
+    return { ...first, value, written: JSON.stringify(value) };
+  }
+  if (first.path !== 'practices.unknown') return first;
+  const value = distinct([...all.flatMap((each) => [each.value].flat().map(String)), ...more]).toSorted();
+  return { ...first, value, written: `[${value.join(', ')}]` };
+}
+
+/** What all of them agree on. A setting that differs is unread. */
+function combine(first: SettingsVariant, all: readonly SettingsVariant[]): SettingsVariant {
+  const names = distinct(all.flatMap((each) => each.names));
+  const listValues = (path: string): readonly SettingsValue[] => all.flatMap(({ layer }) => layer.get(path) ?? []);
+  const inputs = new Map(all.toReversed().flatMap(({ layer }) => [...layer]));
+  const differing = [...inputs.values()].filter(
+    ({ path, written }) => !isBookkeeping(path) && all.some(({ layer }) => layer.get(path)?.written !== written),
+  );
+  const layer = new Map([...inputs].filter(([, value]) => !differing.includes(value)));
+  const [source, unknown] = ['source.system', 'practices.unknown'];
+  const open = differing.filter(({ path }) => !path.startsWith('practices.') && path !== source);
+  const [reason] = open;
+  if (reason !== undefined && !layer.has(unknown))
+    layer.set(unknown, { path: unknown, value: [], written: '', origin: reason.origin });
+  for (const [path, value] of layer) {
+    if (!isBookkeeping(path)) continue;
+    const paths = open.map((each) => each.path);
+    layer.set(path, joinLists(value, listValues(path), paths));
+  }
+  // Standard and FIFO queues are planned as standard ones.
+  for (const value of differing.filter(({ path }) => path === source))
+    layer.set(source, { ...value, value: findBroker(value.written), written: findBroker(value.written) });
+  const unread = differing.flatMap(({ path, origin }): UnreadSetting[] =>
+    origin.kind !== 'setting' || path === source || path === 'practices.unlimited' || isSize(path)
+      ? []
+      : [
+          {
+            setting: origin.setting,
+            place: { file: origin.file, line: origin.line },
+            excerpts: listValues(path).flatMap(({ excerpts = [] }) => excerpts),
+            reason: `it differs between ${joinFirstWords(names)}. To select one, append #NAME to the path`,
+            input: path,
+            hidesInput: true,
+          },
+        ],
+  );
+  const evidence = first.evidence && { ...first.evidence, unread: all.flatMap((each) => each.evidence?.unread ?? []) };
+  const shared = { ...first, names, layer, isShared: true, ...(evidence && { evidence }) };
+  return addUnread(shared, unread.toReversed());
+}
+
+/** Undefined if the variants are unrelated, so that the user has to choose. */
+export function findSharedVariant(variants: readonly SettingsVariant[]): SettingsVariant | undefined {
+  const instances = listInstances(variants.filter(({ isSecondary }) => isSecondary !== true));
+  const [first, second] = instances;
+  return first === undefined || second === undefined ? first : combine(first, instances);
+}

@@ -1,0 +1,165 @@
+import { describe, expect, it } from 'vitest';
+import { below, edit, type Files, review } from '../../gate/laws/pull-request.ts';
+import { modules, production, services, writeCall, writeProfile } from '../../tools/settings/terraform-files.ts';
+import { runWith, writeResource } from '../../tools/settings/write-files.ts';
+
+const [root, queue] = ['envs/prod/main.tf', 'modules/queue/main.tf'];
+const base = { ...production, ...services };
+const unselected = { ...production, 'services/all.yaml': writeProfile('../envs/prod') };
+
+async function check(before: Files, after: Files) {
+  const result = await review(before, after, '--fail-on=failure');
+  const failed = result.json.profiles.filter(({ passes }) => !passes);
+  return { ...result, failed: failed.map(({ profile, subject = profile }) => subject.replace(/^.*[/#]|\.yaml/g, '')) };
+}
+
+describe('an edit to one call', () => {
+  it.each([
+    ['a visibility timeout below that of the function', '6000', '60', 'billing', `(${root}:3)`],
+    ['a longer function timeout', 'module.shipping.arn', 'module.shipping.arn\ntimeout = 6000', 'shipping', root],
+    ['a longer retention of dead letters', '518400', '1209600', 'audit', `(${root}:10)`],
+    ['a new argument', 'module "shipping" {', 'module "shipping" {\nkeep = 1209600', 'shipping', `(${root}:6)`],
+    ['no dead-letter queue', 'module "shipping" {', 'module "shipping" {\nhas_dlq = false', 'shipping', root],
+    ['an unknown value', '518400', 'var.keep', 'audit', `(${root}:10)`],
+  ])('fails only its service: %s', async (_what, from, to, service, place) => {
+    const { code, failed, fixes, json } = await check(base, edit(base, root, from, to));
+    expect({ code, failed }).toEqual({ code: 1, failed: [service] });
+    expect(fixes[0]).toContain(place);
+    expect(json.changes).toHaveLength(1);
+  });
+
+  it('fails only its queue if the profile selects none', async () => {
+    expect(await check(unselected, edit(unselected, root, '518400', '1209600'))).toMatchObject({ failed: ['audit'] });
+  });
+
+  it('is named only for its service if the module passes it to one that is not read', async () => {
+    const nested = { ...base, 'modules/queue/alarm.tf': writeCall('queue_alarm', 'acme/alarm/aws', 'n = var.alarm') };
+    const before = edit(nested, root, '518400', '518400\nalarm = 1');
+    const { code, json } = await check(before, edit(before, root, 'alarm = 1', 'alarm = 2'));
+    expect(code).toBe(0);
+    expect(json.changes).toMatchObject([{ profile: 'services/audit.yaml', unseen: [{ file: root, line: 11 }] }]);
+  });
+});
+
+it('reports an edit to a default once, and fails the services that rely on it', async () => {
+  const { failed, fixes } = await check(base, edit(base, queue, '432000', '1209600'));
+  expect(failed).toEqual(['billing', 'shipping']);
+  expect(fixes).toEqual([expect.stringContaining(`undo the change to message_retention_seconds (${queue}:2)`)]);
+});
+
+it.each<[string, Files, Files]>([
+  [
+    'another call',
+    base,
+    edit(base, root, 'module "audit"', `${writeCall('new', '../../modules/queue')}module "audit"`),
+  ],
+  ['an argument that repeats the default', base, edit(base, root, '6000', '6000\nkeep = 432000')],
+  [
+    'a module that moves',
+    base,
+    { ...base, ...below('shared', modules), [root]: base[root]?.replaceAll('../modules', '../shared/modules') ?? '' },
+  ],
+  [
+    'a deleted call',
+    unselected,
+    edit(unselected, root, /module "audit"[^}]*\}/.exec(base[root] ?? '')?.[0] ?? '-', ''),
+  ],
+])('has no comment for %s', async (_what, before, after) => {
+  expect(await check(before, after)).toMatchObject({ code: 0, comment: '' });
+});
+
+describe('a queue that can no longer be read', () => {
+  const download = (files: Files): Files =>
+    edit(files, root, '"../../modules/queue"\nkeep', '"git::https://example.com/queue"\nkeep');
+
+  it('makes the profile that selects it invalid, and says why', async () => {
+    const { code, comment } = await check(base, download(base));
+    expect(code).toBe(2);
+    expect(comment).toContain('the source of the Terraform module "audit" is not among the files');
+  });
+
+  it('fails a profile that selects none', async () => {
+    const { regressions, comment } = await check(unselected, download(unselected));
+    expect(regressions).toEqual(['baseline.setting-not-read']);
+    expect(comment).toContain('the queue audit could be read in the baseline');
+  });
+
+  it.each([
+    writeCall('q', '../../modules/queue', 'for_each = { a = 600, b = 700 }', 'visibility = each.value'),
+    writeResource('aws_sqs_queue', 'q', 'for_each = { a = 600, b = 700 }', 'visibility_timeout_seconds = each.value'),
+  ])('fails if its for_each becomes unknown (%#)', async (block) => {
+    const before = { ...unselected, [root]: block };
+    const { regressions } = await check(before, edit(before, root, '{ a = 600, b = 700 }', 'var.queues'));
+    expect(regressions).toEqual(['baseline.setting-not-read']);
+  });
+});
+
+describe('a job that selects no queue', () => {
+  const calls = (...all: string[]): Files => ({
+    ...below('infra', modules),
+    'infra/main.tf': all.map((line, index) => writeCall(`q${index}`, './modules/queue', line)).join(''),
+    'infra/modules/worker/main.tf': '',
+    'a.yaml': writeProfile('infra'),
+  });
+  const differing = calls('keep = 432000', 'keep = 1209600');
+
+  it.each(['plan a.yaml', 'plan --from infra#this --throughput 20/s', 'ddl a.yaml', 'diff a.yaml a.yaml'])(
+    'still works: %s',
+    async (command) => {
+      expect(await runWith(differing, command)).toMatchObject({ code: 0 });
+    },
+  );
+
+  it('plans what the queues have in common, and does not approve the rest', async () => {
+    expect((await runWith(differing, 'plan a.yaml')).text).toContain(
+      '! Not read: message_retention_seconds (infra/main.tf:3); it differs between q0 and q1.',
+    );
+    expect(await runWith(calls('', ''), 'plan a.yaml --fail-on warning')).toMatchObject({ code: 0 });
+    expect(await runWith(calls('keep = 1209600', 'keep = 1209600'), 'plan a.yaml --fail-on failure')).toMatchObject({
+      code: 1,
+    });
+  });
+
+  it('can state a value that differs', async () => {
+    const files = calls('visibility = 600', 'visibility = 700');
+    expect(await runWith(files, 'plan a.yaml --fail-on warning')).toMatchObject({ code: 1 });
+    expect(await runWith(files, 'plan a.yaml --fail-on warning --ack-timeout 600s')).toMatchObject({ code: 0 });
+  });
+
+  it('compares a plan with the same plan of its baseline', async () => {
+    const files = { ...differing, ...below('.base', differing) };
+    expect(await runWith(files, 'plan a.yaml --baseline .base --fail-on failure')).toMatchObject({ code: 0 });
+  });
+
+  it('keeps the queue that its paths declare', async () => {
+    const files = { ...production, 'envs/prod/own.tf': writeResource('aws_sqs_queue', 'own', 'fifo_queue = true') };
+    const { code, text } = await runWith(files, 'plan --from envs/prod --throughput 20/s');
+    expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining('SQS FIFO') });
+  });
+
+  it('still has to choose among queues that are written out', async () => {
+    const files = { ...differing, 'infra/own.tf': writeResource('aws_sqs_queue', 'own') };
+    expect(await runWith(files, 'plan a.yaml')).toMatchObject({ code: 2 });
+  });
+
+  it('is not judged with the queues of another broker', async () => {
+    const files = {
+      ...production,
+      'app/consumer.properties': 'group.id=a\nenable.auto.commit=false\n',
+      'a.yaml': 'from: [envs/prod, app]\ndesign: stored-offsets\nthroughput: 20/s\npartitions: 4\n',
+      'b.yaml': 'from: envs/prod\nsource: kafka\nthroughput: 20/s\n',
+    };
+    const { code, text } = await runWith(files, 'check a.yaml b.yaml --fail-on failure');
+    expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining('its queue uses another broker') });
+  });
+
+  it('has no conflict between the servers of two calls', async () => {
+    const parameter = 'parameter {\nname = "maxmemory-policy"\nvalue = var.policy\n}';
+    const files = {
+      'main.tf': ['noeviction', 'allkeys-lru'].map((each) => writeCall(each, './m', `policy = "${each}"`)).join(''),
+      'm/main.tf': `variable "policy" {}\n${writeResource('aws_elasticache_parameter_group', 'this', parameter)}`,
+    };
+    expect(await runWith(files, 'plan --from . --throughput 20/s --store redis')).toMatchObject({ code: 0 });
+    expect((await runWith(files, 'settings .')).text).toContain('its value differs between module calls');
+  });
+});
