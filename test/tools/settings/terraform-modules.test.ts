@@ -223,6 +223,7 @@ describe('a local source', () => {
     },
   );
 
+  const hundredAndOne = `for_each = toset(${JSON.stringify(Array.from({ length: 101 }, (_, index) => `k${index}`))})`;
   const writeChain = (length: number, write: (next: string) => string): Files => ({
     ...Object.fromEntries(Array.from({ length }, (_, index) => [`m${index}/main.tf`, write(`../m${index + 1}`)])),
     [`m${length}/main.tf`]: queueModule,
@@ -235,8 +236,15 @@ describe('a local source', () => {
       { ...writeChain(1, (next) => writeCall('a', next)), 'm1/b.tf': writeCall('b', '../m0') },
     ],
     ['more than 10000 calls', writeChain(30, (next) => writeCall('a', next) + writeCall('b', next))],
+    [
+      'more than 10000 calls',
+      {
+        'm0/main.tf': writeCall('a', '../m1', hundredAndOne),
+        'm1/main.tf': writeQueue('a', 1, hundredAndOne),
+      },
+    ],
     ['nested deeper than 64 levels', writeChain(70, (next) => writeCall('a', next))],
-  ])('is rejected if it is %s', async (message, files) => {
+  ])('is rejected: %s (%#)', async (message, files) => {
     await expect(readFolder(files, 'm0')).rejects.toThrow(message);
   });
 

@@ -22,20 +22,24 @@ import type { VariableFiles } from './terraform-variables.ts';
 const deepest = 300;
 
 /** Nested loops and calls multiply, so a few lines can describe more than any memory holds. */
-const mostSteps = 5_000_000;
+const mostSteps = 2_000_000;
 
 /** The work that all scopes of one reading have done. */
 export class Effort {
   depth = 0;
-  #calls = 0;
+  #instances = 0;
   #steps = 0;
 
-  /** @returns a number that identifies the call */
-  countCall(place: Place): number {
-    this.#calls += 1;
-    if (this.#calls > mostInstances)
-      refuse(place, `the files have more than ${mostInstances} calls of local Terraform modules`, smaller);
-    return this.#calls;
+  /** Counts a call, or an entry of a resource's `for_each` in a called module, and returns its number. */
+  countInstance(place: Place): number {
+    this.#instances += 1;
+    if (this.#instances > mostInstances)
+      refuse(
+        place,
+        `the files have more than ${mostInstances} calls of local Terraform modules, counting each entry of a for_each`,
+        smaller,
+      );
+    return this.#instances;
   }
 
   countStep(place: Place): void {
@@ -72,7 +76,7 @@ export class TerraformScope {
   constructor(module: TerraformModule, files: VariableFiles, effort: Effort, call?: ModuleCall) {
     this.module = module;
     this.#call = call;
-    this.#prefix = call ? `${module.folder}#${effort.countCall(call.block.place)}/` : module.folder;
+    this.#prefix = call ? `${module.folder}#${effort.countInstance(call.block.place)}/` : module.folder;
     this.#files = files;
     this.#effort = effort;
   }

@@ -64,7 +64,7 @@ export function readTerraform(
   const scopes = listRoots(modules).flatMap((root) =>
     listScopes(new TerraformScope(root, variables, effort), contents),
   );
-  const declared = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module)));
+  const declared = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module), effort));
   const calls = scopes.flatMap((scope) =>
     contents
       .list(scope.module)
@@ -144,10 +144,15 @@ const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly T
   ),
 ];
 
-function declareSections(scope: TerraformScope, { known, programs }: Contents): readonly DeclaredSection[] {
+function declareSections(
+  scope: TerraformScope,
+  { known, programs }: Contents,
+  effort: Effort,
+): readonly DeclaredSection[] {
   const resources = known.flatMap(({ kind, id, entry, owner }) =>
     scope.listInstances(entry.value).flatMap((instance): readonly DeclaredSection[] => {
       const { key, unevaluated } = instance;
+      if (key !== undefined && scope.listCalls().length > 0) effort.countInstance(entry.place);
       const body = scope.resolve(instance.body);
       if (body.kind !== 'mapping') return [];
       const section = sectionOf(kind, withoutLists({ ...body, entries: [...body.entries, ...namedPairs(body)] }), {
