@@ -99,14 +99,15 @@ export function listRemovedPaths(base: Profile, head: Profile): readonly string[
   return listOnly(after, before).length > 0 ? [] : listOnly(before, after);
 }
 
-/** A queue may have been deleted, but if something new is unread, it may have moved there. */
+/** A missing queue may have been deleted. It was lost instead if its module call or something new is unread. */
 function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
-  if (fresh.every(({ input }) => input !== undefined)) return [];
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.queues);
+  if (before.length <= after.length) return [];
   const remaining = new Set(after);
-  return before.length > after.length
-    ? before.flatMap((name) => (remaining.has(name) ? [] : { name: `the queue ${name}` }))
-    : [];
+  const isLost = (name: string): boolean =>
+    fresh.some(({ input }) => input === undefined) ||
+    head.evidence?.incompleteCalls?.has(name.replaceAll(/^.*\/|\..*$/g, '')) === true;
+  return before.flatMap((name) => (!remaining.has(name) && isLost(name) ? { name: `the queue ${name}` } : []));
 }
 
 export function listLostSettings(base: Profile, head: Profile): readonly LostSetting[] {

@@ -30,6 +30,8 @@ export interface Evidence {
   readonly hasSource: boolean;
   /** The names of all queues that the selection covers. */
   readonly queues?: readonly string[];
+  /** Its keys are the Terraform module calls whose source was not read, or only in part. */
+  readonly incompleteCalls?: ReadonlyMap<string, unknown>;
   readonly unread: readonly UnreadTrace[];
   /** The profile's key `from`, as written. */
   readonly paths?: readonly string[];

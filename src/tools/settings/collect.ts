@@ -9,15 +9,15 @@ import { disableOutputTopics } from './output-topics.ts';
 import { azureSections, isAzure } from './shapes/azure.ts';
 import { callsMessagingModule, isTerraform, readTerraform } from './shapes/terraform.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
-import { countOf, nameContainers } from './identity.ts';
+import { avoidEnvironments, countOf, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
 import {
   applyEnvironments,
   findEnvironment,
   findNamedEnvironment,
   findStage,
+  isEnvironment,
   isForDevelopment,
-  isProduction,
   isStageName,
 } from './environments.ts';
 import { explainDisabled, listDisabledBlocks, withoutTemplates, withValues } from './shapes/helm.ts';
@@ -60,6 +60,8 @@ export interface Collection {
   readonly skipped: readonly Fault[];
   /** Modules and included files that are referred to, but missing. */
   readonly unread: readonly UnreadSetting[];
+  /** Why a Terraform module call may have a queue that was not read, by its name. */
+  readonly incompleteCalls: ReadonlyMap<string, Fault>;
   readonly questions: readonly MissingInclude[];
   /** The names of all files that were given, sorted. */
   readonly scanned: readonly string[];
@@ -142,10 +144,10 @@ export async function collect(
       ...terraform.variables.listEnvironments(),
     ]),
   ];
-  const chosen = requested.filter((name) => profiles.includes(name) || (profiles.length > 0 && isProduction(name)));
+  const chosen = requested.filter((name) => isEnvironment(name, profiles));
   const named = nameContainers([
     ...springSections(applications, chosen, deployedProfiles(documents)),
-    ...terraform.sections,
+    ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
     ...(await sectionsOf(documents, texts, requested, faults)),
   ]);
   const declared = disableOutputTopics(named, documents);
@@ -185,6 +187,7 @@ export async function collect(
         isServerless(node) ? listMissingParts(node, (path) => texts.has(besides(path, file))) : [],
       ),
     ],
+    incompleteCalls: terraform.incomplete,
     profiles,
     unselected: unused.flatMap(({ file, name }) => (isForDevelopment(name) ? [] : file)),
     disabled: declared.flatMap((section) => (enabled.has(section) ? [] : (section.name ?? section.kind.id))),

@@ -29,6 +29,10 @@ export const isStageName = (word: string): boolean => stageName.test(word);
 
 export const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
 
+/** Production can be selected without a file of its own. */
+export const isEnvironment = (name: string, available: readonly string[]): boolean =>
+  available.includes(name) || (available.length > 0 && isProduction(name));
+
 const isSame = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase() || (isProduction(one) && isProduction(other));
 

@@ -22,7 +22,7 @@ function split(node: Node): readonly [own: readonly Excerpt[], below: readonly N
       return [[quote([node.operation, ...node.path].join(), node.place)], node.operands];
     case 'resource':
       // An id starts with its directory or file.
-      return [[quote(node.id.replace(/.*[/#]/, ''), node.place)], []];
+      return [[quote(node.id.replace(/.*[/#]/, ''), node.place)], node.sources ?? []];
     case 'list':
       return [[], node.items];
     default:

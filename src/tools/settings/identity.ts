@@ -1,3 +1,4 @@
+import { isEnvironment } from './environments.ts';
 import type { Links } from './evaluate.ts';
 import { familyOf } from './links.ts';
 import { safeName, type SettingsSection } from './section.ts';
@@ -68,14 +69,23 @@ export function listAliases(section: SettingsSection): readonly string[] {
   ];
 }
 
+const nameFully = ({ kind, block }: SettingsSection): string => safeName(block?.call?.names.at(-1) ?? '') ?? kind.id;
+
+/** `#staging` selects an environment if there is one, and not also a module call of that name. */
+export const avoidEnvironments = (section: SettingsSection, environments: readonly string[]): SettingsSection =>
+  section.block?.call && isEnvironment(section.name ?? '', environments)
+    ? { ...section, name: nameFully(section) }
+    : section;
+
 /** Names for `FILE#NAME`, each qualified only as far as needed to be unique. */
 export function nameDistinctly(sections: readonly SettingsSection[]): readonly string[] {
   const declared = new Set(sections.map(({ name, block }) => block?.labels.at(-1) ?? name));
-  const candidates = sections.map(({ kind, name = kind.id, place, block }) => {
+  const candidates = sections.map((section) => {
+    const { kind, name = kind.id, place, block } = section;
     if (block?.call === undefined) return qualify(name, kind.id, place);
     // A resource keeps its name if a module call has the same one.
     const isTaken = declared.has(name) && !block.labels.includes(name);
-    return qualify((isTaken ? safeName(block.call.names.at(-1) ?? '') : name) ?? kind.id, kind.id, block.call.place);
+    return qualify(isTaken ? nameFully(section) : name, kind.id, block.call.place);
   });
   const counts = countOf(candidates.flat());
   // The instances of a for_each share their line.

@@ -17,7 +17,7 @@ import {
 import { Aliases } from './aliases.ts';
 import { Cache } from './cache.ts';
 import { collect, type Collection, type OnRead } from './collect.ts';
-import { listEnvironmentNames } from './environments.ts';
+import { isEnvironment, listEnvironmentNames } from './environments.ts';
 import {
   type DeadSetting,
   evaluate,
@@ -51,6 +51,7 @@ import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { UnreadSetting } from './section.ts';
 import type { Place } from './tree.ts';
+import { UnlinkedConsumers } from './unlinked-consumers.ts';
 import { createUnreadFinder, listSilent, type UnreadFinder } from './unread.ts';
 
 export { mostBytes } from './tree.ts';
@@ -83,6 +84,7 @@ export interface SettingsReading {
   readonly findings: readonly SettingsFinding[];
   readonly faults: readonly Fault[];
   readonly skipped: Collection['skipped'];
+  readonly incompleteCalls?: Collection['incompleteCalls'];
   /** What there is to choose from, by name. */
   readonly names: readonly string[];
   /** The selected names that are not among those, but select a queue or client too. */
@@ -172,7 +174,7 @@ function select(
   hashes: Evidence['files'],
 ): ReadingForBroker {
   const { collection } = declared;
-  const aliases = written.filter((name) => declared.aliases.has(name) && !collection.profiles.includes(name));
+  const aliases = written.filter((name) => declared.aliases.has(name) && !isEnvironment(name, collection.profiles));
   const names = [...new Set([...written, ...declared.aliases.resolve(aliases)])];
   const join =
     joinSelected(collection.sections, declared.parts, declared.links, written) ??
@@ -221,6 +223,7 @@ interface SortedSections {
   readonly parts: Parts;
   readonly links: Links;
   readonly findUnread: UnreadFinder;
+  readonly unlinked: UnlinkedConsumers;
   readonly misspelled: readonly Misspelled[];
   readonly skipped: readonly Fault[];
 }
@@ -234,6 +237,7 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
     parts,
     links,
     findUnread,
+    unlinked: new UnlinkedConsumers(parts, links),
     misspelled: misspelledIn(sections),
     skipped: reportFailureQueues(evaluations, parts, links),
   };
@@ -242,7 +246,7 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
 function describe(
   collection: Collection & { readonly hashes: Evidence['files'] },
   parts: Parts,
-  { links, findUnread, misspelled }: SortedSections,
+  { links, findUnread, misspelled, unlinked }: SortedSections,
   names: ReadonlySet<string>,
   paths: readonly string[],
   empty: SettingsLayer | undefined,
@@ -298,13 +302,14 @@ function describe(
         unselected: collection.unselected,
         hasSource: declaresSource(all),
         queues,
-        unread: traceSilent(all),
+        incompleteCalls: collection.incompleteCalls,
+        unread: [...traceSilent(all), ...unlinked.trace(all)],
       },
       findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
     };
     const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
       mixed.overridden.every(({ place }) => place !== defaultAt);
-    return addUnread(variant, dropAnswered(all).flatMap(findUnread).filter(isInEffect));
+    return addUnread(variant, [...dropAnswered(all).flatMap(findUnread).filter(isInEffect), ...unlinked.report(all)]);
   };
   const variants = together.map((all) => build(all, empty));
   const reading: SettingsReading = {
@@ -331,6 +336,7 @@ function describe(
     ]),
     faults: collection.faults,
     skipped: collection.skipped,
+    incompleteCalls: collection.incompleteCalls,
     names: [...listNames(parts), ...collection.profiles],
     layer: build(chosen).layer,
     variants,

@@ -87,6 +87,10 @@ export interface Reference {
   readonly isAbsent?: boolean;
   /** It is the resource itself or its address, and so neither null nor empty. */
   readonly isAddress?: boolean;
+  /** It stands for all instances of a `count` or an unknown `for_each`. */
+  readonly isList?: boolean;
+  /** The expression that chose it, or the block of a data source. */
+  readonly sources?: readonly Node[];
   /** Its attribute or instance. Each is evaluated on demand, because two modules can use outputs of each other. */
   readonly pick?: (key: string | undefined) => Node;
 }

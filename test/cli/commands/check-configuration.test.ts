@@ -187,7 +187,7 @@ describe('what the change cannot read', () => {
     [
       'a for expression',
       (value) => ({
-        'infra/main.tf': queue('a', 'one([for n in local.n : n])'),
+        'infra/main.tf': queue('a', 'sum([for n in local.n : n])'),
         'infra/locals.tf': `locals {\n  n = [${value}]\n}\n`,
       }),
       'infra/locals.tf:2',

@@ -20,12 +20,41 @@ describe('an edit to one call', () => {
     ['a longer retention of dead letters', '518400', '1209600', 'audit', `(${root}:10)`],
     ['a new argument', 'module "shipping" {', 'module "shipping" {\nkeep = 1209600', 'shipping', `(${root}:6)`],
     ['no dead-letter queue', 'module "shipping" {', 'module "shipping" {\nhas_dlq = false', 'shipping', root],
+    ['an unknown dead-letter queue', '518400', '518400\nhas_dlq = var.on', 'audit', `(${root}:11)`],
     ['an unknown value', '518400', 'var.keep', 'audit', `(${root}:10)`],
   ])('fails only its service: %s', async (_what, from, to, service, place) => {
     const { code, failed, fixes, json } = await check(base, edit(base, root, from, to));
     expect({ code, failed }).toEqual({ code: 1, failed: [service] });
     expect(fixes[0]).toContain(place);
     expect(json.changes).toHaveLength(1);
+  });
+
+  it('fails if a function can no longer be traced to its queue', async () => {
+    const { failed, regressions } = await check(
+      base,
+      edit(base, root, 'module.billing.arn', 'data.aws_sqs_queue.a.arn'),
+    );
+    expect({ failed, regressions }).toEqual({ failed: ['billing'], regressions: ['baseline.setting-not-read'] });
+  });
+
+  it('is named if it changes a data source behind an argument', async () => {
+    const data = 'data "aws_ssm_parameter" "keep" {\nname = "/short"\n}\n';
+    const before = { ...edit(base, root, '518400', 'data.aws_ssm_parameter.keep.value'), 'envs/prod/data.tf': data };
+    const { comment } = await check(before, edit(before, 'envs/prod/data.tf', 'short', 'long'));
+    expect(comment).toContain('Not checked: An edit to envs/prod/data.tf:2');
+  });
+
+  it('is named in the fix if it removes an object whose values are all defaults', async () => {
+    const policy = 'redrive_policy = var.dl == null ? null : jsonencode({ maxReceiveCount = var.dl.n })';
+    const variable = 'variable "dl" {\ntype = object({ n = optional(number, 5) })\n}\n';
+    const before = {
+      ...unselected,
+      [root]: writeCall('a', '../../modules/queue', 'dl = {}'),
+      [queue]: variable + writeResource('aws_sqs_queue', 'this', policy),
+    };
+    expect((await check(before, edit(before, root, 'dl = {}', 'dl = null'))).fixes).toEqual([
+      expect.stringContaining(root),
+    ]);
   });
 
   it('fails only its queue if the profile selects none', async () => {
@@ -76,6 +105,11 @@ describe('a queue that can no longer be read', () => {
     const { code, comment } = await check(base, download(base));
     expect(code).toBe(2);
     expect(comment).toContain('the source of the Terraform module "audit" is not among the files');
+  });
+
+  it('fails a profile that selects none, even if no name suggests a queue', async () => {
+    const after = edit(unselected, root, '"../../modules/queue"\nkeep', '"../../typo"\nkeep');
+    expect(await check(unselected, after)).toMatchObject({ code: 1, regressions: ['baseline.setting-not-read'] });
   });
 
   it('fails a profile that selects none', async () => {

@@ -37,6 +37,11 @@ test.each<[declaration: string, argument: string, expression: string, value: num
   ['', '[{ n = "x", a = 4 }, { n = "y", a = 5 }]', '{ for q in var.v : q.n => q.a * 2 }["y"]', 10],
   ['', '{ x = 4, y = 5, z = 6 }', '[for k, n in var.v : n if k != "x"][0]', 5],
   ['', '{ z = 6, y = 5 }', '[for n in var.v : n][0]', 5],
+  ['', '[{ a = 4 }, { a = 5 }]', '[for i, q in var.v : q.a + i][1]', 6],
+  ['', '[{ a = 4 }, { a = 5 }]', 'element(concat(var.v[*].a, [6]), 4)', 5],
+  ['', '{ a = 4 }', 'one(var.v[*].a)', 4],
+  ['default = null', '', 'one(var.v[*].a)', null],
+  ['type = object({ a = number })', '{ a = 1, b = 2 }', 'try(var.v.b, 70)', 70],
   ['', '[[1, 2], [3]]', 'flatten([for n in var.v : [for n in n : n * 10]])[2]', 30],
 ])('with "%s" and the argument %s, %s is %s', async (declaration, argument, expression, value) => {
   expect(await evaluate(declaration, argument, expression)).toBe(value);
@@ -51,6 +56,7 @@ test.each<[argument: string, expression: string]>([
   ['data.aws_ssm_parameter.a.value', 'var.v != "" ? 60 : 70'],
   ['[1, var.open]', 'length([for n in var.v : n if n > 0])'],
   ['[1, var.open]', 'length(flatten(var.v))'],
+  ['[data.a.b.c]', 'length(flatten(var.v))'],
   ['toset(["a"])', 'lookup({ for k, n in var.v : k => 60 }, "a", 70)'],
 ])('with the argument %s, %s is not guessed', async (argument, expression) => {
   expect(await evaluate('', argument, expression)).toBe('unread');
@@ -60,10 +66,26 @@ test.each([
   ['[{ n = 7 }]', '', 'dead_letter_policy.value.n', 7],
   ['true ? [1] : []', '', '8', 8],
   ['{ a = 9 }', 'iterator = it', 'it.value', 9],
+  ['{ n = 6 }[*]', '', 'dead_letter_policy.value.n', 6],
   ['false ? [1] : []', '', '8', undefined],
 ])('a dynamic block over %s is expanded', async (items, iterator, attempts, expected) => {
   const block = `dynamic "dead_letter_policy" {\nfor_each = ${items}\n${iterator}\ncontent {\nmax_delivery_attempts = ${attempts}\n}\n}`;
   const { values, findings } = await readFolder({ 'a.tf': writeResource('google_pubsub_subscription', 'a', block) });
   expect(values.find(({ input }) => input === 'source.deliveries')?.value).toBe(expected);
   expect(findings.map(({ rule }) => rule)).not.toContain('settings.not-read');
+});
+
+test.each([
+  writeResource('aws_sqs_queue', 'a', 'redrive_policy = var.on ? jsonencode({ maxReceiveCount = 5 }) : null'),
+  writeResource(
+    'google_pubsub_subscription',
+    'a',
+    'dynamic "dead_letter_policy" {\nfor_each = var.on ? [1] : []\ncontent {\nmax_delivery_attempts = 5\n}\n}',
+  ),
+])('a block with an unknown condition is unread, and not absent (%#)', async (text) => {
+  expect(await readFolder({ 'a.tf': text })).toMatchObject({
+    values: [],
+    questions: [{ input: 'source.deliveries' }],
+    findings: [{ rule: 'settings.not-read' }],
+  });
 });

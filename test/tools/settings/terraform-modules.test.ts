@@ -42,6 +42,8 @@ describe('a local module', () => {
     ['a key', callWorker('w', 'queue = module.q["b"].arn')],
     ['a computed key', `locals {\nk = "b"\n}\n${callWorker('w', 'queue = module.q[local.k].arn')}`],
     ['the value of for_each', callWorker('w', 'for_each = { a = "b" }', 'queue = module.q[each.value].arn')],
+    ['a list', callWorker('w', 'for_each = toset([module.q["b"].arn])', 'queue = each.value')],
+    ['count.index', callWorker('w', 'count = 1', 'queue = [module.q["b"].arn][count.index]')],
     ['a whole resource', callWorker('w', 'queue = module.q["b"].queue.arn')],
     [
       'a loop over the calls',
@@ -52,6 +54,20 @@ describe('a local module', () => {
       'q.a': [10, undefined],
       'q.b': [20, 30],
     });
+  });
+
+  test('with count has an instance for each index', async () => {
+    const counted = callQueue('q', 'count = 2', 'visibility = [10, 20][count.index]');
+    expect(await tabulate(withRoot(counted, callWorker('w', 'queue = module.q[1].arn')), [lease, timeout])).toEqual({
+      'q.0': [10, undefined],
+      'q.1': [20, 30],
+    });
+  });
+
+  test('gets a warning if a function may read its queue', async () => {
+    const files = withRoot(...two, callWorker('w', 'queue = lower(module.b.arn)'));
+    expect((await readFolder(files, '.#b')).findings).toMatchObject([{ rule: 'settings.not-read' }]);
+    expect((await readFolder(files, '.#a')).findings).toEqual([]);
   });
 
   test('can be nested, and be both a queue and its dead-letter queue', async () => {
@@ -68,6 +84,8 @@ describe('a local module', () => {
 
   test.each([
     'try(aws_sqs_queue.fifo[0].arn, aws_sqs_queue.plain[0].arn)',
+    'one(concat(aws_sqs_queue.fifo[*].arn, aws_sqs_queue.plain[*].arn))',
+    'element(concat(aws_sqs_queue.fifo.*.arn, aws_sqs_queue.plain.*.arn, [""]), 0)',
     'coalesce(one(aws_sqs_queue.fifo[*].arn), one(aws_sqs_queue.plain[*].arn))',
     'var.fifo ? aws_sqs_queue.fifo.0.arn : join("", aws_sqs_queue.plain.*.arn)',
   ])('that creates either of two queues gives the enabled one with %s', async (arn) => {
@@ -160,6 +178,11 @@ describe('a selector', () => {
     ['main.tf/this', withRoot(...two, writeQueue('this', 30)), [30]],
     ['modules/queue/this', withRoot(callQueue('a', 'visibility = 10'), writeQueue('this', 30)), [10]],
     ['a', kafka, [undefined]],
+    [
+      'staging',
+      { ...withRoot(callQueue('staging', 'visibility = 10'), writeQueue('own', 30)), 'staging.tfvars': 'x = 1' },
+      [10, 30],
+    ],
     ['a', { ...withRoot(...two, writeCall('x', './m')), 'm/main.tf': writeQueue('a', 30) }, [30]],
   ])('%s selects what it did in 0.6.0 (%#)', async (name, files, expected) => {
     const { values } = await readFolder(files, `.#${name}`);
@@ -218,7 +241,7 @@ describe('a local source', () => {
       symlinkSync('../../outside/main.tf', join(cwd, 'with-link/main.tf'));
       expect((await readPaths('main.tf', { cwd })).document).toMatchObject({
         values: [],
-        findings: [{ rule: 'settings.not-read', message: expect.stringContaining('not found in the repository') }],
+        findings: [{ rule: 'settings.not-read', message: expect.stringContaining('outside the repository') }],
       });
     },
   );

@@ -221,9 +221,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   );
   const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
   // The name may be in a file that could not be parsed, or be that of a module that was not read.
-  const modules = reading.skipped.filter(({ message }) =>
-    selected.some((name) => message.includes(`module "${name}"`)),
-  );
+  const modules = selected.flatMap((name) => reading.incompleteCalls?.get(name.replace(/\..*/, '')) ?? []);
   if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...modules, ...failed.slice(0, 3)]);
   if (faults.length > 0) throw new InputError(faults);
   const missed = failed

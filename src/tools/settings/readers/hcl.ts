@@ -158,27 +158,37 @@ class TreeMaker {
   #traversal(children: readonly Parsed[], place: Place, depth: number): Node {
     const [first, ...steps] = children;
     if (first === undefined) return scalar(null, place);
-    const keys = steps.flatMap((step) => this.#keys(step, place, depth));
-    const computed = first.type === 'variable_expr' ? keys.findIndex(({ kind }) => kind !== 'scalar') : 0;
+    const splat = steps.findLastIndex(({ type }) => type === 'splat');
+    const keys = steps.slice(splat + 1).map((step) => this.#key(step, place, depth));
+    const isReference = splat < 0 && first.type === 'variable_expr';
+    const computed = isReference ? keys.findIndex(({ kind }) => kind !== 'scalar') : 0;
     const rest = computed < 0 ? [] : keys.splice(computed);
     const path = [first.text, ...keys.map((key) => textOf(key) ?? '')];
-    const root: Node =
-      first.type === 'variable_expr'
-        ? { kind: 'expression', operation: 'reference', path, operands: [], place }
-        : this.value(first, depth + 1);
+    const root: Node = isReference
+      ? { kind: 'expression', operation: 'reference', path, operands: [], place }
+      : splat < 0
+        ? this.value(first, depth + 1)
+        : this.#splat(children.slice(0, splat + 2), place, depth + 1);
     return rest.length === 0
       ? root
       : { kind: 'expression', operation: 'index', path: [], operands: [root, ...rest], place };
   }
 
-  #keys(step: Parsed, place: Place, depth: number): readonly Node[] {
+  /** `a.b[*].c`: the operands are the collection, and the keys to pick from each of its items. */
+  #splat(children: readonly Parsed[], place: Place, depth: number): Node {
+    this.#budget.spend(place.line, depth);
+    const steps = children.slice(-1).flatMap(namedOf).flatMap(namedOf);
+    const keys = steps.map((step) => this.#key(step, place, depth));
+    const operands = [this.#traversal(children.slice(0, -1), place, depth), ...keys];
+    return { kind: 'expression', operation: 'splat', path: [], operands, place };
+  }
+
+  #key(step: Parsed, place: Place, depth: number): Node {
     const [inner] = namedOf(step);
-    const parts = inner === undefined ? [] : namedOf(inner);
-    if (step.type === 'get_attr') return [scalar(inner?.text ?? '', place)];
-    if (step.type === 'splat')
-      return [this.#unknown([step], place), ...parts.flatMap((part) => this.#keys(part, place, depth))];
-    if (step.type !== 'index') return [this.#unknown([step], place)];
-    return [parts[0] === undefined ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.value(parts[0], depth + 1)];
+    if (step.type === 'get_attr') return scalar(inner?.text ?? '', place);
+    if (step.type !== 'index') return this.#unknown([step], place);
+    const [key] = inner === undefined ? [] : namedOf(inner);
+    return key === undefined ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.value(key, depth + 1);
   }
 
   /** Its path has the names that it binds. Its operands are the collection, the condition, and the item or the key and value. */

@@ -1,4 +1,4 @@
-// Terraform repeats a block or an expression with `for_each`, `dynamic` and `for`. Each binds a name to every item.
+// Terraform repeats a block or an expression with `count`, `for_each`, `dynamic` and `for`. Each binds a name to every item.
 import {
   at,
   entriesOf,
@@ -13,7 +13,7 @@ import {
   textOf,
 } from '../tree.ts';
 import { addCondition } from '../variables/defaults.ts';
-import { pick, trace, unknown } from './terraform-operations.ts';
+import { makeUncertain, pick, trace, unknown } from './terraform-operations.ts';
 
 type Resolve = (node: Node) => Node;
 
@@ -63,12 +63,28 @@ function listItems(collection: Node | undefined): readonly SettingEntry[] | unde
 const omit = (body: Node, ...keys: readonly string[]): Node =>
   body.kind === 'mapping' ? { ...body, entries: body.entries.filter(({ key }) => !keys.includes(key)) } : body;
 
-/** One instance for each entry of a `for_each` that the files determine, or else a single one. */
+function usesIndex(node: Node): boolean {
+  if (node.kind === 'expression') return node.path[0] === 'count' || node.operands.some(usesIndex);
+  return (node.kind === 'list' ? node.items : entriesOf(node).map(({ value }) => value)).some(usesIndex);
+}
+
+/** Instances that do not use `count.index` are all the same. */
+function listCounted(body: Node, length: number): readonly Instance[] {
+  if (!(length >= 1 && length <= mostInstances) || !usesIndex(body)) return [{ body }];
+  const { place } = body;
+  return Array.from({ length }, (_, index) => ({
+    ...(length > 1 && { key: String(index) }),
+    body: bind(body, 'count', mapping([{ key: 'index', place, value: scalar(index, place) }], place)),
+  }));
+}
+
+/** One instance for each entry of a `count` or `for_each` that the files determine, or else a single one. */
 export function listInstances(block: Node, resolve: Resolve): readonly Instance[] {
   const body = omit(block, 'depends_on');
-  const each = at(body, 'for_each');
+  const [count, each] = [at(body, 'count'), at(body, 'for_each')];
+  if (count !== undefined) return listCounted(body, Number(textOf(resolve(count))));
   const collection = each && resolve(each);
-  const isNamed = collection?.kind !== 'list' || collection.items.every(({ kind }) => kind === 'scalar');
+  const isNamed = collection?.kind !== 'list' || collection.items.every(({ kind }) => kind !== 'unresolved');
   const items = (isNamed ? listItems(collection) : undefined) ?? [];
   if (items.length > mostInstances) refuse(body.place, `has a for_each with more than ${mostInstances} entries`);
   if (items.length === 0) return [{ body, unevaluated: collection }];
@@ -80,18 +96,21 @@ export function listInstances(block: Node, resolve: Resolve): readonly Instance[
   }));
 }
 
-/** The blocks that a `dynamic` block generates. It is kept as it is if their number is unknown. */
+/** The blocks that a `dynamic` block generates. */
 export function expandDynamic(entry: SettingEntry, resolve: Resolve): readonly SettingEntry[] {
   const [block] = entry.key === 'dynamic' ? entriesOf(entry.value) : [];
   const [each, content, iterator] = ['for_each', 'content', 'iterator'].map((key) => at(block?.value, key));
-  const items = each && listItems(resolve(each));
-  if (block === undefined || each === undefined || content === undefined || items === undefined) return [entry];
+  if (block === undefined || each === undefined || content === undefined) return [entry];
   const [name = block.key] = iterator?.kind === 'expression' ? iterator.path : [];
+  const collection = resolve(each);
+  const items = listItems(collection);
+  if (items === undefined)
+    return [{ ...block, value: makeUncertain(resolve(bind(content, name, collection)), collection) }];
   const [condition] = each.kind === 'expression' && each.operation === 'conditional' ? each.operands : [];
-  return items.map((item) => {
-    const value = resolve(bindIterator(content, name, item));
-    return { ...block, value: condition ? addCondition(value, resolve(condition)) : value };
-  });
+  return items.map((item) => ({
+    ...block,
+    value: addCondition(resolve(bindIterator(content, name, item)), condition ? resolve(condition) : item.value),
+  }));
 }
 
 const byKey = (one: SettingEntry, other: SettingEntry): number => (one.key < other.key ? -1 : 1);
@@ -105,13 +124,12 @@ export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
     operands
       .slice(1)
       .map((part) => resolve(bind(keyName === undefined ? part : bind(part, keyName, key), valueName, value)));
-  // The key is an index in a list and the item in a set, which are not told apart.
-  const listKey = (key: string): Node => (collection.kind === 'list' ? unknown(place) : scalar(key, place));
+  // The key of a text is its index in a list and itself in a set, which are not told apart.
+  const listKey = ({ key, value }: SettingEntry): Node =>
+    collection.kind === 'list' && value.kind === 'scalar' ? unknown(place) : scalar(key, place);
   // Terraform goes through a map in the order of its keys.
   const items = collection.kind === 'mapping' ? collection.entries.toSorted(byKey) : listItems(collection);
-  const rows = items?.map(({ key, value }) => evaluate(listKey(key), value)) ?? [
-    evaluate(unknown(place), unknown(place)),
-  ];
+  const rows = items?.map((item) => evaluate(listKey(item), item.value)) ?? [evaluate(unknown(place), unknown(place))];
   const kept = rows.filter(([condition]) => textOf(condition) !== 'false');
   const isMap = operands.length === 4;
   const isKnown = ([condition, key]: readonly Node[]): boolean =>

@@ -20,7 +20,7 @@ export interface Resource {
 export interface TerraformModule {
   readonly folder: string;
   readonly documents: readonly TextDocument[];
-  /** By the name that refers to each: `var.x`, `local.x`, `module.x`, `output.x` or `TYPE.x`. */
+  /** By the name that refers to each: `var.x`, `local.x`, `module.x`, `output.x`, `TYPE.x` or `data.TYPE.x`. */
   readonly blocks: ReadonlyMap<string, SettingEntry>;
   /** The local module of each call, if its files were read. */
   readonly callees: ReadonlyMap<string, TerraformModule>;
@@ -34,8 +34,8 @@ export const listBlocks = (node: Node, kind: string): readonly SettingEntry[] =>
     .filter(({ key }) => key === kind)
     .flatMap(({ value }) => entriesOf(value));
 
-export const listResources = (node: Node): readonly Resource[] =>
-  listBlocks(node, 'resource').flatMap(({ key: type, value }) => entriesOf(value).map((entry) => ({ type, entry })));
+export const listResources = (node: Node, kind = 'resource'): readonly Resource[] =>
+  listBlocks(node, kind).flatMap(({ key: type, value }) => entriesOf(value).map((entry) => ({ type, entry })));
 
 /** Terraform downloads every source that does not start with `./` or `../`. */
 export function findLocalSource(call: Node): string | undefined {
@@ -50,6 +50,7 @@ const nameBlocks = ({ node }: TextDocument): readonly (readonly [string, Setting
     listBlocks(node, kind).map((entry) => [`${prefix}.${entry.key}`, entry] as const),
   ),
   ...listResources(node).map(({ type, entry }) => [`${type}.${entry.key}`, entry] as const),
+  ...listResources(node, 'data').map(({ type, entry }) => [`data.${type}.${entry.key}`, entry] as const),
 ];
 
 /**

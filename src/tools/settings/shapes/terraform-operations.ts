@@ -13,7 +13,7 @@ import {
   traceUnresolved,
   unresolved,
 } from '../tree.ts';
-import { addCondition, inheritDefaults } from '../variables/defaults.ts';
+import { addCondition, inheritDefaults, mapScalars } from '../variables/defaults.ts';
 
 export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
 
@@ -48,6 +48,7 @@ export const pick = (root: Node, keys: readonly (string | undefined)[], place: P
 /** Of a map or list, a known result depends only on the item that was picked. */
 export function trace(expression: Expression, result: Node, operands: readonly Node[]): Node {
   const own = { ...expression, operands: [] };
+  if (result.kind === 'resource') return { ...result, sources: [own, result, ...operands] };
   if (result.kind !== 'scalar') return traceUnresolved(result, [own, result, ...operands]);
   const scalars = operands.filter(({ kind }) => kind === 'scalar');
   const isCalculated = result.sources === undefined && scalars.length === operands.length && operands.length > 0;
@@ -79,7 +80,8 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
   const open = values.find((value) => value.kind === 'unresolved');
   if (open !== undefined) return pickCommon(operation, values, place) ?? { ...open, place };
   if (operation === 'index') return pick(first, rest.map(textOf), place);
-  const result = applyToCollections(operation, first, rest, place);
+  if (operation === 'splat') return isOpen(first) ? first : splat(first, rest, place);
+  const result = applyToLists(operation, values, place) ?? applyToMaps(operation, values, place);
   if (result !== undefined) return result;
   const value = values.every(({ kind }) => kind === 'scalar')
     ? calculate(operation, values)
@@ -88,31 +90,73 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
 }
 
 function choose(condition: Node, [yes, no]: readonly Node[], place: Place): Node {
+  const block = isNull(no) ? yes : isNull(yes) ? no : undefined;
+  if (condition.kind !== 'scalar' && block?.kind === 'mapping') return makeUncertain(block, condition);
   if (condition.kind !== 'scalar')
     return findCommonValue([yes, no]) ?? (condition.kind === 'unresolved' ? { ...condition, place } : unknown(place));
   const result = (String(condition.value) === 'true' ? yes : no) ?? unknown(place);
   return result.kind === 'mapping' ? addCondition(result, condition) : result;
 }
 
+/** It may be set or not, so its values are unknown. The resources that it refers to stay linked. */
+export const makeUncertain = (block: Node, condition: Node): Node =>
+  mapScalars(block, (leaf) =>
+    traceUnresolved(unresolved('depends on a condition that only Terraform can evaluate', leaf.place), [
+      condition,
+      leaf,
+    ]),
+  );
+
+/** An attribute of another resource has no value yet, and must not be taken for an empty one. */
+const isOpen = (node: Node): boolean => node.kind === 'unresolved' || (node.kind === 'resource' && !node.isAddress);
+
+function splat(root: Node, keys: readonly Node[], place: Place): Node {
+  const single = isNull(root) || isAbsent(root) ? [] : [root];
+  // The first key of a resource with `count` is its index.
+  const items =
+    root.kind === 'list' ? root.items : single.map((each) => (isCounted(each) ? pickOne(each, '0', place) : each));
+  return listOf(
+    items.map((item) => pick(item, keys.map(textOf), place)),
+    place,
+  );
+}
+
+const isCounted = (node: Node): boolean => node.kind === 'resource' && node.isList === true;
+
 const flatten = (node: Node): readonly Node[] => (node.kind === 'list' ? node.items.flatMap(flatten) : [node]);
 
-function applyToCollections(operation: string, first: Node, rest: readonly Node[], place: Place): Node | undefined {
-  const [second, third] = rest;
-  // `x[*].arn` is the list of a resource that `count` switches on or off.
-  if (operation === 'call one' && first.kind === 'resource') return isAbsent(first) ? scalar(null, place) : first;
-  if (operation === 'call join' && second?.kind === 'resource') return isAbsent(second) ? scalar('', place) : second;
-  // An attribute of another resource has no value yet, and must not be taken for an empty one.
-  if ([first, ...rest].some(({ kind }) => kind === 'resource')) return undefined;
-  if (operation === 'call lookup') return at(first, textOf(second) ?? '') ?? third;
-  if (operation === 'call merge') {
-    const entries = [first, ...rest].flatMap(entriesOf);
-    return mapping([...new Map(entries.map((entry) => [entry.key, entry])).values()], place);
+function applyToLists(operation: string, values: readonly Node[], place: Place): Node | undefined {
+  const lists = values.flatMap((value) => (value.kind === 'list' ? [value.items] : []));
+  const [items] = lists;
+  if (items === undefined) return undefined;
+  const isAllLists = lists.length === values.length;
+  switch (operation) {
+    case 'call length':
+      return scalar(items.length, place);
+    case 'call element':
+      return items[Number(textOf(values[1])) % items.length];
+    case 'call one':
+      return items.length > 1 ? undefined : (items[0] ?? scalar(null, place));
+    case 'call join':
+      return items.length > 1 ? undefined : (items[0] ?? scalar('', place));
+    case 'call concat':
+      return isAllLists ? listOf(lists.flat(), place) : undefined;
+    case 'call flatten':
+      // An unknown item may be a list of any length.
+      return items.flatMap(flatten).some(isOpen) ? undefined : listOf(items.flatMap(flatten), place);
+    default:
+      return undefined;
   }
-  if (first.kind !== 'list' && first.kind !== 'mapping') return undefined;
-  if (operation === 'call length') return scalar((first.kind === 'list' ? first.items : first.entries).length, place);
-  const items = operation === 'call flatten' && first.kind === 'list' ? flatten(first) : undefined;
-  // An unknown item may be a list of any length.
-  return items?.every(({ kind }) => kind !== 'unresolved') ? listOf(items, place) : undefined;
+}
+
+function applyToMaps(operation: string, values: readonly Node[], place: Place): Node | undefined {
+  const [first, key, fallback] = values;
+  if (values.slice(0, operation === 'call lookup' ? 2 : undefined).some(({ kind }) => kind === 'resource'))
+    return undefined;
+  if (operation === 'call lookup') return at(first, textOf(key) ?? '') ?? fallback;
+  if (operation === 'call length' && first?.kind === 'mapping') return scalar(first.entries.length, place);
+  if (operation !== 'call merge') return undefined;
+  return mapping([...new Map(values.flatMap(entriesOf).map((entry) => [entry.key, entry])).values()], place);
 }
 
 /** A module tests whether it was given an optional object or address. */

@@ -2,6 +2,7 @@ import {
   at,
   entriesOf,
   type Expression,
+  listOf,
   mapping,
   type Node,
   type Place,
@@ -11,7 +12,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
-import { markDefault } from '../variables/defaults.ts';
+import { addCondition, markDefault } from '../variables/defaults.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { evaluateLoop, expandDynamic, type Instance, listInstances, mostInstances } from './terraform-loops.ts';
 import type { TerraformModule } from './terraform-modules.ts';
@@ -163,14 +164,29 @@ export class TerraformScope {
     const name = `${root}.${label}`;
     if (['each', 'count', 'self', 'path', 'terraform'].includes(root))
       return unresolved(`${name} is resolved only when Terraform runs`, place, [name]);
-    if (root === 'data') return { kind: 'resource', id: this.identify(path.slice(0, 3).join('.')), place };
+    if (root === 'data') {
+      const id = path.slice(0, 3).join('.');
+      return {
+        kind: 'resource',
+        id: this.identify(id),
+        place,
+        sources: [this.module.blocks.get(id)?.value ?? []].flat(),
+      };
+    }
     const block = this.module.blocks.get(name);
     if (root === 'local')
       return block === undefined
         ? unresolved(`${name} is not defined in these files`, place, [name])
         : pick(this.resolve(block.value), keys, place);
     if (!this.#values.has(name))
-      this.#values.set(name, root === 'var' ? this.#readVariable(label, block) : this.#refer(name, block, place));
+      this.#values.set(
+        name,
+        root !== 'var'
+          ? this.#refer(name, block, place)
+          : this.#call
+            ? this.#readArgument(label, block?.value, this.#call)
+            : this.#readVariable(label, block?.value),
+      );
     const value = this.#values.get(name);
     // In a root module, null is the default of a variable that the deployment can still set.
     if (value !== undefined && (this.#call !== undefined || !isNull(value))) return pick(value, keys, place);
@@ -178,30 +194,28 @@ export class TerraformScope {
     return { ...open, isAbsent: value !== undefined };
   }
 
-  #readVariable(name: string, block: SettingEntry | undefined): Node | undefined {
-    const standard = entriesOf(block?.value).findLast(({ key }) => key === 'default');
-    const value = this.#call
-      ? this.#readArgument(name, this.#call, block?.value)
-      : this.#readAssignment(name, this.#files.find(name, this.module, standard), standard);
-    return value && fillOptional(value, at(block?.value, 'type'), this.resolve);
-  }
-
-  #readAssignment(name: string, entry: SettingEntry | undefined, standard: SettingEntry | undefined): Node | undefined {
-    const value = entry && this.resolve(entry.value);
-    return value && entry === standard ? markDefault(value, 'terraform', name) : value;
+  #readVariable(name: string, declaration: Node | undefined): Node | undefined {
+    const standard = entriesOf(declaration).findLast(({ key }) => key === 'default');
+    const entry = this.#files.find(name, this.module, standard);
+    if (entry === undefined) return undefined;
+    const value = this.resolve(entry.value);
+    const marked = entry === standard ? markDefault(value, 'terraform', name) : value;
+    return fillOptional(marked, at(declaration, 'type'), this.resolve);
   }
 
   /** Only the call can set the variable of a called module: `.tfvars` files and `TF_VAR_` do not reach it. */
-  #readArgument(name: string, { caller, body, block }: ModuleCall, declaration: Node | undefined): Node | undefined {
+  #readArgument(name: string, declaration: Node | undefined, { caller, body, block }: ModuleCall): Node | undefined {
+    // A default also depends on the call, where an edit can replace it.
+    const traceCall = (node: Node): Node => addCondition(node, scalar(name, block.place));
+    const resolveDefault = (node: Node): Node => traceCall(this.resolve(node));
     const [argument, standard] = [at(body, name), at(declaration, 'default')];
     const given = argument && caller.resolve(argument);
-    const isIgnored = isNull(given) && textOf(at(declaration, 'nullable')) === 'false';
-    const value = (isIgnored ? undefined : given) ?? (standard && this.resolve(standard));
-    // A default also depends on the call, which an edit can give the argument.
-    return value?.kind === 'scalar' ? { ...value, sources: [value, scalar(name, block.place)] } : value;
+    const isIgnored = given === undefined || (isNull(given) && textOf(at(declaration, 'nullable')) === 'false');
+    const value = isIgnored ? standard && resolveDefault(standard) : given.kind === 'scalar' ? traceCall(given) : given;
+    return value && fillOptional(value, at(declaration, 'type'), resolveDefault);
   }
 
-  /** A resource or module call. With a known `for_each`, it is a map of its instances. */
+  /** A resource or module call. With several instances, it is a map or list of them. */
   #refer(name: string, block: SettingEntry | undefined, place: Place): Node {
     const describe = (instance: Instance | undefined): Node =>
       name.startsWith('module.')
@@ -211,10 +225,13 @@ export class TerraformScope {
     const [first] = instances;
     if (block !== undefined && first?.key !== undefined) {
       const entries = instances.map((each) => ({ key: each.key ?? '', place: block.place, value: describe(each) }));
-      return mapping(entries, block.place);
+      const items = entries.map(({ value }) => value);
+      return at(block.value, 'count') ? listOf(items, block.place) : mapping(entries, block.place);
     }
     const single = describe(first);
-    return single.kind === 'resource' && isRepeated(block?.value) ? { ...single, pick: () => single } : single;
+    return single.kind === 'resource' && isRepeated(block?.value)
+      ? { ...single, isList: true, pick: () => single }
+      : single;
   }
 
   /** An attribute that the resource sets, such as `aws_lambda_function.x.timeout`, is a value. Any other is the resource. */

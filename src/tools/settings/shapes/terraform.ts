@@ -47,6 +47,8 @@ export interface TerraformReading {
   readonly skipped: readonly Fault[];
   /** Those of them that may belong to any queue. */
   readonly unread: readonly UnreadSetting[];
+  /** Why each call of a root module is not read completely, whatever it seems to declare. */
+  readonly incomplete: ReadonlyMap<string, Fault>;
 }
 
 /** @throws InputError for a cycle of modules, or too many calls. */
@@ -61,9 +63,8 @@ export function readTerraform(
   const variables = new VariableFiles(modules, requested, named);
   const [contents, effort] = [new ModuleContents(), new Effort()];
   // All scopes are listed before any is evaluated, so that too many calls are rejected at once.
-  const scopes = listRoots(modules).flatMap((root) =>
-    listScopes(new TerraformScope(root, variables, effort), contents),
-  );
+  const roots = listRoots(modules);
+  const scopes = roots.flatMap((root) => listScopes(new TerraformScope(root, variables, effort), contents));
   const declared = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module), effort));
   const calls = scopes.flatMap((scope) =>
     contents
@@ -76,6 +77,11 @@ export function readTerraform(
     sections: nameSections(sections, (file) => byName.get(file)?.isFollowed === true),
     skipped: [...new Set(calls.map(({ block }) => block))].map(reportUnread),
     unread: others,
+    incomplete: new Map(
+      roots.flatMap((root) =>
+        contents.list(root).incomplete.map(([{ key }, call]) => [key, reportUnread(call)] as const),
+      ),
+    ),
   };
 }
 
@@ -85,6 +91,8 @@ interface Contents {
   /** Those that give environment variables to a program. */
   readonly programs: readonly SettingEntry[];
   readonly unread: readonly SettingEntry[];
+  /** Each call that is not read or leads to one that is not, with the latter. */
+  readonly incomplete: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
   /** The calls of local modules that have any contents. Others are evaluated only if one of their outputs is used. */
   readonly calls: readonly SettingEntry[];
 }
@@ -101,13 +109,11 @@ class ModuleContents {
   #find({ documents, callees }: TerraformModule): Contents {
     const listAll = (kind: string): readonly SettingEntry[] => documents.flatMap(({ node }) => listBlocks(node, kind));
     const [resources, calls] = [documents.flatMap(({ node }) => listResources(node)), listAll('module')];
+    const isUnknown = (call: SettingEntry): boolean =>
+      !callees.has(call.key) && keepKnown(listRegistryBlocks(call)).length === 0;
     const isUnread = (call: SettingEntry): boolean => {
       const words = [call.key, textOf(at(call.value, 'source')), ...entriesOf(call.value).map(({ key }) => key)];
-      return (
-        !callees.has(call.key) &&
-        messagingWords.test(words.join(' ')) &&
-        keepKnown(listRegistryBlocks(call)).length === 0
-      );
+      return isUnknown(call) && messagingWords.test(words.join(' '));
     };
     return {
       known: documents.flatMap(({ node }) =>
@@ -120,9 +126,15 @@ class ModuleContents {
         hasVariables(value),
       ),
       unread: calls.filter(isUnread),
+      incomplete: calls.flatMap((call) => {
+        const callee = callees.get(call.key);
+        const unread = callee ? this.list(callee).incomplete[0]?.[1] : isUnknown(call) ? call : undefined;
+        return unread === undefined ? [] : [[call, unread] as const];
+      }),
       calls: calls.filter(({ key }) => {
         const callee = callees.get(key);
-        return callee !== undefined && Object.values(this.list(callee)).some(({ length }) => length > 0);
+        const own = callee && this.list(callee);
+        return own !== undefined && [own.known, own.programs, own.unread, own.calls].some(({ length }) => length > 0);
       }),
     };
   }
@@ -187,7 +199,8 @@ interface UnreadCall {
 
 /** The source is not printed, because a URL can contain a token. */
 function reportUnread({ key, value, place }: SettingEntry): Fault {
-  const where = findLocalSource(value) === undefined ? 'is not among the files' : 'was not found in the repository';
+  const where =
+    findLocalSource(value) === undefined ? 'is not among the files' : 'is missing, invalid or outside the repository';
   const message = `the source of the Terraform module "${key}" ${where}. Set its values in a profile or with --set`;
   return { place: `${place.file}:${place.line}`, position: place, message };
 }

@@ -10,7 +10,7 @@ import {
   type VariableDefault,
 } from '../tree.ts';
 
-function mapScalars(
+export function mapScalars(
   node: Node,
   change: (leaf: SettingScalar, path: readonly string[]) => Node,
   path: readonly string[] = [],
