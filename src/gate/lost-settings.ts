@@ -99,15 +99,19 @@ export function listRemovedPaths(base: Profile, head: Profile): readonly string[
   return listOnly(after, before).length > 0 ? [] : listOnly(before, after);
 }
 
+/** Of `envs/prod/queues.billing`, that is `queues`. */
+const findCallName = (queue: string): string => queue.replaceAll(/^.*\/|\..*$/g, '');
+
 /** A missing queue may have been deleted. It was lost instead if its module call or something new is unread. */
 function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.queues);
-  if (before.length <= after.length) return [];
+  const mayHaveMoved = before.length > after.length && fresh.some(({ input }) => input === undefined);
+  const isUnread = (call: string): boolean =>
+    head.evidence?.incompleteCalls?.has(call) === true && !after.map(findCallName).includes(call);
   const remaining = new Set(after);
-  const isLost = (name: string): boolean =>
-    fresh.some(({ input }) => input === undefined) ||
-    head.evidence?.incompleteCalls?.has(name.replaceAll(/^.*\/|\..*$/g, '')) === true;
-  return before.flatMap((name) => (!remaining.has(name) && isLost(name) ? { name: `the queue ${name}` } : []));
+  return before
+    .filter((name) => !remaining.has(name) && (mayHaveMoved || isUnread(findCallName(name))))
+    .map((name) => ({ name: `the queue ${name}` }));
 }
 
 export function listLostSettings(base: Profile, head: Profile): readonly LostSetting[] {

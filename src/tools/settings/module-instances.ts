@@ -4,25 +4,36 @@ import type { Alternative, Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { merge } from './merge.ts';
 import { isDeadLetter } from './pipelines.ts';
+import type { SettingsSection } from './section.ts';
 
 /** Where the queues and clients of a variant come from. */
 export interface Provenance {
   /** Compared by identity. What is only in a followed module has none, because no path names it. */
   readonly declarations: readonly object[];
   readonly hasCall: boolean;
+  /** Whether the paths declare an event source for its queue. */
+  readonly hasConsumer: boolean;
 }
 
-function listDeclarations({ heads, name }: Alternative, links: Links): readonly object[] {
+const listOwn = (section: SettingsSection): readonly object[] => section.block?.declarations ?? [section];
+
+const hasCall = ({ heads }: Alternative): boolean => heads.some(({ block }) => block?.call !== undefined);
+
+const hasConsumer = ({ heads }: Alternative): boolean => heads.slice(1).flatMap(listOwn).length > 0;
+
+function listDeclarations(alternative: Alternative, links: Links): readonly object[] {
+  const { heads, name } = alternative;
   const [source] = heads;
-  const own = heads.map((section): readonly object[] => section.block?.declarations ?? [section]);
+  if (source === undefined || !hasCall(alternative)) return heads.flatMap(listOwn);
   // A dead-letter queue is an alternative only because of its consumer.
-  const isForDeadLetters = source !== undefined && (isDeadLetter(source, links) || isForFailures(name));
-  return isForDeadLetters && own.at(-1)?.length === 0 ? [] : own.flat();
+  const isIncidental = (isDeadLetter(source, links) || isForFailures(name)) && !hasConsumer(alternative);
+  return isIncidental ? [] : listOwn(source);
 }
 
 export const traceProvenance = (all: readonly Alternative[], links: Links): Provenance => ({
   declarations: all.flatMap((each) => listDeclarations(each, links)),
-  hasCall: all.some(({ heads }) => heads.some(({ block }) => block?.call !== undefined)),
+  hasCall: all.some(hasCall),
+  hasConsumer: all.some(hasConsumer),
 });
 
 function openConflicts(alternative: Alternative): Alternative {

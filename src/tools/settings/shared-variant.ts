@@ -19,9 +19,11 @@ function listInstances(variants: readonly SettingsVariant[]): readonly SettingsV
     variant.provenance?.declarations.every((each) => declared.has(each)) === true &&
     (variant.provenance.hasCall || count(variant) === count(fullest));
   if (!variants.every(isCovered)) return [];
-  return variants.filter(
+  const instances = variants.filter(
     (each) => count(each) === count(fullest) && findBroker(findSource(each)) === findBroker(findSource(fullest)),
   );
+  const consumed = instances.filter(({ provenance }) => provenance?.hasConsumer);
+  return consumed.length > 0 ? consumed : instances;
 }
 
 const distinct = <Item>(items: readonly Item[]): Item[] => [

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { below, edit, type Files, review } from '../../gate/laws/pull-request.ts';
-import { modules, production, services, writeCall, writeProfile } from '../../tools/settings/terraform-files.ts';
+import {
+  modules,
+  production,
+  services,
+  writeCall,
+  writeMapping,
+  writeProfile,
+} from '../../tools/settings/terraform-files.ts';
 import { runWith, writeResource } from '../../tools/settings/write-files.ts';
 
 const [root, queue] = ['envs/prod/main.tf', 'modules/queue/main.tf'];
@@ -118,6 +125,15 @@ describe('a queue that can no longer be read', () => {
     expect(comment).toContain('the queue audit could be read in the baseline');
   });
 
+  it('passes a deleted instance of a module that calls a remote one', async () => {
+    const before = {
+      ...unselected,
+      [root]: writeCall('q', '../../modules/queue', 'for_each = toset(["a", "b"])'),
+      'modules/queue/label.tf': writeCall('label', 'acme/label/null'),
+    };
+    expect(await check(before, edit(before, root, ', "b"', ''))).toMatchObject({ code: 0 });
+  });
+
   it.each([
     writeCall('q', '../../modules/queue', 'for_each = { a = 600, b = 700 }', 'visibility = each.value'),
     writeResource('aws_sqs_queue', 'q', 'for_each = { a = 600, b = 700 }', 'visibility_timeout_seconds = each.value'),
@@ -169,6 +185,11 @@ describe('a job that selects no queue', () => {
     const files = { ...production, 'envs/prod/own.tf': writeResource('aws_sqs_queue', 'own', 'fifo_queue = true') };
     const { code, text } = await runWith(files, 'plan --from envs/prod --throughput 20/s');
     expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining('SQS FIFO') });
+  });
+
+  it('needs no choice among the functions of one module', async () => {
+    const mappings = ['q0', 'q1'].map((name) => writeMapping(`to_${name}`, `module.${name}.arn`)).join('');
+    expect(await runWith({ ...differing, 'infra/own.tf': mappings }, 'plan a.yaml')).toMatchObject({ code: 0 });
   });
 
   it('still has to choose among queues that are written out', async () => {
