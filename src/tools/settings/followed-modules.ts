@@ -7,7 +7,7 @@ import type { UnreadSetting } from './section.ts';
 import { listOf } from './tree.ts';
 
 const isIncidental = ({ name, heads }: Alternative, names: ReadonlySet<string>): boolean =>
-  !names.has(name) && heads.every(({ block }) => block?.declarations.length === 0);
+  !names.has(name) && heads.every(({ block }) => block !== undefined && block.declaration === undefined);
 
 /** Whether the paths themselves declare no queue or consumer, and the names select none. */
 export const hasOnlyFollowed = (parts: Parts, names: ReadonlySet<string>): boolean =>

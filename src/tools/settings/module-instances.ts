@@ -15,7 +15,8 @@ export interface Provenance {
   readonly hasConsumer: boolean;
 }
 
-const listOwn = (section: SettingsSection): readonly object[] => section.block?.declarations ?? [section];
+const listOwn = (section: SettingsSection): readonly object[] =>
+  [section.block ? (section.block.declaration ?? []) : section].flat();
 
 const hasCall = ({ heads }: Alternative): boolean => heads.some(({ block }) => block?.call !== undefined);
 

@@ -62,16 +62,17 @@ export interface UnreadSetting {
 export interface BlockOrigin {
   /** The label of the block, and for an instance of its `for_each` also `label.key`. */
   readonly labels: readonly string[];
-  /** The places of the block and of its key, which the instances of a module share. Empty in a followed file. */
-  readonly declarations: readonly Place[];
+  /** The same object for all instances of the block. Absent in a followed file. */
+  readonly declaration?: Place;
   /** Present in a called module. */
   readonly call?: {
     /** From the outermost call to the full address: `billing`, `billing.queue`, `billing.queue.this`. */
     readonly names: readonly string[];
     /** Of the outermost call. */
     readonly place: Place;
-    /** The directory that the outermost call names, and that call with its key. */
+    /** The directory that the outermost call names. */
     readonly module: string;
+    /** Identifies that call with its key. */
     readonly instance: object;
   };
 }

@@ -192,6 +192,11 @@ describe('a job that selects no queue', () => {
     expect(await runWith({ ...differing, 'infra/own.tf': mappings }, 'plan a.yaml')).toMatchObject({ code: 0 });
   });
 
+  it('needs no choice among the instances of a resource', async () => {
+    const files = { 'a.tf': writeResource('aws_sqs_queue', 'q', 'for_each = toset(concat(["a"], ["b"]))') };
+    expect(await runWith(files, 'plan --from a.tf#q --throughput 20/s')).toMatchObject({ code: 0 });
+  });
+
   it('still has to choose among queues that are written out', async () => {
     const files = { ...differing, 'infra/own.tf': writeResource('aws_sqs_queue', 'own') };
     expect(await runWith(files, 'plan a.yaml')).toMatchObject({ code: 2 });

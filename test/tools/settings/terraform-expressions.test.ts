@@ -77,6 +77,12 @@ test.each([
 
 test.each([
   writeResource('aws_sqs_queue', 'a', 'redrive_policy = var.on ? jsonencode({ maxReceiveCount = 5 }) : null'),
+  writeResource('aws_sns_topic', 'b', 'count = var.n') +
+    writeResource(
+      'aws_sqs_queue',
+      'a',
+      'redrive_policy = one(aws_sns_topic.b[*].arn) != null ? { maxReceiveCount = 5 } : null',
+    ),
   writeResource(
     'google_pubsub_subscription',
     'a',

@@ -12,7 +12,9 @@ async function tabulate(files: Files, inputs: readonly string[], ...names: strin
   const texts = Object.entries(files).map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) }));
   const { variants } = await readSettings(texts, names);
   return Object.fromEntries(
-    variants.map(({ members = [], layer }) => [members[0], inputs.map((path) => layer.get(path)?.value)]),
+    variants.map(
+      ({ members: [name = ''] = [], layer }) => [name, inputs.map((path) => layer.get(path)?.value)] as const,
+    ),
   );
 }
 
@@ -147,11 +149,12 @@ describe('a local module', () => {
 });
 
 describe('a selector', () => {
+  const byNumber = (one: unknown, other: unknown): number => Number(one) - Number(other);
   const mappings = [writeMapping('to_a', 'module.a.arn'), writeMapping('to_b', 'module.b.arn')];
   const more = { ...withRoot(...two), 'modules/queue/more.tf': writeQueue('slow', 'var.visibility + 1') };
   const kafka = { ...withRoot(...two), 'a.properties': 'group.id=a\nmax.poll.records=5' };
 
-  test.each<[string, Files, (number | undefined)[]]>([
+  test.each<[string, Files, number[]]>([
     ['b', withRoot(...two), [20]],
     ['b.this', withRoot(...two), [20]],
     ['q', withRoot(repeated), [10, 20]],
@@ -166,10 +169,10 @@ describe('a selector', () => {
     ['a.sqs-queue', kafka, [10]],
   ])('%s selects its queues (%#)', async (name, files, expected) => {
     const table = await tabulate(files, [lease], ...name.split('+'));
-    expect(Object.values(table).flat().toSorted()).toEqual(expected);
+    expect(Object.values(table).flat().toSorted(byNumber)).toEqual(expected);
   });
 
-  test.each<[string, Files, (number | undefined)[]]>([
+  test.each<[string, Files, number[]]>([
     ['this', withRoot(callQueue('a', 'visibility = 10'), writeQueue('other', 30)), [10]],
     ['this', withRoot(...two, callQueue('off', 'count = 0', 'visibility = 30')), [10, 20]],
     ['this', withRoot(callQueue('off', 'count = 0', 'visibility = 30')), [30]],
@@ -177,7 +180,7 @@ describe('a selector', () => {
     ['a', withRoot(...two, writeQueue('a', 30)), [30]],
     ['main.tf/this', withRoot(...two, writeQueue('this', 30)), [30]],
     ['modules/queue/this', withRoot(callQueue('a', 'visibility = 10'), writeQueue('this', 30)), [10]],
-    ['a', kafka, [undefined]],
+    ['a', kafka, []],
     [
       'staging',
       { ...withRoot(callQueue('staging', 'visibility = 10'), writeQueue('own', 30)), 'staging.tfvars': 'x = 1' },
@@ -187,7 +190,7 @@ describe('a selector', () => {
   ])('%s selects what it did in 0.6.0 (%#)', async (name, files, expected) => {
     const { values } = await readFolder(files, `.#${name}`);
     const leases = values.filter(({ input }) => input === lease).map(({ value }) => value);
-    expect(leases.toSorted()).toEqual(expected.filter((each) => each !== undefined));
+    expect(leases.toSorted(byNumber)).toEqual(expected);
   });
 
   test('is qualified by the directory of the call if environments share a module', async () => {

@@ -1,4 +1,4 @@
-// Terraform repeats a block or an expression with `count`, `for_each`, `dynamic` and `for`. Each binds a name to every item.
+// `count`, `for_each`, `dynamic` and `for` repeat a block or an expression, and bind a name to each item.
 import {
   at,
   entriesOf,
@@ -6,7 +6,6 @@ import {
   listOf,
   mapping,
   type Node,
-  type Place,
   refuse,
   scalar,
   type SettingEntry,
@@ -22,8 +21,6 @@ export interface Instance {
   /** With `each` filled in. */
   readonly body: Node;
   readonly key?: string;
-  /** Where its key is written. The keys that one expression computes share a place. */
-  readonly place?: Place;
   /** A `for_each` that could not be evaluated. */
   readonly unevaluated?: Node | undefined;
 }
@@ -91,7 +88,6 @@ export function listInstances(block: Node, resolve: Resolve): readonly Instance[
   const rest = omit(body, 'for_each');
   return [...new Map(items.map((item) => [item.key, item])).values()].map((item) => ({
     key: item.key,
-    place: item.place,
     body: bindIterator(rest, 'each', item),
   }));
 }
@@ -141,7 +137,7 @@ export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
       place,
     );
   return listOf(
-    kept.map(([, item = unknown(place)]) => ({ ...item, place })),
+    kept.map(([, item = unknown(place)]) => item),
     place,
   );
 }

@@ -35,14 +35,14 @@ function describeBlock(declared: DeclaredSection, isFollowed: boolean): BlockOri
   const { scope, entry, instance } = declared;
   const [outermost, next] = scope.listCalls();
   const labels = [...new Set([entry.key, addKey(entry.key, instance?.key)])];
-  if (outermost === undefined) return { labels, declarations: [entry.place, instance?.place ?? []].flat() };
+  if (outermost === undefined) return { labels, declaration: entry.place };
   const call = {
     names: [...new Set([outermost.block.key, ...listPrefixes(declared)])],
     place: outermost.block.place,
     module: (next?.caller ?? scope).module.folder,
     instance: outermost,
   };
-  return { labels, call, declarations: isFollowed ? [] : [entry.place] };
+  return { labels, call, ...(!isFollowed && { declaration: entry.place }) };
 }
 
 /** Gives each section the shortest prefix of its address that no other section of its kind has. */

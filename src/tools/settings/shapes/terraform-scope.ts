@@ -238,10 +238,15 @@ export class TerraformScope {
   #referToResource(id: string, body: Node | undefined, place: Place): Node {
     const isAbsent = body !== undefined && this.explainDisabled(body) !== undefined;
     const resource = { kind: 'resource', id, place, isAbsent } as const;
+    // The address of a resource whose count is unknown can be null.
+    const isCertain = [{ caller: this, body }, ...this.listCalls()].every(({ caller, body: own }) => {
+      const count = at(own, 'count');
+      return count === undefined || caller.resolve(count).kind === 'scalar';
+    });
     const pickAttribute = (key = ''): Node => {
       const attribute = addresses.has(key) ? undefined : at(body, key);
       const value = attribute && this.resolve(attribute);
-      return value === undefined || isNull(value) ? { ...resource, isAddress: addresses.has(key) } : value;
+      return value === undefined || isNull(value) ? { ...resource, isAddress: isCertain && addresses.has(key) } : value;
     };
     return { ...resource, isAddress: true, pick: pickAttribute };
   }

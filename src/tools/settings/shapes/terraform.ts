@@ -1,43 +1,20 @@
 import { disable } from '../disabled.ts';
 import type { Fault } from '../../../errors/input-error.ts';
-import type { SettingsKind } from '../../../systems/setting.ts';
-import { describeFault } from '../add-unread.ts';
-import { kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
+import { type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import type { SettingsFile } from '../syntax.ts';
-import {
-  at,
-  entriesOf,
-  listOf,
-  type SettingEntry,
-  type SettingMapping,
-  mappings,
-  type Node,
-  type TextDocument,
-  textOf,
-} from '../tree.ts';
-import { hasVariables, sectionsOfVariables } from './container-variables.ts';
-import {
-  findLocalSource,
-  indexModules,
-  listBlocks,
-  listResources,
-  listRoots,
-  type TerraformModule,
-} from './terraform-modules.ts';
+import { at, listOf, type SettingEntry, type SettingMapping, mappings, type TextDocument, textOf } from '../tree.ts';
+import { sectionsOfVariables } from './container-variables.ts';
+import { type Contents, ModuleContents } from './terraform-contents.ts';
+import { indexModules, listRoots } from './terraform-modules.ts';
 import { type DeclaredSection, nameSections } from './terraform-names.ts';
 import { mergeOverrides } from './terraform-overrides.ts';
 import { Effort, TerraformScope } from './terraform-scope.ts';
+import { assignUnread, reportUnread } from './terraform-unread.ts';
 import { VariableFiles } from './terraform-variables.ts';
 
 /** Whether a document is one of Terraform's: HCL, or JSON with its blocks. */
 export const isTerraform = ({ file, syntax }: Pick<TextDocument, 'file' | 'syntax'>): boolean =>
   syntax === 'hcl' || /\.(?:tf|tfvars)\.json$/.test(file);
-
-const messagingWords =
-  /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
-
-/** A quick test of whether a file is worth parsing for such calls. */
-export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
 
 export interface TerraformReading {
   readonly variables: VariableFiles;
@@ -85,67 +62,6 @@ export function readTerraform(
   };
 }
 
-/** The blocks of a module that can give a section or a warning. */
-interface Contents {
-  readonly known: readonly (Block & { readonly kind: SettingsKind })[];
-  /** Those that give environment variables to a program. */
-  readonly programs: readonly SettingEntry[];
-  readonly unread: readonly SettingEntry[];
-  /** Each call that is not read or leads to one that is not, with the latter. */
-  readonly incomplete: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
-  /** The calls of local modules that have any contents. Others are evaluated only if one of their outputs is used. */
-  readonly calls: readonly SettingEntry[];
-}
-
-class ModuleContents {
-  readonly #known = new Map<TerraformModule, Contents>();
-
-  list(module: TerraformModule): Contents {
-    const contents = this.#known.get(module) ?? this.#find(module);
-    this.#known.set(module, contents);
-    return contents;
-  }
-
-  #find({ documents, callees }: TerraformModule): Contents {
-    const listAll = (kind: string): readonly SettingEntry[] => documents.flatMap(({ node }) => listBlocks(node, kind));
-    const [resources, calls] = [documents.flatMap(({ node }) => listResources(node)), listAll('module')];
-    const isUnknown = (call: SettingEntry): boolean =>
-      !callees.has(call.key) && keepKnown(listRegistryBlocks(call)).length === 0;
-    const isUnread = (call: SettingEntry): boolean => {
-      const words = [call.key, textOf(at(call.value, 'source')), ...entriesOf(call.value).map(({ key }) => key)];
-      return isUnknown(call) && messagingWords.test(words.join(' '));
-    };
-    return {
-      known: documents.flatMap(({ node }) =>
-        keepKnown([
-          ...listResources(node).map(({ type, entry }) => ({ type, id: `${type}.${entry.key}`, entry })),
-          ...listBlocks(node, 'module').flatMap(listRegistryBlocks),
-        ]),
-      ),
-      programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(({ value }) =>
-        hasVariables(value),
-      ),
-      unread: calls.filter(isUnread),
-      incomplete: calls.flatMap((call) => {
-        const callee = callees.get(call.key);
-        const unread = callee ? this.list(callee).incomplete[0]?.[1] : isUnknown(call) ? call : undefined;
-        return unread === undefined ? [] : [[call, unread] as const];
-      }),
-      calls: calls.filter(({ key }) => {
-        const callee = callees.get(key);
-        const own = callee && this.list(callee);
-        return own !== undefined && [own.known, own.programs, own.unread, own.calls].some(({ length }) => length > 0);
-      }),
-    };
-  }
-}
-
-const keepKnown = (blocks: readonly Block[]): Contents['known'] =>
-  blocks.flatMap((block) => {
-    const kind = kindOfResource(block.type);
-    return kind === undefined ? [] : { ...block, kind };
-  });
-
 const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly TerraformScope[] => [
   scope,
   ...contents.list(scope.module).calls.flatMap((call) =>
@@ -190,79 +106,6 @@ function declareSections(
     ),
   );
   return [...resources, ...clients];
-}
-
-interface UnreadCall {
-  readonly scope: TerraformScope;
-  readonly block: SettingEntry;
-}
-
-/** The source is not printed, because a URL can contain a token. */
-function reportUnread({ key, value, place }: SettingEntry): Fault {
-  const where =
-    findLocalSource(value) === undefined ? 'is not among the files' : 'is missing, invalid or outside the repository';
-  const message = `the source of the Terraform module "${key}" ${where}. Set its values in a profile or with --set`;
-  return { place: `${place.file}:${place.line}`, position: place, message };
-}
-
-/** An unread module belongs to the queues of the nearest call around it that has any, or else to all queues. */
-function assignUnread(
-  declared: readonly DeclaredSection[],
-  calls: readonly UnreadCall[],
-): { readonly sections: readonly DeclaredSection[]; readonly others: readonly UnreadSetting[] } {
-  const isQueue = ({ section }: DeclaredSection): boolean => section.kind.part === 'source' && !section.disabled;
-  const withQueues = new Set(declared.filter(isQueue).flatMap(({ scope }) => scope.listCalls()));
-  const owned = new Map<object | undefined, Map<SettingEntry, Node[]>>();
-  for (const { scope, block } of calls) {
-    const owner = scope.listCalls().findLast((call) => withQueues.has(call));
-    const blocks = owned.get(owner) ?? new Map<SettingEntry, Node[]>();
-    owned.set(owner, blocks.set(block, [...(blocks.get(block) ?? []), scope.resolve(block.value)]));
-  }
-  const describe = (owner: object | undefined): readonly UnreadSetting[] =>
-    [...(owned.get(owner) ?? [])].map(([block, nodes]) => ({
-      ...describeFault('a module', reportUnread(block)),
-      node: listOf(nodes, block.place),
-    }));
-  const sections = declared.map((each) => {
-    const unread = isQueue(each) ? each.scope.listCalls().flatMap(describe) : [];
-    return unread.length === 0 ? each : { ...each, section: { ...each.section, unread } };
-  });
-  return { sections, others: describe(undefined) };
-}
-
-interface Block {
-  readonly type: string;
-  readonly id: string;
-  readonly entry: SettingEntry;
-  /** The module call that lists it. */
-  readonly owner?: SettingEntry;
-}
-
-/** Modules of the registry that make a resource of a kind, or one for each entry of a list; the source is their type. */
-function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
-  const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
-  const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
-    (value.kind === 'list' ? value.items : []).map((item, index) => ({
-      type: `${type}#${key}`,
-      id: `module.${entry.key}.${key}.${index}`,
-      owner: entry,
-      entry: { key: textOf(at(item, 'name')) ?? `${entry.key}.${index}`, place: item.place, value: item },
-    })),
-  );
-  // Next to lists of subscriptions, the other arguments describe their topic.
-  const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
-  return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
-}
-
-/**
- * The name of a module in the registry, also where it comes from a mirror of it or from the repository behind it:
- * `github.com/terraform-aws-modules/terraform-aws-sqs` is `terraform-aws-modules/sqs/aws`.
- */
-function moduleOf(source: string): string {
-  const [, owner, provider, name] =
-    /([\w-]+)\/terraform-([a-z]+)-([\w-]+?)(?:\.git)?(?:\/\/.*|\?.*)?$/.exec(source) ?? [];
-  if (owner !== undefined) return `${owner}/${name}/${provider}`;
-  return source.replace(/\/\/.*$/, '').replace(/^[\w-]+(?:\.[\w-]+)+\//, '');
 }
 
 /** Parameters that stand as blocks with a name and a value, at any depth. */

@@ -1,0 +1,108 @@
+// Finds the blocks of a module that matter for a plan, without evaluating it.
+import type { SettingsKind } from '../../../systems/setting.ts';
+import { kindOfResource } from '../section.ts';
+import { at, entriesOf, type SettingEntry, textOf } from '../tree.ts';
+import { hasVariables } from './container-variables.ts';
+import { listBlocks, listResources, type TerraformModule } from './terraform-modules.ts';
+
+const messagingWords =
+  /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
+
+/** A quick test of whether a file is worth parsing for such calls. */
+export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
+
+/** The blocks of a module that can give a section or a warning. */
+export interface Contents {
+  readonly known: readonly (Block & { readonly kind: SettingsKind })[];
+  /** Those that give environment variables to a program. */
+  readonly programs: readonly SettingEntry[];
+  readonly unread: readonly SettingEntry[];
+  /** Each call that is not read or leads to one that is not, with the latter. */
+  readonly incomplete: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
+  /** The calls of local modules that have any contents. Others are evaluated only if one of their outputs is used. */
+  readonly calls: readonly SettingEntry[];
+}
+
+export class ModuleContents {
+  readonly #known = new Map<TerraformModule, Contents>();
+
+  list(module: TerraformModule): Contents {
+    const contents = this.#known.get(module) ?? this.#find(module);
+    this.#known.set(module, contents);
+    return contents;
+  }
+
+  #find({ documents, callees }: TerraformModule): Contents {
+    const listAll = (kind: string): readonly SettingEntry[] => documents.flatMap(({ node }) => listBlocks(node, kind));
+    const [resources, calls] = [documents.flatMap(({ node }) => listResources(node)), listAll('module')];
+    const isUnknown = (call: SettingEntry): boolean =>
+      !callees.has(call.key) && keepKnown(listRegistryBlocks(call)).length === 0;
+    const isUnread = (call: SettingEntry): boolean => {
+      const words = [call.key, textOf(at(call.value, 'source')), ...entriesOf(call.value).map(({ key }) => key)];
+      return isUnknown(call) && messagingWords.test(words.join(' '));
+    };
+    return {
+      known: documents.flatMap(({ node }) =>
+        keepKnown([
+          ...listResources(node).map(({ type, entry }) => ({ type, id: `${type}.${entry.key}`, entry })),
+          ...listBlocks(node, 'module').flatMap(listRegistryBlocks),
+        ]),
+      ),
+      programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(({ value }) =>
+        hasVariables(value),
+      ),
+      unread: calls.filter(isUnread),
+      incomplete: calls.flatMap((call) => {
+        const callee = callees.get(call.key);
+        const unread = callee ? this.list(callee).incomplete[0]?.[1] : isUnknown(call) ? call : undefined;
+        return unread === undefined ? [] : [[call, unread] as const];
+      }),
+      calls: calls.filter(({ key }) => {
+        const callee = callees.get(key);
+        const own = callee && this.list(callee);
+        return own !== undefined && [own.known, own.programs, own.unread, own.calls].some(({ length }) => length > 0);
+      }),
+    };
+  }
+}
+
+const keepKnown = (blocks: readonly Block[]): Contents['known'] =>
+  blocks.flatMap((block) => {
+    const kind = kindOfResource(block.type);
+    return kind === undefined ? [] : { ...block, kind };
+  });
+
+interface Block {
+  readonly type: string;
+  readonly id: string;
+  readonly entry: SettingEntry;
+  /** The module call that lists it. */
+  readonly owner?: SettingEntry;
+}
+
+/** Modules of the registry that make a resource of a kind, or one for each entry of a list; the source is their type. */
+function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
+  const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
+  const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
+    (value.kind === 'list' ? value.items : []).map((item, index) => ({
+      type: `${type}#${key}`,
+      id: `module.${entry.key}.${key}.${index}`,
+      owner: entry,
+      entry: { key: textOf(at(item, 'name')) ?? `${entry.key}.${index}`, place: item.place, value: item },
+    })),
+  );
+  // Next to lists of subscriptions, the other arguments describe their topic.
+  const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
+  return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
+}
+
+/**
+ * The name of a module in the registry, also where it comes from a mirror of it or from the repository behind it:
+ * `github.com/terraform-aws-modules/terraform-aws-sqs` is `terraform-aws-modules/sqs/aws`.
+ */
+function moduleOf(source: string): string {
+  const [, owner, provider, name] =
+    /([\w-]+)\/terraform-([a-z]+)-([\w-]+?)(?:\.git)?(?:\/\/.*|\?.*)?$/.exec(source) ?? [];
+  if (owner !== undefined) return `${owner}/${name}/${provider}`;
+  return source.replace(/\/\/.*$/, '').replace(/^[\w-]+(?:\.[\w-]+)+\//, '');
+}
