@@ -51,13 +51,21 @@ export class Aliases {
     });
   }
 
-  /** A name comes first, then the label of a resource. The name of a call also selects what else the call creates. */
+  /**
+   * A name comes first, then the label of a resource in the paths, then one in a followed module. The name of a call also
+   * selects what else the call creates.
+   */
   #match(name: string): readonly Alternative[] {
     const named = this.#byName.get(name) ?? [];
     if (named.some((each) => findCall(each) === undefined)) return named;
     const aliased = this.#byAlias.get(name) ?? [];
-    const labelled = aliased.filter(({ heads }) => heads.some(({ block }) => block?.labels.includes(name)));
-    return [labelled, aliased].reduce(
+    const listLabelled = (includesFollowed: boolean): readonly Alternative[] =>
+      aliased.filter(({ heads }) =>
+        heads.some(
+          ({ block }) => block?.labels.includes(name) && (includesFollowed || block.declaration !== undefined),
+        ),
+      );
+    return [listLabelled(false), listLabelled(true), aliased].reduce(
       (found, others) => [...found, ...others.filter(({ part }) => found.every((each) => each.part !== part))],
       named,
     );

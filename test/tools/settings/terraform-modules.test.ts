@@ -120,6 +120,30 @@ describe('a local module', () => {
     expect(await tabulate(files, [lease, timeout])).toEqual({ a: [10, undefined], b: [20, 30] });
   });
 
+  test.each([
+    writeQueue('q', 'each.value', 'for_each = { a = 10, b = 20 }') +
+      writeMapping('m', 'aws_sqs_queue.q[local.k].arn', 'batch_size = 2'),
+    writeCall(
+      'q',
+      'terraform-aws-modules/sqs/aws',
+      'for_each = { a = 10, b = 20 }',
+      'visibility_timeout_seconds = each.value',
+    ) + writeMapping('m', 'module.q["b"].queue_arn', 'batch_size = 2'),
+  ])('is no exception: a key leads to its own instance of any block (%#)', async (text) => {
+    expect(await tabulate({ 'main.tf': `locals {\nk = "b"\n}\n${text}` }, [lease, 'consumer.batch'])).toEqual({
+      'q.a': [10, undefined],
+      'q.b': [20, 2],
+    });
+  });
+
+  test('lends the timeout of its function to no consumer of another broker', async () => {
+    const files = {
+      ...withRoot(callQueue('q'), callWorker('w', 'queue = module.q.arn')),
+      'a.properties': 'group.id=a\nmax.poll.records=5',
+    };
+    expect(await tabulate(files, [timeout, 'consumer.fetch'])).toEqual({ q: [30, undefined], a: [undefined, 5] });
+  });
+
   test('takes no value from a file of variables', async () => {
     const files = {
       ...withRoot(callQueue('a')),
@@ -193,6 +217,10 @@ describe('a selector', () => {
     expect(leases.toSorted(byNumber)).toEqual(expected);
   });
 
+  test('can name a dead-letter queue without a consumer', async () => {
+    expect(await tabulate(production, ['source.retention'], 'audit.dlq')).toEqual({ 'audit.dlq': [518_400] });
+  });
+
   test('is qualified by the directory of the call if environments share a module', async () => {
     const files = { ...production, 'envs/dev/main.tf': writeCall('billing', '../../modules/queue', 'visibility = 1') };
     expect(await tabulate(files, [lease], 'billing')).toEqual({ 'envs/prod/billing': [6000], 'envs/dev/billing': [1] });
@@ -212,6 +240,15 @@ describe('a local source', () => {
   ])('is followed from "%s" with %s', async (directory, path, file) => {
     const root = folderWith({ ...production, '.git/HEAD': '', 'modules/unused/main.tf': writeQueue('x', 1) });
     expect(await listLeases(path, join(root, directory))).toEqual({ leases: [[5400, file]], unread: [] });
+  });
+
+  test('adds no queue to those that a label selects in the paths', async () => {
+    const cwd = folderWith({
+      ...production,
+      'envs/prod/own.tf': writeCall('own', './m'),
+      'envs/prod/m/main.tf': writeQueue('this', 7),
+    });
+    expect((await listLeases('envs/prod#this', cwd)).leases).toEqual([[7, 'envs/prod/m/main.tf']]);
   });
 
   test('is read once if the paths have it under another name', async () => {

@@ -50,9 +50,9 @@ export function trace(expression: Expression, result: Node, operands: readonly N
   const own = { ...expression, operands: [] };
   if (result.kind === 'resource') return { ...result, sources: [own, result, ...operands] };
   if (result.kind !== 'scalar') return traceUnresolved(result, [own, result, ...operands]);
-  const scalars = operands.filter(({ kind }) => kind === 'scalar');
-  const isCalculated = result.sources === undefined && scalars.length === operands.length && operands.length > 0;
-  return { ...result, sources: [own, ...(isCalculated ? [] : [result]), ...scalars] };
+  const simple = operands.filter(({ kind }) => kind === 'scalar' || kind === 'resource');
+  const isCalculated = result.sources === undefined && simple.length === operands.length && operands.length > 0;
+  return { ...result, sources: [own, ...(isCalculated ? [] : [result]), ...simple] };
 }
 
 export function applyOperation(expression: Expression, values: readonly Node[]): Node {

@@ -190,8 +190,9 @@ export class TerraformScope {
     const value = this.#values.get(name);
     // In a root module, null is the default of a variable that the deployment can still set.
     if (value !== undefined && (this.#call !== undefined || !isNull(value))) return pick(value, keys, place);
-    const open = unresolved(`${name} has no default and is not set in these files`, place, [name]);
-    return { ...open, isAbsent: value !== undefined };
+    const why =
+      value === undefined ? 'has no default and is not set in these files' : 'is null unless the deployment sets it';
+    return { ...unresolved(`${name} ${why}`, place, [name]), isAbsent: value !== undefined };
   }
 
   #readVariable(name: string, declaration: Node | undefined): Node | undefined {
