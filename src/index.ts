@@ -19,7 +19,8 @@ import { renderPage } from './report/html/page.ts';
 import { renderJson as renderJsonAs } from './report/plan/json.ts';
 import { renderText as renderTextOn } from './report/plan/text.ts';
 import { selectReading, type Settings } from './library/settings.ts';
-import { refuseConflicts, requestSettings, selectVariant } from './tools/settings/select-variant.ts';
+import { refuseConflicts, requestSettings } from './tools/settings/apply-variant.ts';
+import { selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
 import type { CheckedValues } from './profile/given-tree.ts';
 

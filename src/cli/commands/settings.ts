@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { InputError, isProfile, noSources, type ProfileText } from '../../profile/index.ts';
 import { settingsDocument } from '../../tools/settings/report.ts';
+import { findSharedVariant } from '../../tools/settings/shared-variant.ts';
 import { updatedProfile, writtenProfile } from '../../tools/settings/written-profile.ts';
 import { version } from '../../version.ts';
 import { syntaxTitles } from '../../tools/settings/syntax.ts';
@@ -64,9 +65,8 @@ export const settings = command({
               : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
           const read = await new Configuration(args, io, noSources).read(args.PATH);
           for (const note of read.absenceNotes) io.stderr.write(`${note}\n`);
-          target?.write(
-            profile === undefined ? writtenProfile(read.reading) : await updateProfile(profile, read.reading, io),
-          );
+          const single = shareSettings(read.reading);
+          target?.write(profile === undefined ? writtenProfile(single) : await updateProfile(profile, single, io));
           return { ...read, isUpdated: profile !== undefined };
         },
         compute: ({ reading, unread }) => settingsDocument(reading, unread, version),
@@ -85,6 +85,14 @@ export const settings = command({
       io,
     ),
 });
+
+/** A written profile has the settings of the single plan, also if nobody selected one of a module's queues. */
+function shareSettings(reading: SettingsReading): SettingsReading {
+  const shared = reading.variants.some(({ names }) => names.length > 0) && findSharedVariant(reading.variants);
+  return shared && !reading.variants.some(({ isSecondary }) => isSecondary)
+    ? { ...reading, layer: shared.layer }
+    : reading;
+}
 
 /** The files that a profile reads through its key `from`. An error in that key is left to `plan`. */
 async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {

@@ -5,13 +5,12 @@ import { listFromPaths, readFileChain } from '../../profile/layers.ts';
 import type { ProfileSettings } from '../../tools/settings/files/profile-settings.ts';
 import type { SettingsSources } from '../../tools/settings/files/settings-sources.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
-import { selectVariant } from '../../tools/settings/select-variant.ts';
 import type { ProfileHeading } from '../../profile/statements.ts';
 import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
 import { describeIgnoredQueues } from '../../report/sections/ignored-queues.ts';
 
-export { refuseConflicts, requestSettings } from '../../tools/settings/select-variant.ts';
+export { refuseConflicts, requestSettings } from '../../tools/settings/apply-variant.ts';
 
 export interface SettingsArguments {
   readonly from?: readonly string[] | undefined;
@@ -73,6 +72,7 @@ export class Configuration {
     if ((key ?? from) === undefined) return undefined;
     const read = await this.read(from ?? [], request);
     this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes, ...read.environmentNotes]);
+    const { selectVariant } = await import('../../tools/settings/select-variant.ts');
     const variant = selectVariant(read.reading, key);
     this.#note(describeSelection(variant, read.reading.variants));
     return variant;

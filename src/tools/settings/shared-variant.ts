@@ -1,11 +1,12 @@
 // The settings of a single plan, if nobody selected one of the queues that a Terraform block creates.
+import { systemNames } from '../../generated/names.ts';
 import { isBookkeeping, joinFirstWords, listRecords } from '../../model/inputs.ts';
 import type { SettingsValue } from '../../profile/index.ts';
 import { findBroker } from '../../systems/brokers.ts';
 import { addUnread } from './add-unread.ts';
 import type { SettingsVariant } from './index.ts';
 import type { UnreadSetting } from './section.ts';
-import { isSize } from './unread.ts';
+import { isDeploymentInput } from './unread.ts';
 
 const findSource = ({ layer }: SettingsVariant): string => layer.get('source.system')?.written ?? '';
 
@@ -60,11 +61,12 @@ function combine(first: SettingsVariant, all: readonly SettingsVariant[]): Setti
     const paths = open.map((each) => each.path);
     layer.set(path, joinLists(value, listValues(path), paths));
   }
-  // Standard and FIFO queues are planned as standard ones.
-  for (const value of differing.filter(({ path }) => path === source))
-    layer.set(source, { ...value, value: findBroker(value.written), written: findBroker(value.written) });
+  // Of several kinds of queue, the plan takes the one that the name of their broker stands for, such as standard SQS.
+  const usual = systemNames.find(({ words }) => words.includes(findBroker(findSource(first))))?.system;
+  const system = listValues(source).find(({ written }) => written === usual) ?? inputs.get(source);
+  if (system !== undefined) layer.set(source, system);
   const unread = differing.flatMap(({ path, origin }): UnreadSetting[] =>
-    origin.kind !== 'setting' || path === source || path === 'practices.unlimited' || isSize(path)
+    origin.kind !== 'setting' || path === source || path === 'practices.unlimited' || isDeploymentInput(path)
       ? []
       : [
           {

@@ -77,10 +77,10 @@ const deploymentInputs: ReadonlySet<string> = new Set<SettingInput>([
   'practices.transactionalId',
 ]);
 
-export const isSize = (input: string): boolean => deploymentInputs.has(input);
+export const isDeploymentInput = (input: string): boolean => deploymentInputs.has(input);
 
 const affectsVerdict = ({ kind }: SettingsSection, input: SettingInput): boolean =>
-  !isSize(input) && (kind.part !== 'store' || input === 'inbox.window');
+  !isDeploymentInput(input) && (kind.part !== 'store' || input === 'inbox.window');
 
 /** Whatever their values are, these only decide how many duplicates the broker stores. */
 const duplicateInputs: ReadonlySet<SettingInput> = new Set(['producer.idempotent', 'source.duplicateDetection']);

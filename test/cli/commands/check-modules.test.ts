@@ -64,6 +64,18 @@ describe('an edit to one call', () => {
     ]);
   });
 
+  it('is traced to the call if it removes the address of a dead-letter queue', async () => {
+    const policy = 'redrive_policy = var.dlq == null ? null : { deadLetterTargetArn = var.dlq, maxReceiveCount = 5 }';
+    const argument = 'dlq = aws_sqs_queue.dlq.arn';
+    const before = {
+      ...unselected,
+      [root]: writeCall('a', '../../modules/queue', argument) + writeResource('aws_sqs_queue', 'dlq'),
+      [queue]: `variable "dlq" { default = null }\n${writeResource('aws_sqs_queue', 'this', policy)}`,
+    };
+    const { comment } = await check(before, edit(before, root, argument, ''));
+    expect(comment).toContain(`max-deliveries (${root})`);
+  });
+
   it('fails only its queue if the profile selects none', async () => {
     expect(await check(unselected, edit(unselected, root, '518400', '1209600'))).toMatchObject({ failed: ['audit'] });
   });
@@ -168,6 +180,20 @@ describe('a job that selects no queue', () => {
     expect(await runWith(calls('keep = 1209600', 'keep = 1209600'), 'plan a.yaml --fail-on failure')).toMatchObject({
       code: 1,
     });
+  });
+
+  it('plans standard and FIFO queues as standard ones', async () => {
+    const files = {
+      ...calls('fifo = true', 'fifo = false'),
+      'infra/modules/queue/main.tf': `variable "fifo" {}\n${writeResource('aws_sqs_queue', 'this', 'fifo_queue = var.fifo')}`,
+    };
+    const { code, text } = await runWith(files, 'plan a.yaml');
+    expect({ code, text }).toEqual({ code: 0, text: expect.stringMatching(/^20 msg\/s, SQS → /) });
+  });
+
+  it('writes what the queues have in common into a profile, and what differs as unread', async () => {
+    const { text } = await runWith(differing, 'settings infra --write -');
+    expect(text).toMatch(/retention: 1 d # message_retention_seconds.* unread: .*it differs between q0 and q1/);
   });
 
   it('can state a value that differs', async () => {

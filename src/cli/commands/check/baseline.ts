@@ -8,7 +8,6 @@ import { type FlagValue, InputError, type ProfileSources } from '../../../profil
 import { renewBaseline } from '../../../report/plan/snapshot.ts';
 import { Cache } from '../../../tools/settings/cache.ts';
 import type { SettingsVariant } from '../../../tools/settings/index.ts';
-import { findSharedVariant } from '../../../tools/settings/shared-variant.ts';
 import type { Service } from '../../gate/fleet-files.ts';
 import { Configuration, type SettingsArguments } from '../../profile/settings-files.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
@@ -112,11 +111,12 @@ async function readEarlierFlag(
 }
 
 /** The earlier settings of a consumer, which gains or loses its `#NAME` when a second one is added or removed. */
-function matchVariant(
+async function matchVariant(
   earlier: readonly SettingsVariant[],
   head: SettingsVariant | undefined,
-): SettingsVariant | undefined {
+): Promise<SettingsVariant | undefined> {
   if (earlier.length === 0) return undefined;
+  const { findSharedVariant } = await import('../../../tools/settings/shared-variant.ts');
   // A single plan is compared with the one that the same command would have made.
   const shared = head === undefined ? findSharedVariant(earlier) : undefined;
   const primary = earlier.filter(({ isSecondary }) => !isSecondary);
