@@ -110,6 +110,7 @@ export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { toValues } from './capacity/cure.ts';
 export { roundCapacity } from './capacity/usual-values.ts';
+export { fullBatchesId } from './verdict/batches.ts';
 export { lateDuplicateRules } from './verdict/delays.ts';
 export { findRequirements, listMainLimits, listOpenLimits } from './verdict/limits.ts';
 export { listObjections, withFindings } from './verdict/verdict.ts';

@@ -9,7 +9,7 @@ import type { Guarantee } from '../results/plan.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { commitsWithEffect, type TableSpec } from '../tables/table.ts';
+import { cleanupOf, commitsWithEffect, type TableSpec } from '../tables/table.ts';
 import { type Coverage, listPassages } from './coverage.ts';
 
 export interface DesignContext {
@@ -115,6 +115,12 @@ export interface Design extends Described {
 /** The table in which a design records each message, if it has one. */
 export const findKeyTable = ({ tables }: Design): TableSpec | undefined =>
   tables.find(({ role }) => role !== 'offsets' && role !== 'outbox');
+
+/** Whether its keys expire with time partitions, in an inbox or in a dedup table. */
+export const dropsKeyPartitions = (profile: Profile, { tables }: Design): boolean =>
+  tables.some(
+    (table) => ['keys', 'short-window'].includes(table.role) && cleanupOf(profile, table) === 'drop-partitions',
+  );
 
 export const hasTable = ({ tables }: Design, wanted: TableRole): boolean => tables.some(({ role }) => role === wanted);
 

@@ -1,3 +1,4 @@
+import type { FigureId } from '../../generated/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, findOwner, flag, isFromSystem } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
@@ -59,6 +60,23 @@ export function eventTimeIsStable({ profile }: DesignContext): Condition {
   };
 }
 
+/**
+ * An event whose partition was dropped is rejected even if it is new. The summary has one sentence for both conditions.
+ * @param window the metric of the time after which a partition is dropped
+ */
+export function listEventTimeConditions(context: DesignContext, window: FigureId): readonly Condition[] {
+  const { profile, value } = context;
+  const stable = eventTimeIsStable(context);
+  if (choice(profile, 'inbox.retention.partitionBy') !== 'event-time' || !Number.isFinite(value(window)))
+    return [stable];
+  const comes = `${flag(profile, 'source.pushes') === true ? 'arrives' : 'is published'} within {${window}} of`;
+  const alone = `Each event ${comes} its event time, or it can become a dead letter`;
+  const timely = { id: 'event-is-within-the-window', text: `${alone}.`, limit: alone, holds: undefined };
+  if (stable.holds !== undefined) return [stable, timely];
+  const limit = `${stable.limit}, and each event ${comes} that time. A later one can become a dead letter`;
+  return [stable, timely].map((condition) => ({ ...condition, limit }));
+}
+
 const conditions = (context: DesignContext): readonly Condition[] => [
   effectIsTransactional(context, 'keyed-inbox'),
   windowCoversTheHorizons(context),
@@ -100,7 +118,11 @@ export const keyedInboxPartitioned: Design = {
   summary: 'An inbox table partitioned by event time; cleanup drops whole partitions.',
   choices: ['time-partitioned-inbox'],
   tables: [partitionedTable],
-  conditions: (context) => [storeHasPartitions(context), ...conditions(context), eventTimeIsStable(context)],
+  conditions: (context) => [
+    storeHasPartitions(context),
+    ...conditions(context),
+    ...listEventTimeConditions(context, 'window.effective'),
+  ],
   drawback: (context) =>
     `Stores ${rowsAndBytes(context, 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes')} at peak, and writes {design.keyedInboxPartitioned.writesPerSecond}.`,
 };

@@ -1,3 +1,4 @@
+import type { FigureId } from '../../generated/ids.ts';
 import { markedBy } from '../delivery/relay.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
@@ -17,7 +18,7 @@ import {
 } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext, Mechanism } from './design.ts';
-import { eventTimeIsStable } from './inbox.ts';
+import { listEventTimeConditions } from './inbox.ts';
 import { atLeastOnce, explainNoDedup } from './stateless.ts';
 import { keyTableCrossing, transactionCrossings } from './thresholds.ts';
 
@@ -112,6 +113,13 @@ const confirmIfStated = (context: DesignContext, condition: Condition): Conditio
       }
     : condition;
 
+/** Messages that upstream cannot resend can have a table of their own, with a shorter window. */
+const findShorterWindow = ({ profile, value }: DesignContext): FigureId =>
+  (quantity(profile, 'producer.upstreamShare') ?? 1) < 1 &&
+  (value('narrowCheck.otherWindow') ?? Infinity) < (value('narrowCheck.window') ?? 0)
+    ? 'narrowCheck.otherWindow'
+    : 'narrowCheck.window';
+
 /** What the dedup table needs in order to still hold a key when its resend arrives. */
 const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
@@ -119,7 +127,9 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
   confirmIfStated(context, shortWindowCovers(context)),
   // A plain table corrects this, so it does not rule the design out.
   ...(cleanupOf(context.profile, shortWindowTable) === 'drop-partitions'
-    ? [{ ...eventTimeIsStable(context), isPractice: true } as const]
+    ? listEventTimeConditions(context, findShorterWindow(context)).map(
+        (each) => ({ ...each, isPractice: true }) as const,
+      )
     : []),
 ];
 

@@ -29,7 +29,7 @@ export interface Setup extends Pick<
 }
 
 /** A claim or a call is made for each message, whatever the profile says. */
-const countBatch = (profile: Profile, design: Design): number =>
+export const countBatch = (profile: Profile, design: Design): number =>
   sharesTransaction(profile, design) || design.hasUniqueRow || design.hasIdempotentEffect
     ? (quantity(profile, 'inbox.messagesPerTransaction') ?? 1)
     : 1;

@@ -1,5 +1,5 @@
 import { nameChoice } from '../designs/choices.ts';
-import { type Design, findKeyTable, hasTable, listOwnTables } from '../designs/design.ts';
+import { type Design, dropsKeyPartitions, findKeyTable, hasTable, listOwnTables } from '../designs/design.ts';
 import { hasShortWindow } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
@@ -43,8 +43,8 @@ export const isPartitioned = ({ design }: Pick<ComparedDesign, 'design'>): boole
   design.tables.includes(partitionedTable);
 
 /** Whether a row catches a resend only in the partition of its event time, and nobody has said that it keeps that time. */
-export const needsEventTime = (row: ComparedDesign): boolean =>
-  isPartitioned(row) && flag(row.plan.profile, 'producer.stableEventTime') !== true;
+export const needsEventTime = ({ design, plan: { profile } }: ComparedDesign): boolean =>
+  dropsKeyPartitions(profile, design) && flag(profile, 'producer.stableEventTime') !== true;
 
 function nameRow(design: Design, figures: Headline): string {
   if (hasTable(design, 'offsets') && findKeyTable(design) === undefined)

@@ -18,7 +18,7 @@ import { findLeastShortWindow } from '../recommend/fitting-window.ts';
 import type { Plan } from '../results/plan.ts';
 import { shortWindowInput } from '../tables/shared-window.ts';
 import { listMainLimits } from '../verdict/limits.ts';
-import { type ComparedDesign, needsEventTime } from './compared-design.ts';
+import { type ComparedDesign, isPartitioned, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { isCheaper, isClearlyCheaper, type LoadMeasure, readExpense } from './expense.ts';
 import { listRivals } from './rival.ts';
@@ -139,7 +139,7 @@ function askForResendDelay(subject: Subject): Question | undefined {
 
 /** The answer states the fact and no design, so the next plan rules the partitions out. */
 const askForNewEventTime = (subject: Subject): Question | undefined =>
-  needsEventTime(subject.advised) && !subject.advised.isOwn
+  isPartitioned(subject.advised) && needsEventTime(subject.advised) && !subject.advised.isOwn
     ? ask(subject, 'new-event-time', { 'producer.stableEventTime': false }, ({ design }) => hasTable(design, 'keys'))
     : undefined;
 

@@ -4,7 +4,7 @@ import { weighSnapshots } from '../capacity/snapshots.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, dropsKeyPartitions, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { listSetup, type Setup } from '../designs/setup.ts';
 import { constants } from '../formula/constants.ts';
 import { chosen, isOpen, quantity } from '../inputs/profile.ts';
@@ -16,6 +16,7 @@ import type { RuleContext } from '../rules/rule.ts';
 import { listSettlingInputs, listUnread, nameUnread, unreadRule } from '../rules/unread-settings.ts';
 import { storeName } from '../stores/index.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
+import { requireFullBatches } from './batches.ts';
 import { lateDuplicateRules } from './delays.ts';
 import { leaveOpen, type Need } from './need.ts';
 
@@ -167,6 +168,19 @@ function requireShortSnapshots(context: DesignContext, design: Design): readonly
   return [leaveOpen(heading, limit, true)];
 }
 
+/** A dump lists the tables before it locks them, and fails if one has changed in between. */
+function requireBackupsBetweenDrops({ profile }: DesignContext, design: Design): readonly Need[] {
+  if (!dropsKeyPartitions(profile, design)) return [];
+  const heading = { id: 'backups-avoid-drops', kind: 'condition', inputs: [] } as const;
+  return [
+    leaveOpen(
+      heading,
+      'You do not start a database dump while a partition is being dropped, because the dump can fail',
+      true,
+    ),
+  ];
+}
+
 /** The conditions of a design, and the extent of its guarantee. */
 export function listDesignNeeds(context: RuleContext, design: Design): readonly Need[] {
   return [
@@ -178,5 +192,7 @@ export function listDesignNeeds(context: RuleContext, design: Design): readonly 
     ...requireLateCommit(context, design),
     ...requireOneEffect(context, design),
     ...requireShortSnapshots(context, design),
+    ...requireBackupsBetweenDrops(context, design),
+    ...requireFullBatches(context, design),
   ];
 }

@@ -95,6 +95,7 @@ const neverBroken = [
   'sink-keeps-a-position',
   'duplicates-are-found-and-undone',
   'effect-has-a-key',
+  'event-is-within-the-window',
   'event-in-the-business-transaction',
   'order-is-kept-or-versioned',
   'retries-end',

@@ -10,6 +10,7 @@ import { renderMermaid } from '../../../src/report/diagram/mermaid.ts';
 import { listSubjects } from '../../../src/report/diagram/subjects.ts';
 import { regions } from '../../../src/report/html/regions.ts';
 import { renderMarkdown } from '../../../src/report/note/design-note.ts';
+import { fillTemplate } from '../../../src/report/template.ts';
 
 function planWith(values: Record<string, string>, preset?: string): Plan {
   const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -79,7 +80,7 @@ it('has each condition of the reviewed and the recommended design once, as a tas
   ];
   const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).entries()];
   const listTexts = (state: boolean | undefined) =>
-    conditions.flatMap(([text, holds]) => (holds === state ? text : []));
+    conditions.flatMap(([text, holds]) => (holds === state ? fillTemplate(text, planned) : []));
   expect(new Set(tasks).size).toBe(tasks.length);
   expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(listTexts(true).length);
   // "Safe if" has these two in one sentence.
