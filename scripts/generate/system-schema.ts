@@ -255,6 +255,7 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     commits: v.exactOptional(v.record(v.picklist(['timer', 'count', 'fetch', 'each']), commit)),
     guesses: v.exactOptional(v.array(v.picklist(guessedInputs))),
     heartbeatsBetweenMessages: v.exactOptional(v.literal(true)),
+    substitutes: v.exactOptional(v.record(v.picklist(['topicId', 'highWatermark', 'position', 'assignment']), text)),
     upsert: v.exactOptional(text),
     rowId: v.exactOptional(text),
     unchecked: v.exactOptional(text),

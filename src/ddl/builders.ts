@@ -47,7 +47,7 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
   offsets: {
     statements: { 'advance-offset': 'advance' },
     build: ({ plan, sql, keys, pause }, table) =>
-      buildStoredOffsets(sql, plan, { log: describeLog(table), tables: keys, pause, batch: readBatchSize(plan) }),
+      buildStoredOffsets(sql, plan, { log: describeLog(table), tables: keys, pause }),
   },
   'call-results': {
     statements: { 'record-call': 'claim', 'store-result': 'answer' },
@@ -71,12 +71,11 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
 function buildKeys({ plan, sql, log, keys, pause }: ScriptContext, { spec }: SqlTable): readonly DdlPart[] {
   const [first] = keys;
   if (log !== undefined || first?.spec !== spec) return [];
-  const size = readBatchSize(plan);
   return [
     buildSources(sql, first),
     ...keys.flatMap((table) => buildInbox(sql, plan, table)),
     ...buildInboxTransaction(sql, plan, keys, pause),
-    ...(size === undefined ? [] : [buildBatchTransaction(sql, { size, tables: keys, pause })]),
+    ...(readBatchSize(plan) === undefined ? [] : [buildBatchTransaction(sql, plan, { tables: keys, pause })]),
   ];
 }
 

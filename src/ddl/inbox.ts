@@ -3,7 +3,7 @@ import { printEstimate, printQuantity } from '../units/index.ts';
 import { type Cleanup, type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDedupKey } from './message-key.ts';
 import { describeProgress } from './progress.ts';
-import { type DeletedBy, type KeyTable, leastAhead, type PartitionedBy } from './schedule.ts';
+import { dayInSeconds, type DeletedBy, type KeyTable, leastAhead, type PartitionedBy } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { countShards, expiringTable, plainTable, type Plan } from '../model/index.ts';
 import { createTable, describeSizing, findTimeColumn } from './table.ts';
@@ -103,7 +103,8 @@ function buildPartitionedTable(sql: Dialect, inbox: KeyTable, by: PartitionedBy)
     notes: [
       `${describeWindow(inbox)} Each partition covers ${printQuantity(by.lengthSeconds, 's')} of event time (UTC).`,
       `Condition: the event time must be identical in every resend (producer.stableEventTime). ${by.column} is part of the primary key, so a resend with a new timestamp can be applied twice. Take the time from the payload, never from the clock or the broker.`,
-      'The watermark records how far partitions have been dropped. No partition is created below it. Never lower it.',
+      'An event that is published more than one window after its event time can find its partition dropped. It then becomes a dead letter, even if it is new.',
+      'The watermark records how far partitions have been dropped. No partition is created below it. Lower it only to reprocess messages, after you have emptied the table.',
       ...sql.partitions.tableNotes,
       ...describeDedupKey(inbox),
       ...sql.notes.keys,
@@ -119,6 +120,15 @@ ${sql.endOfTable}`,
     ],
     application: [],
   };
+}
+
+/** The times that a backup must avoid. They follow from the window, which an upgrade may not know. */
+function describeExpiry({ windowSeconds, keepsWindow }: KeyTable, { lengthSeconds }: PartitionedBy): readonly string[] {
+  if (keepsWindow === true) return [];
+  const time = new Date(1000 * (windowSeconds % lengthSeconds)).toISOString().slice(11, 16);
+  const every = `every ${lengthSeconds === dayInSeconds ? 'day' : printQuantity(lengthSeconds, 's')}`;
+  const when = dayInSeconds % lengthSeconds === 0 ? `${every}, counted from ${time} UTC` : every;
+  return [`A partition expires ${when}, or later while consumers lag.`];
 }
 
 function buildPartitionMaintenance(sql: Dialect, plan: Plan, inbox: KeyTable, by: PartitionedBy): DdlPart {
@@ -148,6 +158,7 @@ function buildPartitionMaintenance(sql: Dialect, plan: Plan, inbox: KeyTable, by
         sql: call(`drop_${table}_partitions(${followsOffsets ? '' : sql.timeParameter('consumed_until')})`),
         notes: [
           `${describeSchedule(inbox)} The planned peak size assumes that a partition is dropped as soon as it expires.`,
+          ...describeExpiry(inbox, by),
           ...(followsOffsets ? [progressNote] : describeProgress(plan, inbox)),
         ],
       },

@@ -1,6 +1,7 @@
 import { type LayoutColumn, readsKafka, sequenceDigits } from '../model/index.ts';
+import type { Profile } from '../model/inputs.ts';
 import type { Dialect } from './dialect.ts';
-import { highWatermarkNote } from './progress.ts';
+import { describeHighWatermark, describeMarkers, describeTopicId, findSubstitutes } from './kafka-client.ts';
 import type { SqlTable } from './schedule.ts';
 import { printType } from './table.ts';
 
@@ -11,7 +12,15 @@ export interface Log {
   readonly partition: string;
   /** Positions are integers, which can be compared with the range that the broker retains. */
   readonly isNumeric: boolean;
+  /** The client can ask the broker for the log id. Otherwise, the id is a setting of the consumer. */
+  readonly hasBrokerId: boolean;
   readonly notes: Readonly<Record<'identity' | 'start' | 'adopt' | 'commit' | 'resume' | 'end' | 'retired', string>>;
+  /** How the stored offset passes transaction markers, if the log has them. */
+  readonly markerNotes: readonly string[];
+  /** What stands for the consumer's position while the client has none. */
+  readonly positionNotes: readonly string[];
+  /** How to seek and to stop on an offset out of range, if the client has no callback or error for that. */
+  readonly assignmentNotes: readonly string[];
 }
 
 const numbered: Log['notes'] = {
@@ -26,16 +35,15 @@ const numbered: Log['notes'] = {
   retired: 'Delete the rows of a retired group or partition, or they block cleanup.',
 };
 
-const kafka: Log['notes'] = {
+const describeKafka = (profile: Profile): Log['notes'] => ({
   ...numbered,
-  identity:
-    'log_id is the Kafka topic id (Admin.describeTopics, or AdminClient.describe_topics in Python). It changes when the topic is recreated, and differs on a mirror. Clients print it in base64 or in hex: always pass the same form.',
+  identity: describeTopicId(profile),
   start:
     "Such a partition has no committed offset above 0. Use the partition's first offset minus 1, and store it before you commit any offset to Kafka.",
   adopt: "Use the group's committed offset minus 1.",
   commit: 'Keep committing offsets to Kafka, because they show which partitions the group has consumed.',
-  end: `Then fetch the partition's high watermark as its end offset, and keep consuming. ${highWatermarkNote}`,
-};
+  end: `Then fetch the partition's high watermark as its end offset, and keep consuming. ${describeHighWatermark(profile)}`,
+});
 
 const kinesis: Log['notes'] = {
   identity:
@@ -51,11 +59,26 @@ const kinesis: Log['notes'] = {
     'When a shard is finished, add the rows of its children, and then report 9999-01-01 for it. Delete the rows of a retired group.',
 };
 
+const initialPosition = 'If the client has no position until its first fetch, use the stored offset plus 1.';
+
 export function describeLog(offsets: SqlTable): Log {
-  const { layout, context } = offsets;
+  const {
+    layout,
+    context: { profile },
+  } = offsets;
   const isNumeric = layout.columns.some(({ name, type }) => name === 'applied_offset' && type === 'bigint');
-  const notes = readsKafka(context.profile) ? kafka : numbered;
-  return { offsets, partition: layout.primaryKey.at(-1)?.name ?? '', isNumeric, notes: isNumeric ? notes : kinesis };
+  const isKafka = isNumeric && readsKafka(profile);
+  const { topicId, position, assignment } = findSubstitutes(profile);
+  return {
+    offsets,
+    partition: layout.primaryKey.at(-1)?.name ?? '',
+    isNumeric,
+    hasBrokerId: topicId === undefined,
+    notes: isKafka ? describeKafka(profile) : isNumeric ? numbered : kinesis,
+    markerNotes: isKafka ? describeMarkers(profile) : [],
+    positionNotes: isKafka ? [position ?? initialPosition] : [],
+    assignmentNotes: assignment === undefined ? [] : [assignment],
+  };
 }
 
 /** The types of the columns that identify a partition, its log and a position. */

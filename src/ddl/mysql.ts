@@ -157,7 +157,8 @@ export function createDialect(schema: string | undefined): Dialect {
       ],
       maintenanceNotes: [
         'Creating or dropping a partition briefly locks the whole table.',
-        'Pause both jobs while mysqldump runs, because consumers queue behind a call that waits for it.',
+        'Pause both jobs while mysqldump runs, because consumers queue behind a call that waits for it, and the dump can fail with error 1412.',
+        'On MariaDB, a prepared insert can fail with error 1615 while partitions change. Roll back and retry it.',
       ],
     },
     skipDuplicate: () => '',

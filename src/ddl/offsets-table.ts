@@ -36,9 +36,10 @@ function defineResume(sql: Dialect, log: Log): Routine {
       `SELECT log_id, applied_offset INTO stored_log, stored_offset FROM ${qualify('consumer_position')}\n${wherePartition(log, 'in_')};`,
       failIf('stored_log IS NULL', `'${missingOffsetError[0]}', ${place}`, `'${missingOffsetError[1]}'`),
       failIf("stored_log = ''", "'The upgraded row has no log id. Run add_partition for '", place),
+      // The ids come before the partition, because MySQL cuts a message after 128 characters.
       failIf(
         '(stored_log = in_log_id) IS NOT TRUE',
-        "'The stored offset belongs to another log (recreated or failed over): '",
+        "'The stored offset belongs to another log (', stored_log, ', not ', coalesce(in_log_id, 'NULL'), '): '",
         place,
       ),
       ...(log.isNumeric
@@ -108,6 +109,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
         sql: callRoutine(sql, resume),
         notes: [
           `Run on assignment. ${log.notes.resume}`,
+          ...log.assignmentNotes,
           describeMissingOffset(log),
           'On an error from this call, or an out-of-range error from the client, stop and alert an operator. Never reset an offset automatically.',
         ],
@@ -116,7 +118,10 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
         name: 'reset',
         query: 'reset_offset',
         sql: `UPDATE ${table} SET log_id = :log_id, applied_offset = :offset${keys ? ', consumed_until = NULL' : ''}\n${wherePartition(log)}`,
-        notes: ['For operators: moves a partition to another log or offset. Stop the consumers first.'],
+        notes: [
+          'For operators: moves a partition to another log or offset. Stop the consumers first.',
+          `To process records again, follow "Reprocess after a bug" in the dedup-planner manual. After a reset alone, ${keys ? 'records that still have a key are skipped, and ' : ''}a dead letter that fails again blocks its partition.`,
+        ],
       },
     ]),
   };

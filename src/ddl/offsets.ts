@@ -1,5 +1,6 @@
 import type { Plan } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
+import { readBatchSize } from './batch/size.ts';
 import { buildBatchTransaction } from './batch/transaction.ts';
 import type { Dialect } from './dialect.ts';
 import type { KeyTable, PauseLimit } from './schedule.ts';
@@ -16,22 +17,20 @@ export interface OffsetsDesign {
   /** The dedup tables, if the design has any. */
   readonly tables: readonly KeyTable[];
   readonly pause: PauseLimit;
-  /** The messages per transaction, if there are several. */
-  readonly batch: number | undefined;
 }
 
 /** Stored offsets, with the dedup tables that the design needs. */
 export function buildStoredOffsets(sql: Dialect, plan: Plan, design: OffsetsDesign): readonly DdlPart[] {
-  const { log, tables, pause, batch: size } = design;
+  const { log, tables, pause } = design;
   const [keys] = tables;
   return [
     buildSources(sql, keys),
     buildOffsetsTable(sql, log, keys),
     ...tables.flatMap((table) => buildInbox(sql, plan, table)),
     buildTransaction(sql, design),
-    ...(size === undefined
+    ...(readBatchSize(plan) === undefined
       ? []
-      : [buildBatchTransaction(sql, { size, tables, pause, advance: advanceBatch(sql, log) })]),
+      : [buildBatchTransaction(sql, plan, { tables, pause, advance: advanceBatch(sql, log) })]),
     ...(keys ? [buildProgress(sql, design)] : []),
     buildDeadLetters(sql, design),
     buildRedrive(sql, design),
@@ -95,8 +94,10 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
     notes: [
       '"previous" is the offset of the preceding record delivered on this partition, whether or not it was applied. For the first record after an assignment, it is the stored offset. A retry uses the same value. Do not use offset - 1: offsets have gaps.',
       'Comparing it fences off a replaced consumer, and stops one that skipped a failed record. The records of a partition must therefore commit in order.',
-      'Read the log id from the broker after each poll: a log can be replaced without a new assignment.',
-
+      ...(log.hasBrokerId
+        ? ['Read the log id from the broker after each poll: a log can be replaced without a new assignment.']
+        : []),
+      ...log.markerNotes,
       ...(tables.length > 0 ? [retryNote] : []),
     ],
     setup: [],
@@ -133,6 +134,7 @@ function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: Offsets
         sql: `UPDATE ${qualify('consumer_position')} SET consumed_until = :consumed_until\n${wherePartition(log)}\n  AND log_id = :log_id AND ${compareOffset(log, '>=')}`,
         notes: [
           "Run once the consumer's position has reached that end offset and every record before it is committed; on an idle partition, immediately. Start no other report for the partition until then.",
+          ...log.positionNotes,
           'Pass the offset of the last record delivered, or the stored offset if there was none. 0 rows: that record is not committed, or the log changed. Call resume_partition again.',
         ],
       },

@@ -151,6 +151,7 @@ export function createDialect(schema: string | undefined): Dialect {
       maintenanceNotes: [
         'Dropping a partition briefly locks the whole table. Creating one does not block consumers.',
         'While pg_dump or another long transaction uses the table, the drop fails without blocking consumers.',
+        'A pg_dump that starts during a drop can fail with "relation does not exist", so schedule it between drops, and repeat it after that error.',
         'Only the owner of the table can drop a partition.',
       ],
     },

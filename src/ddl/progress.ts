@@ -1,10 +1,8 @@
 import { type Plan, readsKafka } from '../model/index.ts';
 import { choice, flag, type Profile, quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
+import { describeHighWatermark } from './kafka-client.ts';
 import { dayInSeconds, type KeyTable } from './schedule.ts';
-
-export const highWatermarkNote =
-  'Use Admin.listOffsets (in Python, AdminClient.list_offsets) with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets or the watermark offsets of a librdkafka consumer (get_watermark_offsets): with read_committed they stop at an open transaction, and keys would expire while their resends wait behind it.';
 
 const subtractAge = (metric: string): string =>
   `Take the latest data point of ${metric}, and subtract its value from its time.`;
@@ -51,7 +49,9 @@ function findProgressSource(profile: Profile): string | undefined {
   const named = findNamedSource(profile)?.[1];
   if (named !== undefined || choice(profile, 'source.kind') !== 'log') return named;
   const read = readFirstRecord('timestamp', 'that the group has not committed in each partition');
-  return readsKafka(profile) ? `${read} Messages are waiting up to the high watermark. ${highWatermarkNote}` : read;
+  return readsKafka(profile)
+    ? `${read} Messages are waiting up to the high watermark. ${describeHighWatermark(profile)}`
+    : read;
 }
 
 /** A sender of webhooks has no backlog that its receiver could ask about. */

@@ -85,7 +85,7 @@ function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[
 }
 
 /** A unique key on the user's own table, and the insert that skips a duplicate. */
-export function buildUniqueRow(sql: Dialect, plan: Plan): readonly DdlPart[] {
+export function buildUniqueRow(sql: Dialect, plan: Plan, isShort = false): readonly DdlPart[] {
   const row = layOutRow(plan, sql.store);
   const handler = {
     title: 'Handler',
@@ -95,6 +95,7 @@ export function buildUniqueRow(sql: Dialect, plan: Plan): readonly DdlPart[] {
       ...describeRowBatch(
         plan,
         'give the insert one VALUES row each, sorted by key. If it succeeds, acknowledge them all. After any error, retry one message at a time.',
+        isShort,
       ),
     ],
     setup: [],

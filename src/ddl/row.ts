@@ -1,7 +1,7 @@
 // The dedup key in the row that the handler inserts: what the output for every store has in common.
 import { designOf, type Plan, plainTable, type Store } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
-import { readStatedBatch } from './batch/size.ts';
+import { describeFilling, readStatedBatch } from './batch/size.ts';
 import { type KeyTable, scheduleKeys } from './schedule.ts';
 import { layOutTable } from './table.ts';
 
@@ -28,8 +28,16 @@ export function listRowConditions({ figures, selected }: Plan, { keyColumns }: K
   ];
 }
 
-/** @param method how the store inserts several rows */
-export function describeRowBatch(plan: Plan, method: string): readonly string[] {
+/**
+ * @param method how the store inserts several rows
+ * @param isShort whether the script has no room for the time that a batch needs to fill
+ */
+export function describeRowBatch(plan: Plan, method: string, isShort = false): readonly string[] {
   const size = readStatedBatch(plan);
-  return size === undefined ? [] : [`For a batch of up to ${size} messages (inbox.messagesPerTransaction), ${method}`];
+  return size === undefined
+    ? []
+    : [
+        `For a batch of up to ${size} messages (inbox.messagesPerTransaction), ${method}`,
+        ...(isShort ? [] : describeFilling(plan)),
+      ];
 }

@@ -154,7 +154,11 @@ function listRemarks(plan: Plan): readonly string[] {
 
 export function buildShortScript(plan: Plan, sql: Dialect): DdlScript {
   const body = keysOwnRow(plan)
-    ? { notes: [...listRemarks(plan), ...describeAcknowledgement(plan)], tables: [], parts: buildUniqueRow(sql, plan) }
+    ? {
+        notes: [...listRemarks(plan), ...describeAcknowledgement(plan)],
+        tables: [],
+        parts: buildUniqueRow(sql, plan, true),
+      }
     : buildShortTable(plan, sql);
   return {
     design: plan.selected.design,

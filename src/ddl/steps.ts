@@ -91,7 +91,11 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
   return [
     ...(log
       ? [
-          `On assignment, read the stored offset and seek to the record after it. Stop if log_id differs. ${describeMissingOffset(log)}`,
+          [
+            'On assignment, read the stored offset and seek to the record after it. If log_id differs, stop and report both ids.',
+            ...log.assignmentNotes,
+            describeMissingOffset(log),
+          ].join(' '),
         ]
       : []),
     'Begin a transaction.',
@@ -151,6 +155,7 @@ const describeKey = (table: SqlTable): readonly string[] =>
 
 function describeTable(plan: Plan, table: SqlTable): readonly string[] {
   const { columns, primaryKey, indexes } = table.layout;
+  const log = table.spec.role === 'offsets' ? describeLog(table) : undefined;
   const items = [
     `Fields: ${listNames(columns).join(', ')}.`,
     [`Unique key: ${listNames(primaryKey).join(', ')}.`, ...describeKey(table)].join(' '),
@@ -158,8 +163,8 @@ function describeTable(plan: Plan, table: SqlTable): readonly string[] {
       (index) => `Index: ${listNames(index.columns).join(', ')}${index.where ? ` where ${index.where}` : ''}.`,
     ),
     cleanupWords[table.spec.role](plan, table).join(' '),
-    ...(table.spec.role === 'offsets'
-      ? ['To register a partition, insert its row if it is absent.', ...describeRegistration(describeLog(table))]
+    ...(log
+      ? ['To register a partition, insert its row if it is absent.', ...describeRegistration(log), ...log.markerNotes]
       : []),
   ];
   return [`Table ${table.table} (${table.spec.label})`, ...items.flatMap((item) => printItem('-', item))];

@@ -94,6 +94,7 @@ export {
   namePartition,
   type SystemName,
   type MessageIds,
+  type Substitutes,
   type NativeSetting,
   type Role,
   roles,

@@ -55,7 +55,10 @@ export interface Limit {
   readonly fact: string;
 }
 
-export interface System extends Pick<NamedSystem, 'clientOf' | 'shardQuota' | 'rowId' | 'unchecked' | 'reading'> {
+export interface System extends Pick<
+  NamedSystem,
+  'clientOf' | 'shardQuota' | 'substitutes' | 'rowId' | 'unchecked' | 'reading'
+> {
   /** Stable and in kebab-case. */
   readonly id: string;
   readonly name: string;

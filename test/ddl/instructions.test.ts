@@ -177,6 +177,63 @@ describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('stored off
   });
 });
 
+describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('the markers --for %s', (target) => {
+  const printOffsets = (flags: string) => print(`${flags} --database postgres --throughput 500/s --for ${target}`);
+  const passes = /if every fetched record of the partition is committed, compare the consumer's position minus 1/;
+
+  test.each(['kafka', 'librdkafka', 'spring-kafka', 'sarama'])('are passed on %s', async (source) => {
+    for (const design of ['stored-offsets', 'stored-offsets-only'])
+      expect(await printOffsets(`--source ${source} --design ${design}`)).toMatch(passes);
+  });
+
+  test.each([
+    '--source kinesis --design stored-offsets',
+    '--source event-hubs --design stored-offsets',
+    '--source kafka --design inbox-table',
+    '--source kafka --design stored-offsets --set consumer.framework=lambda',
+  ])('are not mentioned with %s', async (flags) => {
+    expect(await printOffsets(flags)).not.toContain('marker');
+  });
+
+  test('are left alone on KafkaJS, whose script names no call that it lacks', async () => {
+    const script = await printOffsets('--source kafkajs --design stored-offsets');
+    expect(script).toContain('do not advance the offset past a marker');
+    expect(script).toContain('pass the cluster id and a number');
+    expect(script).toContain('call consumer.pause before the first await');
+    expect(script).not.toMatch(passes);
+    expect(script).not.toMatch(/Admin\.|isolation\.level|Read the log id/);
+  });
+});
+
+test.each(['stored-offsets', 'inbox-table', 'claim'])(
+  'KafkaJS has a substitute for the high watermark with --design %s',
+  async (design) => {
+    const script = await print(`--source kafkajs --database postgres --throughput 500/s --design ${design}`);
+    expect(script).toMatch(/admin\.fetchTopicOffsets.*subtract the longest transaction timeout/);
+    expect(script).not.toContain('Admin.');
+  },
+);
+
+test('the queries of stored offsets say how to pass a marker, and name a section of the runbook', async () => {
+  const queries = (await writeFiles('--preset payments-ledger')).read('consumer.queries.sql').replaceAll('\n-- ', ' ');
+  expect(queries).toContain("compare the consumer's position minus 1");
+  const section = /"([^"]+)" in the dedup-planner manual\. After a reset/.exec(queries)?.[1];
+  expect(readFileSync('docs/runbook.md', 'utf8')).toContain(`\n## ${section}\n`);
+});
+
+// A partition is due one window after its end.
+test.each([
+  ['--window 7d', 'every day, counted from 00:00 UTC'],
+  ['--window 174h', 'every day, counted from 06:00 UTC'],
+  ['--window 6030min --partition-interval 1h', 'every 1 h, counted from 00:30 UTC'],
+])('with %s, the script says when a dump must not start', async (flags, words) => {
+  const script = await print(
+    `--source sqs --database postgres --throughput 1/s --design time-partitioned-inbox ${flags}`,
+  );
+  expect(script).toContain('A pg_dump that starts during a drop can fail');
+  expect(script).toContain(`A partition expires ${words}`);
+});
+
 test.each(['postgres', 'mysql --upgrade', 'redis', 'mongodb', 'dynamodb', 'steps'])(
   '--for %s names the page on adoption by its title',
   async (target) => {

@@ -233,4 +233,32 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([1]);
     expect(session.connection.warnings).toEqual([]);
   });
+
+  const [savedName, savedFile] =
+    server === postgres
+      ? ['partitioned-offsets', 'offsets-directory/consumer.schema.sql']
+      : ['saved-offsets', 'saved-offsets.mysql.sql'];
+
+  it.each([
+    ['released/7136128-DIALECT-offsets.sql', planPreset('payments-ledger')],
+    ...['26f382f', '58a444e', '35b5c4e'].map(
+      (release) => [`../released/${release}/sql/offsets.DIALECT.sql`, planPreset('payments-ledger')] as const,
+    ),
+    [
+      `../released/d42d6b7/sql/${savedFile}`,
+      plan(loadProfile({ file: `test/released/d42d6b7/profiles/${savedName}.yaml` })),
+    ],
+  ] as const)('keeps the log id of %s as it was passed, and then shows both ids', async (file, planned) => {
+    const { session } = await installScript(server, file, planned);
+    // The same id from librdkafka and in hex. MySQL cuts a long message.
+    const [stored, other] = ['gPQ64iSWR+u/eVj2/pe0hA', '80f43ae2-2496-47eb-bf79-58f6fe97b484'];
+    await session.execute('start', { offset: 41, log_id: stored });
+    await session.execute('file', { offset: 7, log_id: stored, reason: 'failed', message_key: 'old' });
+    await expect(session.resume({ log_id: other })).rejects.not.toThrow(stored);
+    await upgrade(server, session, planned);
+    await expect(session.resume({ log_id: other })).rejects.toThrow(`(${stored}, not ${other}): payments-0`);
+    expect(await session.resume({ log_id: stored })).toBe(41);
+    expect(await session.advance(42, 41, { log_id: stored })).toBe(true);
+    expect(await session.numbers('SELECT record_offset FROM dead_record')).toEqual([7]);
+  });
 });

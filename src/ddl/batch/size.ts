@@ -1,4 +1,4 @@
-import { designOf, type Plan, sharesTransaction } from '../../model/index.ts';
+import { designOf, fullBatchesId, type Plan, sharesTransaction } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 
 /** The messages per transaction in the plan, if there are several. */
@@ -11,8 +11,15 @@ export function readStatedBatch({ profile }: Plan): number | undefined {
 export const readBatchSize = (plan: Plan): number | undefined =>
   sharesTransaction(plan.profile, designOf(plan.selected)) ? readStatedBatch(plan) : undefined;
 
-export const describeBatchSize = (size: number): string =>
-  `Process up to ${size} messages in one transaction (inbox.messagesPerTransaction).`;
+/** How long a batch takes to fill, in the words of the plan. */
+export const describeFilling = ({ verdict }: Plan): readonly string[] =>
+  verdict.requirements.flatMap(({ id, text }) => (id === fullBatchesId ? text : []));
+
+export const describeBatchSize = (plan: Plan): string =>
+  [
+    `Process up to ${readStatedBatch(plan)} messages in one transaction (inbox.messagesPerTransaction).`,
+    ...describeFilling(plan),
+  ].join(' ');
 
 /** The code for one message already tells apart invalid keys, missing partitions and failing effects. */
 export const retrySinglyNote = 'After any error, roll back and retry the batch one message at a time.';

@@ -1,3 +1,4 @@
+import type { Plan } from '../../model/index.ts';
 import type { Dialect, KeyBatch } from '../dialect.ts';
 import type { KeyTable, PauseLimit } from '../schedule.ts';
 import type { DdlPart, WrittenStatement } from '../script.ts';
@@ -5,7 +6,6 @@ import { applyEffect, commit } from '../transactions.ts';
 import { describeBatchSize, onePartitionNote, retrySinglyNote } from './size.ts';
 
 export interface BatchDesign {
-  readonly size: number;
   readonly tables: readonly KeyTable[];
   readonly pause: PauseLimit;
   /** The update of the stored offset, if the design has one. */
@@ -35,12 +35,13 @@ export const batchEffectNote =
   'Replace this with your own writes for the new messages. Write your rows in a fixed order, or batches can deadlock.';
 
 /** The handler's transaction for several messages. It needs no table or routine of its own. */
-export function buildBatchTransaction(sql: Dialect, { size, tables, pause, advance }: BatchDesign): DdlPart {
+export function buildBatchTransaction(sql: Dialect, plan: Plan, { tables, pause, advance }: BatchDesign): DdlPart {
   const keys = tables.map((table) => listKeyStatements(sql, table));
   return {
     title: 'Batch transaction',
     notes: [
-      `${describeBatchSize(size)} ${retrySinglyNote} "Consumer transaction" has the statements for that.`,
+      describeBatchSize(plan),
+      `${retrySinglyNote} "Consumer transaction" has the statements for that.`,
       ...(advance ? [offsetNote] : []),
       ...(keys.length > 0 ? ['Keys are inserted in sorted order, so overlapping batches lock them in one order.'] : []),
     ],

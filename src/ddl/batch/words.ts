@@ -5,6 +5,7 @@ import { describeBatchSize, onePartitionNote, readBatchSize, retrySinglyNote } f
 /** What a batch writes in addition to its effects. */
 export interface BatchWrites {
   readonly size: number;
+  readonly sizeNote: string;
   readonly hasKeys: boolean;
   readonly hasOffsets: boolean;
 }
@@ -14,14 +15,19 @@ export function describeBatch(plan: Plan, describe: (writes: BatchWrites) => rea
   const size = readBatchSize(plan);
   if (size === undefined) return [];
   const roles = listSpecs(plan, 'consumer').map(({ role }) => role);
-  return describe({ size, hasKeys: roles.some((role) => role !== 'offsets'), hasOffsets: roles.includes('offsets') });
+  return describe({
+    size,
+    sizeNote: describeBatchSize(plan),
+    hasKeys: roles.some((role) => role !== 'offsets'),
+    hasOffsets: roles.includes('offsets'),
+  });
 }
 
 const when = (condition: boolean, ...notes: readonly string[]): readonly string[] => (condition ? notes : []);
 
 /** How to run a batch in any store. */
-export const listBatchSteps = ({ size, hasKeys, hasOffsets }: BatchWrites): readonly string[] => [
-  [describeBatchSize(size), ...when(hasOffsets, onePartitionNote)].join(' '),
+export const listBatchSteps = ({ sizeNote, hasKeys, hasOffsets }: BatchWrites): readonly string[] => [
+  [sizeNote, ...when(hasOffsets, onePartitionNote)].join(' '),
   ...when(hasKeys, 'Of several messages with one key, keep only the first.'),
   'Begin a transaction.',
   ...when(
@@ -43,10 +49,10 @@ const lastRecord = 'the last record, with the "previous" of the first';
 /** The items that DynamoDB accepts in one transaction. */
 const mostItems = 100;
 
-export function describeDynamodbBatch({ size, hasKeys, hasOffsets }: BatchWrites): readonly string[] {
+export function describeDynamodbBatch({ size, sizeNote, hasKeys, hasOffsets }: BatchWrites): readonly string[] {
   const most = Math.floor((mostItems - (hasOffsets ? 1 : 0)) / (hasKeys ? 2 : 1));
   return [
-    `${describeBatchSize(size)} One TransactWriteItems holds at most ${mostItems} items and 4 MB: ${most} messages with one effect item each.${size > most ? ' Split a batch that does not fit.' : ''}`,
+    `${sizeNote} One TransactWriteItems holds at most ${mostItems} items and 4 MB: ${most} messages with one effect item each.${size > most ? ' Split a batch that does not fit.' : ''}`,
     ...when(
       hasOffsets,
       `${partitionNote} The first item is that of advanceOffset for ${lastRecord}. If its condition fails, discard the fetched records and resume.`,
@@ -64,8 +70,8 @@ export function describeDynamodbBatch({ size, hasKeys, hasOffsets }: BatchWrites
   ];
 }
 
-export const describeMongodbBatch = ({ size, hasKeys, hasOffsets }: BatchWrites): readonly string[] => [
-  `${describeBatchSize(size)} For that, add a function to this module that calls transact once, and pass { session } as the options of each call in it.`,
+export const describeMongodbBatch = ({ sizeNote, hasKeys, hasOffsets }: BatchWrites): readonly string[] => [
+  `${sizeNote} For a batch, add a function to this module that calls transact once, and pass { session } as the options of each call in it.`,
   ...when(
     hasOffsets,
     `${partitionNote} First call moveOffset for ${lastRecord}. If it returns false, write nothing, discard the fetched records and resume.`,

@@ -206,7 +206,8 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
     {
       notes: [
         `GetItem. ${describeResume(log)}`,
-        'Also stop if there is no item, or if its log_id differs.',
+        'Also stop if there is no item. If its log_id differs, stop and report both ids.',
+        ...log.assignmentNotes,
         describeMissingOffset(log),
       ],
       code: `export function resumePartition(message) {
@@ -231,7 +232,11 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
 }`,
     },
     {
-      notes: [`TransactWriteItems. ${describeAdvance(keys)}`, `${describeReason(0)}: ${actions.fenced}.`],
+      notes: [
+        `TransactWriteItems. ${describeAdvance(keys)}`,
+        `${describeReason(0)}: ${actions.fenced}.`,
+        ...log.markerNotes,
+      ],
       code: `export function advanceOffset(message, effects = []) {
   return { TransactItems: [{ Update: moveOffset(message) }, ...effects] };
 }`,

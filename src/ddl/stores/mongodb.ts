@@ -180,14 +180,17 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
 }`,
     },
     {
-      notes: [`Returns applied_offset. ${describeResume(log)}`, describeMissingOffset(log)],
+      notes: [`Returns applied_offset. ${describeResume(log)}`, ...log.assignmentNotes, describeMissingOffset(log)],
       code: `export async function resumePartition(db, message) {
   const row = await ${collection}.findOne({ _id: readPartition(message) }, { readPreference: 'primary' });
   if (row === null) {
     throw new Error('${missingOffsetError[0]}' + readPartition(message) +
       '${missingOffsetError[1]}');
   }
-  if (row.log_id !== message.log_id) throw new Error('The stored offset belongs to another log.');
+  if (row.log_id !== message.log_id) {
+    throw new Error('The stored offset belongs to another log (' + row.log_id + ', not ' + message.log_id + '): ' +
+      readPartition(message));
+  }
   return ${type}(row.applied_offset);
 }`,
     },
@@ -204,7 +207,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
 }`,
     },
     {
-      notes: [describeAdvance(keys), ...listOutcomes('applied', 'fenced')],
+      notes: [describeAdvance(keys), ...listOutcomes('applied', 'fenced'), ...log.markerNotes],
       code: printTransaction('advanceOffset', [checkOffset], 'applyEffect = () => {}'),
     },
   ];

@@ -82,11 +82,12 @@ export function listClientSettings(
 ): readonly Condition[] {
   const { profile } = context;
   if (!hasKafkaClient(profile)) return [];
+  const setting = spellSetting(profile, 'practices.readers', 'read-committed') ?? 'isolation.level=read_committed';
   const isolation = practice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',
-    text: 'The consumer uses isolation.level=read_committed, so that it skips the records of aborted transactions.',
-    brief: 'isolation.level=read_committed',
-    setting: 'isolation.level=read_committed',
+    text: `The consumer uses ${setting}, so that it skips the records of aborted transactions.`,
+    brief: setting,
+    setting,
   });
   const hasTransactions = flag(profile, 'producer.transactional') === true;
   return [

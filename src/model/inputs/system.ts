@@ -205,6 +205,15 @@ export interface MessageIds {
   readonly misleading?: string;
 }
 
+/** For each call of Kafka's Java client that another client lacks, the sentences that say what it has instead. */
+export interface Substitutes {
+  readonly topicId?: string;
+  readonly highWatermark?: string;
+  readonly position?: string;
+  /** For the rebalance listener, and the error for an offset out of range. */
+  readonly assignment?: string;
+}
+
 /** The defaults that a record can mark as a guess. */
 export const guessedInputs = ['source.lease', 'source.retryDelays'] as const;
 
@@ -228,6 +237,7 @@ export interface NamedSystem {
   readonly commits?: Readonly<Partial<Record<CommitRule, ClientCommit>>>;
   /** The client has no heartbeat thread, so its session timeout spans the handler. */
   readonly heartbeatsBetweenMessages?: true;
+  readonly substitutes?: Substitutes;
   /** Of an effect that appends: how to write by key instead, as a sentence. */
   readonly upsert?: string;
   /** Of a store whose writer chooses the ids: how an insert uses the dedup key, as a sentence. */

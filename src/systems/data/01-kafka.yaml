@@ -715,6 +715,17 @@ systems:
         - { path: horizons.redelivery, value: 1 min, fact: redelivery-horizon }
         - { path: practices.readers, value: read-committed, fact: isolation-default }
     heartbeatsBetweenMessages: true
+    substitutes:
+      topicId: KafkaJS cannot read it, and has only the cluster id (admin.describeCluster).
+      highWatermark: KafkaJS has only admin.fetchTopicOffsets, which stops at an open transaction.
+      position: >-
+        KafkaJS has no position. Start with the stored offset plus 1, and then take lastOffset plus 1 from each
+        END_BATCH_PROCESS event, because no handler is called for a lone transaction marker. The event also follows a
+        batch that your handler left unfinished, so ignore it then.
+      assignment: >-
+        KafkaJS does not wait for a listener, and would fetch from the committed offset, which can skip records. In the
+        listener for GROUP_JOIN, call consumer.pause before the first await, and consumer.resume after the seek. KafkaJS
+        also continues after an offset out of range, so exit from a logCreator at the error "Offset out of range".
     limits:
       - { name: retries, value: 5, fact: retries }
       - { name: session timeout, value: 30 s, fact: session-timeout }
@@ -729,6 +740,7 @@ systems:
     traits: [kafka-protocol]
     settingNames:
       consumer.offsetReset: { name: fromBeginning, values: { earliest: true, latest: false } }
+      practices.readers: { name: readUncommitted, values: { read-committed: false, read-uncommitted: true } }
       practices.progress: { name: autoCommit, values: { after-effect: false, auto-commit: true } }
       consumer.sessionTimeout: { name: sessionTimeout, unit: ms, maximum: 1800 }
       producer.idempotent: { name: idempotent, values: { true: true, false: false } }

@@ -48,6 +48,7 @@ public class Client {
       case "position": return consumers.get(args.get(0)).position(partition);
       case "finish": try (var producer = unfinished.remove(topic)) { producer.commitTransaction(); } break;
       case "poll": return poll(consumers.get(args.get(0)), partition, unfinished.containsKey(topic));
+      case "pollOnce": return pollOnce(consumers.get(args.get(0)));
       case "commit": consumers.get(args.get(0)).commitSync(); break;
       case "close": consumers.remove(args.get(0)).close(); break;
       default: throw new IllegalArgumentException(command);
@@ -83,6 +84,15 @@ public class Client {
     var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     consumer.assign(List.of(partition));
     return consumer;
+  }
+
+  /** The next max.poll.records records. The client keeps the rest of its fetch in a buffer. */
+  static String pollOnce(Consumer<String, String> consumer) {
+    var records = new StringJoiner(" ");
+    while (records.length() == 0) {
+      for (var record : consumer.poll(Duration.ofMillis(50))) records.add(record.offset() + ":" + record.value());
+    }
+    return records.toString();
   }
 
   /** Everything up to the end of the partition or an open transaction, as "offset:key". */

@@ -22,18 +22,30 @@ class Consumer {
   #previous = -1;
   /** The call that gives the end offset for a progress report. The consumer's own is the obvious one. */
   endCall: string;
+  /** The call whose result minus 1 is stored after a batch. Without one, the stored offset stays at the last record. */
+  markerCall: string | undefined;
+  pollCall: 'poll' | 'pollOnce' = 'poll';
+  /** The form in which it passes the topic id. */
+  spellId = (id: string): string => id;
+  /** The messages whose effect fails. */
+  failing: readonly number[] = [];
+  /** The event time of a message, for a table with time partitions. */
+  eventTimeOf = (_message: number): string | null => null;
+  /** The messages that it rejected because their partition was dropped. */
+  readonly expired: string[] = [];
 
-  constructor(session: Session, partition: Partition, settings: readonly string[], group: string) {
+  constructor(session: Session, partition: Partition, settings: readonly string[], group: string, script: string) {
     this.#session = session;
     this.#partition = partition;
     this.#settings = settings;
     this.#group = group;
     this.endCall = /Use (Admin\.\w+)/.exec(session.readNotes('clock'))?.[1] ?? 'consumer.endOffsets';
+    this.markerCall = /compare the consumer's (position) minus 1/.exec(script.replaceAll('\n-- ', ' '))?.[1];
   }
 
   async #identify(): Promise<Row> {
     const { topic, number } = this.#partition;
-    const logId = await this.#partition.run('id');
+    const logId = this.spellId(await this.#partition.run('id'));
     return { consumer_group: this.#group, handler: this.#group, topic, partition_number: number, log_id: logId };
   }
 
@@ -62,7 +74,7 @@ class Consumer {
   }
 
   async poll(): Promise<readonly Delivery[]> {
-    const records = (await this.#partition.run('poll', this.#client)).matchAll(/(\d+):(\d+)/g);
+    const records = (await this.#partition.run(this.pollCall, this.#client)).matchAll(/(\d+):(\d+)/g);
     return Array.from(records, ([, offset, key = '']) => ({ offset: Number(offset), key }));
   }
 
@@ -74,6 +86,9 @@ class Consumer {
     const records = await this.poll();
     const row = await this.#identify();
     const last = records.at(-1)?.offset;
+    const states = new Map<string | null, unknown>();
+    for (const time of new Set(records.map(({ key }) => this.eventTimeOf(Number(key)))))
+      if (session.has('ensure')) states.set(time, await session.ensure(time));
     await session.begin();
     if (last !== undefined && session.has('advance') && !(await session.advance(last, this.#previous, row))) {
       await session.rollback();
@@ -81,12 +96,19 @@ class Consumer {
       return this.drain(action);
     }
     for (const { offset, key } of records) {
-      if (action === 'apply') await this.#apply(key);
-      if (action === 'dead-letter')
+      const isExpired = states.get(this.eventTimeOf(Number(key))) === 'expired';
+      const fails = isExpired || this.failing.includes(Number(key));
+      if (isExpired) this.expired.push(key);
+      if (action === 'apply' && !fails) await this.#apply(key);
+      if ((action === 'dead-letter' || fails) && session.has('file'))
         await session.execute('file', { ...row, offset, reason: 'failed', message_key: key, payload: key });
     }
     await session.commit();
     this.#previous = last ?? this.#previous;
+    if (this.markerCall !== undefined) {
+      const marker = Number(await this.#partition.run(this.markerCall, this.#client)) - 1;
+      if (marker > this.#previous && (await session.advance(marker, this.#previous, row))) this.#previous = marker;
+    }
     if (end !== undefined && Number(await this.#partition.run('position', this.#client)) >= end)
       await session.execute('progress', { ...row, ...clock, offset: this.#previous });
     if (!session.has('advance')) await this.#partition.run('commit', this.#client);
@@ -117,7 +139,8 @@ class Consumer {
 
   async #apply(key: string): Promise<void> {
     const session = this.#session;
-    const isNew = !session.has('remember') || (await session.remember(null, key, this.#group)) === 'new';
+    const isNew =
+      !session.has('remember') || (await session.remember(this.eventTimeOf(Number(key)), key, this.#group)) === 'new';
     if (isNew) await session.effect(1, Number(key));
   }
 }
@@ -126,16 +149,18 @@ class Consumer {
 export async function deploy(server: Server, plan: Plan) {
   const session = await (await install(server, plan)).session();
   await session.run(`INSERT INTO account VALUES ${Array.from({ length: 399 }, (_, id) => `(${id + 2}, 0)`).join()}`);
-  const required = renderDdl(plan, server.dialect).matchAll(/Required: The consumer uses ([\w.]+)=(?:\w+ or )?(\w+)/g);
+  const script = renderDdl(plan, server.dialect);
+  const required = script.matchAll(/Required: The consumer uses ([\w.]+)=(?:\w+ or )?(\w+)/g);
   const printed = Array.from(required, ([, name, value]) => `${name}=${value}`);
   const topic = await createTopic();
   const addConsumer = (partition: Partition, group = 'ledger', settings = printed) =>
-    new Consumer(session, partition, settings, group);
+    new Consumer(session, partition, settings, group, script);
   const count = async (from: string) => Number((await session.numbers(`SELECT count(*) FROM ${from}`))[0]);
   const tables = ['account', 'inbox', ...(session.has('advance') ? ['consumer_position'] : [])];
   return {
     session,
     topic,
+    settings: printed,
     consumer: addConsumer(topic),
     addConsumer,
     count,

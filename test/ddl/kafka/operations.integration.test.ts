@@ -146,6 +146,64 @@ describe.each(servers)('Kafka and $name', (server) => {
     });
   });
 
+  describe.each([
+    ['a dedup table', ledger],
+    ['no dedup table', withoutKeys],
+  ])('a quiet partition with %s', (_, plan) => {
+    const listOffsets = 'SELECT applied_offset FROM consumer_position';
+
+    /** Records 0 to 9 and their marker are deleted, as by retention. */
+    async function expireMarker(isPassed: boolean) {
+      const deployment = await deploy(server, plan);
+      if (!isPassed) deployment.consumer.markerCall = undefined;
+      await deployment.topic.send(1, 10, { mode: 'commit' });
+      await deployment.consumer.run();
+      await deployment.topic.run('truncate', 11);
+      return deployment;
+    }
+
+    it('resumes after its marker has expired, but not after a record has', async () => {
+      const { topic, consumer, tally } = await expireMarker(true);
+      await consumer.run();
+      await topic.send(11, 20, { mode: 'commit' });
+      await consumer.drain();
+      expect(await tally()).toEqual(once(20));
+      await topic.send(21, 21);
+      await topic.run('truncate', 23);
+      await expect(consumer.run()).rejects.toThrow('Offset 22 is out of range (23 to 23)');
+    });
+
+    it('control: stops if the stored offset stays at the last record, until the reset of the runbook', async () => {
+      const { topic, consumer, tally } = await expireMarker(false);
+      await expect(consumer.run()).rejects.toThrow('Offset 10 is out of range (11 to 11)');
+      await consumer.execute('reset', { offset: 10 });
+      await topic.send(11, 20);
+      await consumer.run();
+      expect(await tally()).toEqual(once(20));
+    });
+
+    it.each([
+      ['the position loses nothing', undefined, 20, 25],
+      ['control: the end offset loses records', 'Admin.listOffsets', 25, 3],
+    ])('with buffered records and an open transaction, %s', async (_name, call, stored, applied) => {
+      const { topic, addConsumer, settings, session, tally } = await deploy(server, plan);
+      const consumer = addConsumer(topic, 'ledger', [...settings, 'max.poll.records=3']);
+      if (call !== undefined) consumer.markerCall = call;
+      await topic.send(1, 20, { mode: 'commit' });
+      await topic.send(21, 25, { mode: 'open' });
+      consumer.pollCall = 'pollOnce';
+      await consumer.run();
+      expect(await tally()).toEqual(once(3));
+      // A restart loses the buffer.
+      consumer.pollCall = 'poll';
+      await consumer.run();
+      expect(await session.numbers(listOffsets)).toEqual([stored]);
+      await topic.run('finish');
+      await consumer.run();
+      expect(await tally()).toEqual(once(applied));
+    });
+  });
+
   it.each([
     ['stored offsets recover by themselves', ledger, 150],
     ['an inbox needs the group to be rewound', inbox, 100],

@@ -140,6 +140,9 @@ describe.each(moduleStores)('$name', ({ id, install }) => {
     await expect(deliver(second, first)).rejects.toThrow('offset must follow previous');
     await run('addPartition', { ...partition, offset: start });
     expect(await run('resumePartition', partition)).toBe(second);
+    expect(await run('resumePartition', { ...partition, log_id: 'log-2' }).catch(String)).toContain(
+      id === 'dynamodb' ? second : 'another log (log-1, not log-2)',
+    );
     expect(await run('advanceOffset', { ...partition, previous: second, offset: third }, { effect })).toBe('applied');
     expect(await readBalance()).toBe(2);
   });

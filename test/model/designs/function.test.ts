@@ -119,8 +119,12 @@ describe('the offsets that 0.6.0 recommended to a function', () => {
     'utf8',
   );
   const service = `ddl --source kinesis ${load} --set consumer.framework=lambda`;
-  /** The set-up, and the statements of the application, which are indented comments. */
-  const listStatements = (script: string) => script.split('\n').filter((line) => !/^-- (?! {2}\S)/.test(line));
+  /** The set-up, and the statements of the application, which are indented comments. One error was reworded. */
+  const listStatements = (script: string) =>
+    script
+      .replace(/(?<=belongs to another log ).*/, '')
+      .split('\n')
+      .filter((line) => !/^-- (?! {2}\S)/.test(line));
 
   test('are not replaced, and the advice prints the same statements', async () => {
     const cwd = folderWith({ 'dedup.sql': released });

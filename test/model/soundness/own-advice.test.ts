@@ -26,6 +26,7 @@ const settings: Readonly<Record<string, readonly Values[]>> = {
   'enable.idempotence=true on the producer': [{ 'producer.idempotent': true }],
   'appendonly yes (or a replica, if hosted)': [{ 'inbox.appendOnly': true }],
   'isolation.level=read_committed': [{ 'practices.readers': 'read-committed' }],
+  'readUncommitted=false': [{ 'practices.readers': 'read-committed' }],
   'maxmemory-policy noeviction': [{ 'inbox.eviction': 'noeviction' }],
 };
 

@@ -1,0 +1,72 @@
+import { describe, expect, test } from 'vitest';
+import { runInMemory } from '../../cli/program.ts';
+
+const kafka = '--source kafka --database postgres --throughput 2000/s --partitions 24';
+const sqs = '--source sqs --database postgres --throughput 200/s --window 14d';
+const dropping = `${kafka} --set inbox.shortWindow.retention=drop-partitions`;
+const inbox = `${sqs} --design time-partitioned-inbox`;
+
+async function print(command: string): Promise<string> {
+  const { code, stdout, stderr } = await runInMemory(command.split(' '));
+  if (code !== 0) throw new Error(stderr || stdout);
+  return stdout.replaceAll(/\n(?:--|\/\/)?\s*/g, ' ');
+}
+
+describe('a late first delivery', () => {
+  test.each([
+    [dropping, 'Every resend has the same event time, and each event is published within 6 h of that time.'],
+    [inbox, 'Every resend has the same event time, and each event is published within 14 d of that time.'],
+    [`${inbox} --set producer.stableEventTime=true`, 'Each event is published within 14 d of its event time'],
+    [
+      '--source stripe --database postgres --throughput 5/s --window 30d --design time-partitioned-inbox',
+      'arrives within 30 d',
+    ],
+  ])('is a condition in the summary of %s, which keeps its tick', async (flags, words) => {
+    const summary = await print(`plan ${flags}`);
+    expect(summary.split(words)).toHaveLength(2);
+    expect(summary).toContain('✓');
+  });
+
+  test('is limited by the shorter window of two tables', async () => {
+    const flags = `--source kinesis --database postgres --throughput 500/s --partitions 4 --design stored-offsets --resend-delay 1h --set producer.upstreamShare=10% --set horizons.producerRetry=2min --set inbox.shortWindow.retention=drop-partitions`;
+    const windows = [...(await print(`ddl ${flags}`)).matchAll(/Dedup window: (.+?) at /g)].map(([, window]) => window);
+    expect(windows).toHaveLength(2);
+    expect(await print(`plan ${flags}`)).toContain(`each event is published within ${windows[1]} of`);
+  });
+
+  test('a dedup table with partitions is not said to do without event times', async () => {
+    const gain = 'does not rely on event times';
+    expect(await print(`plan ${kafka} --full`)).toContain(gain);
+    const report = await print(`plan ${dropping} --full`);
+    expect(report).not.toContain(gain);
+    expect(report).toMatch(/all +6 h\*/);
+  });
+
+  test.each([kafka, `${sqs} --design inbox-table`])('is no condition of %s, nor is a dump', async (flags) => {
+    expect(await print(`plan ${flags} --full`)).not.toMatch(/is published within|database dump/);
+  });
+});
+
+test.each([dropping, inbox])('a dump during a drop is only in the full report of %s', async (flags) => {
+  expect(await print(`plan ${flags} --full`)).toContain('You do not start a database dump while a partition');
+  expect(await print(`plan ${flags}`)).not.toContain('dump');
+});
+
+describe('the time to fill a batch of 50', () => {
+  test.each([
+    // 50 / (2,000 / 24)
+    [kafka, '600 ms to arrive at 83.3 msg/s per partition'],
+    [`${kafka} --design stored-offsets --database mongodb`, '600 ms to arrive at 83.3 msg/s per partition'],
+    // 50 / 200, and 50 / (200 / 8)
+    [sqs, '250 ms to arrive at 200 msg/s per consumer, with one instance'],
+    [`${sqs} --instances 4 --set consumer.concurrency=2`, '2 s to arrive at 25 msg/s per consumer.'],
+    [`${sqs} --effect insert`, '250 ms to arrive at 200 msg/s per consumer'],
+  ])('with %s is %s', async (flags, time) => {
+    const batched = `${flags} --set inbox.messagesPerTransaction=50`;
+    const words = `50 messages in every transaction, which take ${time}`;
+    for (const command of [`plan ${batched} --full`, `ddl ${batched}`, `ddl ${batched} --for steps`])
+      expect(await print(command)).toContain(words);
+    expect(await print(`plan ${batched}`)).not.toContain('in every transaction');
+    expect(await print(`plan ${flags} --full`)).not.toContain('in every transaction');
+  });
+});
