@@ -3,7 +3,7 @@ import type { TopicConsumer } from './kafka.ts';
 import type { Ledger } from './ledger.ts';
 
 interface PartitionState {
-  /** The offset of the last record delivered. Offsets have gaps, so it cannot be derived from the next record's. */
+  /** The offset of the last record or marker passed. Offsets have gaps, so it cannot be derived from the next record's. */
   previous: bigint;
   /** A progress report that waits until the consumer's position reaches `end`. */
   report?: { readonly time: Date; readonly end: bigint } | undefined;
@@ -66,7 +66,13 @@ async function pollWhileOwner(
     if (records.length > 0 && isOwner()) await kafka.commit(positions);
     for (const [partition, state] of partitions) {
       // Compare the position, not the last record's offset: a partition can end in a marker or in aborted records.
-      if (state.report === undefined || find(positions, partition) < state.report.end) continue;
+      const position = find(positions, partition);
+      if (state.report === undefined || position < state.report.end) continue;
+      // Every record below the position is committed by now. During a rebalance, the client can move the position.
+      if (position - 1n > state.previous && isOwner()) {
+        if (!(await ledger.passMarkers({ partition, logId }, state.previous, position - 1n))) return;
+        state.previous = position - 1n;
+      }
       if (!(await ledger.reportProgress({ partition, logId }, state.previous, state.report.time))) return;
       state.report = undefined;
     }

@@ -66,6 +66,14 @@ export class Ledger {
     return true;
   }
 
+  /**
+   * Advances the offset over transaction markers and aborted records. Otherwise it would be out of range once retention
+   * has deleted them. Returns false if the stored offset is not `previous`.
+   */
+  async passMarkers(at: LogPartition, previous: bigint, offset: bigint): Promise<boolean> {
+    return (await this.#run('advance_offset', { ...this.#identify(at), offset, previous })).rowCount === 1;
+  }
+
   async readClock(): Promise<Date> {
     const time = (await this.#run('read_clock')).rows[0]?.['consumed_until'];
     if (!(time instanceof Date)) throw new Error('read_clock returned no time');

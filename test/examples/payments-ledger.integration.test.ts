@@ -56,10 +56,10 @@ test('skips aborted records, and expires keys when a partition ends in a marker 
   const committed = [...listNumbers(1, 10), ...listNumbers(21, 30)];
   await expectAppliedOnce(example, committed);
   // Each transaction takes 11 offsets with its marker.
-  expect(await read(listOffsets)).toEqual([31, -1]);
+  expect(await read(listOffsets)).toEqual([32, 10]);
   expect([await topic.readEnd(0), await topic.readEnd(1)]).toEqual([33, 11]);
 
-  // The next instance resumes at a marker, and finds nothing to apply.
+  // The next instance resumes at aborted records, and finds nothing to apply.
   first.child.kill('SIGTERM');
   await first.expectExit(0);
   await transact(0, 41, 'abort');
@@ -68,6 +68,60 @@ test('skips aborted records, and expires keys when a partition ends in a marker 
   example.start();
   await expect.poll(() => read(countKeys), patience).toEqual([0]);
   await expectAppliedOnce(example, committed);
+});
+
+test('resumes a quiet partition whose marker has expired', async () => {
+  const example = await deploy(1);
+  const { topic, database } = example;
+  await topic.begin(0, listPayments(1, 10));
+  await topic.end('commit');
+  await expect.poll(() => topic.readEnd(0), patience).toBe(11);
+  const first = example.start();
+  await waitForProgress(example, 0);
+  first.child.kill('SIGTERM');
+  await first.expectExit(0);
+  await topic.truncate(11);
+  await topic.send(0, listPayments(11, 20));
+  const second = example.start();
+  await waitForProgress(example, 0);
+  await expectAppliedOnce(example, listNumbers(1, 20));
+
+  // The control: an offset that stayed at the last record of the transaction.
+  second.child.kill('SIGTERM');
+  await second.expectExit(0);
+  await database.query('UPDATE consumer_position SET applied_offset = 9');
+  await expectRefusal(example, [], 'Offset 10 is out of range (11 to 21)');
+});
+
+test('passes no record that is buffered or in an open transaction', async () => {
+  const example = await deploy(2);
+  const { topic, read } = example;
+  const killed = example.start();
+  await waitForProgress(example, 0, 1);
+  // The client fetches the transaction while the handler waits. A report that is already due then ends after that poll.
+  const block = await blockPayment(example, 1);
+  const next = await blockPayment(example, 5);
+  await topic.send(1, listPayments(1, 1));
+  await block.reach();
+  await topic.begin(0, listPayments(2, 10));
+  await topic.end('commit');
+  await topic.begin(0, listPayments(11, 20));
+  await block.release();
+  await expect.poll(() => read('SELECT count(*) FROM account'), patience).toEqual([4]);
+  await next.reach();
+  killed.child.kill('SIGKILL');
+  await expect.poll(() => killed.child.signalCode, patience).toBe('SIGKILL');
+  await next.release();
+  expect(await read(listOffsets)).toEqual([2, 0]);
+
+  example.start();
+  await expect.poll(() => read('SELECT count(*) FROM account'), patience).toEqual([10]);
+  await waitForProgress(example, 1);
+  // The open transaction starts at offset 10.
+  expect((await read(listOffsets))[0]).toBeLessThan(10);
+  await topic.end('commit');
+  await expect.poll(() => read(listOffsets), patience).toEqual([20, 0]);
+  await expectAppliedOnce(example, listNumbers(1, 20));
 });
 
 test('retains keys while their resends wait behind an open transaction', async () => {

@@ -272,6 +272,58 @@ test('stored offsets seek when the offset moves, ignore the rest of the poll, an
   await expectAppliedOnce(example, listNumbers(1, 200));
 });
 
+test('stored offsets pass a marker, but no record that is buffered or in an open transaction', async () => {
+  const example = await deploy(await build('stored-offsets'));
+  const { topic, database, read } = example;
+  const readOffset = () => read('SELECT applied_offset FROM dedup.consumer_position WHERE partition_number = 0');
+  const stop = async ({ child }: Instance): Promise<void> => {
+    child.kill('SIGKILL');
+    await expect.poll(() => child.signalCode, patience).toBe('SIGKILL');
+  };
+  const first = example.start();
+  await waitForOwners(example, 1);
+  // One fetch fills two polls of 500. The consumer is held in the second, so reports were due while it was buffered.
+  const blocker = await example.connect();
+  await blocker.runScript('BEGIN; INSERT INTO account VALUES (501, 0)');
+  await topic.begin(0, listPayments(1, 600));
+  await topic.end('commit');
+  await topic.begin(0, listPayments(601, 610));
+  await expect.poll(() => read(listBlocked('transactionid')), patience).toHaveLength(1);
+  await stop(first);
+  await blocker.runScript('ROLLBACK');
+  expect(await readOffset()).toEqual(['499']);
+
+  const second = example.start();
+  await expect.poll(() => read('SELECT count(*) FROM account'), patience).toEqual(['600']);
+  // An idle partition shows that a round of reports has ended.
+  const [now] = await read('SELECT now()::text');
+  const reported = `SELECT count(*) FROM dedup.consumer_position WHERE consumed_until > '${now}'`;
+  await expect.poll(() => read(reported), patience).toEqual(['3']);
+  // The open transaction starts at offset 601.
+  expect(Number(await readOffset())).toBeLessThan(601);
+  await topic.end('commit');
+  await expect.poll(readOffset, patience).toEqual(['611']);
+  await topic.send(0, listPayments(611, 611));
+  await topic.begin(0, listPayments(9999, 9999));
+  await topic.end('abort');
+  await expect.poll(readOffset, patience).toEqual(['614']);
+  expect(second.readLog()).not.toContain('Fenced');
+  await stop(second);
+
+  await topic.truncate(615);
+  await topic.send(0, listPayments(612, 620));
+  const third = example.start();
+  await expect.poll(readOffset, patience).toEqual(['623']);
+  await expectAppliedOnce(example, listNumbers(1, 620));
+  await stop(third);
+
+  // The control: an offset that stayed at the last record before the aborted transaction.
+  await database.query('UPDATE dedup.consumer_position SET applied_offset = 612 WHERE partition_number = 0');
+  const control = example.start();
+  await expect.poll(() => control.child.exitCode, patience).toBe(1);
+  expect(control.readLog()).toContain('Offset 613 is out of range (615 to 624)');
+});
+
 test('changes from the inbox to stored offsets only with --adopt, and applies no payment again', async () => {
   const inbox = await build('inbox-table');
   const offsets = await changeDesign(inbox);

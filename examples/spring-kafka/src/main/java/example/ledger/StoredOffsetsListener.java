@@ -137,10 +137,12 @@ class StoredOffsetsListener
     try {
       for (var partition : consumer.assignment()) {
         var report = reports.get(partition);
-        if (report != null && consumer.position(partition) >= report.end()) {
+        // A paused container can hold back the rest of a poll, which the position has already passed.
+        if (report != null && !consumer.paused().contains(partition) && consumer.position(partition) >= report.end()) {
           reports.remove(partition);
-          if (queries.execRows("report_progress", report.time(), source.group, source.topic, partition.partition(),
-              report.logId(), cursors.get().get(partition.partition()).offset()) == 0) {
+          if (!passMarkers(partition.partition(), report.logId(), consumer.position(partition))
+              || queries.execRows("report_progress", report.time(), source.group, source.topic, partition.partition(),
+                  report.logId(), cursors.get().get(partition.partition()).offset()) == 0) {
             // An idle partition has no next record that would be fenced.
             resume(consumer, partition);
           }
@@ -149,6 +151,23 @@ class StoredOffsetsListener
     } catch (DataAccessException e) {
       log.warn("Progress report failed. Keys are retained until one succeeds: {}", e.getMessage());
     }
+  }
+
+  /**
+   * Advances the offset over transaction markers and aborted records. Otherwise it would be out of range once retention
+   * has deleted them. Returns false if the update is fenced.
+   */
+  private boolean passMarkers(int partition, String logId, long position) {
+    long previous = cursors.get().get(partition).offset();
+    long last = position - 1;
+    if (last <= previous) {
+      return true;
+    }
+    if (queries.execRows("advance_offset", last, source.group, source.topic, partition, logId, previous) == 0) {
+      return false;
+    }
+    cursors.get().put(partition, new Cursor(last, last, logId, position));
+    return true;
   }
 
   @Override
