@@ -34,7 +34,7 @@ export const slow: readonly string[] = [
   'model/soundness/*',
   'model/stores/{dimensions,innodb-load,outbox,postgres-load,second-derivation,store-properties}',
   'model/tables/{peak-size,retention-limits,row-size,stated-retention,uncleaned}',
-  'model/verdict/stated-service',
+  'model/verdict/{operating-conditions,stated-service}',
   'page/{controls,offer,profile-files}',
   'profile/{any-text,hostile-text,precedence,presets,system-names}',
   'project/{build-steps,dependencies.built,engines}',
@@ -70,7 +70,8 @@ export const independent: readonly string[] = [
   'ddl/{health,tools}/*',
   'ddl/kafka/operations',
   'docs/adoption/*',
-  'systems/clickhouse',
+  'docs/runbook',
+  'systems/{clickhouse,kafkajs}',
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',
   'tools/settings/table/replay',
@@ -82,11 +83,11 @@ export const installing: readonly string[] = [toIntegration('project/{action,ins
 
 /** Integration files that `.ci/run` leaves to `.ci/run --full`. The code that `ddl` prints is never among them. */
 export const fullRunOnly: readonly string[] = [
-  'docs/adoption/procedures',
+  'docs/{adoption/procedures,runbook}',
   'examples/{payments-ledger,spring-kafka}',
   'project/release',
   'page/{diagrams,replan}',
-  'systems/{clickhouse,kafka-streams}',
+  'systems/{clickhouse,kafka-streams,kafkajs}',
   'tools/connections/replication',
   'tools/drill/{claims,clients,command,isolation,lease}',
   'tools/drill/{deadlines,kafka}/*',
