@@ -8,7 +8,7 @@ import { describeLog, type Log } from './log.ts';
 import { buildStoredOffsets } from './offsets.ts';
 import { buildOutbox } from './outbox.ts';
 import { callResults } from './repeatable-writes.ts';
-import { type KeyTable, type PauseLimit, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
+import { type KeyTable, type PauseLimit, scheduleKeys, scheduleDedupTable, type SqlTable } from './schedule.ts';
 import type { DdlPart, DdlScript } from './script.ts';
 import { buildSources } from './sources.ts';
 import { buildInboxTransaction } from './transactions.ts';
@@ -39,9 +39,9 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
     schedule: (plan, table) => [scheduleKeys(plan, table)],
     build: buildKeys,
   },
-  'short-window': {
+  'dedup-table': {
     statements: { 'insert-key': 'remember' },
-    schedule: scheduleShortWindow,
+    schedule: scheduleDedupTable,
     build: buildKeys,
   },
   offsets: {

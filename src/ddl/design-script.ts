@@ -1,5 +1,5 @@
 import { InputError } from '../errors/input-error.ts';
-import { cleanupOf, designOf, hasShortWindow, type Plan, publishesOnly } from '../model/index.ts';
+import { cleanupOf, designOf, hasDedupTable, type Plan, publishesOnly } from '../model/index.ts';
 import { describeAdoption } from './adoption.ts';
 import { builders, checkSteps, type ScriptContext } from './builders.ts';
 import { describeDesign, describeSetup, keysOwnRow, listRequirements, listSpecs, printTitle } from './design.ts';
@@ -64,7 +64,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     notes.push(
       `This design keeps no dedup state in a SQL database: ${parts.length === 0 ? 'there is no SQL to run' : 'only the outbox follows'}.`,
     );
-    if (hasShortWindow(design))
+    if (hasDedupTable(design))
       notes.push("Keep the dedup keys in a state store that commits with the broker's transaction.");
   }
   if (parts.length > 0) {

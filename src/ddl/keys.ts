@@ -1,6 +1,6 @@
 import type { Plan } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
-import { type KeyTable, scheduleKeys, scheduleShortWindow, type SqlTable } from './schedule.ts';
+import { type KeyTable, scheduleKeys, scheduleDedupTable, type SqlTable } from './schedule.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 
 /** Keys outside a SQL database. One table holds them all, because each key has its own expiry. */
@@ -11,7 +11,7 @@ export interface Keys extends KeyTable {
 
 export function readKeys(plan: Plan, table: SqlTable): Keys {
   const [keys = scheduleKeys(plan, table), other] =
-    table.spec.role === 'short-window' ? scheduleShortWindow(plan, table) : [];
+    table.spec.role === 'dedup-table' ? scheduleDedupTable(plan, table) : [];
   return { ...keys, otherSeconds: other?.windowSeconds };
 }
 

@@ -72,7 +72,7 @@ const asAbove = (statement: WrittenStatement): WrittenStatement => ({
   notes: ['Use it and check its result as in "Consumer transaction".'],
 });
 
-function insertShortWindowKey(sql: Dialect, inbox: KeyTable): WrittenStatement {
+function insertDedupTableKey(sql: Dialect, inbox: KeyTable): WrittenStatement {
   const insert = insertKey(sql, inbox, 'Skip your writes and COMMIT.');
   if (inbox.resendableOnly === true) {
     return {
@@ -104,7 +104,7 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
     application: sql.bind([
       ...sql.begin(pause.seconds),
       advance(sql, log),
-      ...tables.map((table) => insertShortWindowKey(sql, table)),
+      ...tables.map((table) => insertDedupTableKey(sql, table)),
       applyEffect(sql),
       commit,
     ]),
@@ -213,7 +213,7 @@ function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlP
         sql: `DELETE FROM ${sql.qualify('dead_record')}\n${wherePartition(log)}\n  AND log_id = :log_id AND record_offset = :record_offset`,
         notes: ['0 rows: it has already been redriven. ROLLBACK.'],
       },
-      ...tables.map((table) => asAbove(insertShortWindowKey(sql, table))),
+      ...tables.map((table) => asAbove(insertDedupTableKey(sql, table))),
       ...[applyEffect(sql), commit].map(withoutNotes),
     ]),
   };

@@ -84,7 +84,7 @@ export function scheduleKeys(plan: Plan, table: SqlTable): KeyTable {
 }
 
 /** Keys that upstream cannot resend may expire sooner. They then get a second table of the same layout. */
-export function scheduleShortWindow(plan: Plan, table: SqlTable): readonly KeyTable[] {
+export function scheduleDedupTable(plan: Plan, table: SqlTable): readonly KeyTable[] {
   const { profile, figures, shortWindow } = plan;
   const figure = (id: FigureId): number | undefined => figures.get(id)?.value;
   const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
@@ -104,7 +104,7 @@ export function scheduleShortWindow(plan: Plan, table: SqlTable): readonly KeyTa
 function schedule(plan: Plan, table: SqlTable, window: number, insertsPerSecond: number): KeyTable {
   const { spec, context, layout } = table;
   const windowSeconds = Math.ceil(window);
-  const followsOffsets = spec.role === 'short-window';
+  const followsOffsets = spec.role === 'dedup-table';
   // Such a key may outlive its window by a tenth. It waits for a progress report and then for a cleanup run.
   const slack = windowSeconds / 10;
   const partition = layout.primaryKey.find(({ use }) => use === 'partition');

@@ -2,7 +2,7 @@ import {
   commitsWithEffect,
   describeUpsert,
   designOf,
-  hasShortWindow,
+  hasDedupTable,
   type Plan,
   type Step,
   storeOf,
@@ -37,7 +37,7 @@ const acknowledge = 'Acknowledge the message.';
 function listStatelessSteps({ selected, figures, profile }: Plan): readonly string[] {
   const design = designOf(selected);
   const steps = design.handlerSteps ?? ['Apply the effect.', acknowledge];
-  if (!hasShortWindow(design)) return steps;
+  if (!hasDedupTable(design)) return steps;
   const window = figures.get('narrowCheck.window')?.value;
   const retention = window === undefined ? 'as long as upstream can resend' : printQuantity(window, 's');
   const check = `Skip the record if its dedup key is in a state store that commits with the transaction. Otherwise add the key, and retain it for ${retention}. ${describeKeyChoice(profile)}`;
@@ -110,7 +110,7 @@ export const separateNote =
 
 const cleanupWords: Readonly<Record<TableRole, (plan: Plan, table: SqlTable) => readonly string[]>> = {
   keys: describeKeyCleanup,
-  'short-window': describeKeyCleanup,
+  'dedup-table': describeKeyCleanup,
   claims: describeKeyCleanup,
   'call-results': describeKeyCleanup,
   offsets: (_plan, table) => ['Rows never expire.', describeLog(table).notes.identity],

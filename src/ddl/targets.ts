@@ -33,7 +33,7 @@ const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
   keys: ['redis', 'mongodb', 'dynamodb'],
   claims: ['redis', 'mongodb', 'dynamodb'],
   offsets: ['mongodb', 'dynamodb'],
-  'short-window': ['mongodb', 'dynamodb'],
+  'dedup-table': ['mongodb', 'dynamodb'],
   'call-results': [],
   outbox: [],
 };

@@ -9,7 +9,7 @@ export const copyAdvice = 'See "Upgrade by copying" in the dedup-planner manual.
 
 /** The input that states the window of a table. */
 export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
-  spec.role === 'short-window' ? 'inbox.shortWindow.length' : 'inbox.window';
+  spec.role === 'dedup-table' ? 'inbox.shortWindow.length' : 'inbox.window';
 
 /** Any other window is calculated, and an earlier release may have calculated another from the same arguments. */
 export const statesWindow = (table: SqlTable): boolean => isExplicit(table.context.profile, nameWindowInput(table));
@@ -98,7 +98,7 @@ export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): rea
   const [first] = tables;
   if (first === undefined) return [];
   // One stated window would merge the two dedup tables, which is another layout.
-  const hasInput = tables.filter(({ spec }) => spec.role === 'short-window').length < 2;
+  const hasInput = tables.filter(({ spec }) => spec.role === 'dedup-table').length < 2;
   const input = nameWindowInput(first);
   const upgrade = sql.runOnce({
     name: 'check_dedup_window',

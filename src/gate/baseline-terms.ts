@@ -2,7 +2,7 @@ import {
   assessDesignIn,
   designOf,
   evaluateProfile,
-  hasShortWindow,
+  hasDedupTable,
   inputDelays,
   listDelayInputs,
   pinWindows,
@@ -61,7 +61,7 @@ export function holdParts(base: Protection, head: Protection): Protection | unde
   const isRebuilt = inputChanges(base.profile, head.profile).some(
     ({ path, isEdit }) => isEdit && partInputs.some((each) => each === path),
   );
-  const statesTable = hasShortWindow(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
+  const statesTable = hasDedupTable(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
   return isRebuilt || statesTable ? undefined : assessDesignIn(head.profile, base.key);
 }
 

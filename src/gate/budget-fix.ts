@@ -4,7 +4,7 @@ import {
   type BudgetVerdict,
   designOf,
   type FigureReader,
-  hasShortWindow,
+  hasDedupTable,
   plan,
   type Plan,
   restate,
@@ -36,7 +36,7 @@ const levers: readonly Lever[] = [
   { path: 'outbox.rowRetention', applies: ({ figures }) => figures.has('outbox.bytes') },
   {
     path: 'inbox.shortWindow.length',
-    applies: ({ assessment }) => hasShortWindow(designOf(assessment)),
+    applies: ({ assessment }) => hasDedupTable(designOf(assessment)),
     price: 'A later resend is then applied twice',
   },
   {

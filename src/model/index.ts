@@ -50,7 +50,7 @@ export {
   sharesTransaction,
   usesWindow,
 } from './designs/design.ts';
-export { allDesigns, allTables, designOf, hasShortWindow } from './designs/index.ts';
+export { allDesigns, allTables, designOf, hasDedupTable } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
 export { objectToOffsets, readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
@@ -175,7 +175,7 @@ export { declareThroughput } from './tables/overhead.ts';
 export { uniqueColumns } from './tables/retention-limits.ts';
 export { rowSizeBasis } from './tables/row-size-basis.ts';
 export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
-export { shortWindowTable, usualShortHours } from './tables/short-window.ts';
+export { dedupTable, usualShortHours } from './tables/dedup-table.ts';
 export { comparisonFigures, statedSizeFigures, tableFigures } from './tables/table-figures.ts';
 export {
   cleanupOf,

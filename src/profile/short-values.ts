@@ -14,7 +14,7 @@ import { familyOf, firstOf } from './reconcile.ts';
 /** What `window: forever` sets. */
 export const keptForever: Assignment = { path: 'practices.expiry', text: 'none' };
 
-export const shortWindow = 'inbox.shortWindow.length';
+export const dedupTableWindowPath = 'inbox.shortWindow.length';
 
 /** The input and the value that a key and its text stand for, as far as no other input decides that. */
 export function resolveAssignment({ path: key, text }: Assignment): Assignment {
@@ -36,14 +36,15 @@ export const sharesWindow = (design: unknown): boolean =>
   familyOf(design) === 'stored-position' || design === 'broker-transactions';
 
 /** Only the short name wins from any layer, because released commands override the path in a file with `--window`. */
-export const outranksWindow = (statement: Statement | undefined): boolean => statement?.short?.path === shortWindow;
+export const outranksWindow = (statement: Statement | undefined): boolean =>
+  statement?.short?.path === dedupTableWindowPath;
 
 /** The inputs that a key would set in this profile. */
 export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {
   const path = resolveKey(key, readSourceKind(profile));
   const isShared =
-    sharesWindow(profile.inputs.get('design')?.value) && !profile.inputs.get(shortWindow)?.outranksWindow;
-  return findShortName(key)?.name === 'window' && isShared ? [path, shortWindow] : [path];
+    sharesWindow(profile.inputs.get('design')?.value) && !profile.inputs.get(dedupTableWindowPath)?.outranksWindow;
+  return findShortName(key)?.name === 'window' && isShared ? [path, dedupTableWindowPath] : [path];
 }
 
 /** The kind of source that is stated, or else that of the named system. */
@@ -90,8 +91,8 @@ export function settleShortNames(layers: readonly Layer[]): { layers: readonly L
       } else if (short?.name === 'window' && path === keptForever.path) {
         if (isOverridden(short.path)) result.delete(path);
       } else if (short?.name === 'window' && sharesWindow(find('design')?.value)) {
-        if (!layer.has(shortWindow) && !outranksWindow(find(shortWindow)))
-          result.set(shortWindow, { ...statement, path: shortWindow });
+        if (!layer.has(dedupTableWindowPath) && !outranksWindow(find(dedupTableWindowPath)))
+          result.set(dedupTableWindowPath, { ...statement, path: dedupTableWindowPath });
       }
     }
     return result;

@@ -2,7 +2,7 @@ import { followsWindow } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
 import { nameKey } from './input-names.ts';
 import { shortNames } from './short-names.ts';
-import { keptForever, sharesWindow, shortWindow } from './short-values.ts';
+import { keptForever, sharesWindow, dedupTableWindowPath } from './short-values.ts';
 
 /** An input that is to be written to a profile. Without a value, it is only a comment. */
 interface Line {
@@ -22,10 +22,10 @@ export function assignKeys<Each extends Line>(
 ): readonly (Each & { readonly key: string })[] {
   const valueAt = (path: string): unknown => lines.find((line) => line.path === path)?.value;
   const window = valueAt('inbox.window');
-  const short = valueAt(shortWindow) ?? (followsWindow(profile) ? window : undefined);
+  const dedupTableWindow = valueAt(dedupTableWindowPath) ?? (followsWindow(profile) ? window : undefined);
   const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
   return lines
-    .filter(({ path }) => !(path === shortWindow && isShared && short === window))
+    .filter(({ path }) => !(path === dedupTableWindowPath && isShared && dedupTableWindow === window))
     .map((line) => {
       const { path, value } = line;
       if (path === keptForever.path && value === keptForever.text && window === undefined)
@@ -33,12 +33,12 @@ export function assignKeys<Each extends Line>(
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
       // Next to the short key, this name would no longer stand for the provider's key that 0.4.0 saved under it.
       if (path === 'inbox.window' && valueAt('design') === 'at-least-once') return { ...line, key: path };
-      if (path === 'inbox.window' && isShared && short !== window) {
+      if (path === 'inbox.window' && isShared && dedupTableWindow !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';
         // Without `resend-window` next to it, `window` would set both.
-        return { ...line, key: short === undefined ? path : 'window', comment };
+        return { ...line, key: dedupTableWindow === undefined ? path : 'window', comment };
       }
-      return { ...line, key: nameKey(path, path === shortWindow ? undefined : profile) };
+      return { ...line, key: nameKey(path, path === dedupTableWindowPath ? undefined : profile) };
     })
     .toSorted((one, other) => rank(one.key) - rank(other.key));
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { layOutTable } from '../../src/ddl/table.ts';
-import { scheduleShortWindow } from '../../src/ddl/schedule.ts';
+import { scheduleDedupTable } from '../../src/ddl/schedule.ts';
 import { logPlan, unnumberedPlan } from './plans.ts';
-import { shortWindowTable } from '../../src/model/tables/short-window.ts';
+import { dedupTable } from '../../src/model/tables/dedup-table.ts';
 import { postgres } from '../../src/model/stores/postgres.ts';
 
 const producer = { upstreamHorizon: '10 min', upstreamShare: '10%' };
@@ -15,7 +15,7 @@ test.each([
   ['an outbox', logPlan({ producer, outbox: { restartRate: '1/day', outage: '5 min' } }), 200 * 1188 + 1800 * 396],
   ['producer retries', unnumberedPlan({ producer, horizons: { producerRetry: '100 s' } }), 200 * 924 + 1800 * 176],
 ])('the printed cleanup schedule gives the planned peak for %s', (_, plan, rows) => {
-  const tables = scheduleShortWindow(plan, layOutTable(plan.profile, shortWindowTable, postgres));
+  const tables = scheduleDedupTable(plan, layOutTable(plan.profile, dedupTable, postgres));
   // At worst a key waits one interval for the progress report and another for the cleanup.
   const peak = tables.reduce(
     (sum, table) => sum + table.insertsPerSecond * (table.windowSeconds + 2 * table.cleanup.intervalSeconds),

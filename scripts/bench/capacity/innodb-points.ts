@@ -22,7 +22,7 @@ export interface Run extends Setting {
 }
 
 export const offsets: Table = { design: 'stored-offsets-only', rows: 0, keyLength: 64, order: 'random' };
-const shortWindow: Table = { ...offsets, design: 'stored-offsets', rows: 60_000 };
+const dedupTable: Table = { ...offsets, design: 'stored-offsets', rows: 60_000 };
 const inbox: Table = { ...offsets, design: 'inbox-table', rows: 400_000 };
 const partitioned: Table = { ...offsets, design: 'time-partitioned-inbox', rows: 500_000 };
 
@@ -33,7 +33,7 @@ export const loadPoints: readonly (readonly [Table, ...Run[]])[] = [
     { cache: 128, redo: 20, batch: 1, warmUp: 0, messages: 3000 },
     { cache: 128, redo: 20, batch: 10, warmUp: 0, messages: 3000 },
   ],
-  [shortWindow, { cache: 128, redo: 20, batch: 50, warmUp: 10_000, messages: 12_000 }],
+  [dedupTable, { cache: 128, redo: 20, batch: 50, warmUp: 10_000, messages: 12_000 }],
   [
     inbox,
     { cache: 140, redo: 20, batch: 100, warmUp: 16_000, messages: 16_000 },
@@ -70,5 +70,5 @@ export const loadPoints: readonly (readonly [Table, ...Run[]])[] = [
 ];
 
 /** These fit in the cache, and do not fill the redo log. */
-export const cpuTables = [shortWindow, inbox, partitioned].map((table): Table => ({ ...table, rows: 30_000 }));
+export const cpuTables = [dedupTable, inbox, partitioned].map((table): Table => ({ ...table, rows: 30_000 }));
 export const cpuSettings: readonly Setting[] = [2, 20].map((batch) => ({ cache: 512, redo: 256, batch }));

@@ -1,7 +1,7 @@
 import { commonInputs } from '../../profile/common-inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import type { Layer } from '../../profile/merge.ts';
-import { keptForever, shortWindow } from '../../profile/short-values.ts';
+import { keptForever, dedupTableWindowPath } from '../../profile/short-values.ts';
 import type { Statement } from '../../profile/statement.ts';
 
 /** What describes an existing solution comes first, because another service can fail on it. */
@@ -10,7 +10,7 @@ const mostImportantFirst: readonly string[] = [
   'library',
   'inbox.window',
   keptForever.path,
-  shortWindow,
+  dedupTableWindowPath,
   ...commonInputs,
 ];
 

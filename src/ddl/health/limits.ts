@@ -42,7 +42,7 @@ const leastLagSeconds = 120;
 /** Seconds. Only stored offsets with a dedup table record the progress of consumers. */
 export function limitLag(plan: Plan): number | undefined {
   const roles = listSpecs(plan).map(({ role }) => role);
-  if (!roles.includes('offsets') || !roles.includes('short-window')) return undefined;
+  if (!roles.includes('offsets') || !roles.includes('dedup-table')) return undefined;
   return Math.max(leastLagSeconds, limitOutage(plan) ?? assumedLagSeconds);
 }
 

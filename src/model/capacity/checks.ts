@@ -255,7 +255,7 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
   const describeSize = ({ value }: DesignContext): string =>
     `{${needed[0]}}${(value(shortfall) ?? 0) > 0 ? ` and a further {${shortfall}} to cover {window.required}` : ''}`;
   const memory: Check = {
-    rule: table.role === 'short-window' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
+    rule: table.role === 'dedup-table' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
     table,
     needed,
     // With a known eviction policy, these say what happens.
@@ -303,7 +303,7 @@ function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store
     raisedBy: [],
   };
   // The dedup table has its own schedule.
-  const usesDeleteJob = table.role !== 'short-window' && table.role !== 'offsets';
+  const usesDeleteJob = table.role !== 'dedup-table' && table.role !== 'offsets';
   return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }
 

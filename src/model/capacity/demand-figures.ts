@@ -58,7 +58,7 @@ const sizeKeys = (place: KeyPlace, medium: Store['medium']): Record<'data' | 'di
 export function declareDemand(tables: readonly TableSpec[], medium: Store['medium'], place?: KeyPlace): Declarations {
   const keyed = withoutOffsets(tables);
   const add = (name: string, among = tables): string => sum(...among.map((table) => metricOf(table, name)));
-  const duplicates = keyed[0]?.role === 'short-window' ? 'duplicates.hop1' : 'duplicates.total';
+  const duplicates = keyed[0]?.role === 'dedup-table' ? 'duplicates.hop1' : 'duplicates.total';
   const ofTables = {
     disk: {
       data: add('maxBytes'),

@@ -45,7 +45,7 @@ const delayPaths = [
 ] as const;
 
 /** Which causes of duplicates reach the dedup table. */
-export const shortWindowInputs = {
+export const dedupTableInputs = {
   'narrowCheck.checksRetries': {
     label: 'producer retries reach the consumer',
     unit: '1',

@@ -5,7 +5,7 @@ import { because, practice, refusedBy, sourceIsALog, unless } from './condition.
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, type Mechanism, type Rationale, when } from './design.ts';
 import { listOffsetReset } from './log-conditions.ts';
-import { shortWindowKeys } from './producing-side.ts';
+import { dedupTableForResends } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
@@ -40,7 +40,7 @@ function describeCommit({ profile }: DesignContext): string {
 }
 
 function explainTransactions(context: DesignContext, { components = [] }: Design): Rationale {
-  const hasKeys = components.includes(shortWindowState);
+  const hasKeys = components.includes(dedupTableInStateStore);
   return {
     headline: `${describeCommit(context)}, and readers of the output must skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
     reasons: [
@@ -96,8 +96,8 @@ export const brokerTransactions: Design = {
 };
 
 /** The short-window keys in the state store of a stream processor, which commits with the broker transaction. */
-export const shortWindowState: Mechanism = {
-  ...shortWindowKeys,
+export const dedupTableInStateStore: Mechanism = {
+  ...dedupTableForResends,
   tables: [],
   otherState: [
     { rows: 'narrowCheck.rows', bytes: 'narrowCheck.bytes', writesPerSecond: 'narrowCheck.writesPerSecond' },

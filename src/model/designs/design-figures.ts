@@ -75,7 +75,7 @@ export function listTerms(table: TableSpec, isAlone = false): Expressions {
   const load =
     table.role === 'outbox' && !isAlone ? [] : ['walPerSecond', 'pagesPerInsert', ...Object.keys(loadMetrics)];
   // Statement times were measured in a SQL transaction.
-  const isTimed = ['keys', 'short-window', 'offsets'].includes(table.role) && table !== expiringTable;
+  const isTimed = ['keys', 'dedup-table', 'offsets'].includes(table.role) && table !== expiringTable;
   const names = ['writesPerSecond', ...load, ...(isTimed ? ['throughputLow', 'throughputHigh'] : [])];
   return { ...size, ...Object.fromEntries(names.map((name) => [name, own(name)])) };
 }

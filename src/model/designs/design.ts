@@ -119,7 +119,7 @@ export const findKeyTable = ({ tables }: Design): TableSpec | undefined =>
 /** Whether its keys expire with time partitions, in an inbox or in a dedup table. */
 export const dropsKeyPartitions = (profile: Profile, { tables }: Design): boolean =>
   tables.some(
-    (table) => ['keys', 'short-window'].includes(table.role) && cleanupOf(profile, table) === 'drop-partitions',
+    (table) => ['keys', 'dedup-table'].includes(table.role) && cleanupOf(profile, table) === 'drop-partitions',
   );
 
 export const hasTable = ({ tables }: Design, wanted: TableRole): boolean => tables.some(({ role }) => role === wanted);
@@ -138,7 +138,7 @@ export const ignoresDuplicates = ({ passes, guarantee }: Design): boolean =>
 
 /** Whether the design needs its keys to commit with the effect, and the dedup store cannot do that. */
 export const hasSeparateKeys = (profile: Profile, design: Design): boolean =>
-  (hasTable(design, 'keys') || hasTable(design, 'short-window')) && keysAreSeparate(profile);
+  (hasTable(design, 'keys') || hasTable(design, 'dedup-table')) && keysAreSeparate(profile);
 
 /** The tables of a design, and the producer's outbox, which exists whatever the consumer does. */
 export const listTables = (profile: Profile, design: Design): readonly TableSpec[] =>

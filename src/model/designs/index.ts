@@ -3,9 +3,9 @@ import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts'
 import { choice, isExplicit, quantity } from '../inputs/profile.ts';
 import type { NamedDesign } from '../results/plan.ts';
 import { statedInbox } from '../tables/inbox.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import type { TableSpec } from '../tables/table.ts';
-import { brokerTransactions, shortWindowState } from './broker-transactions.ts';
+import { brokerTransactions, dedupTableInStateStore } from './broker-transactions.ts';
 import { claim } from './claim.ts';
 import { compose } from './compose.ts';
 import { findKeyTable, reliesOnWindow, type Design, type DesignContext } from './design.ts';
@@ -13,10 +13,10 @@ import { keyedInbox, keyedInboxExpiring, keyedInboxPartitioned } from './inbox.t
 import {
   brokerDedup,
   idempotentProducer,
-  shortWindowKeys,
+  dedupTableForResends,
   outbox,
   outboxAlone,
-  retryKeyCheck,
+  dedupTableForRetries,
 } from './producing-side.ts';
 import { externalIdempotencyKey, externalKeyStoredResults, reconcile, reconcileProviderKey } from './provider-key.ts';
 import { atLeastOnce, atMostOnce, idempotentUpsert, naturalIdempotence } from './stateless.ts';
@@ -48,7 +48,7 @@ export const designs = {
   brokerTransactionsNarrow: compose(
     'brokerTransactionsNarrow',
     brokerTransactions,
-    [shortWindowState],
+    [dedupTableInStateStore],
     needsStateStore,
   ),
   keyedInbox,
@@ -68,18 +68,23 @@ export const designs = {
     [idempotentProducer],
     mayNeedNoKeys,
   ),
-  storedPositionNarrow: compose('storedPositionNarrow', storedPosition, [idempotentProducer, shortWindowKeys], always),
+  storedPositionNarrow: compose(
+    'storedPositionNarrow',
+    storedPosition,
+    [idempotentProducer, dedupTableForResends],
+    always,
+  ),
   outboxStoredPosition: compose(
     'outboxStoredPosition',
     storedPosition,
-    [outbox, idempotentProducer, shortWindowKeys],
+    [outbox, idempotentProducer, dedupTableForResends],
     hasOutbox,
   ),
-  storedPositionUnnumbered: compose('storedPositionUnnumbered', storedPosition, [retryKeyCheck], keepsRetries),
+  storedPositionUnnumbered: compose('storedPositionUnnumbered', storedPosition, [dedupTableForRetries], keepsRetries),
   outboxStoredPositionUnnumbered: compose(
     'outboxStoredPositionUnnumbered',
     storedPosition,
-    [outbox, retryKeyCheck],
+    [outbox, dedupTableForRetries],
     (context) => keepsRetries(context) && hasOutbox(context),
   ),
   sinkPosition,
@@ -112,12 +117,12 @@ export function designOf({ key }: Pick<NamedDesign, 'key'>): Design {
 }
 
 /** Whether a design keeps keys for the short dedup window, in a table or in a state store. */
-export const hasShortWindow = ({ components = [] }: Design): boolean =>
-  components.some((part) => part === shortWindowState || part.tables.includes(shortWindowTable));
+export const hasDedupTable = ({ components = [] }: Design): boolean =>
+  components.some((part) => part === dedupTableInStateStore || part.tables.includes(dedupTable));
 
 /** Whether a design skips a message whose key it has seen. An upsert writes it again. */
 export const dropsByKey = (design: Design): boolean =>
   findKeyTable(design) !== undefined ||
   design.hasUniqueRow === true ||
-  hasShortWindow(design) ||
+  hasDedupTable(design) ||
   reliesOnWindow(design, 'keys.window');

@@ -1,6 +1,6 @@
 import { choice, type Profile } from '../inputs/profile.ts';
 import type { Design } from './design.ts';
-import { hasShortWindow } from './index.ts';
+import { hasDedupTable } from './index.ts';
 
 /** Where a design without tables can still keep a key for each message. */
 export const keyPlaces = ['unique-index', 'written-row', 'state-store'] as const;
@@ -16,7 +16,7 @@ export function findKeyPlace(profile: Profile, design: Design): KeyPlace | undef
   if (design.tables.length > 0) return undefined;
   if (design.hasUniqueRow) return 'unique-index';
   if (keysInsertedRow(profile, design) || design.parts.includes('upsert-by-key')) return 'written-row';
-  return hasShortWindow(design) ? 'state-store' : undefined;
+  return hasDedupTable(design) ? 'state-store' : undefined;
 }
 
 export function keepsKeysInOwnRows(profile: Profile, design: Design): boolean {

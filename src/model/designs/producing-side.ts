@@ -3,7 +3,7 @@ import { markedBy } from '../delivery/relay.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { listAssumedDelays, shortWindowTable } from '../tables/short-window.ts';
+import { listAssumedDelays, dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import {
   brokerHasWindow,
@@ -96,7 +96,7 @@ const brokerWindowCovers = defineCoverage(
   ['the longest resend delay', 'broker.required'],
 );
 
-const shortWindowCovers = defineCoverage(
+const dedupTableCoversResends = defineCoverage(
   'short-window-covers-resends',
   'sizing',
   ['The short dedup window', 'narrowCheck.window'],
@@ -124,21 +124,21 @@ const findShorterWindow = ({ profile, value }: DesignContext): FigureId =>
 const listRetentionConditions = (context: DesignContext): readonly Condition[] => [
   keysExpire(context),
   ...listEvictionConditions(context),
-  confirmIfStated(context, shortWindowCovers(context)),
+  confirmIfStated(context, dedupTableCoversResends(context)),
   // A plain table corrects this, so it does not rule the design out.
-  ...(cleanupOf(context.profile, shortWindowTable) === 'drop-partitions'
+  ...(cleanupOf(context.profile, dedupTable) === 'drop-partitions'
     ? listEventTimeConditions(context, findShorterWindow(context)).map(
         (each) => ({ ...each, isPractice: true }) as const,
       )
     : []),
 ];
 
-export const shortWindowKeys: Mechanism = {
+export const dedupTableForResends: Mechanism = {
   id: 'narrow-key-check',
   name: 'dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
-  tables: [shortWindowTable],
+  tables: [dedupTable],
   where: 'a small table of recent keys',
   window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends whose key has expired or changed',
@@ -147,13 +147,16 @@ export const shortWindowKeys: Mechanism = {
 };
 
 /** Without an idempotent producer, the dedup table also detects producer retries. */
-export const retryKeyCheck: Mechanism = {
-  ...shortWindowKeys,
+export const dedupTableForRetries: Mechanism = {
+  ...dedupTableForResends,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
   window: 'every key for as long as its client retries, and for as long as upstream can resend it',
   conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
-  crossings: (context) => [keyTableCrossing('horizons.producerRetry'), ...(shortWindowKeys.crossings?.(context) ?? [])],
+  crossings: (context) => [
+    keyTableCrossing('horizons.producerRetry'),
+    ...(dedupTableForResends.crossings?.(context) ?? []),
+  ],
 };
 
 function retriesEnd({ value }: DesignContext): Condition {

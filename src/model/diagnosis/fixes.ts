@@ -5,7 +5,7 @@ import { listShortfalls } from '../capacity/feasibility.ts';
 import { clears, describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design } from '../designs/design.ts';
-import { designOf, hasShortWindow } from '../designs/index.ts';
+import { designOf, hasDedupTable } from '../designs/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
@@ -17,7 +17,7 @@ import type { Change, Choice } from '../results/plan.ts';
 import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts';
 import { applyRule, type Judged } from '../rules/scope.ts';
 import { proposeCleanup } from '../rules/uncleaned.ts';
-import { followsWindow, shortWindowInput } from '../tables/shared-window.ts';
+import { followsWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 
 type Option = Cure['options'][number];
@@ -76,14 +76,14 @@ function describeValue(profile: Profile, input: string, value: number | string |
 /** A fix that moves the keys keeps their window. In the effect's database, the planner would choose another. */
 function keepWindow(finding: Judged, { profile }: RuleContext): Judged {
   const { proposed = {}, advice } = finding;
-  const window = quantity(profile, shortWindowInput);
+  const window = quantity(profile, dedupTableWindowPath);
   if (window === undefined || !followsWindow(profile) || !('inbox.store' in proposed)) return finding;
   const { context, choice } = reconfigure(profile, proposed);
-  if (followsWindow(context.profile) || !hasShortWindow(choice.selected)) return finding;
+  if (followsWindow(context.profile) || !hasDedupTable(choice.selected)) return finding;
   return {
     ...finding,
-    proposed: { ...proposed, [shortWindowInput]: window },
-    advice: `${advice} To keep your window, set ${shortWindowInput} to ${printQuantity(window, 's')}.`,
+    proposed: { ...proposed, [dedupTableWindowPath]: window },
+    advice: `${advice} To keep your window, set ${dedupTableWindowPath} to ${printQuantity(window, 's')}.`,
   };
 }
 

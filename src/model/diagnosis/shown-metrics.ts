@@ -1,11 +1,11 @@
 import { type Design, type DesignContext, listTables, usesWindow } from '../designs/design.ts';
-import { allTables, hasShortWindow } from '../designs/index.ts';
+import { allTables, hasDedupTable } from '../designs/index.ts';
 import { listBaselines } from '../recommend/alternative.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import { stores } from '../stores/index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { isMetricOf } from '../tables/metric-ids.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 
 /** The groups of metrics that describe an inbox without carrying the name of its table. */
 const inboxGroups: ReadonlySet<string> = new Set([
@@ -28,7 +28,7 @@ function describesAny({ profile }: DesignContext, designs: readonly Design[], id
   const table = isOfInbox(id) ? statedInbox : allTables.findLast((each) => isMetricOf(each, id));
   if (table === statedInbox) return designs.some(usesWindow);
   // A stream processor keeps these keys without a table.
-  if (table === shortWindowTable) return designs.some(hasShortWindow);
+  if (table === dedupTable) return designs.some(hasDedupTable);
   return table === undefined || designs.some((design) => listTables(profile, design).includes(table));
 }
 

@@ -5,7 +5,7 @@ import { leaseInputs } from '../delivery/leases.ts';
 import { lossInputs } from '../delivery/loss.ts';
 import { redeliveryInputs } from '../delivery/redelivery.ts';
 import { outboxInputs } from '../delivery/relay.ts';
-import { shortWindowInputs } from '../delivery/resends.ts';
+import { dedupTableInputs } from '../delivery/resends.ts';
 import { retryInputs } from '../delivery/retries.ts';
 import { runInputs } from '../delivery/runs.ts';
 import { shutdownInputs } from '../delivery/shutdown.ts';
@@ -35,7 +35,7 @@ const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...lossInputs,
   ...commitInputs,
   ...outboxInputs,
-  ...shortWindowInputs,
+  ...dedupTableInputs,
   ...cleanupInputs,
   ...retentionLimitInputs,
   ...uncleanedInputs,

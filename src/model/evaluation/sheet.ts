@@ -25,7 +25,7 @@ import { offsetFigures } from '../tables/offsets.ts';
 import { outboxFigures } from '../tables/outbox.ts';
 import { overhead } from '../tables/overhead.ts';
 import { declareTable, findSizeBasis, type SizeBasis } from '../tables/scope.ts';
-import { shortWindowFigures } from '../tables/short-window.ts';
+import { dedupTableFigures } from '../tables/dedup-table.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 import { uncleanedFigures } from '../tables/uncleaned.ts';
 import { derivedInputs } from './derived.ts';
@@ -42,7 +42,7 @@ export const commonFigures: Declarations = {
   ...capacity,
   ...inboxFigures,
   ...offsetFigures,
-  ...shortWindowFigures,
+  ...dedupTableFigures,
   ...overhead,
   ...loadSettings,
   ...cleanupFigures,

@@ -8,7 +8,7 @@ import {
   type ResolvedInput,
   scaleCapacity,
 } from '../inputs/profile.ts';
-import { shareWindow, shortWindowInput } from '../tables/shared-window.ts';
+import { shareWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
 import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
@@ -32,14 +32,14 @@ interface Follower {
 }
 
 function listFollowers(inputs: Profile['inputs'], paths: readonly string[]): readonly Follower[] {
-  const [drain, short] = [inputs.get(drainInput), inputs.get(shortWindowInput)];
+  const [drain, dedupTableWindow] = [inputs.get(drainInput), inputs.get(dedupTableWindowPath)];
   const followers: Follower[] = [];
   const add = (input: ResolvedInput, path: string, follow: Follower['follow']): void => {
     if (paths.includes(path)) followers.push({ input: { ...input }, leader: paths.indexOf(path), follow });
   };
   const growth = drain?.growth;
   if (drain && growth) add(drain, 'workload.throughput', (rate) => scaleCapacity(growth, rate));
-  if (short?.followsWindow) add(short, 'inbox.window', (seconds) => seconds);
+  if (dedupTableWindow?.followsWindow) add(dedupTableWindow, 'inbox.window', (seconds) => seconds);
   return followers;
 }
 

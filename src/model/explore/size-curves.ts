@@ -2,7 +2,7 @@ import { makesInfeasible } from '../capacity/check.ts';
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import type { DesignContext } from '../designs/design.ts';
-import { designOf, hasShortWindow } from '../designs/index.ts';
+import { designOf, hasDedupTable } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { isOpen, isStated, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import type { ComparedDesign } from '../plan/compared-design.ts';
@@ -12,7 +12,7 @@ import { type Configuration, configure, reconfigure } from '../recommend/configu
 import { deployDesign } from '../recommend/deployment.ts';
 import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** The size of a design at each rate. It has none where it exceeds a limit of the store. */
 export type SizeCurve = readonly (number | undefined)[];
@@ -36,15 +36,15 @@ function growTo(profile: Profile, rate: number, window: number | undefined): Pro
     .filter((path) => factor > 1 && isStated(profile, path) && !profile.inputs.get(path)?.growth)
     .map((path) => [path, Math.ceil(factor * (quantity(profile, path) ?? 1))] as const);
   const grown = withValues(profile, { 'workload.throughput': rate, ...Object.fromEntries(consumers) });
-  if (window === undefined || !isOpen(profile, shortWindowInput)) return grown;
+  if (window === undefined || !isOpen(profile, dedupTableWindowPath)) return grown;
   return withValues(grown, {
-    [shortWindowInput]: Math.max(window, contextOf(grown).value('narrowCheck.safeWindow') ?? 0),
+    [dedupTableWindowPath]: Math.max(window, contextOf(grown).value('narrowCheck.safeWindow') ?? 0),
   });
 }
 
 /** The plan of the same service at another throughput, with the window that its design has today. */
 export function planAtRate({ profile, assessment, figures }: Plan, rate: number): Plan {
-  const window = hasShortWindow(designOf(assessment)) ? figures.get('narrowCheck.window')?.value : undefined;
+  const window = hasDedupTable(designOf(assessment)) ? figures.get('narrowCheck.window')?.value : undefined;
   return plan(growTo(profile, rate, window), unprinted);
 }
 

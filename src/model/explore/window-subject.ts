@@ -1,6 +1,6 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { usesWindow } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { canRun, findPlainInbox } from '../recommend/alternative.ts';
 import { reconfigure } from '../recommend/configuration.ts';
@@ -15,7 +15,7 @@ export function selectWindowSubject(profile: Profile, points: readonly Values[])
   const isIdle = (values: Values): boolean => {
     if (values['inbox.window'] === undefined || publishesOnly(profile) || profile.inputs.has('design')) return false;
     const { context, choice } = reconfigure(profile, values);
-    const isUsed = usesWindow(choice.selected) || (hasShortWindow(choice.selected) && followsWindow(context.profile));
+    const isUsed = usesWindow(choice.selected) || (hasDedupTable(choice.selected) && followsWindow(context.profile));
     return !isUsed && canRun(context, findPlainInbox(profile));
   };
   return points.some(isIdle) ? withValues(profile, { design: 'inbox-table' }) : profile;

@@ -18,7 +18,7 @@ export const sections = {
   inbox: 'docs/model.md#inbox-table',
   cleanup: 'docs/model.md#cleanup',
   offsets: 'docs/model.md#stored-offsets',
-  shortWindow: 'docs/model.md#dedup-table',
+  dedupTable: 'docs/model.md#dedup-table',
   uniqueKey: 'docs/model.md#unique-key',
   warehouses: 'docs/model.md#warehouses',
   rowSize: 'docs/row-sizes.md#row-size',

@@ -3,7 +3,7 @@ import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
@@ -77,7 +77,7 @@ function listResults({ figures }: Plan, design: Design): readonly (readonly [id:
   const hasLoad = (figures.get('provision.vcpusHigh')?.value ?? 0) >= noticeableVcpus;
   return [
     [designFigure(design, 'bytes'), 1],
-    ['narrowCheck.window', hasShortWindow(design) ? 1.2 : 0],
+    ['narrowCheck.window', hasDedupTable(design) ? 1.2 : 0],
     ['duplicates.total', 0.6],
     [
       'traffic.peakPerSecond',

@@ -1,6 +1,6 @@
 import { nameChoice } from '../designs/choices.ts';
 import { type Design, dropsKeyPartitions, findKeyTable, hasTable, listOwnTables } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { flag } from '../inputs/profile.ts';
@@ -50,7 +50,7 @@ function nameRow(design: Design, figures: Headline): string {
   if (hasTable(design, 'offsets') && findKeyTable(design) === undefined)
     return design.components === undefined ? `${design.name} alone` : `offsets + ${design.components[0]?.name}`;
   if (listOwnTables(design).length > 0 || design.hasUniqueRow) return figures.design;
-  return hasShortWindow(design) ? 'state store' : (design.briefName ?? design.name);
+  return hasDedupTable(design) ? 'state store' : (design.briefName ?? design.name);
 }
 
 /** A design without tables leaves the bill of the effect alone. */

@@ -1,7 +1,7 @@
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, findKeyTable, hasTable, haveSameTables, listOwnTables, usesWindow } from '../designs/design.ts';
-import { designOf, hasShortWindow } from '../designs/index.ts';
+import { designOf, hasDedupTable } from '../designs/index.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
@@ -86,7 +86,7 @@ function listContenders(side: Side, recommended: ComparedDesign): readonly Compa
     .filter(({ weaker }) => !weaker)
     .map(designOf)
     .filter(
-      (design) => design.tables.includes(partitionedTable) || (hasTable(design, 'offsets') && hasShortWindow(design)),
+      (design) => design.tables.includes(partitionedTable) || (hasTable(design, 'offsets') && hasDedupTable(design)),
     )
     .map((design) => measureRow(side, design))
     .filter((row) => isContested || isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended])));
@@ -101,10 +101,10 @@ function listShortened(
   const inbox =
     own.find(({ design }) => design.tables.includes(partitionedTable)) ??
     own.find(({ design }) => hasTable(design, 'keys'));
-  const short = own.find(({ design }) => hasShortWindow(design))?.figures.window?.value;
+  const dedupTableWindow = own.find(({ design }) => hasDedupTable(design))?.figures.window?.value;
   const covering = isOpen(current.profile, 'inbox.window') ? chooseShorterWindow(context, true) : undefined;
-  if (inbox === undefined || short === undefined || covering === undefined) return [];
-  const row = measureWith(inbox, { 'inbox.window': Math.max(covering, short) });
+  if (inbox === undefined || dedupTableWindow === undefined || covering === undefined) return [];
+  const row = measureWith(inbox, { 'inbox.window': Math.max(covering, dedupTableWindow) });
   return row.misses.length === 0 && needsFarLess(row, inbox, 'size')
     ? [{ ...row, isOwn: false, isRecommended: false, isShortened: true }]
     : [];

@@ -2,7 +2,7 @@ import { type InputDelay, inputDelays } from '../delivery/delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { findKeyLimit } from '../evaluation/assumed-resend.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { checkDedupTableWindow } from '../evaluation/dedup-table-window.ts';
 import { quantity } from '../inputs/profile.ts';
 import type { Plan } from '../results/plan.ts';
 import { needsOrder } from '../rules/harmless.ts';
@@ -12,8 +12,9 @@ function covers(context: DesignContext, design: Design, { id, cause, metric, tri
   const { value } = context;
   const [passage = 'all', seconds = Infinity] = [design.passes?.[cause], value(metric)];
   if (typeof passage === 'object') return passage.within.some((window) => (value(window) ?? 0) >= seconds);
-  const short = checkShortWindow(context, design);
-  if (short !== undefined) return short.delays.some((each) => each.id === id && each.covered === true);
+  const dedupTableWindow = checkDedupTableWindow(context, design);
+  if (dedupTableWindow !== undefined)
+    return dedupTableWindow.delays.some((each) => each.id === id && each.covered === true);
   if (passage === 'all' || (design.hasIdempotentEffect && needsOrder(context))) return false;
   // A replay or a redrive starts a new broker transaction.
   if (design.id === 'broker-transactions' && trigger === 'operator') return false;

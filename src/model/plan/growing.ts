@@ -7,7 +7,7 @@ import { isUncleaned } from '../tables/uncleaned.ts';
 /** The windows and the row counts of the tables of each role. */
 const origins = [
   ['keys', ['window.requested', 'window.effective', 'window.mean'], ['inbox.rows', 'inbox.coveringRows']],
-  ['short-window', ['narrowCheck.window'], ['narrowCheck.rows']],
+  ['dedup-table', ['narrowCheck.window'], ['narrowCheck.rows']],
   ['outbox', [], ['outbox.rows']],
 ] as const;
 

@@ -1,7 +1,7 @@
 import type { Unit } from '../../units/index.ts';
 import { headlineMetric } from '../cost/headline.ts';
 import { type Design, findKeyTable, listOwnTables, reliesOnWindow, usesWindow } from '../designs/design.ts';
-import { designOf, designs, hasShortWindow } from '../designs/index.ts';
+import { designOf, designs, hasDedupTable } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { isDefault } from '../inputs/profile.ts';
 import { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from '../results/headline.ts';
@@ -11,7 +11,7 @@ import { storeOf } from '../stores/index.ts';
 import { expiringTable } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { offsetsTable } from '../tables/offsets.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import type { TableSpec } from '../tables/table.ts';
 
 /** A plan, what was saved of one, or only the values of its metrics. */
@@ -63,7 +63,7 @@ function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond
   const { design, tables } = subject;
   if (isUniqueKey(subject)) return name === 'bytes' ? ['uniqueKey.bytes'] : [];
   // A stream processor keeps the keys in its own state.
-  if (tables.length === 0) return hasShortWindow(design) ? [`narrowCheck.${name}`] : [];
+  if (tables.length === 0) return hasDedupTable(design) ? [`narrowCheck.${name}`] : [];
   if (name === 'writesPerSecond') return tables.map((table) => metricOf(table, name));
   if (isPerPartition(subject)) return [`position.${name}PerPartition`];
   return tables
@@ -73,7 +73,7 @@ function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond
 
 function selectWindow({ design, figures }: Subject): readonly string[] {
   if (design === designs.outboxAlone) return ['outbox.rowRetention'];
-  if (hasShortWindow(design)) return ['narrowCheck.window'];
+  if (hasDedupTable(design)) return ['narrowCheck.window'];
   return usesWindow(design)
     ? ['window.effective']
     : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id) && figures.get(id) !== undefined);
@@ -129,7 +129,7 @@ function nameState({ profile, design, tables }: Subject): string {
   if (design.hasUniqueRow) return 'unique key';
   const names = tables.map((table) => {
     if (table === offsetsTable && tables.length > 1) return 'offsets';
-    const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === shortWindowTable);
+    const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === dedupTable);
     return isKeys ? 'dedup keys' : table.label;
   });
   return names.join(' + ') || design.name;

@@ -1,7 +1,7 @@
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { evaluateDesign } from '../cost/quote.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile, quantity, type Values } from '../inputs/profile.ts';
@@ -19,7 +19,7 @@ import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense }
 import { measureTables, toSource } from './headline.ts';
 import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
 import { type Trial, tryValues } from './trial.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** A change within a design that saves enough for the summary. */
 export interface LargeSaving {
@@ -40,7 +40,7 @@ function measureExpenses(context: DesignContext, design: Design): Expenses {
 
 /** The short window stays, because smaller rows would otherwise get a longer one. */
 function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change: Correction): DesignContext {
-  const window = hasShortWindow(design) && { [shortWindowInput]: figures.window?.value };
+  const window = hasDedupTable(design) && { [dedupTableWindowPath]: figures.window?.value };
   const { pricing } = profile;
   const service = pricing?.otherModes?.find(({ id }) => id === change.value);
   const priced = pricing && service ? { ...profile, pricing: { ...pricing, service } } : profile;
@@ -55,7 +55,7 @@ const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
 function isOffered(profile: Profile, { input }: Correction): boolean {
   if (input === 'inbox.key.order')
     return flag(profile, 'source.pushes') !== true && profile.systems?.source?.ids?.stable === undefined;
-  return input === batchInput || input === 'inbox.window' || input === shortWindowInput;
+  return input === batchInput || input === 'inbox.window' || input === dedupTableWindowPath;
 }
 
 /** What a row would take with time-ordered ids, if those are the user's to choose. */

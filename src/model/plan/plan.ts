@@ -5,7 +5,7 @@ import { listUnknownDelays } from '../delivery/unknown-delays.ts';
 import { isCandidate } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { allDesigns, allTables, hasShortWindow } from '../designs/index.ts';
+import { allDesigns, allTables, hasDedupTable } from '../designs/index.ts';
 import { acceptFindings } from '../diagnosis/acceptance.ts';
 import { correctPlan } from '../diagnosis/corrected.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
@@ -21,7 +21,7 @@ import {
   unprotectedBy,
   withAssumptions,
 } from '../evaluation/horizons.ts';
-import { checkShortWindow, listMissingDelays } from '../evaluation/resend-window.ts';
+import { checkDedupTableWindow, listMissingDelays } from '../evaluation/dedup-table-window.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
@@ -102,7 +102,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     profile,
     evaluation,
     open,
-    [recommended, selected].flatMap((design) => (hasShortWindow(design) ? listMissingDelays(context) : [])),
+    [recommended, selected].flatMap((design) => (hasDedupTable(design) ? listMissingDelays(context) : [])),
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
   const unused =
@@ -138,7 +138,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   markGrowing(profile, selected, figures);
   markPartialSums(judged, figures);
   markPartialLoad(profile, selected, figures);
-  const shortWindow = checkShortWindow(context, selected) ?? checkShortWindow(context, designToBuild(choice));
+  const shortWindow = checkDedupTableWindow(context, selected) ?? checkDedupTableWindow(context, designToBuild(choice));
   return {
     profile: withLookupsOf(stated, profile),
     decisions: listDecisions(configuration),

@@ -6,7 +6,7 @@ import { isQueue } from '../delivery/deliveries.ts';
 import { hasUnknownResends } from '../delivery/unknown-delays.ts';
 import { nameChoice } from '../designs/choices.ts';
 import { hasTable, haveSameTables, usesWindow } from '../designs/design.ts';
-import { designOf, hasShortWindow } from '../designs/index.ts';
+import { designOf, hasDedupTable } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
@@ -14,9 +14,9 @@ import { constants } from '../formula/constants.ts';
 import { choice, findOwner, isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import { matters } from '../recommend/clear-saving.ts';
-import { findLeastShortWindow } from '../recommend/fitting-window.ts';
+import { findLeastDedupTableWindow } from '../recommend/fitting-window.ts';
 import type { Plan } from '../results/plan.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { dedupTableWindowPath } from '../tables/shared-window.ts';
 import { listMainLimits } from '../verdict/limits.ts';
 import { type ComparedDesign, isPartitioned, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
@@ -84,7 +84,7 @@ function offerRow(subject: Subject, fact: OpenFact, row: ComparedDesign): Questi
     design: nameChoice(design),
     ...(limitsReplay && { 'horizons.replay': figures.window?.value }),
     ...row.values,
-    ...(hasShortWindow(design) && { [shortWindowInput]: figures.window?.value }),
+    ...(hasDedupTable(design) && { [dedupTableWindowPath]: figures.window?.value }),
   };
   // Another input, such as a declared table, can keep the name from selecting this design.
   const question = ask(subject, fact, values, (outcome) => haveSameTables(outcome.design, design));
@@ -107,7 +107,8 @@ function askForSimplerRow(subject: Subject): Question | undefined {
 function askForCheaperRow(subject: Subject): Question | undefined {
   const { advised, rivals, load } = subject;
   // The inbox would be asked about the shorter window that "Saving" offers for these offsets, which leads back.
-  if (hasShortWindow(advised.design) && findLeastShortWindow(subject.stated.profile) !== undefined) return undefined;
+  if (hasDedupTable(advised.design) && findLeastDedupTableWindow(subject.stated.profile) !== undefined)
+    return undefined;
   const isWorthAsking = (row: ComparedDesign): boolean =>
     advised.isOwn || hasTable(advised.design, 'keys')
       ? isClearlyCheaper(row, advised, load) && !isManageableInbox(advised)
@@ -122,13 +123,13 @@ function askForResendDelay(subject: Subject): Question | undefined {
   const { stated, advised, rivals } = subject;
   const { profile } = stated;
   if (!hasUnknownResends(profile)) return undefined;
-  if (hasShortWindow(advised.design)) {
+  if (hasDedupTable(advised.design)) {
     const inbox = rivals.find(({ reach }) => reach.resends > advised.reach.resends && reach.resends < Infinity);
     const delay = inbox?.reach.resends ?? constants.usualWindow.value;
     // With stated offsets, that flag would set their window too.
     const window = advised.isOwn ? undefined : inbox?.values?.['inbox.window'];
     const values = { 'producer.upstreamHorizon': delay, ...(window && { 'inbox.window': window }) };
-    const isGuess = isOpen(profile, shortWindowInput) && delay > advised.reach.resends;
+    const isGuess = isOpen(profile, dedupTableWindowPath) && delay > advised.reach.resends;
     return isGuess ? ask(subject, 'resend-delay', values) : undefined;
   }
   const context = contextOf(profile);

@@ -1,6 +1,6 @@
 import { nameChoice } from '../designs/choices.ts';
 import { hasTable } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { readExpense } from './expense.ts';
@@ -19,7 +19,7 @@ export function listRivals({ rows, advised, load }: DesignComparison): readonly 
         (row) =>
           (row.isShortened === true && !isRecommended) ||
           nameChoice(row.design) !== nameChoice(design) ||
-          hasShortWindow(row.design) !== hasShortWindow(design),
+          hasDedupTable(row.design) !== hasDedupTable(design),
       )
       .toSorted(
         (one, other) =>

@@ -12,16 +12,16 @@ import { type InputPath, isDuration } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing, type Service } from '../inputs/prices.ts';
 import { choice, findOwner, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
-import { findLeastShortWindow } from '../recommend/fitting-window.ts';
+import { findLeastDedupTableWindow } from '../recommend/fitting-window.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput, canBatch } from '../recommend/scale.ts';
 import type { Saving, ServiceCost } from '../results/cost.ts';
 import type { Correction } from '../results/cure.ts';
 import { storeOf, findEngine, findStore, keysAreSeparate } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import { lacksKeyLoad } from './partial.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
@@ -57,7 +57,7 @@ export function listChanges(context: DesignContext, design: Design): readonly Co
   if (timePartitions && table === plainTable) {
     changes.push(proposeChange('design', 'time-partitioned-inbox', 'Partition the inbox by time'));
   }
-  if (timePartitions && table === shortWindowTable) {
+  if (timePartitions && table === dedupTable) {
     changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
   }
   const batch = Math.floor(Math.min(findUsualBatch(profile), countDelivered(profile)));
@@ -73,10 +73,10 @@ export function listChanges(context: DesignContext, design: Design): readonly Co
     const advice = `Shorten the window to ${printExact(window, 's')}, which still covers every known duplicate delay`;
     changes.push(proposeChange('inbox.window', window, advice));
   }
-  const resends = table === shortWindowTable ? findLeastShortWindow(profile) : undefined;
+  const resends = table === dedupTable ? findLeastDedupTableWindow(profile) : undefined;
   if (resends !== undefined) {
     const advice = `Shorten the resend window to ${printExact(resends, 's')}, if callers stop resending by then`;
-    changes.push(proposeChange(shortWindowInput, resends, advice));
+    changes.push(proposeChange(dedupTableWindowPath, resends, advice));
   }
   return changes;
 }

@@ -14,7 +14,7 @@ import {
   rowsAndBytes,
   when,
 } from '../designs/design.ts';
-import { designs, hasShortWindow } from '../designs/index.ts';
+import { designs, hasDedupTable } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { insertsRow } from '../designs/unique-row.ts';
@@ -27,7 +27,7 @@ import type { CleanupMethod } from '../schema/layout.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { countShards } from '../tables/load-settings.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 
@@ -40,7 +40,7 @@ const withoutKeys =
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
-  const hasKeys = hasShortWindow(design);
+  const hasKeys = hasDedupTable(design);
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const retries =
     flag(profile, 'producer.idempotent') === true
@@ -94,7 +94,7 @@ function weighUniqueKey(context: DesignContext, design: Design): string | undefi
 
 /** What the team must write, beyond the one insert of an inbox. */
 function describeCode({ profile }: DesignContext, design: Design): string {
-  const reports = hasShortWindow(design) && cleanupOf(profile, shortWindowTable) !== 'ttl' ? ', progress reports' : '';
+  const reports = hasDedupTable(design) && cleanupOf(profile, dedupTable) !== 'ttl' ? ', progress reports' : '';
   return `They need code for seeking on assignment, log ids${reports} and dead letters.`;
 }
 

@@ -12,7 +12,7 @@ import { countPartitions, partitionInput } from './partitions.ts';
 import { growCounts, resetCounts } from './preset-counts.ts';
 import { dropConsumer } from './producer.ts';
 import { batchInput, type Scale, shardInput } from './scale.ts';
-import { followsWindow, shareWindow, shortWindowInput, unshareWindow } from '../tables/shared-window.ts';
+import { followsWindow, shareWindow, dedupTableWindowPath, unshareWindow } from '../tables/shared-window.ts';
 
 /** A profile with the planner's choices in it, evaluated. Everything that follows reads this one configuration. */
 export interface Configuration {
@@ -25,7 +25,7 @@ export interface Configuration {
 const unchosen: Values = {
   [batchInput]: 1,
   [shardInput]: undefined,
-  [shortWindowInput]: undefined,
+  [dedupTableWindowPath]: undefined,
   [partitionInput]: 1,
   'inbox.window': constants.usualWindow.value,
 };

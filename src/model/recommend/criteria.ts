@@ -161,12 +161,12 @@ const weighItems = (writes: number, bytes = 0): number => 2 * writes + bytes / b
 /** Where each write is billed, a short window saves only storage, which is seldom much of the bill. No batch changes that. */
 export function costsLikeInbox({ profile, value }: DesignContext): boolean {
   if (storeOf(profile).medium !== 'items') return false;
-  const short = weighItems(value('narrowCheck.writesPerSecond') ?? 0, value('narrowCheck.peakBytes'));
+  const dedupTable = weighItems(value('narrowCheck.writesPerSecond') ?? 0, value('narrowCheck.peakBytes'));
   const inbox = weighItems(
     value('expiringTable.writesPerSecond') ?? Infinity,
     value('inbox.coveringBytes') ?? Infinity,
   );
-  return value('narrowCheck.share') === 1 && short >= clearlyBelow(inbox);
+  return value('narrowCheck.share') === 1 && dedupTable >= clearlyBelow(inbox);
 }
 
 /** With a TTL an inbox has one write per message and no cleanup job, so it wins if it writes clearly less. */
@@ -198,7 +198,7 @@ function isCheapEnough(context: DesignContext, design: Design): boolean {
       (cleanup === 'ttl' && outwritesInbox(context))
     );
   }
-  if (table?.role !== 'short-window') return true;
+  if (table?.role !== 'dedup-table') return true;
   return !outwritesInbox(context) && (value('narrowCheck.peakRows') ?? 0) < (value('inbox.coveringRows') ?? Infinity);
 }
 
@@ -215,7 +215,7 @@ const cheapEnough: Criterion = {
         ...evidenceOf(context, 'uniqueKey.bytes', context.value('uniqueKey.limit')),
       };
     }
-    if (hasTable(design, 'short-window') && outwritesInbox(context)) {
+    if (hasTable(design, 'dedup-table') && outwritesInbox(context)) {
       const writes = designFigure(design, 'writesPerSecond');
       const batch = quantity(context.profile, 'inbox.messagesPerTransaction') ?? 1;
       return {
@@ -223,7 +223,7 @@ const cheapEnough: Criterion = {
         ...evidenceOf(context, writes, context.value('expiringTable.writesPerSecond')),
       };
     }
-    if (hasTable(design, 'short-window')) {
+    if (hasTable(design, 'dedup-table')) {
       return {
         reason: 'The dedup table would hold {narrowCheck.peakRows}, no fewer than an inbox ({inbox.coveringRows}).',
         ...evidenceOf(context, 'narrowCheck.peakRows', context.value('inbox.coveringRows')),

@@ -43,7 +43,7 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
   return best;
 }
 
-const findShortWindow = ({ conditions }: Candidate): Condition | undefined =>
+const findInsufficientWindow = ({ conditions }: Candidate): Condition | undefined =>
   conditions.find(({ step, holds }) => step === 'sizing' && holds === false);
 
 /** Whether a design is as safe as the best one and fits as well. A window that is too short is cheap, but must not win. */
@@ -52,7 +52,7 @@ function isRival(context: DesignContext, design: Design, best: Ranked): boolean 
   if (design === best.design || design.hasUniqueRow || !isCandidate(context, design)) return false;
   const candidate = candidateOf(context, design);
   return (
-    findShortWindow(candidate) === undefined &&
+    findInsufficientWindow(candidate) === undefined &&
     criteria.every(
       ({ step, penalty }, index) => step === 'cost' || penalty(context, candidate) <= (best.penalties[index] ?? 0),
     )
@@ -103,7 +103,7 @@ export function rejectionOf(
   const lost = findLost(context, false);
   if (lost !== undefined) return { step: lost.step, ...lost.explain(context, candidate) };
   // A window can be lengthened, so it never decides. As configured, though, the design misses duplicates.
-  const tooShort = findShortWindow(candidate);
+  const tooShort = findInsufficientWindow(candidate);
   if (tooShort !== undefined) return { step: 'correct', ...explainCondition(context, tooShort) };
   const objection = design.objection?.(context.profile);
   if (objection !== undefined) return { step: 'cost', reason: objection };

@@ -4,16 +4,16 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
-import { shortWindowTable, usualShortHours } from '../tables/short-window.ts';
+import { dedupTable, usualShortHours } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { chooseDesigns } from './choice.ts';
 import { chooseScale, describesServer, type Scale } from './scale.ts';
-import { shortWindowInput } from '../tables/shared-window.ts';
+import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** The safe windows below the one that the size of a small inbox allows, the longest first. */
 function listShorterWindows({ profile, value }: DesignContext): readonly number[] {
   const [window = 0, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
-  if (window <= safe || !isOpen(profile, shortWindowInput) || !describesServer(profile)) return [];
+  if (window <= safe || !isOpen(profile, dedupTableWindowPath) || !describesServer(profile)) return [];
   const usual = usualShortHours.map((hours) => hours * constants.oneHour.value);
   return [...usual.filter((seconds) => seconds > safe && seconds < window), safe];
 }
@@ -38,7 +38,7 @@ export function fitToServer(open: DesignContext, design: Design, choose = choose
   let least = rate(best);
   for (const seconds of windows) {
     if (least === 0) break;
-    const window = { [shortWindowInput]: seconds };
+    const window = { [dedupTableWindowPath]: seconds };
     const context = contextOf(withValues(open.profile, window, 'default'));
     const { values, reasons = {} } = chooseScale(context, choose(context).selected, choose) ?? {};
     const scale = { values: { ...values, ...window }, reasons };
@@ -49,12 +49,12 @@ export function fitToServer(open: DesignContext, design: Design, choose = choose
 }
 
 /** The resend window that the planner would choose, if the user has stated a longer one. */
-export function findLeastShortWindow(profile: Profile): number | undefined {
-  if (isOpen(profile, shortWindowInput)) return undefined;
+export function findLeastDedupTableWindow(profile: Profile): number | undefined {
+  if (isOpen(profile, dedupTableWindowPath)) return undefined;
   const usual =
-    contextOf(withValues(profile, { [shortWindowInput]: undefined })).value('narrowCheck.window') ?? Infinity;
+    contextOf(withValues(profile, { [dedupTableWindowPath]: undefined })).value('narrowCheck.window') ?? Infinity;
   // Without its key, a dead letter that is redriven later could be applied twice.
   const redrive =
-    cleanupOf(profile, shortWindowTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
-  return usual >= redrive && usual < (quantity(profile, shortWindowInput) ?? 0) ? usual : undefined;
+    cleanupOf(profile, dedupTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
+  return usual >= redrive && usual < (quantity(profile, dedupTableWindowPath) ?? 0) ? usual : undefined;
 }

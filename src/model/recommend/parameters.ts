@@ -3,7 +3,7 @@ import { allDelays, type InputDelay, resendDelays } from '../delivery/delays.ts'
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, usesWindow } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -11,7 +11,7 @@ import { applies, choice, isOpen, quantity } from '../inputs/profile.ts';
 import type { Decision } from '../results/plan.ts';
 import { storeName } from '../stores/index.ts';
 import { partitionLength } from '../tables/inbox.ts';
-import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
+import { assumeDelay, listAssumedDelays } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { designToBuild } from './choice.ts';
@@ -84,7 +84,7 @@ const declareDelay = ({ input, words }: InputDelay): Parameter => ({
   input,
   kind: 'assumed',
   decide: (context, design) =>
-    hasShortWindow(design) && listAssumedDelays(context).includes(input) && !Number.isNaN(assumeDelay(context, input))
+    hasDedupTable(design) && listAssumedDelays(context).includes(input) && !Number.isNaN(assumeDelay(context, input))
       ? {
           value: assumeDelay(context, input),
           text: `${words.assumption} ${printTime(assumeDelay(context, input))}.`,
@@ -162,7 +162,7 @@ const parameters: readonly Parameter[] = [
     input: 'inbox.shortWindow.length',
     kind: 'chosen',
     decide: (context, design) =>
-      hasShortWindow(design)
+      hasDedupTable(design)
         ? fromMetric(
             context,
             'narrowCheck.window',

@@ -34,7 +34,7 @@ export function describeKeyCondition(profile: Profile, design: Design): string |
 /** The same for the cleanup of that table. */
 export function describeCleanupCondition(profile: Profile, design: Design): string | undefined {
   if (findKeyTable(design) === undefined || !isCleanupUnknown(profile)) return undefined;
-  const window = hasTable(design, 'short-window') ? 'narrowCheck.window' : 'window.effective';
+  const window = hasTable(design, 'dedup-table') ? 'narrowCheck.window' : 'window.effective';
   return `only if its cleanup, which was not read, keeps rows for {${window}} (${findWindowInput(profile)})`;
 }
 

@@ -62,7 +62,7 @@ function verdictOf(
     covers,
     uncovered: uncoveredBy(design),
     ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
-    ...(hasTable(design, 'short-window') &&
+    ...(hasTable(design, 'dedup-table') &&
       hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${uncoveredBy(design)}` }),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),

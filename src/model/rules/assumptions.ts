@@ -15,7 +15,7 @@ import {
   type Values,
 } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { listAssumedDelays } from '../tables/short-window.ts';
+import { listAssumedDelays } from '../tables/dedup-table.ts';
 import { createRuleContext, type Rule, type RuleContext } from './rule.ts';
 import { applyRule, type Judged } from './scope.ts';
 

@@ -13,7 +13,7 @@ import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
 import { isSavedProviderKey } from '../recommend/stated-parts.ts';
 import { databaseOf, findStoreName, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { noImpact } from './no-impact.ts';
 import { proposeRecommended } from './propose-design.ts';
@@ -62,10 +62,9 @@ const needsRewrite = (context: RuleContext): boolean =>
 
 /** Only the user partitions the dedup table of stored offsets, so it is under review even without a stated design. */
 function checkPartitionedKeys(context: RuleContext): Found | undefined {
-  if (cleanupOf(context.profile, shortWindowTable) !== 'drop-partitions' || !isHarmful(context.profile))
-    return undefined;
+  if (cleanupOf(context.profile, dedupTable) !== 'drop-partitions' || !isHarmful(context.profile)) return undefined;
   const condition = eventTimeIsStable(context);
-  if (condition.holds !== false || !hasTable(context.choice().selected, 'short-window')) return undefined;
+  if (condition.holds !== false || !hasTable(context.choice().selected, 'dedup-table')) return undefined;
   return {
     message: `The partitioned dedup table is not suitable, because it accepts a resend in another partition. ${describeUnmet([condition])}`,
     inputs: ['inbox.shortWindow.retention'],

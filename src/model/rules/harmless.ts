@@ -1,7 +1,7 @@
 import type { DuplicateCause } from '../delivery/delays.ts';
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
 import { type Design, hasTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
-import { designs, dropsByKey, hasShortWindow } from '../designs/index.ts';
+import { designs, dropsByKey, hasDedupTable } from '../designs/index.ts';
 import { findReplayDepth } from '../designs/log-conditions.ts';
 import { statesCounter, toleratesDuplicates } from '../designs/stateless.ts';
 import { findRowLifetime } from '../designs/unique-row.ts';
@@ -30,7 +30,7 @@ function findReach(
   if (reliesOnWindow(design, 'window.effective')) return value('window.effective') ?? 0;
   // Broker transactions commit the group's own offsets, so they do not survive a reset of those.
   if (cause === 'redelivery') return design.id === 'stored-position' ? Infinity : 0;
-  return hasShortWindow(design) && value('narrowCheck.share') === 1 ? (value('narrowCheck.window') ?? 0) : 0;
+  return hasDedupTable(design) && value('narrowCheck.share') === 1 ? (value('narrowCheck.window') ?? 0) : 0;
 }
 
 /** Whether no delay of these causes matters to a design. A window is checked against its delays even if the effect needs none. */

@@ -22,7 +22,7 @@ import { queueSettingsRules } from './queue-settings.ts';
 import { relianceRules } from './reliance.ts';
 import { retentionRules } from './retention.ts';
 import type { Rule, SettingsRule } from './rule.ts';
-import { shortWindowRules } from './short-window.ts';
+import { dedupTableRules } from './dedup-table.ts';
 import { storeSettingsRules } from './store-settings.ts';
 import { storeRules } from './stores.ts';
 import { systemRules } from './systems.ts';
@@ -50,7 +50,7 @@ export const rules: readonly Rule[] = [
   ...lossRules,
   ...designRules,
   ...windowRules,
-  ...shortWindowRules,
+  ...dedupTableRules,
   ...tableStatisticsRules,
   ...tableSchemaRules,
   ...tableCapacityRules,

@@ -1,7 +1,7 @@
 import { printEstimate } from '../../units/index.ts';
 import { nameChoice } from '../designs/choices.ts';
 import type { DesignContext } from '../designs/design.ts';
-import { designs, hasShortWindow } from '../designs/index.ts';
+import { designs, hasDedupTable } from '../designs/index.ts';
 import { choice, chosen } from '../inputs/profile.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import type { Found } from './rule.ts';
@@ -29,7 +29,7 @@ function proposeParts(
   const advice = `Use the recommended design: ${recommended.name}.`;
   if (recommended === designs.idempotentUpsert && choice(profile, 'effect.kind') === 'relative')
     return { fix: { design, 'effect.kind': 'append' }, advice };
-  const window = hasShortWindow(recommended) ? value('narrowCheck.window') : undefined;
+  const window = hasDedupTable(recommended) ? value('narrowCheck.window') : undefined;
   const isStateStore = recommended.tables.length === 0;
   // These names also stand for a design without keys, so only a window says that there are some.
   if (window === undefined || (!isStateStore && chosen(profile, 'design') !== design))

@@ -11,7 +11,7 @@ import { findJobIndex } from '../tables/cleanup-index.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { outboxTable } from '../tables/outbox.ts';
-import { shortWindowTable } from '../tables/short-window.ts';
+import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf, sectionOf, type TableSpec } from '../tables/table.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { reword, type Found, type Harmless, type Rule, type RuleContext } from './rule.ts';
@@ -69,9 +69,7 @@ function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
   const { profile } = context;
   const { selected, stated } = context.choice();
   const expiry = { 'practices.expiry': 'each-key' };
-  const window = evaluateWith(profile, expiry).value(
-    table === shortWindowTable ? 'narrowCheck.window' : 'window.configured',
-  );
+  const window = evaluateWith(profile, expiry).value(table === dedupTable ? 'narrowCheck.window' : 'window.configured');
   // With a cleanup, nothing else would say that the service has this table.
   const [design] =
     stated?.input === 'inbox.retention.kind' && hasTable(selected, 'keys') ? (selected.choices ?? []) : [];

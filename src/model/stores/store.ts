@@ -3,7 +3,7 @@ import type { DerivedInput, Profile, TableSection } from '../inputs/profile.ts';
 import type { Layout } from '../schema/layout.ts';
 import type { LoadModel } from './load.ts';
 
-export type TableRole = 'keys' | 'short-window' | 'offsets' | 'call-results' | 'claims' | 'outbox';
+export type TableRole = 'keys' | 'dedup-table' | 'offsets' | 'call-results' | 'claims' | 'outbox';
 
 /** A number that the formulas of a store read from the layout of a table. */
 export interface LayoutInput extends Omit<DerivedInput, 'from' | 'value'> {

@@ -34,7 +34,7 @@ const slowdown = ['insertLossLow', 'insertLossHigh', 'throughputLow', 'throughpu
 /** What checks, cost and reports read. A plan has these metrics and the ones that they depend on. */
 const results: Readonly<Record<TableRole, readonly string[]>> = {
   keys: [...inDedupStore, ...slowdown, 'timeToFull', 'shortfallBytes'],
-  'short-window': [...inDedupStore, ...slowdown, 'timeToFull'],
+  'dedup-table': [...inDedupStore, ...slowdown, 'timeToFull'],
   'call-results': [...inDedupStore, 'insertLossLow', 'insertLossHigh', 'timeToFull'],
   claims: [...inDedupStore, 'insertLossLow', 'insertLossHigh', 'timeToFull', 'shortfallBytes'],
   offsets: [...everyTable, ...load],

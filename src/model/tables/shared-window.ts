@@ -3,17 +3,17 @@
 import { choice, isTyped, type Profile, text, withValues } from '../inputs/profile.ts';
 import { databaseOf, keysAreSeparate } from '../stores/index.ts';
 
-export const shortWindowInput = 'inbox.shortWindow.length';
+export const dedupTableWindowPath = 'inbox.shortWindow.length';
 
-export const followsWindow = ({ inputs }: Profile): boolean => inputs.get(shortWindowInput)?.followsWindow === true;
+export const followsWindow = ({ inputs }: Profile): boolean => inputs.get(dedupTableWindowPath)?.followsWindow === true;
 
 /** The input that sets how long a dedup table keeps its keys. */
-export const findShortWindowInput = (profile: Profile): 'inbox.window' | typeof shortWindowInput =>
-  followsWindow(profile) ? 'inbox.window' : shortWindowInput;
+export const findDedupTableWindowPath = (profile: Profile): 'inbox.window' | typeof dedupTableWindowPath =>
+  followsWindow(profile) ? 'inbox.window' : dedupTableWindowPath;
 
 /** The profile from which the design is chosen. Tables, key names and generated code must not change with the window. */
 export const unshareWindow = (profile: Profile): Profile =>
-  followsWindow(profile) ? withValues(profile, { [shortWindowInput]: undefined }) : profile;
+  followsWindow(profile) ? withValues(profile, { [dedupTableWindowPath]: undefined }) : profile;
 
 /** A stated design has a rule of its own for `window`. */
 const hasOwnStore = (profile: Profile): boolean =>
@@ -27,9 +27,9 @@ const hasOwnStore = (profile: Profile): boolean =>
 export function shareWindow(stated: Profile): Profile {
   const profile = unshareWindow(stated);
   const window = profile.inputs.get('inbox.window');
-  if (window === undefined || !isTyped(window) || profile.inputs.has(shortWindowInput) || !hasOwnStore(profile))
+  if (window === undefined || !isTyped(window) || profile.inputs.has(dedupTableWindowPath) || !hasOwnStore(profile))
     return profile;
   const { value, written, origin } = window;
-  const short = { path: shortWindowInput, value, written, origin, followsWindow: true } as const;
-  return { ...profile, inputs: new Map(profile.inputs).set(shortWindowInput, short) };
+  const dedupTableWindow = { path: dedupTableWindowPath, value, written, origin, followsWindow: true } as const;
+  return { ...profile, inputs: new Map(profile.inputs).set(dedupTableWindowPath, dedupTableWindow) };
 }

@@ -9,7 +9,7 @@ import { isUncleaned } from './uncleaned.ts';
 /** What a handler or relay can do for each message to a table of each role. `ddl` must print every one of them. */
 export interface RoleSteps {
   readonly keys: 'insert-key' | 'claim-key' | 'complete-claim';
-  readonly 'short-window': 'insert-key';
+  readonly 'dedup-table': 'insert-key';
   readonly offsets: 'advance-offset';
   readonly 'call-results': 'record-call' | 'store-result';
   readonly claims: 'claim-key' | 'complete-claim';
@@ -99,7 +99,7 @@ export function placeTable(
 
 /** Whether the last write to a table commits with the effect: its offset, its key or the completion of its claim. */
 export const commitsWithEffect = (profile: Profile, { role }: TableSpec): boolean =>
-  role === 'offsets' || ((role === 'keys' || role === 'short-window') && !keysAreSeparate(profile));
+  role === 'offsets' || ((role === 'keys' || role === 'dedup-table') && !keysAreSeparate(profile));
 
 /** Whether that is its only write. */
 export const addsNoCommit = (profile: Profile, table: TableSpec): boolean =>

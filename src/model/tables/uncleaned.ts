@@ -34,7 +34,7 @@ function storesOffsets({ inputs }: Profile): boolean {
  */
 export function isUncleaned(profile: Profile, role: TableRole): boolean {
   if (role !== 'outbox')
-    return keepsKeysForever(profile) && role !== 'offsets' && storesOffsets(profile) === (role === 'short-window');
+    return keepsKeysForever(profile) && role !== 'offsets' && storesOffsets(profile) === (role === 'dedup-table');
   const isSaid =
     profile.inputs.get('outbox.retention.kind')?.value === 'none' || (saysNoExpiry(profile) && publishesOnly(profile));
   return isSaid && markedBy(profile) !== 'delete';
@@ -50,7 +50,7 @@ const declareUncleaned = (role: TableRole, table: string): DerivedInput => ({
 
 export const uncleanedInputs = {
   'inbox.isUncleaned': declareUncleaned('keys', 'inbox'),
-  'narrowCheck.isUncleaned': declareUncleaned('short-window', 'dedup table'),
+  'narrowCheck.isUncleaned': declareUncleaned('dedup-table', 'dedup table'),
   'outbox.isUncleaned': declareUncleaned('outbox', 'outbox'),
 };
 

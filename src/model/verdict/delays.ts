@@ -13,14 +13,14 @@ import { isQueue } from '../delivery/deliveries.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { assumesReplay, listUnknownDelays, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
-import { checkShortWindow, retainsDeadLetters } from '../evaluation/resend-window.ts';
+import { hasDedupTable } from '../designs/index.ts';
+import { checkDedupTableWindow, retainsDeadLetters } from '../evaluation/dedup-table-window.ts';
 import { applies, isFromSystem, isOpen, isStated, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { UncoveredDelay } from '../results/protection.ts';
 import { recoversFailures } from '../rules/risks.ts';
 import type { RuleContext } from '../rules/rule.ts';
-import { assumeDelay, listAssumedDelays } from '../tables/short-window.ts';
+import { assumeDelay, listAssumedDelays } from '../tables/dedup-table.ts';
 import { leaveOpen, type Need } from './need.ts';
 
 /** The rules that report a delay beyond the window, or the backlog that leaves it without a bound. */
@@ -57,34 +57,34 @@ function findFirstRedelivery({ profile, read }: RuleContext): KnownDelay {
 /** The known delays that exceed the window of a design. */
 export function listUncovered(context: RuleContext, design: Design): readonly UncoveredDelay[] {
   const { read, horizons } = context;
-  const short = checkShortWindow(context, design);
+  const dedupTableWindow = checkDedupTableWindow(context, design);
   const compare = (known: KnownDelay): readonly UncoveredDelay[] => {
-    const windows = short ? [read('narrowCheck.window')] : listWindows(context, design, known.id);
+    const windows = dedupTableWindow ? [read('narrowCheck.window')] : listWindows(context, design, known.id);
     const window = Math.min(Math.max(...windows), findKeyLifetime(context, known.id));
     const isLate = known.delay > window && !needsRepeatedTimeouts(context.value, known.id, window);
     return windows.length > 0 && isLate ? [{ ...known, cause: causeOf(known.id), window }] : [];
   };
-  if (short === undefined) {
+  if (dedupTableWindow === undefined) {
     const late = horizons.flatMap(({ id, label, seconds }) => compare({ id, label, delay: seconds }));
     return late.length > 0 ? late : compare(findFirstRedelivery(context));
   }
-  const late = short.delays
+  const late = dedupTableWindow.delays
     .filter(({ removedBy }) => removedBy === 'window')
     .flatMap(({ id, label, figure }) => compare({ id, label, delay: read(figure) }));
   // The delays that reach this table add up, so their sum can exceed it although none of them does.
   const sum = { id: 'upstream', label: 'a resend', delay: read('narrowCheck.required') };
-  return late.length === 0 && short.covered === false ? compare(sum) : late;
+  return late.length === 0 && dedupTableWindow.covered === false ? compare(sum) : late;
 }
 
 /** Because those delays add up, only one of the assumed ones gets what the window has to spare. */
-function limitByShortWindow(context: DesignContext, design: Design, { id, input }: InputDelay): number {
+function limitByDedupTableWindow(context: DesignContext, design: Design, { id, input }: InputDelay): number {
   const { profile, value } = context;
   const window = value('narrowCheck.window') ?? Infinity;
   const assumed = listAssumedDelays(context);
   const spare = window - (value('narrowCheck.required') ?? 0);
   if (assumed.includes(input)) return assumeDelay(context, input) + (input === assumed[0] ? spare : 0);
   if (id === 'deadLetter') return retainsDeadLetters(profile, design) ? Infinity : window;
-  const stated = checkShortWindow(context, design)?.delays.find(
+  const stated = checkDedupTableWindow(context, design)?.delays.find(
     (each) => each.id === id && each.removedBy === 'window',
   );
   return stated === undefined ? Infinity : (value(stated.figure) ?? 0) + Math.max(0, spare);
@@ -106,7 +106,7 @@ function findOutageShare({ profile, read }: RuleContext): number {
 
 /** The window of an uncleaned table is only the time for which it is sized. A provider's keys still expire. */
 const outlastsAnyDelay = ({ read }: RuleContext, design: Design): boolean =>
-  hasShortWindow(design)
+  hasDedupTable(design)
     ? read('narrowCheck.isUncleaned') > 0
     : read('window.effective') >= read('window.uncleaned') && usesWindow(design) && !hasTable(design, 'call-results');
 
@@ -115,7 +115,7 @@ function findLimit(context: RuleContext, design: Design, delay: InputDelay): num
   const { value } = context;
   const room = outlastsAnyDelay(context, design)
     ? Infinity
-    : (hasShortWindow(design) ? limitByShortWindow : limitByWindow)(context, design, delay);
+    : (hasDedupTable(design) ? limitByDedupTableWindow : limitByWindow)(context, design, delay);
   const ofDesign = delay.id === 'outage' ? room * findOutageShare(context) : room;
   // Beyond these, an outage loses messages whatever the design is.
   const ends = delay.id === 'outage' ? [value('retention.longestOutage'), value('sender.retryTime')] : [];
@@ -226,9 +226,9 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
     const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
     if (late === undefined && (!Number.isFinite(seconds) || isNotRetried || isExceeded)) return [];
     // A short window is made for resends, which therefore stay first.
-    const likelihood = hasShortWindow(design) ? 0 : (known ?? delay.usual) / seconds;
+    const likelihood = hasDedupTable(design) ? 0 : (known ?? delay.usual) / seconds;
     return { need: requireDelay(context, delay, seconds, late), likelihood };
   });
   const needs = rated.toSorted((one, other) => other.likelihood - one.likelihood || 0).map(({ need }) => need);
-  return [...(hasShortWindow(design) ? shareLimit(context, needs) : needs), ...listEarlyEnds(context, design)];
+  return [...(hasDedupTable(design) ? shareLimit(context, needs) : needs), ...listEarlyEnds(context, design)];
 }

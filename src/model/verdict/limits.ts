@@ -1,4 +1,4 @@
-import { designOf, hasShortWindow } from '../designs/index.ts';
+import { designOf, hasDedupTable } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
@@ -18,7 +18,7 @@ export function listMainLimits(plan: Plan, key: string): readonly Requirement[] 
   const partner = open.find(({ inputs: [input = ''] }) => plan.shortWindow?.assumed.includes(input));
   return findRequirements(plan, key).flatMap((each) => {
     if (open.includes(each)) return each;
-    if (each.id !== 'delay.upstream' || each.state !== 'met' || !(resend > 0) || !hasShortWindow(designOf({ key })))
+    if (each.id !== 'delay.upstream' || each.state !== 'met' || !(resend > 0) || !hasDedupTable(designOf({ key })))
       return [];
     return { ...each, limit: partner?.limit ?? each.text.slice(0, -1), ...(partner && { seconds: resend }) };
   });

@@ -1,6 +1,6 @@
 import {
   describeJointLimit,
-  hasShortWindow,
+  hasDedupTable,
   inputDelays,
   isQueue,
   missesOnlyTimeouts,
@@ -87,9 +87,9 @@ export function describeDelays(
       text: `Your API documents that a retry after ${printEstimate(seconds, 's')} counts as a new request.`,
       quoted: [],
     };
-  const isShort = hasShortWindow(design);
+  const usesDedupTable = hasDedupTable(design);
   const covered = delays.filter((each) =>
-    isShort
+    usesDedupTable
       ? !isOutage(each) || each.limit === limit
       : isOutage(each)
         ? each.seconds === seconds
@@ -98,13 +98,13 @@ export function describeDelays(
   // A log has no dead-letter queue of its own.
   const flagged = covered.filter((each) => each.inputs.some((input) => hasFlag(plan, input)));
   const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || isQueue(plan.profile)) ?? flagged[0] ?? lead;
-  const shared = isShort
+  const shared = usesDedupTable
     ? describeSum(covered)
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
   // A sentence about every duplicate would contradict a delay that is known to be longer.
   const isTimedOut = missesOnlyTimeouts((id) => plan.figures.get<string>(id)?.value, seconds);
   const isGeneral =
-    covered.length > 1 && (isShort || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
+    covered.length > 1 && (usesDedupTable || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
   const lookup = describeLookup(plan, design);
   const saysId =
     design.explain === 'offsets' &&
@@ -115,7 +115,7 @@ export function describeDelays(
   const ofResend = `A resend keeps the event's id, and comes within ${printEstimate(within, 's')}${explainMargin(plan, within)}`;
   const words = saysId ? ofResend : isGeneral ? shared : (named.limit ?? limit);
   const isGuess =
-    isShort &&
+    usesDedupTable &&
     !isAsked &&
     (['producer.upstreamHorizon', 'inbox.shortWindow.length'] as const).every((input) => isOpen(plan.profile, input)) &&
     named.id === 'delay.upstream';
@@ -123,7 +123,9 @@ export function describeDelays(
     lookup ?? withFlags(plan, isGuess ? `${words}, which is a guess` : words, isAsked && saysId ? [] : named.inputs);
   // A limit on every duplicate covers longer outages too. One on resends alone covers none.
   const [tighter] = delays
-    .filter((each) => !covered.includes(each) && (isShort || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)))
+    .filter(
+      (each) => !covered.includes(each) && (usesDedupTable || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)),
+    )
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
   const more = tighter === undefined ? [] : ['. ', withFlags(plan, tighter.limit ?? '', tighter.inputs)];
   const quoted = present([isGeneral || lookup ? undefined : named.id, tighter?.id]);

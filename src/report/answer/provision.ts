@@ -5,7 +5,7 @@ import {
   designOf,
   type DesignResources,
   growsByItself,
-  hasShortWindow,
+  hasDedupTable,
   inputNumber,
   type LoadMeasure,
   metricOf,
@@ -105,7 +105,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   const shards = countShards(plan.profile);
   const [peak, margin] = [findPeak(plan, store.medium === 'disk'), describeMargin(plan, store)];
   // A short window can grow many times over, which matters even below the usual limit.
-  const grows = hasShortWindow(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
+  const grows = hasDedupTable(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
   const amount = [toBytes(space), ` of ${nameMedium(plan, diskBytes !== undefined)}${period}`];
@@ -127,7 +127,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
 
 /** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
 function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
-  if (!hasShortWindow(designOf(plan.assessment)) || countsOutage(plan)) return [];
+  if (!hasDedupTable(designOf(plan.assessment)) || countsOutage(plan)) return [];
   const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(
     (name) => amountOf(plan, `narrowCheck.${name}`)?.value,
   );

@@ -3,7 +3,7 @@ import {
   findDelay,
   findKeyTable,
   hasGuessedWindow,
-  hasShortWindow,
+  hasDedupTable,
   hasTable,
   inputNumber,
   isQueue,
@@ -75,7 +75,7 @@ function describeOrigin({ profile, corrected }: Plan): string {
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
 export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design): string | undefined =>
-  hasShortWindow(design) &&
+  hasDedupTable(design) &&
   isTyped(profile.inputs.get('horizons.deadLetter')) &&
   shortWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
     ? 'A dead letter keeps its key until it is redriven.'
@@ -106,10 +106,10 @@ function describeUnknownRetention(plan: Plan): string {
 export function describeRetention(stated: Plan, fixed: Plan, design: Design): string {
   if (
     findKeyTable(design) &&
-    fixed.figures.get(hasShortWindow(design) ? 'narrowCheck.window' : 'window.effective')?.grows
+    fixed.figures.get(hasDedupTable(design) ? 'narrowCheck.window' : 'window.effective')?.grows
   )
     return 'As stated, keys are kept forever.';
-  if (hasShortWindow(design))
+  if (hasDedupTable(design))
     return fixed.figures.has('narrowCheck.window') ? 'Keep keys for {narrowCheck.window}.' : '';
   const provider = amountOf(fixed, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
@@ -137,7 +137,7 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
 export function describeCovered(plan: Plan, design: Design): string | undefined {
   const { profile, horizons } = plan;
   const longest = findLongest(horizons);
-  const named = hasShortWindow(design) ? 'upstream' : usesWindow(design) && longest?.id;
+  const named = hasDedupTable(design) ? 'upstream' : usesWindow(design) && longest?.id;
   const covered = listCoveredDelays(plan, design)
     .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)))
     .map((delay) => `${nameBriefly(delay)} ({${delay.input}})`);

@@ -2,7 +2,7 @@ import {
   adviseKey,
   contextOf,
   type Design,
-  hasShortWindow,
+  hasDedupTable,
   hasTable,
   limitsResends,
   listMainLimits,
@@ -92,12 +92,12 @@ function listPremises(plan: Plan, design: Design, saysId: boolean): readonly Con
         !isLate &&
         templateText("A resend comes within {window.configured}, or keeps the event's time.", plan),
       hasOffsets &&
-        hasShortWindow(design) &&
+        hasDedupTable(design) &&
         !saysId &&
         adviseKey(profile).isUnknown &&
         "A resend keeps the event's id.",
       hasOffsets &&
-        !hasShortWindow(design) && [
+        !hasDedupTable(design) && [
           'No message is published twice, not even after a producer restart (',
           { code: '--resend-delay' },
           ').',

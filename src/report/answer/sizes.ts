@@ -2,7 +2,7 @@ import {
   type Design,
   designOf,
   findKeyPlace,
-  hasShortWindow,
+  hasDedupTable,
   type HeadlineFigures,
   ignoresDuplicates,
   inputNumber,
@@ -95,7 +95,7 @@ function describeUniqueKey(plan: Plan): Text {
 function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
   if (design.hasUniqueRow && plan.figures.has('uniqueKey.bytes')) return [describeUniqueKey(plan)];
   const figures = measureDesign(plan, design);
-  if (listOwnTables(design).length > 0 || hasShortWindow(design) || figures.size !== undefined)
+  if (listOwnTables(design).length > 0 || hasDedupTable(design) || figures.size !== undefined)
     return describeFootprint(figures);
   if (ignoresDuplicates(design)) return [];
   const keys = findKeyPlace(plan.profile, design) ? describeBareKeys(plan, design) : [];

@@ -12,7 +12,7 @@ import {
   findKeyTable,
   findResources,
   hasSeparateKeys,
-  hasShortWindow,
+  hasDedupTable,
   hasTable,
   idempotentProducer,
   ignoresDuplicates,
@@ -23,7 +23,7 @@ import {
   objectToOffsets,
   type Plan,
   planCorrected,
-  shortWindowTable,
+  dedupTable,
   storeName,
 } from '../../model/index.ts';
 import { findOwner, flag, isOpen, namePartition, quantity } from '../../model/inputs.ts';
@@ -63,7 +63,7 @@ function describeShare(
   design: Design,
 ): { readonly only?: string; readonly remark?: string } {
   const share = inputNumber(profile, 'producer.upstreamShare');
-  if (!hasShortWindow(design) || !(share > 0 && share < 1)) return {};
+  if (!hasDedupTable(design) || !(share > 0 && share < 1)) return {};
   const only = `the events that can be resent (${printEstimate(share, 'share')} of them)`;
   return figures.has('narrowCheck.otherWindow')
     ? { remark: `Only ${only} need that long; the others need {narrowCheck.otherWindow}.` }
@@ -79,8 +79,8 @@ const qualifyWindow = (stated: Plan, fixed: Plan, design: Design): readonly Temp
 ];
 
 function describeIdCleanup({ profile, figures }: Plan): string {
-  if (isUncleaned(profile, shortWindowTable.role)) return 'As stated, ids are kept forever.';
-  const method = cleanupOf(profile, shortWindowTable);
+  if (isUncleaned(profile, dedupTable.role)) return 'As stated, ids are kept forever.';
+  const method = cleanupOf(profile, dedupTable);
   // With resends, "Safe if" says where the window comes from.
   const isDerived =
     isOpen(profile, 'inbox.shortWindow.length') && !(inputNumber(profile, 'narrowCheck.upstreamDelay') > 0);
@@ -100,7 +100,7 @@ function listOffsetSteps(stated: Plan, fixed: Plan, design: Design): readonly St
     'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
     resume,
   ]);
-  if (!hasShortWindow(design)) return offset;
+  if (!hasDedupTable(design)) return offset;
   const { id, isUnknown, avoid } = adviseKey(profile);
   const place = hasSeparateKeys(profile, design) ? `In ${storeName(profile)}` : 'In that transaction';
   const { only } = describeShare(fixed, design);

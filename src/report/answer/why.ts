@@ -3,7 +3,7 @@ import {
   type Design,
   type DesignComparison,
   deliversOnce,
-  hasShortWindow,
+  hasDedupTable,
   hasTable,
   isCheaper,
   isPartitioned,
@@ -77,7 +77,7 @@ function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design
   const inbox = typed ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
   const seconds = inbox?.figures.window?.value ?? Infinity;
   const window = `${typed ? 'your window of ' : ''}${printEstimate(seconds, 's')}`;
-  const result = hasShortWindow(design) ? 'so ids have to outlast only a resend' : 'and need no ids';
+  const result = hasDedupTable(design) ? 'so ids have to outlast only a resend' : 'and need no ids';
   if (inbox === undefined || inbox.figures.window?.grows) return `Offsets catch every replay, ${result}.`;
   const replay = stated.horizons.find(({ id }) => id === 'replay')?.seconds;
   if (inbox.misses.some(({ id }) => id === 'replay'))
@@ -129,7 +129,7 @@ function weighRival(
 /** A typed window that neither the design nor the comparison with offsets accounts for. */
 function describeIdleWindow(plan: Plan, design: Design): string | undefined {
   const { profile } = plan;
-  const isUsed = boundsMerge(plan, design) || usesWindow(design) || (hasShortWindow(design) && hasOneWindow(profile));
+  const isUsed = boundsMerge(plan, design) || usesWindow(design) || (hasDedupTable(design) && hasOneWindow(profile));
   return isUsed || publishesOnly(profile) || !isTyped(profile.inputs.get('inbox.window'))
     ? undefined
     : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
@@ -155,7 +155,7 @@ export function listReasons(
   const reason = design.key === fixed.recommendation.key && !isRepeated ? fixed.recommendation.reason : undefined;
   // It explains a condition of offsets alone, or a design that is not planned.
   const isDetail = hasOffsets
-    ? !hasShortWindow(design)
+    ? !hasDedupTable(design)
     : hasTable(design, 'keys') && storeOf(fixed.profile).scripts === true && !isQueue(fixed.profile);
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [

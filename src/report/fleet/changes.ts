@@ -17,7 +17,7 @@ import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
 import { describeInput, isNoticeable, printChange } from '../diff/cells.ts';
-import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../resend-window.ts';
+import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../dedup-table-growth.ts';
 import { paragraph, present } from '../template.ts';
 import { describeAtRisk, describeGuarantee } from './guarantees.ts';
 import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';

@@ -2,7 +2,7 @@ import {
   type DelayCheck,
   designOf,
   evaluateProfile,
-  hasShortWindow,
+  hasDedupTable,
   type HorizonVerdict,
   measureDesign,
   type Plan,
@@ -16,7 +16,7 @@ import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { printHeadline } from '../headline.ts';
-import { describeDelayCheck } from '../sections/short-window.ts';
+import { describeDelayCheck } from '../sections/dedup-table-window.ts';
 import { describeWindow } from '../sections/window-verdict.ts';
 import { present } from '../template.ts';
 import { renderBar, scaleLogarithmically, toPercent } from './bar.ts';
@@ -45,8 +45,8 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
   const design = designOf({ key });
   const { window } = measureDesign(plan, design);
   if (publishesOnly(plan.profile)) return html``;
-  const short = hasShortWindow(design) ? plan.shortWindow : undefined;
-  const own = short !== undefined || usesWindow(design) ? window : undefined;
+  const dedupTableWindow = hasDedupTable(design) ? plan.shortWindow : undefined;
+  const own = dedupTableWindow !== undefined || usesWindow(design) ? window : undefined;
   const before = own && key === stated.assessment.key ? measureDesign(stated, design).window : undefined;
   const windows = present<Span>([
     own && {
@@ -63,8 +63,8 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
       return length && { label, seconds: length.value, text: length, style: 'window' };
     }),
   ]);
-  const delays = short
-    ? listCheckedDelays(plan, short)
+  const delays = dedupTableWindow
+    ? listCheckedDelays(plan, dedupTableWindow)
     : plan.horizons.map((horizon) => describeDelay(plan, horizon, own !== undefined));
   if (windows.length === 0) return html``;
   const verdict = key === plan.assessment.key ? describeWindow(plan) : undefined;

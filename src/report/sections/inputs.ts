@@ -15,7 +15,7 @@ import {
 } from '../template.ts';
 import { type FullAnswer } from '../answer/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
-import { shortWindow } from '../../profile/short-values.ts';
+import { dedupTableWindowPath } from '../../profile/short-values.ts';
 
 /** The stated inputs, the defaults of the named systems, and the assumptions that the summary leaves out. */
 export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): Section | undefined {
@@ -25,7 +25,7 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
     .filter(({ inputs, text }) => !shown.includes(plainText(text)) && !given.some(({ path }) => inputs.includes(path)))
     .map(({ text }) => text);
   const own = given.filter(
-    (input) => nameGroup(input) === undefined && !(input.path === shortWindow && hasOneWindow(plan.profile)),
+    (input) => nameGroup(input) === undefined && !(input.path === dedupTableWindowPath && hasOneWindow(plan.profile)),
   );
   const groups = [...new Set(present(given.map(nameGroup)))].map((group) => {
     const inputs = given.filter((input) => nameGroup(input) === group);

@@ -1,7 +1,7 @@
 import {
   cleanupOf,
   type DesignComparison,
-  hasShortWindow,
+  hasDedupTable,
   hasTable,
   keepsExpired,
   listOwnTables,
@@ -49,7 +49,7 @@ export function describeExpired(plan: Plan, sized: readonly SizedTable[]): strin
 export function compareEqualWindows(stated: Plan, comparison: DesignComparison): Text | undefined {
   const { advised, load } = comparison;
   const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));
-  const window = advised && hasShortWindow(advised.design) ? advised.reach.resends : Infinity;
+  const window = advised && hasDedupTable(advised.design) ? advised.reach.resends : Infinity;
   if (inbox === undefined || !(window < inbox.reach.resends) || !isOpen(stated.profile, 'horizons.replay'))
     return undefined;
   const values = { design: nameChoice(inbox.design), 'inbox.window': window, 'horizons.replay': window };

@@ -1,7 +1,7 @@
 import {
   designOf,
   findStatedLayout,
-  hasShortWindow,
+  hasDedupTable,
   type HorizonVerdict,
   partitionedTable,
   type Plan,
@@ -10,14 +10,14 @@ import {
 import { isDefault } from '../../model/inputs.ts';
 import { type Amount, amountOf, type Inline, type Text } from '../content.ts';
 import { markFor } from './findings.ts';
-import { describeMargin, describeShortWindow } from './short-window.ts';
+import { describeMargin, describeDedupTableWindow } from './dedup-table-window.ts';
 import { fillRounded } from '../template.ts';
 
 /** The dedup window of the selected design. */
 export function describeWindow(plan: Plan): Text | undefined {
   if (usesInboxWindow(plan)) return describeInboxWindow(plan);
-  return plan.shortWindow && hasShortWindow(designOf(plan.assessment))
-    ? describeShortWindow(plan, plan.shortWindow)
+  return plan.shortWindow && hasDedupTable(designOf(plan.assessment))
+    ? describeDedupTableWindow(plan, plan.shortWindow)
     : undefined;
 }
 

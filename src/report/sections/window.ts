@@ -1,7 +1,7 @@
 import { designOf, type HorizonVerdict, type Plan } from '../../model/index.ts';
 import { amountOf, type Cell, type TableColumn, type Section } from '../content.ts';
 import { fillRounded, paragraph, sectionOf, tableOf } from '../template.ts';
-import { describeDelayCheck } from './short-window.ts';
+import { describeDelayCheck } from './dedup-table-window.ts';
 import { describeWindow, usesInboxWindow } from './window-verdict.ts';
 import { nameFlagOrKey } from '../../profile/input-names.ts';
 

@@ -145,7 +145,7 @@ function describeOffsets(it: TestAPI, database: BatchDatabase, flags: string): v
   });
 }
 
-function describeShortWindow(it: TestAPI, database: BatchDatabase): void {
+function describeDedupTable(it: TestAPI, database: BatchDatabase): void {
   it('skips resends, and advances the offset past them', async () => {
     const { run, resume, listEffects } = await installLog(database, shortWindow);
     await run(deliver(0, 'a', 'b', 'a'), [span(0, 2)]);
@@ -171,6 +171,6 @@ export function describeBatches(database: BatchDatabase, it: TestAPI = test): vo
     describe.each([inbox, `${inbox} --short`, partitioned])('%s', (flags) => describeKeys(it, database, flags));
     describe('keys', () => describeKeyTypes(it, database));
     describe.each([offsets, shortWindow])('%s', (flags) => describeOffsets(it, database, flags));
-    describe('a dedup table', () => describeShortWindow(it, database));
+    describe('a dedup table', () => describeDedupTable(it, database));
   });
 }

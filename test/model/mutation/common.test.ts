@@ -24,7 +24,7 @@ const withOnePartition = completeInputs().map((inputs): Inputs => ({
   'consumer.unacked': Number.NaN,
 }));
 
-const withEmptyShortWindow = completeInputs().map((inputs): Inputs => ({
+const withEmptyDedupTable = completeInputs().map((inputs): Inputs => ({
   ...inputs,
   'producer.upstreamShare': 0,
   'narrowCheck.checksAll': Number.NaN,
@@ -141,7 +141,7 @@ const samples = [
   ...fc
     .sample(completeInputs(), { seed: 6, numRuns: 5 })
     .flatMap((inputs) => corners.map((corner) => ({ ...inputs, ...corner }))),
-  ...fc.sample(withEmptyShortWindow, { seed: 5, numRuns: 3 }),
+  ...fc.sample(withEmptyDedupTable, { seed: 5, numRuns: 3 }),
   ...everyAbsence(1, 3),
   ...fc.sample(withOnePartition, { seed: 4, numRuns: 10 }),
   ...fc.sample(partialInputs(), { seed: 2, numRuns: 2000 }),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check, loadProfile, plan, type Plan } from '../../../src/index.ts';
-import { designOf, hasShortWindow, usesWindow } from '../../../src/model/index.ts';
+import { designOf, hasDedupTable, usesWindow } from '../../../src/model/index.ts';
 import { once } from '../../../src/model/evaluation/once.ts';
 import { replan } from '../../../src/page/replan.ts';
 import { loadProfile as load, noSources } from '../../../src/profile/index.ts';
@@ -38,7 +38,7 @@ function pin(planned: Plan): Given {
   return {
     design: design.choices?.[0] ?? design.id,
     ...(usesWindow(design) && { 'inbox.window': window('window.configured') }),
-    ...(hasShortWindow(design) && { 'inbox.shortWindow.length': window('narrowCheck.window') }),
+    ...(hasDedupTable(design) && { 'inbox.shortWindow.length': window('narrowCheck.window') }),
   };
 }
 

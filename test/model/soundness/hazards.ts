@@ -1,4 +1,4 @@
-import { designOf, hasShortWindow, hasTable, type Plan, usesWindow } from '../../../src/model/index.ts';
+import { designOf, hasDedupTable, hasTable, type Plan, usesWindow } from '../../../src/model/index.ts';
 import type { Given } from '../given.ts';
 
 /** A way to lose or repeat a message, or to exceed a capacity. */
@@ -105,7 +105,7 @@ export const hazards: Readonly<Record<string, Hazard>> = {
   'a caller resends after the short window': {
     statedBy: 'producer.upstreamHorizon',
     plant: (planned) =>
-      hasShortWindow(design(planned))
+      hasDedupTable(design(planned))
         ? { 'producer.upstreamHorizon': seconds(3 * read(planned, 'narrowCheck.window')) }
         : undefined,
   },

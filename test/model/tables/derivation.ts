@@ -51,11 +51,11 @@ export function deriveTable(of: Reader, role: TableRole, { basis, model }: Sizin
   const growth = inserts * size('freshBytesPerRow');
 
   const overdue = inserts * firstGiven(table.partition, of('ttlLag'), of('retention.interval'), 0);
-  const peakRows = role === 'offsets' || role === 'short-window' ? of('peakRows') : rows + overdue;
+  const peakRows = role === 'offsets' || role === 'dedup-table' ? of('peakRows') : rows + overdue;
   const counted = of('rowSizeIncludesExpired') === 1 ? rows : peakRows;
   const special = deriveRole(table);
   const backlogRows =
-    role === 'short-window' ? of('backlogRows') : (special['backlogRows'] ?? inserts * of('horizons.outage'));
+    role === 'dedup-table' ? of('backlogRows') : (special['backlogRows'] ?? inserts * of('horizons.outage'));
   const spacePerRow = bytesPerRow * of('spaceFactor');
   const [peak, perDay] = [of('workload.peakFactor'), inserts * 86_400];
   const held = peakRows + firstGiven(backlogRows, 0);
@@ -124,7 +124,7 @@ function describeTable(of: Reader, role: TableRole) {
     isDeleting: of('deletesRows') === 1,
     isDeletedAtOnce: role === 'outbox' && of('deletesAtOnce') === 1,
     isRandom: of('hasRandomKeys') === 1,
-    partition: role === 'short-window' ? shortPartition : of('droppedPartition'),
+    partition: role === 'dedup-table' ? shortPartition : of('droppedPartition'),
     expiredShare: findExpiredShare(of, role),
   };
 }
@@ -132,7 +132,7 @@ function describeTable(of: Reader, role: TableRole) {
 /** Offsets never expire, and the dedup table counts its expired keys as rows. */
 function findExpiredShare(of: Reader, role: TableRole): number {
   if (role === 'offsets') return onlyWith(of('rows'), 0);
-  if (role === 'short-window') return onlyWith(of('sizedRows'), 0);
+  if (role === 'dedup-table') return onlyWith(of('sizedRows'), 0);
   const expired = of('retention.interval') * of('insertsPerSecond');
   return firstGiven(
     expired / of('rows'),
@@ -177,7 +177,7 @@ function countBusiestDays(span: number, peak: number): number {
 }
 
 function deriveRole({ of, role, rows, inserts, updates, deletes, partition, expiredShare }: Table): Inputs {
-  if (role === 'short-window') return { dueShare: expiredShare, droppedPartition: partition };
+  if (role === 'dedup-table') return { dueShare: expiredShare, droppedPartition: partition };
   if (role === 'offsets') {
     return {
       insertsPerSecond: inserts,

@@ -33,7 +33,7 @@ const tables: Readonly<Record<string, Naming>> = {
   callsTable: { role: 'call-results', ids: perMessage },
   claimsTable: { role: 'claims', ids: perMessage },
   shortTable: {
-    role: 'short-window',
+    role: 'dedup-table',
     ids: {
       ...under('narrowCheck', 'window rows peakRows backlogRows bytes peakBytes'),
       ...under('narrowCheck', 'insertsPerSecond deletesPerSecond writesPerSecond'),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { designOf, hasShortWindow, usesWindow } from '../../../src/model/index.ts';
+import { designOf, hasDedupTable, usesWindow } from '../../../src/model/index.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
@@ -139,7 +139,7 @@ describe('a reader can check', () => {
       const { plan, parts } = answerOf(planFully(given));
       const design = designOf(plan.recommendation);
       const size = parts.find(({ topic }) => topic === 'size');
-      if (size === undefined || !(usesWindow(design) || hasShortWindow(design))) return [];
+      if (size === undefined || !(usesWindow(design) || hasDedupTable(design))) return [];
       const cells = size.kind === 'table' ? size.table.rows.flat() : size.sentences;
       const rows = cells
         .flat()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, summarize } from '../../../src/index.ts';
-import { designOf, hasShortWindow, nameChoice, planCorrected } from '../../../src/model/index.ts';
+import { designOf, hasDedupTable, nameChoice, planCorrected } from '../../../src/model/index.ts';
 import { combine, selectPairs } from '../../sample-cases.ts';
 
 type Values = Record<string, string>;
@@ -39,7 +39,7 @@ describe.each(grid)('%j', (service) => {
     for (const row of rows) {
       const design = designOf(row);
       const own = state(row, row.name.endsWith('alone') ? 'stored-offsets-only' : (nameChoice(design) ?? ''), {
-        ...(row.window !== null && { [hasShortWindow(design) ? 'resend-window' : 'inbox.window']: `${row.window} s` }),
+        ...(row.window !== null && { [hasDedupTable(design) ? 'resend-window' : 'inbox.window']: `${row.window} s` }),
         ...(row.partitionInterval !== null && { 'partition-interval': `${row.partitionInterval} s` }),
       });
       const figures = { ...summarize(own), bill: own.cost?.totalMonthly ?? null };

@@ -1,6 +1,6 @@
 import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
 import { InputError } from '../../../errors/input-error.ts';
-import { hasShortWindow, intervalInput, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
+import { hasDedupTable, intervalInput, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
 import { chosen, isExplicit, type Profile, withValues } from '../../../model/inputs.ts';
 import { printExact } from '../../../units/index.ts';
 import { writeArguments } from '../../../profile/input-names.ts';
@@ -17,7 +17,7 @@ function findDesign(scripts: readonly string[]): PrintedDesign | undefined {
 }
 
 const nameWindowInput = ({ design }: PrintedDesign): string =>
-  design && hasShortWindow(design) ? 'inbox.shortWindow.length' : 'inbox.window';
+  design && hasDedupTable(design) ? 'inbox.shortWindow.length' : 'inbox.window';
 
 const changesWindow = (old: PrintedDesign, next: PrintedDesign): boolean =>
   nameWindowInput(old) === nameWindowInput(next) &&

@@ -5,7 +5,7 @@ import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { parseQuantity } from '../../../units/index.ts';
 import { convertPeak, isLikelyRate } from '../../../profile/peak-rate.ts';
 import { InputError } from '../../../profile/index.ts';
-import { resolveAssignment, shortWindow } from '../../../profile/short-values.ts';
+import { resolveAssignment, dedupTableWindowPath } from '../../../profile/short-values.ts';
 
 /** Values to choose from, each with what it means. */
 export type Choices = Readonly<Record<string, string>>;
@@ -259,8 +259,9 @@ export const questions: readonly Question[] = [
     },
   },
   {
-    ...askWindow(shortWindow, ['stored-offsets'], '6h or none'),
-    toInputs: (answer) => (/^none$/i.test(answer) ? { design: 'stored-offsets-only' } : { [shortWindow]: answer }),
+    ...askWindow(dedupTableWindowPath, ['stored-offsets'], '6h or none'),
+    toInputs: (answer) =>
+      /^none$/i.test(answer) ? { design: 'stored-offsets-only' } : { [dedupTableWindowPath]: answer },
   },
   {
     path: 'effect.idempotencyKeyWindow',

@@ -1,7 +1,7 @@
 import { findFirstChange, type HeadlineSweep, type SweepAxis, type SweepCell } from '../../../model/explore.ts';
 import {
   designOf,
-  hasShortWindow,
+  hasDedupTable,
   type HeadlineId,
   headlineIds,
   nameWithParts,
@@ -11,7 +11,7 @@ import { inputAt } from '../../../model/inputs.ts';
 import { printEstimate } from '../../../units/index.ts';
 import { type Block, type ListItem, printTable, type Table, type TableColumn } from '../../content.ts';
 import { listHeadlineColumns } from '../../headline.ts';
-import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../../resend-window.ts';
+import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../../dedup-table-growth.ts';
 import { levelMarks } from '../../sections/findings.ts';
 import { fillRounded, inputText, listOf, paragraph } from '../../template.ts';
 
@@ -77,7 +77,7 @@ function describeRecommended({ cells, planAt }: HeadlineSweep): readonly string[
   const plan = plans.find(({ recommendation }) => !usesWindow(designOf(recommendation)));
   if (plan === undefined) return [];
   const { recommendation } = plan;
-  const own = hasShortWindow(designOf(recommendation))
+  const own = hasDedupTable(designOf(recommendation))
     ? fillRounded(', which keeps keys for {narrowCheck.window} (--resend-window)', plan)
     : '';
   return [

@@ -26,7 +26,7 @@ const longestUsual = usualShortHours.reduceRight(
 );
 
 /** The table next to stored offsets that detects messages published twice. */
-export const shortWindowFigures = cite(sections.shortWindow, {
+export const dedupTableFigures = cite(sections.dedupTable, {
   'narrowCheck.relayDelay': {
     label: 'dedup table: delay by a relay outage',
     unit: 's',
@@ -159,11 +159,11 @@ const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRo
 /** A cleanup that follows the consumers exists only in SQL, whatever the profile states for its inbox. */
 const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'delete' : 'ttl');
 
-export const shortWindowTable: TableSpec = {
+export const dedupTable: TableSpec = {
   key: 'shortTable',
   name: 'inbox',
   label: 'dedup table',
-  role: 'short-window',
+  role: 'dedup-table',
   from: ['inbox.shortWindow.retention', 'inbox.shortWindow.length'],
   // A plain table is the default, because only there is the business key alone unique.
   cleanup: (profile, store) =>
@@ -186,7 +186,7 @@ export const shortWindowTable: TableSpec = {
       unit: 'share',
       expression: '0 * given(table.sizedRows)',
       note: 'None, because the peak rows include them.',
-      source: sections.shortWindow,
+      source: sections.dedupTable,
     },
     'table.droppedPartition': {
       label: 'partition length',
@@ -194,7 +194,7 @@ export const shortWindowTable: TableSpec = {
       expression:
         'table.window * (narrowCheck.isUncleaned > 0 ? 0 / 0 : table.deletesRows + table.expires > 0 ? 0 / 0 : narrowPartition)',
       note: 'A tenth of the window. Absent without partitions.',
-      source: sections.shortWindow,
+      source: sections.dedupTable,
     },
   },
   isComparedAtPeak: true,

@@ -3,19 +3,19 @@ import { chooseWindow } from '../capacity/covering-window.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
 import { hasUnknownResends } from '../delivery/unknown-delays.ts';
 import { usesWindow } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { findAssumedResend } from '../evaluation/assumed-resend.ts';
-import { checkShortWindow } from '../evaluation/resend-window.ts';
+import { checkDedupTableWindow } from '../evaluation/dedup-table-window.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
-import { findShortWindowInput } from '../tables/shared-window.ts';
+import { findDedupTableWindowPath } from '../tables/shared-window.ts';
 import type { ComputedFinding, Found, Rule, RuleContext } from './rule.ts';
 import { adviseWindow, listMissed } from './window.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
-const withShortWindow =
+const withDedupTableWindow =
   (
     applies: (context: RuleContext) => boolean,
     check: (window: ShortWindow, context: RuleContext) => Found | undefined,
@@ -23,13 +23,13 @@ const withShortWindow =
   (context) => {
     if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;
     const inUse = context.choice().selected;
-    const about = hasShortWindow(inUse) ? inUse : designToBuild(context.choice());
-    const window = checkShortWindow(context, about);
+    const about = hasDedupTable(inUse) ? inUse : designToBuild(context.choice());
+    const window = checkDedupTableWindow(context, about);
     const found = window && check(window, context);
     return found && { ...found, about };
   };
 
-const checkStatedLength = withShortWindow(
+const checkStatedLength = withDedupTableWindow(
   ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
   (_window, { profile, value }) => {
     const [window = Infinity, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
@@ -40,8 +40,8 @@ const checkStatedLength = withShortWindow(
       level: isFailure ? 'failure' : 'warning',
       message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.required}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
       figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
-      inputs: [findShortWindowInput(profile)],
-      fix: { [findShortWindowInput(profile)]: roundDuration(safe) },
+      inputs: [findDedupTableWindowPath(profile)],
+      fix: { [findDedupTableWindowPath(profile)]: roundDuration(safe) },
       advice: `Keep keys for ${printQuantity(roundDuration(safe), 's')}.`,
     };
   },
@@ -68,7 +68,7 @@ function checkAssumedResend(context: RuleContext): Found | undefined {
   };
 }
 
-export const shortWindowRules: readonly Rule[] = [
+export const dedupTableRules: readonly Rule[] = [
   {
     id: 'window.resend-not-covered',
     level: 'failure',
@@ -83,7 +83,7 @@ export const shortWindowRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Upstream resends reach a dedup table, and their maximum delay is not set.',
     why: 'The window rests on an assumed delay.',
-    check: withShortWindow(
+    check: withDedupTableWindow(
       ({ value }) => (value('duplicates.upstreamResend') ?? 0) > 0,
       ({ missing }) =>
         missing.includes('producer.upstreamHorizon')
@@ -102,7 +102,7 @@ export const shortWindowRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then.',
     why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
-    check: withShortWindow(
+    check: withDedupTableWindow(
       ({ value }) => value('horizon.deadLetter') !== undefined,
       ({ delays }, context) => {
         if (!delays.some(({ id, covered }) => id === 'deadLetter' && covered === false)) return undefined;
@@ -114,7 +114,7 @@ export const shortWindowRules: readonly Rule[] = [
           message:
             'Keys expire after {narrowCheck.window}, so a redrive after {horizon.deadLetter} cannot tell whether a resend was applied.',
           figures: ['narrowCheck.window', 'horizon.deadLetter'],
-          fix: { [findShortWindowInput(context.profile)]: window },
+          fix: { [findDedupTableWindowPath(context.profile)]: window },
           advice: `Keep keys for ${printQuantity(window, 's')}, or review each dead letter before the redrive.`,
         };
       },

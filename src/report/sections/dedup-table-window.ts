@@ -43,7 +43,7 @@ export const describeMargin = (window: number, delay: number): string =>
   window > delay ? `${printEstimate(window - delay, 's')} to spare` : 'no margin';
 
 /** The verdict on the short dedup window. */
-export function describeShortWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
+export function describeDedupTableWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
   const sentences = [describeCoverage(plan, window)];
   if (window.delays.some(({ removedBy }) => removedBy === 'dead-letters')) {
     sentences.push('A redrive is covered only if its key is recorded in dead_record.');

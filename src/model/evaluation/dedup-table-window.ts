@@ -2,11 +2,11 @@ import { allDelays, type Delay } from '../delivery/delays.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
-import { hasShortWindow } from '../designs/index.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DelayCheck, ShortWindow } from '../results/plan.ts';
-import { listAssumedDelays, shortWindowTable } from '../tables/short-window.ts';
+import { listAssumedDelays, dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 
 /** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
@@ -15,7 +15,7 @@ export const listMissingDelays = (context: DesignContext): readonly InputPath[] 
 
 /** Whether cleanup keeps the key of a dead letter until it is redriven. */
 export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
-  hasTable(design, 'offsets') && cleanupOf(profile, shortWindowTable) === 'delete' && !hasSeparateKeys(profile, design);
+  hasTable(design, 'offsets') && cleanupOf(profile, dedupTable) === 'delete' && !hasSeparateKeys(profile, design);
 
 /** The part of a design that removes the duplicates of a delay. Undefined if there are none. */
 function findRemover(
@@ -38,8 +38,8 @@ function findRemover(
 const relayOutage = { label: 'a relay outage', figure: 'narrowCheck.relayDelay' };
 
 /** Checks the dedup table of a design against every delay. Undefined if it has no such table. */
-export function checkShortWindow(context: DesignContext, design: Design): ShortWindow | undefined {
-  if (!hasShortWindow(design)) return undefined;
+export function checkDedupTableWindow(context: DesignContext, design: Design): ShortWindow | undefined {
+  if (!hasDedupTable(design)) return undefined;
   const { profile, value } = context;
   const window = value('narrowCheck.window');
   const compare = (figure: string): Pick<DelayCheck, 'covered'> => {
