@@ -14,7 +14,7 @@ import { readBatchSize } from './batch/size.ts';
 
 export const dayInSeconds = 86_400;
 
-/** The future partitions of a short-window dedup table, and of every table up to 0.6.0. */
+/** The future partitions of a dedup table, and of every table up to 0.6.0. */
 export const leastAhead = 2;
 
 /** Retention by dropping event-time partitions. */

@@ -80,7 +80,7 @@ export const isByAuthor = ({ base, head }: InputChange): boolean =>
 export const isConfigured = (change: InputChange): boolean =>
   !isByAuthor(change) && [change.base, change.head].some((input) => input?.origin.kind === 'setting');
 
-/** The edit that brought this one about: `window` also sets the short window, and a design or system overrides a preset. */
+/** The edit that brought this one about: `window` also sets the dedup table's window, and a design or system overrides a preset. */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')

@@ -12,7 +12,7 @@ export function describeRunningWindow(before: Headline | undefined, after: Headl
     : undefined;
 }
 
-/** Whether that table has a shorter window although it gets more keys per second, which hides its growth. */
+/** Whether the dedup table has a shorter window although it gets more keys per second, which hides its growth. */
 export function hidesGrowth(before: Headline | undefined, after: Headline | undefined): boolean {
   const [was = 0, is = 0] = [before, after].map((side) => side?.window?.value);
   const isBusier = (after?.rows?.value ?? 0) / is > (1.01 * (before?.rows?.value ?? Infinity)) / was;

@@ -11,7 +11,7 @@ export type Load = Readonly<Record<'wal' | 'pageReads' | 'pageWrites', number>>;
 /** The plan whose table, or partition, has these rows. The InnoDB formulas per key do not depend on the rate. */
 export function planWith(product: Product, table: Table, setting?: Setting): Plan {
   const { design, rows, keyLength, order, payload } = table;
-  // The short window of the preset is 12 minutes.
+  // The preset's dedup table has a window of 12 minutes.
   const seconds = design === 'stored-offsets' ? 720 : 86_400;
   const values = {
     design,

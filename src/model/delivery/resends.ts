@@ -23,7 +23,7 @@ export function resendsNothing(profile: Profile): string | undefined {
 
 const checksAll = (profile: Profile): boolean => lacksIdempotentProducer(profile) || usesOutbox(profile);
 
-/** Whether the short dedup window covers resends whose delay the profile does not state. */
+/** Whether the dedup table's window covers resends whose delay the profile does not state. */
 export const assumesResendDelay = (profile: Profile): boolean =>
   quantity(profile, 'producer.upstreamHorizon') === undefined &&
   resendsNothing(profile) === undefined &&

@@ -95,7 +95,7 @@ export const brokerTransactions: Design = {
   crossings: () => transactionCrossings,
 };
 
-/** The short-window keys in the state store of a stream processor, which commits with the broker transaction. */
+/** The dedup table in the state store of a stream processor, which commits with the broker transaction. */
 export const dedupTableInStateStore: Mechanism = {
   ...dedupTableForResends,
   tables: [],

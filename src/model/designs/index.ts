@@ -116,7 +116,7 @@ export function designOf({ key }: Pick<NamedDesign, 'key'>): Design {
   return design;
 }
 
-/** Whether a design keeps keys for the short dedup window, in a table or in a state store. */
+/** Whether a design has a dedup table, in the database or in a stream processor's state store. */
 export const hasDedupTable = ({ components = [] }: Design): boolean =>
   components.some((part) => part === dedupTableInStateStore || part.tables.includes(dedupTable));
 

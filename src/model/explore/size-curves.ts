@@ -27,7 +27,7 @@ const nameRecommended = ({ context, choice }: Configuration): string =>
   measureTables(toSource(context.profile, context.value), choice.recommended).design;
 
 /**
- * The service at another throughput. Its consumers grow with it, and it keeps this resend window where that is safe.
+ * The service at another throughput. Its consumers grow with it, and its dedup table keeps this window if that is safe.
  * The planner would shorten the window, which hides the growth of the table.
  */
 function growTo(profile: Profile, rate: number, window: number | undefined): Profile {

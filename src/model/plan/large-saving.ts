@@ -38,7 +38,7 @@ function measureExpenses(context: DesignContext, design: Design): Expenses {
   return { figures, shards: countShards(profile), bill: profile.pricing && read('cost.total') };
 }
 
-/** The short window stays, because smaller rows would otherwise get a longer one. */
+/** The dedup table keeps its window, because the planner would choose a longer one for smaller rows. */
 function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change: Correction): DesignContext {
   const window = hasDedupTable(design) && { [dedupTableWindowPath]: figures.window?.value };
   const { pricing } = profile;

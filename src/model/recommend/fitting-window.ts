@@ -48,7 +48,7 @@ export function fitToServer(open: DesignContext, design: Design, choose = choose
   return best;
 }
 
-/** The resend window that the planner would choose, if the user has stated a longer one. */
+/** The window that the planner would choose for the dedup table, if the user has stated a longer one. */
 export function findLeastDedupTableWindow(profile: Profile): number | undefined {
   if (isOpen(profile, dedupTableWindowPath)) return undefined;
   const usual =

@@ -141,7 +141,7 @@ export const designRules: readonly Rule[] = [
       const reason = ignoresDuplicates(design)
         ? `It removes no duplicates, so each one repeats the ${effect}.`
         : rejection.reason;
-      // A short window and a separate store have their own rules.
+      // A window that is too short and a separate store have their own rules.
       if (windowConditions.has(condition)) return undefined;
       if (condition === undefined && guaranteeOf(context, design) === 'separate-store') return undefined;
       return {

@@ -130,7 +130,7 @@ export const dedupTableFigures = cite(sections.dedupTable, {
   },
 });
 
-/** The inputs for which the short window assumes a delay. */
+/** The inputs for which the dedup table's window assumes a delay. */
 export function listAssumedDelays({
   profile,
   value,
@@ -147,7 +147,7 @@ export function listAssumedDelays({
   return assumed;
 }
 
-/** The seconds that the short window assumes for one of those inputs. */
+/** The seconds that the dedup table's window assumes for one of those inputs. */
 export function assumeDelay({ value }: { readonly value: Lookup<number | undefined> }, input: InputPath): number {
   if (input === 'producer.upstreamHorizon') return constants.assumedResendDelay.value;
   if (input === 'horizons.producerRetry') return constants.assumedRetryDelay.value;

@@ -30,7 +30,7 @@ const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile,
 const generations = (profile: Profile): number =>
   quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
 
-/** Whether the short window must outlast a consumer outage that the profile does not state. */
+/** Whether the dedup table's window must outlast a consumer outage that the profile does not state. */
 export const assumesOutage = (profile: Profile): boolean =>
   storeOf(profile).ttl !== undefined && !profile.inputs.has('horizons.outage');
 

@@ -200,7 +200,7 @@ function listEarlyEnds({ profile, value }: DesignContext, design: Design): reado
   return needs;
 }
 
-/** The assumed delays of a short window add up, so one sentence gives their sum instead of an arbitrary split. */
+/** The assumed delays of a dedup table add up, so one sentence gives their sum instead of an arbitrary split. */
 function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Need[] {
   const assumed = inputDelays.filter(({ input }) => listAssumedDelays(context).includes(input));
   const shared = needs.filter(({ id, state }) => state === 'open' && assumed.some((each) => id === `delay.${each.id}`));
@@ -225,7 +225,7 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
       !needsRepeatedTimeouts(value, delay.id, seconds);
     const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
     if (late === undefined && (!Number.isFinite(seconds) || isNotRetried || isExceeded)) return [];
-    // A short window is made for resends, which therefore stay first.
+    // A dedup table is made for resends, which therefore stay first.
     const likelihood = hasDedupTable(design) ? 0 : (known ?? delay.usual) / seconds;
     return { need: requireDelay(context, delay, seconds, late), likelihood };
   });

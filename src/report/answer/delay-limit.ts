@@ -20,7 +20,7 @@ const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefi
 
 const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
 
-/** The delays of a short window add up. Those with the same sentence have divided one limit among them. */
+/** The delays of a dedup table add up. Those with the same sentence have divided one limit among them. */
 function describeSum(delays: readonly Requirement[]): string {
   const sums = delays.map(({ limit }) =>
     delays.reduce((sum, each) => sum + (each.limit === limit ? (each.seconds ?? 0) : 0), 0),

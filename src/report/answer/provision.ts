@@ -104,7 +104,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   const store = storeOf(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   const shards = countShards(plan.profile);
   const [peak, margin] = [findPeak(plan, store.medium === 'disk'), describeMargin(plan, store)];
-  // A short window can grow many times over, which matters even below the usual limit.
+  // A dedup table can grow many times over, which matters even below the usual limit.
   const grows = hasDedupTable(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
@@ -125,7 +125,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   return peak || margin ? [...amount, ` (${part}`, ...basis, ')'] : amount;
 }
 
-/** The growth of a short window in an outage that the space leaves out. It is a detail if an hour of it fits. */
+/** The growth of a dedup table in an outage that the space leaves out. It is a detail if an hour of it fits. */
 function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
   if (!hasDedupTable(designOf(plan.assessment)) || countsOutage(plan)) return [];
   const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(

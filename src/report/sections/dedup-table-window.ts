@@ -42,7 +42,7 @@ function describeCoverage(plan: Plan, { delays, covered, assumed }: ShortWindow)
 export const describeMargin = (window: number, delay: number): string =>
   window > delay ? `${printEstimate(window - delay, 's')} to spare` : 'no margin';
 
-/** The verdict on the short dedup window. */
+/** The verdict on the dedup table's window. */
 export function describeDedupTableWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
   const sentences = [describeCoverage(plan, window)];
   if (window.delays.some(({ removedBy }) => removedBy === 'dead-letters')) {
