@@ -26,20 +26,26 @@ import {
 /** Measured rates drift, which must not fail every change that updates them. */
 const tolerance = 1.1;
 
-/** A change under the impact and the delays of its baseline. */
+/** How a changed service compares with its baseline. */
 interface Comparison {
+  /** The changed service, assessed with the baseline's impact and delays, so that editing those excuses nothing. */
   readonly protection: Protection;
-  /** How it protects messages less well. The texts contain no placeholders. */
+  /** The ways in which it protects messages less well. Their texts are final, not templates. */
   readonly regressions: readonly Finding[];
-  /** The sentences of their advice that say what was taken from the baseline. */
+  /** Sentences that say what was taken from the baseline. The advice of the regressions repeats them. */
   readonly notes: readonly string[];
 }
 
+/**
+ * Finds where the changed service (`stated`) protects messages less well than its baseline (`base`).
+ * A design name such as `stored-offsets` can resolve to other parts after a change, although nobody has built them yet.
+ * The change is then compared twice: with the parts that it would now get, and with those that the baseline has.
+ */
 export function compareProtection(base: Protection, stated: Protection): Comparison {
   const [asPlanned, held] = [compareAsGiven(base, stated), holdParts(base, stated)];
   if (held === undefined) return asPlanned;
   const asBuilt = compareAsGiven(base, held);
-  // A part that the service no longer needs is still there.
+  // If the change needs fewer parts than the baseline has, the spare ones keep running, so they still count.
   const [before, after] = [designOf(base), designOf(stated)];
   if (before.components?.includes(after) === true) return asBuilt;
   if (asBuilt.regressions.length === 0) return asPlanned;
@@ -65,6 +71,7 @@ function compareAsGiven(base: Protection, stated: Protection): Comparison {
 const describeDeleted = (deleted: readonly string[]): string =>
   `The baseline's ${deleted.join(' and ')} counts until you set it again.`;
 
+/** @param head `stated`, assessed with the baseline's impact and with the `deleted` delay inputs restored */
 function findRegressions(
   base: Protection,
   stated: Protection,
@@ -84,7 +91,8 @@ function findRegressions(
     guarantees.indexOf(head.guarantee) > guarantees.indexOf(base.guarantee);
   const waivers = listWaivers(base, stated);
   const isWeaker = isLower || waivers.length > 0;
-  // Stored results stop every late duplicate that a claim did, even after the provider's key has expired.
+  // A table of call results that replaces claims stops duplicates for its own window, even after the external service
+  // has expired its idempotency key. Delays within that window are therefore no regression.
   const replacesClaims = hasTable(designOf(base), 'claims') && hasTable(designOf(head), 'call-results');
   const keptFor = replacesClaims ? evaluateProfile(head.profile).read('window.effective') : 0;
   // An assumed delay makes a regression only of a window that shrank.

@@ -16,11 +16,11 @@ import {
 import type { Plan } from '../results/plan.ts';
 import { measureTables, toSource } from './headline.ts';
 
-/** What the heading and the steps of a summary already say, and what describes no amount. */
+/** Inputs that are never listed, because the summary already shows them or they are not amounts. */
 const isDescribed =
   /^(?:workload\.throughput|inbox\.(?:window|store)|practices\..*|.*\.(?:system|kind|transactional))$/;
 
-/** A figure that is this many times larger or smaller is another answer. */
+/** An input is decisive if its default would make a figure this many times larger or smaller. */
 const decisiveRatio = 2;
 
 function readDefault(path: string): InputValue | undefined {
@@ -36,15 +36,20 @@ function measure(context: DesignContext, design: Design): readonly number[] {
   return (['duplicates', 'size', 'disk', 'ram', 'iops', 'cost'] as const).map((id) => figures[id]?.value ?? Number.NaN);
 }
 
-/** A capacity that has grown with the user's rate, or a limit that has not. */
+/**
+ * Whether the user's throughput affects this capacity of the preset: either the planner raised the capacity to match,
+ * or it is an external service's rate limit, which stays as the preset has it.
+ */
 function meetsOtherRate(profile: Profile, design: Design, { path, value, growth }: ResolvedInput): boolean {
-  // The time budget only follows the batches, and the job concerns only an inbox.
+  // The cleanup job matters only for an inbox, and its time budget merely grows with its number of batches.
   if (path.startsWith('inbox.retention.') && (path.endsWith('.timeBudget') || !usesWindow(design))) return false;
   if (growth !== undefined) return value !== growth.least;
   return path === drainInput && hasPresetLimit(profile) && !isFromPreset(profile, 'workload.throughput');
 }
 
-/** The values of a preset without which a printed figure would differ several times, and the capacities that the rate meets. */
+/**
+ * The paths of the preset's values that the user should check: the decisive ones, and those that throughput affects.
+ */
 export function listDecidingValues({ profile }: Plan, design: Design): readonly string[] {
   const candidates = [...profile.inputs.values()].filter(
     ({ path }) => isFromPreset(profile, path) && applies(profile, path) && !isDescribed.test(path),

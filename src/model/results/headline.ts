@@ -17,7 +17,7 @@ export const headlineIds = [
 
 export type HeadlineId = (typeof headlineIds)[number];
 
-/** The id of a headline figure that is named in any case, as in `IOPS`. Any other name is unchanged. */
+/** Converts the name of a headline figure to its lower-case id, as `IOPS` to `iops`. Any other name is unchanged. */
 export const spellFigure = (name: string): string => headlineIds.find((id) => id === name.toLowerCase()) ?? name;
 
 export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((each) => each === id);
@@ -25,7 +25,7 @@ export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((
 export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' | 'bound' | 'grows'> {
   /** The metrics or inputs whose sum it is, or from which it is scaled to its basis. */
   readonly metrics: readonly string[];
-  /** What the value refers to, if the total is unknown. */
+  /** Set if the total is unknown, and the value is only that of one partition or of 30 days. */
   readonly basis?: 'per partition' | 'per 30 d';
 }
 
@@ -34,7 +34,7 @@ export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure
 /** The figures that every command reports of a design. One that is unknown or does not apply is absent. */
 export type Headline = { readonly design: string } & HeadlineFigures;
 
-/** What limits the meaning of a number in a summary. */
+/** The words that follow or precede a number in a summary if it is not an exact total. */
 export const qualifiers = ['at least', 'at most', 'per partition', 'per 30 d', 'after one year', 'unlimited'] as const;
 
 export type Qualifier = (typeof qualifiers)[number];
@@ -72,10 +72,12 @@ export interface ComparisonRow extends Pick<
   readonly name: string;
   readonly stated: boolean;
   readonly recommended: boolean;
+  /** Whether its figures are those after the fixes that the plan suggests. */
   readonly fixed: boolean;
   readonly shards: number;
   /** Seconds per partition of a time-partitioned inbox. */
   readonly partitionInterval: number | null;
+  /** The whole bill of the priced service in USD per month, of which `cost` is the part that dedup adds. */
   readonly bill: number | null;
   readonly misses: readonly Miss[];
 }

@@ -20,7 +20,10 @@ const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefi
 
 const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
 
-/** The delays of a dedup table add up. Those with the same sentence have divided one limit among them. */
+/**
+ * One sentence for the delays that a dedup table must cover in sum. Requirements with the same `limit` sentence each
+ * hold a part of one allowance, so their seconds are added, and the smallest total is printed.
+ */
 function describeSum(delays: readonly Requirement[]): string {
   const sums = delays.map(({ limit }) =>
     delays.reduce((sum, each) => sum + (each.limit === limit ? (each.seconds ?? 0) : 0), 0),
@@ -47,7 +50,7 @@ function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Req
 
 interface DelayLimit {
   readonly text: Text;
-  /** The ids of the delays that it gives in their own words. */
+  /** The ids of the requirements whose own sentence the text contains, so that no report repeats them. */
   readonly quoted: readonly string[];
   /** Whether it says that a resend keeps its id. */
   readonly saysId?: boolean;
@@ -64,9 +67,11 @@ function explainMargin({ profile }: Plan, seconds: number): string {
 }
 
 /**
- * One condition for all open delays. It names the likeliest that has a flag, and another only if that has a tighter limit.
- * @param delays the likeliest first
- * @param isAsked whether the question of the summary already says that the window of a dedup table is a guess
+ * Writes one "Safe if" condition for all the delays that the planner could not verify. It names the likeliest delay
+ * that the user can set with a flag, and a second one only if that has a tighter limit.
+ * @param delays the unverified delays, the likeliest first. Each has its limit in `seconds`, and as a sentence in
+ * `limit`.
+ * @param isAsked whether the summary already asks the user for the resend delay, and so need not call it a guess here
  */
 export function describeDelays(
   plan: Plan,

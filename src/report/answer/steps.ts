@@ -57,7 +57,10 @@ function countHandlers({ profile }: Plan, design: Design): Template {
   return handlers > 1 && findKeyTable(design) ? `Each of the ${handlers} handlers has its own keys.` : undefined;
 }
 
-/** Why there are fewer rows than messages. If others need none, it is a noun for those that do. */
+/**
+ * Explains a dedup table for a service in which only some events can be resent. If the other events need no row, `only`
+ * is a phrase for those that do. If they need one for a shorter time, `remark` is a sentence that says so.
+ */
 function describeShare(
   { profile, figures }: Plan,
   design: Design,
@@ -70,7 +73,7 @@ function describeShare(
     : { only };
 }
 
-/** What the window of a design leaves to be said, whichever sentence gives it. */
+/** The remarks that follow the sentence on the window: which events need it, redrives, covered delays and handlers. */
 const qualifyWindow = (stated: Plan, fixed: Plan, design: Design): readonly Template[] => [
   describeShare(fixed, design).remark,
   describeRedrive(fixed, design),
@@ -144,7 +147,7 @@ function listKeySteps(stated: Plan, fixed: Plan, design: Design): readonly Step[
   const remarks = [only && `Only ${only} need a key.`, ...qualifyWindow(stated, fixed, design)];
   const advice = adviseInterval(stated);
   const interval = advice && describeInterval(planCorrected(stated) ?? stated, advice.values);
-  // A remark is no step, so without a window it follows the instructions.
+  // The remarks are not a step by themselves. If there is no step on retention, they are appended to the first step.
   const window = writeStep(fixed, retention === '' ? [] : [retention, ...remarks, cleanup]);
   return [
     ...writeStep(fixed, [
@@ -157,13 +160,16 @@ function listKeySteps(stated: Plan, fixed: Plan, design: Design): readonly Step[
   ];
 }
 
-/** The batch and the shards. The decisions of a plan are for the selected design, so another has them with its resources. */
+/**
+ * Sentences on the batch size and the shards that the planner chose. `decisions` has them only for the selected design,
+ * so those of another design are read from its resources.
+ */
 function describeScale(stated: Plan, fixed: Plan, design: Design): readonly Template[] {
   const { profile, decisions, selected } = fixed;
   const [batchInput, shardInput] = ['inbox.messagesPerTransaction', 'provision.shards'] as const;
   if (design.key === selected.key)
     return decisions.flatMap(({ input, text, reason }) => {
-      // Shards are a large step to take without a reason. That of a batch is in the full report.
+      // Shards are a large step to take without a reason. The reason for a batch is in the full report.
       if (input === shardInput) return stated.corrected === undefined ? [text, reason] : text;
       return input === batchInput ? text : [];
     });
@@ -179,7 +185,11 @@ function describeProducer({ profile }: Plan, { components }: Design): Template {
   return flag(profile, 'producer.idempotent') ? 'Keep the idempotent producer on.' : 'Enable the idempotent producer.';
 }
 
-/** All that it takes to build a design, with the consumer's steps first. */
+/**
+ * The steps that build the design with this key, the consumer's first.
+ * @param stated the plan as the user stated it
+ * @param fixed that plan with the suggested fixes applied, from which the numbers come
+ */
 export function listSteps(stated: Plan, fixed: Plan, key: string): readonly Step[] {
   const design = designOf({ key });
   const hasOffsets = design.explain === 'offsets' && findOwner(fixed.profile) === undefined;

@@ -13,7 +13,10 @@ import { calculateSpace } from './space.ts';
 const writeLine = (label: string, line: Text | undefined, basis?: string): Text | undefined =>
   line && [`${sentenceCase(label)}: `, line, basis === undefined ? '' : ` ${basis}`].flat();
 
-/** The page explains the numbers of one plan, and a row can come from another. */
+/**
+ * Turns input values into plain text. The HTML page links each value to its explanation in the main plan, but a line
+ * here can come from the plan of another design in the comparison.
+ */
 const unlink = (line: Text): Text =>
   [line].flat().map((inline) => (typeof inline === 'object' && 'stated' in inline ? inline.stated : inline));
 
@@ -33,7 +36,7 @@ function calculateDuplicates(plan: Plan): readonly Text[] {
 
 type SizedRow = Pick<LabelledRow, 'plan' | 'design' | 'label' | 'figures'>;
 
-/** The size of a row, from the plan that has its window and its partition interval. */
+/** The size of one design in the comparison, from the plan that has that design's window and partition interval. */
 function calculateSize({ plan, design, label, figures }: SizedRow): Text | undefined {
   const size = figures.size?.metrics.length === 0 ? measureHeadline(plan, design).size : figures.size;
   if (size === undefined || size.value !== figures.size?.value) return undefined;
@@ -41,7 +44,10 @@ function calculateSize({ plan, design, label, figures }: SizedRow): Text | undef
   return writeLine(label.replace(/^([^:]+): (.*)/, '$2, $1'), line, size.grows ? 'after one year' : size.basis);
 }
 
-/** The arithmetic of the duplicates, the sizes and the space, followed by what "Provision" has no room for. */
+/**
+ * Shows how the duplicates, the size of each design's tables and the space to provision are calculated. It ends with
+ * the facts that did not fit in the part "Provision" of the summary.
+ */
 export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | undefined {
   const { plan, key, rows, parts, omitted } = answer;
   const [figures, isFixed] = [readHeadline(plan), stated.corrected !== undefined];

@@ -29,7 +29,7 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
     parts.find(({ application }) => application.some(({ name }) => name === statement))?.application ?? [];
   const find = (wanted: string): ApplicationStatement | undefined =>
     findPart(wanted).find(({ name }) => name === wanted);
-  // Each lane is a topic of its own. No two lanes have a key in common, so they can share one scope.
+  // A drill reads several topics at once. Their dedup keys never overlap, so all can use one scope (key namespace).
   const start = ['declare source', 'start'].flatMap((name) => find(name) ?? []);
   const [resume, ensure] = [find('resume'), find('ensure')];
   const offsets = tables.find(({ spec }) => spec.role === 'offsets');
@@ -55,7 +55,10 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
   };
 }
 
-/** The insert is the whole effect. The ledger counts each inserted row in the same transaction. */
+/**
+ * The transaction for a unique key on the user's own row, where the insert is the whole effect. A drill finds
+ * duplicates in the balances of its `account` table, so each inserted row also updates a balance.
+ */
 const countInsert = (sql: Dialect, plan: Plan, insert: ApplicationStatement): readonly ApplicationStatement[] => [
   ...sql.bind(sql.begin(pauseLimit(plan, 0).seconds)),
   insert,

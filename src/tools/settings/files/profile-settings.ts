@@ -22,7 +22,7 @@ function removeStages(name = ''): string | undefined {
   return kept.length === 0 ? undefined : kept.join('+');
 }
 
-/** Without the key, there is one reading for each broker and store. */
+/** How many results are cached. Profiles without their own `from` share one for each pair of broker and store. */
 const mostReadings = 16;
 
 /** Reads the configuration of profiles in one revision: the files under their key `from`, together with those of `--from`. */
@@ -32,13 +32,18 @@ export class ProfileSettings {
   readonly #readings = new Cache<Promise<SettingsSources>>(mostReadings);
   readonly #confined = new Cache<{ readonly isConfined: boolean }>();
 
-  /** @param cwd where the names of profiles start. In a baseline, those of configuration files start elsewhere. */
+  /**
+   * @param cwd the directory that profile names are relative to. For a baseline it differs from `context.cwd`, which
+   * the names of configuration files are relative to.
+   */
   constructor(context: Omit<SourceContext, 'cache'>, cwd = context.cwd) {
     this.#context = { ...context, cache: new FileCache() };
     this.#cwd = resolveLinks(resolve(cwd));
   }
 
-  /** The flag `--preset` describes someone else's systems, so they do not count. */
+  /**
+   * The stated broker and store select the settings. `--preset` is left out, because its systems are only an example.
+   */
   async read(
     operands: readonly string[],
     { preset: _preset, ...request }: ProfileRequest,
@@ -68,7 +73,8 @@ export class ProfileSettings {
         );
       });
     const { mismatch, layer } = read.reading;
-    // A service's own directory can have its table, and a queue to which it only publishes.
+    // The files may name only queues of another broker. That is no error if they supply other inputs, as when a
+    // service's directory has its table and a queue to which it only publishes, unless `path#name` selects that queue.
     const isMistake = layer.size === 0 || paths.some((each) => !isSelector(each) && each.text.includes('#'));
     if (key !== undefined && mismatch !== undefined && isMistake) throw reject(key, mismatch);
     return read;
@@ -89,7 +95,10 @@ export class ProfileSettings {
     ];
   }
 
-  /** Anyone who can open a pull request can write this path, and reports quote what it leads to. */
+  /**
+   * Converts a `from` entry to an operand of `--from`, and rejects one that leaves the repository. Anyone who can open
+   * a pull request can write this path, and reports quote the files that it leads to.
+   */
   #toOperand(
     heading: ProfileHeading,
     root: string,

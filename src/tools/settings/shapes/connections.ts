@@ -49,10 +49,13 @@ export const mentionsBroker = (text: string): boolean =>
     text,
   );
 
-/** Keys that declare a consumer for which there is no table of settings. */
+/** Keys that declare a consumer whose individual settings the planner does not read. */
 const consumerKeys = /^mp\.messaging\.incoming\.[^=]+\.connector=|^spring\.[^=]*\.(?:listener|consumer|subscriber)\./;
 
-/** An address counts only if no queue, consumer or broker was found, or if it shows their client. */
+/**
+ * Whether a connection setting adds to the sections that were `found`. It does if there are none, if it names a client
+ * of their broker (such as Spring for Kafka), or if it declares a consumer of a broker that none of them has.
+ */
 function addsSource({ system }: SettingsKind, text: string, found: readonly SettingsSection[]): boolean {
   const isOwn = ({ kind, client }: SettingsSection): boolean =>
     findBroker(client === 'rabbit' ? 'rabbitmq' : kind.system) === findBroker(system);
@@ -67,7 +70,7 @@ export function connectionSections(
   documents: readonly TextDocument[],
   known: readonly SettingsSection[],
 ): readonly SettingsSection[] {
-  // A binding without a binder leaves its broker open.
+  // A Spring Cloud Stream binding without a binder does not identify its broker.
   const sources = known.filter(
     ({ kind, client }) =>
       ['source', 'consumer', 'broker', 'link'].includes(kind.part) &&
@@ -111,7 +114,7 @@ const listAssignments = (
       : own;
   });
 
-/** The keys of a Spring listener for which there is no table of settings. */
+/** The keys of a Spring listener whose individual settings the planner does not read. */
 const listListenerLines = ({ entries }: SettingMapping, path: readonly string[], kind: SettingsKind): readonly Line[] =>
   entries.flatMap(({ key, value: node, place }) => {
     const label = [...path, key].join('.');
@@ -119,14 +122,14 @@ const listListenerLines = ({ entries }: SettingMapping, path: readonly string[],
     return isOwn && node.kind !== 'mapping' ? { setting: undefined, name: label, label, node, place } : [];
   });
 
-/** Names consumer keys that no reader uses, so that their file does not look irrelevant. They cost no tick. */
+/** Names consumer keys that no reader uses, so that their file does not look irrelevant. The verdict is unaffected. */
 export function reportUnusedKeys(
   documents: readonly TextDocument[],
   sections: readonly SettingsSection[],
 ): readonly Fault[] {
   const listeners = sections
     .filter(({ kind }) => connections.some(([, each]) => each === kind))
-    // The other keys are findings.
+    // A key that affects an input is left out, because a finding reports it.
     .flatMap(({ kind, otherLines = [] }) =>
       otherLines.filter(({ name, node }) => findAffectedInput(kind, name, textOf(node)) === undefined),
     );
