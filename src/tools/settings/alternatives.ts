@@ -1,3 +1,5 @@
+// Groups sections by their role in a plan, and chooses among them. A section is the configuration of one queue, topic,
+// function, client or server. A part is a role in a plan, such as source, consumer or producer.
 import type { Fault } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { isForFailures, type Part } from '../../systems/setting.ts';
@@ -8,19 +10,21 @@ import { isDeadLetter, listPipelines, type Pipeline } from './pipelines.ts';
 import { plain } from './tree.ts';
 import type { UnreadFinder } from './unread.ts';
 
-/** One of the things between which a plan has to choose: a queue, a consumer, a producer. */
+/** One candidate for a part, such as one of several queues. */
 export interface Alternative {
   readonly part: Part;
   readonly name: string;
-  /** The name of a source that it shares with other consumers. */
+  /** Set if several consumers read the same source. It is the name of that source, and `name` is the consumer's. */
   readonly sourceName?: string;
   /** Whether the files declare a consumer of this source. */
   readonly isConsumed?: boolean;
-  /** The queue or client itself, and the event source that reads it. */
+  /** The main sections: the queue or client itself, followed by the Lambda event source that reads it, if any. */
   readonly heads: readonly SettingsSection[];
+  /** The values of the main sections and of related ones, such as the dead-letter queue. */
   readonly evaluations: readonly SectionEvaluation[];
 }
 
+/** The Terraform module call that created an alternative, if any. */
 export const findCall = ({ heads }: Alternative): BlockOrigin['call'] => heads[0]?.block?.call;
 
 const isRequested = (section: SettingsSection, requested: readonly string[]): boolean =>
@@ -29,12 +33,16 @@ const isRequested = (section: SettingsSection, requested: readonly string[]): bo
 const isNamedBy = ({ name, sourceName = name }: Alternative, names: ReadonlySet<string>): boolean =>
   names.has(name) || names.has(sourceName);
 
-/** The parts of a plan that the files describe, each with everything that could take it. */
+/** The alternatives for each part that the files describe. */
 export type Parts = ReadonlyMap<Part, readonly Alternative[]>;
 
+/** `outbox` is a Kafka Connect connector, `worker` a Kafka Connect worker, and `store` a database or cache. */
 const planParts: readonly Part[] = ['broker', 'source', 'consumer', 'producer', 'outbox', 'worker', 'store'];
 
-/** Sorts what was read into parts. Sections that describe the same thing become one alternative. */
+/**
+ * Groups evaluated sections by part. Sections for the same queue or client become one alternative.
+ * @param requested the names that the user selected with `PATH#NAME`
+ */
 export function partsOf(
   evaluations: readonly SectionEvaluation[],
   links: Links,
@@ -77,7 +85,10 @@ const readsUndeclaredStream = (section: SettingsSection, links: Links): boolean 
   links.linked(section, 'stream') === undefined &&
   section.lines.some(({ setting, node }) => setting?.refers === 'stream' && node.kind === 'scalar');
 
-/** Servers of different kinds stand side by side; of queues, clients and connectors a plan has one. */
+/**
+ * Creates the alternatives for one part. A plan can use several servers, so they are combined into one alternative. It
+ * uses only one queue, client or connector, so each of those is a separate alternative.
+ */
 function alternativesOf(
   part: Part,
   groups: readonly Pipeline[],
@@ -111,7 +122,7 @@ function alternativesOf(
   if (part === 'broker' || part === 'worker' || part === 'store') {
     return [{ part, name: part, heads: [], evaluations: all.flatMap(({ evaluations }) => evaluations) }];
   }
-  // A queue that nobody refers to can still be one for what failed, by its name.
+  // A queue that is named like a dead-letter queue is skipped, unless it has a consumer or the user selected it.
   const read = all.filter(
     ({ name, isConsumed, heads: own }) =>
       part !== 'source' ||
@@ -132,7 +143,8 @@ function alternativesOf(
           (section.lines.length === 0 && section.ids.length === 0),
       ),
   );
-  // The first is the one to suggest: a queue with a consumer, and a dead-letter queue only after the others.
+  // Messages suggest the first alternative. Queues with a consumer come first, then dead-letter queues with a consumer,
+  // then the rest.
   const rank = ({ name, isConsumed, evaluations: [first] }: Alternative): number =>
     isConsumed === true
       ? Number(isForFailures(name) || (first !== undefined && isDeadLetter(first.section, links)))
@@ -140,7 +152,7 @@ function alternativesOf(
   return relevant.length > 0 ? relevant.toSorted((left, right) => rank(left) - rank(right)) : all.slice(0, 1);
 }
 
-/** The queues and topics that are in no plan only because of their names. */
+/** Reports the queues and topics that were skipped only because they are named like dead-letter queues. */
 export function reportFailureQueues(all: readonly SectionEvaluation[], parts: Parts, links: Links): readonly Fault[] {
   const planned = new Set(sectionsIn([...parts.values()].flat()));
   return all.flatMap(({ section, values }) => {
@@ -158,7 +170,10 @@ export function reportFailureQueues(all: readonly SectionEvaluation[], parts: Pa
   });
 }
 
-/** What has no name of its own belongs to the only thing of its kind that has one: variables to their application. */
+/**
+ * Merges an unnamed alternative into the named one of the same kind, if there is exactly one. For example, the
+ * environment variables of a Kafka consumer are merged into the only application that has such a consumer.
+ */
 function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
   const isNamed = ({ evaluations }: Alternative): boolean =>
     evaluations.some(({ section }) => (section.identity ?? section.name) !== undefined || section.ids.length > 0);
@@ -166,7 +181,8 @@ function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
   const named = countOf(all.filter(isNamed).map(kindOf));
   const isAtHome = (alternative: Alternative): boolean => isNamed(alternative) || named.get(kindOf(alternative)) !== 1;
   const homeless = all.filter((alternative) => !isAtHome(alternative));
-  // A channel without settings of its own runs with the general ones of its file.
+  // A named consumer without settings of its own, such as a SmallRye channel, inherits the unnamed settings in its
+  // file.
   const general = all.filter((alternative) => !isNamed(alternative) && isAtHome(alternative));
   const inherits = ({ part, evaluations }: Alternative, other: Alternative): boolean =>
     part === 'consumer' &&
@@ -188,9 +204,11 @@ function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
   }));
 }
 
-/** One alternative for each part that has only one, or that a name was chosen for. */
+/** The result of applying the user's selection. */
 export interface Choice {
+  /** The alternative of each part that has only one, or for which the user selected one. */
   readonly chosen: readonly Alternative[];
+  /** The parts that still have several alternatives. */
   readonly open: readonly { readonly part: Part; readonly among: readonly Alternative[] }[];
 }
 
@@ -199,8 +217,8 @@ export const sectionsIn = (alternatives: readonly Alternative[]): readonly Setti
   alternatives.flatMap(({ evaluations }) => evaluations.map(({ section }) => section));
 
 /**
- * Whether a consumer reads the stream that it is put beside, as far as its file says which one it reads. What two calls
- * of one module create belongs to different services.
+ * Whether an alternative can be in one plan with `others`. It cannot if it names a stream that is not their source, or
+ * if they come from different calls of one Terraform module, which belong to different services.
  */
 function reads(consumer: Alternative, others: readonly Alternative[], links: Links): boolean {
   const own = findCall(consumer);
@@ -238,7 +256,7 @@ export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): 
 
 type Combination = readonly Alternative[];
 
-/** Topics, consumers and producers that nothing links multiply. */
+/** Limits the combinations, whose number is the product of the unrelated topics, consumers and producers. */
 export const mostCombinations = 1000;
 
 interface Combinations {
@@ -247,7 +265,7 @@ interface Combinations {
   readonly isComplete: boolean;
 }
 
-/** The combinations of alternatives that can belong together, the first ones first. */
+/** Lists the compatible combinations of one alternative per part, in the order of the alternatives. */
 export function combine(parts: Parts, links: Links): Combinations {
   let all: readonly Combination[] = [[]];
   let isComplete = true;

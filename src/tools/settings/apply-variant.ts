@@ -5,21 +5,25 @@ import type { ProfileRequest } from '../../profile/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import type { SettingsVariant } from './index.ts';
 
-/** What the selected settings add to the request for a profile. */
+/**
+ * The part of a profile request that comes from configuration files. A variant holds the settings of one combination of
+ * a queue and its clients.
+ */
 export const requestSettings = (variant: SettingsVariant | undefined): ProfileRequest =>
   variant === undefined
     ? {}
     : { settings: variant.layer, ignoredQueues: variant.ignoredQueues ?? [], evidence: variant.evidence };
 
 /**
- * Refuses settings that contradict each other in something that nothing above them decides.
- * @throws InputError with both places of each.
+ * Rejects settings that give one input different values, unless the user has set that input with a flag, in a profile
+ * file or through the library.
+ * @throws InputError with the locations of each conflict.
  */
 export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
   const isDecided = (input: string): boolean =>
     ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
   const used = findEngine(String(inputs.get('inbox.store')?.written));
-  // Two caches can differ without affecting the plan.
+  // A conflict in the settings of a database or cache matters only if the plan uses it as the dedup store.
   const open = conflicts.filter(
     ({ input, store }) => !isDecided(input) && (store === undefined || findStore(store) === used),
   );

@@ -1,3 +1,5 @@
+// Parses configuration files, applies the selected environment, and extracts their sections. A section is the
+// configuration of one queue, topic, function, client or server.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../profile/index.ts';
 import { Cache } from './cache.ts';
@@ -52,28 +54,34 @@ import {
 import { findLocalSource, listBlocks } from './shapes/terraform-modules.ts';
 import { markOverrides } from './variables/overrides.ts';
 
-/** What the files hold, and what could not be read of them. */
+/** The sections in a set of files, and the problems found while reading them. */
 export interface Collection {
+  /** The parsed files. `kinds` lists what a file configures, such as `sqs-queue`. */
   readonly files: readonly { readonly file: string; readonly syntax: string; readonly kinds: readonly string[] }[];
   readonly sections: readonly SettingsSection[];
+  /** The errors of files that could not be decoded or parsed. */
   readonly faults: readonly Fault[];
-  /** What is valid, but is not read. */
+  /** Notes about valid files and resources that were skipped, such as a disabled queue. */
   readonly skipped: readonly Fault[];
   /** Modules and included files that are referred to, but missing. */
   readonly unread: readonly UnreadSetting[];
-  /** Why a Terraform module call may have a queue that was not read, by its name. */
+  /**
+   * The Terraform module calls that were not read completely and so may have further queues: the reason by call name.
+   */
   readonly incompleteCalls: ReadonlyMap<string, Fault>;
+  /** The include directives in postgresql.conf or redis.conf whose file was not found. */
   readonly questions: readonly MissingInclude[];
   /** The names of all files that were given, sorted. */
   readonly scanned: readonly string[];
-  /** The environments and Spring profiles, of which somebody may choose one. */
+  /** The names of the environments and Spring profiles that `PATH#NAME` can select. */
   readonly profiles: readonly string[];
-  /** The files of other environments, except those for development. */
+  /** The files of environments that were not selected, except for development environments. */
   readonly unselected: readonly string[];
   /** The names that would select a disabled section. */
   readonly disabled: readonly string[];
 }
 
+/** A decoded file with its detected syntax. */
 interface Text {
   readonly bytes: Uint8Array;
   readonly name: string;
@@ -81,12 +89,12 @@ interface Text {
   readonly syntax: string;
 }
 
-/** Told as each file that holds settings is read, of how many. */
+/** A progress callback. It is called before each relevant file is parsed. */
 export type OnRead = (done: number, total: number) => void;
 
 /**
- * Reads the sections of all files. Files are taken in the order of their names, so that any order gives the same.
- * @param names what somebody chose, profiles among them
+ * Extracts the sections of all files. The files are sorted by name, so the result does not depend on their order.
+ * @param names the queues, clients and environments that the user selected with `PATH#NAME`
  */
 export async function collect(
   files: readonly SettingsFile[],
@@ -197,7 +205,7 @@ export async function collect(
   };
 }
 
-/** The deployed documents of any file, or undefined if it is invalid. */
+/** Returns the trees of a file's enabled documents, parsing the file if necessary, or undefined if it is invalid. */
 async function readNodes(
   file: string,
   parsed: readonly TextDocument[],
@@ -221,7 +229,10 @@ function reportOtherEnvironment({ file, name }: { readonly file: string; readonl
   };
 }
 
-/** Plain values, which a file for an environment overrides. Spring and Terraform have their own order of loading. */
+/**
+ * The documents of plain keys and values, which the file of an environment can override key by key. Deployment
+ * templates are excluded, and so are Spring and Terraform files, which have their own precedence rules.
+ */
 function listLayered(documents: readonly TextDocument[], spring: ReadonlySet<TextDocument>): readonly TextDocument[] {
   const counts = countOf(documents.flatMap(({ file, embedded }) => (embedded === undefined ? file : [])));
   return documents.filter((document) => {
@@ -250,6 +261,7 @@ function listFiles(documents: readonly TextDocument[], sections: readonly Settin
   return [...files].map(([file, { syntax, kinds }]) => ({ file, syntax, kinds: [...kinds] }));
 }
 
+/** Runs `work`. If it throws an `InputError`, appends the errors to `faults` instead. */
 function guarded(faults: Fault[], work: () => void): void {
   try {
     work();
@@ -259,7 +271,7 @@ function guarded(faults: Fault[], work: () => void): void {
   }
 }
 
-/** The files that hold settings, and those beside them that hold their variables. */
+/** The files to parse: those that mention relevant settings, and those that may define their variables or overrides. */
 function wanted(texts: readonly Text[]): readonly Text[] {
   const relevant = new Set(
     texts.filter(
@@ -297,7 +309,7 @@ function parseOnce({ name, bytes, text, syntax }: Text): Promise<readonly Node[]
   return byName.get(name, () => readSyntax(syntax, text, name));
 }
 
-/** The local sources of the module calls in a Terraform file. An invalid file has none, and `collect` reports it. */
+/** The local `source` paths of the module calls in a Terraform file. An invalid file has none; `collect` reports it. */
 export async function listLocalSources(file: SettingsFile): Promise<readonly string[]> {
   try {
     const text = textOfFile(file);
@@ -310,6 +322,7 @@ export async function listLocalSources(file: SettingsFile): Promise<readonly str
   }
 }
 
+/** Parses a file and the files embedded in it, and substitutes Helm values for their `.Values` references. */
 async function documentsOf(
   { name, bytes, text, syntax }: Text,
   texts: ReadonlyMap<string, Text>,
@@ -329,7 +342,10 @@ async function documentsOf(
   }));
 }
 
-/** The values, in their environment, of the chart that a template lies in: in the folder of the template or in one above it. */
+/**
+ * The Helm values for a template, with the selected environment applied. They come from the nearest `values.yaml` in or
+ * above the template's directory.
+ */
 async function chartValues(
   name: string,
   texts: ReadonlyMap<string, Text>,
@@ -350,6 +366,7 @@ async function chartValues(
   }
 }
 
+/** Extracts the sections of all documents except Terraform files and Spring applications, which `collect` handles. */
 async function sectionsOf(
   documents: readonly TextDocument[],
   texts: ReadonlyMap<string, Text>,
@@ -379,7 +396,10 @@ function byFolder(documents: readonly TextDocument[]): ReadonlyMap<string, reado
   return folders;
 }
 
-/** Profile documents of an application may leave the word `spring` to another one of the same file. */
+/**
+ * Returns all documents of the files that have a Spring document. The document for a Spring profile may have no
+ * `spring` key of its own, and is recognized only by being in such a file.
+ */
 function inOneApplication(
   spring: readonly TextDocument[],
   documents: readonly TextDocument[],
@@ -390,7 +410,11 @@ function inOneApplication(
 
 const fileOf = ({ file, embedded = '' }: TextDocument): string => `${file}#${embedded}`;
 
-/** @param documents those of the same folder */
+/**
+ * Detects the format of a document and extracts its sections.
+ * @param documents all documents in the same directory
+ * @param included the files that Serverless Framework configurations include, by name
+ */
 function sectionsOfDocument(
   document: TextDocument,
   documents: readonly TextDocument[],
@@ -413,10 +437,13 @@ function sectionsOfDocument(
   return [...spring, ...flatSections(node, { client: clientIn(document), environment: environmentOf(documents) })];
 }
 
-/** Files with sections are those of Python and C, whose clients of Kafka stand on librdkafka. */
+/**
+ * An INI file with `[section]` headers is assumed to configure a Python or C program, whose Kafka client is librdkafka.
+ */
 const clientIn = ({ node, syntax }: TextDocument): string | undefined =>
   syntax === 'ini' && entriesOf(node).some(({ value }) => value.kind === 'mapping') ? 'librdkafka' : undefined;
 
+/** The variables that the `.env` files among the documents define, by name. */
 const environmentOf = (documents: readonly TextDocument[]): ReadonlyMap<string, ReturnType<typeof entriesOf>[number]> =>
   new Map(
     documents
@@ -424,7 +451,7 @@ const environmentOf = (documents: readonly TextDocument[]): ReadonlyMap<string, 
       .flatMap(({ node }) => entriesOf(node).map((entry) => [entry.key, entry] as const)),
   );
 
-/** The files that Serverless configurations include, where they are among those given. */
+/** Parses the files that Serverless Framework configurations include. Only files in `texts` are considered. */
 async function includes(
   documents: readonly TextDocument[],
   texts: ReadonlyMap<string, Text>,
@@ -449,7 +476,7 @@ async function includes(
   return found;
 }
 
-/** A path as a file writes it, as a name among the files given; one that leads out of them is no name. */
+/** Resolves `path` against the directory of the file `from`, without accessing the file system. */
 function besides(path: string, from: string): string {
   const words = `${folderOf(from)}${path}`.split('/');
   const parts: string[] = [];

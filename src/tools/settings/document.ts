@@ -24,6 +24,7 @@ const value = v.object({
   of: v.exactOptional(described(text, 'The queue, consumer or producer, where there are several.')),
 });
 
+/** An input that the files do not determine, or a choice between several queues or clients. `why` gives the reason. */
 const question = v.object({
   ...setting,
   why: text,
@@ -31,7 +32,7 @@ const question = v.object({
   among: v.exactOptional(described(texts, 'The names that FILE#NAME can select.')),
 });
 
-/** What the configuration files of a service say, leave open and do wrong. */
+/** The JSON output of `settings`: the values, open questions and findings from the configuration files of a service. */
 export const settingsSchema = documentSchema(
   'settings/v1',
   {
@@ -39,10 +40,12 @@ export const settingsSchema = documentSchema(
     description: 'Numbers are in SI units: seconds, bytes, per second, fractions from 0 to 1. Line numbers start at 1.',
   },
   {
+    // `kinds` lists what the file configures, such as `sqs-queue` or `kafka-consumer`.
     files: v.array(v.object({ file: text, syntax: text, kinds: texts })),
     filesScanned: v.exactOptional(described(count, 'Files examined, including those without relevant settings.')),
     values: v.array(value),
     questions: v.array(question),
+    // Settings that have no effect. `because` is the reason, or the name of the setting that disables them.
     dead: v.array(
       v.object({
         ...setting,
@@ -50,6 +53,7 @@ export const settingsSchema = documentSchema(
         isSetting: described(flag, 'Whether `because` is the name of the setting that disables this one.'),
       }),
     ),
+    // Inputs that the files set to different values, with no precedence between them.
     conflicts: v.array(v.object({ input: text, places: v.array(position) })),
     findings: v.array(v.object({ rule: text, level, ...setting, message: text, advice: text })),
     unread: described(

@@ -2,11 +2,14 @@ import { isTemplate } from './shapes/cloudformation.ts';
 import { holdsSettings, readSyntax, syntaxOf } from './syntax.ts';
 import { mappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
 
-/** What holds properties in the languages of clouds, where scripts and policies stand as texts too. */
+/**
+ * The keys that can hold an embedded configuration file in Terraform or CloudFormation. Other multi-line strings in
+ * those languages can be scripts or policies, and are not parsed.
+ */
 const ofProperties =
   /^(?:server_properties|properties_file_content|ServerProperties|data|Data)$|\.(?:properties|ya?ml|conf)$/;
 
-/** Files that stand in others, as in a ConfigMap or in the values of a chart; their lines are those of the outer file. */
+/** Parses the configuration files that are embedded as strings in other files, such as a ConfigMap or Helm values. */
 export async function embeddedDocuments(documents: readonly TextDocument[]): Promise<readonly TextDocument[]> {
   const found: TextDocument[] = [];
   for (const { file, node, syntax: outer } of documents) {
@@ -17,6 +20,7 @@ export async function embeddedDocuments(documents: readonly TextDocument[]): Pro
         const text = value.kind === 'scalar' ? String(value.value) : '';
         const syntax = text.includes('\n') && holdsSettings(text) ? syntaxOf(key, text) : undefined;
         if (syntax === undefined) continue;
+        // The leading newlines make the line numbers match those of the outer file.
         const nodes = await readSyntax(syntax, `${'\n'.repeat(place.line)}${text}`, file);
         found.push(...nodes.map((each) => ({ file, syntax, node: each, embedded: key })));
       }
@@ -25,7 +29,10 @@ export async function embeddedDocuments(documents: readonly TextDocument[]): Pro
   return found;
 }
 
-/** An entry, or the variables of its list that hold a file each, as `FLINK_PROPERTIES=` does for a container. */
+/**
+ * Returns the entry itself, unless its value is a list. For a list, returns one entry for each item `NAME=` that is
+ * followed by a multi-line value, such as the container variable `FLINK_PROPERTIES`.
+ */
 function withAssignments(entry: SettingEntry): readonly SettingEntry[] {
   if (entry.value.kind !== 'list') return [entry];
   return entry.value.items.flatMap((item): SettingEntry[] => {

@@ -1,3 +1,5 @@
+// Detects deployment environments, also called stages, from file names, and applies their overrides to the base files.
+// The user selects an environment by appending its name to a path, as in `infra#staging`.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { SettingsFile } from './syntax.ts';
 import {
@@ -21,30 +23,34 @@ const startsWithWord = (words: string, name: string): boolean => new RegExp(`^(?
 export const isForDevelopment = (name: string): boolean =>
   startsWithWord(`${development}|default|example|sample|template|dist`, name);
 
+/** Whether a name starts with a well-known stage, as `staging_orders` does. */
 const isStage = (name: string): boolean => startsWithWord(stages, name);
 
 const stageName = new RegExp(`^${regionalStages}$`, 'i');
 
+/** Whether a whole name is a well-known stage, optionally with a region, such as `prod` or `prod-eu`. */
 export const isStageName = (word: string): boolean => stageName.test(word);
 
 export const isProduction = (name: string): boolean => new RegExp(`^(?:${production})$`, 'i').test(name);
 
-/** Production can be selected without a file of its own. */
+/** Whether a name selects an environment. If there are any environments, production needs no file of its own. */
 export const isEnvironment = (name: string, available: readonly string[]): boolean =>
   available.includes(name) || (available.length > 0 && isProduction(name));
 
 const isSame = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase() || (isProduction(one) && isProduction(other));
 
-/** The environments whose files override the base, or else those of which the deployed one is unknown. */
+/** The result of choosing an environment. At most one of the lists has entries. */
 export interface EnvironmentChoice {
+  /** The environments whose files override the base. */
   readonly active: readonly string[];
+  /** The candidates, if the deployed environment is unknown. */
   readonly possible: readonly string[];
 }
 
 /**
- * The rule for all formats: the requested environment, else the one that the files declare, else production. Without
- * any of them, every environment that is not for development is possible.
+ * Chooses the environment, by the same rule for every file format: the requested one, else the one that the files
+ * declare, else production. Without any of those, every environment that is not for development is possible.
  */
 export function chooseEnvironment(
   available: readonly string[],
@@ -60,27 +66,33 @@ export function chooseEnvironment(
   return { active, possible: active.length > 0 ? [] : available.filter((name) => !isForDevelopment(name)) };
 }
 
-/** The names that can affect `chooseEnvironment`. Of a queue such as `staging_orders`, only the prefix can. */
+/**
+ * Reduces the selected names to what can affect `chooseEnvironment`. A queue name that starts with a stage, such as
+ * `staging_orders`, is cut to `staging_`.
+ */
 export const listEnvironmentNames = (names: readonly string[], available: readonly string[]): readonly string[] =>
   names.flatMap((name) => {
     if (isStageName(name) || available.some((each) => isSame(each, name))) return name;
     return isStage(name) ? name.replace(/(?<=[-_.]).*/s, '') : [];
   });
 
-/** Stands in for a value that depends on an environment that nobody selected. */
+/** Creates the unresolved value for a setting that differs between environments when none is selected. */
 export const leaveOpen = (environment: string, { file, line }: Place, place: Place): Node =>
   unresolved(
     `depends on the environment (${file}:${line}); append #${quoteForShell(environment)} or another environment to the path`,
     place,
   );
 
-/** A value without its places, to compare it with another one. */
+/** Serializes a value without its locations and origins, so that it can be compared with another. */
 export const describeValue = (node: Node): string =>
   JSON.stringify(node, (key, value: unknown) =>
     ['place', 'from', 'defaults', 'sources', 'otherwise'].includes(key) ? undefined : value,
   );
 
-/** The first group is the base file without its extension, and the second the environment. */
+/**
+ * The names of environment files, such as `values-prod.yaml`. The first capture group is the path of the base file
+ * without its extension, and the second is the environment.
+ */
 const fileNames: readonly RegExp[] = [
   /^(.*\/(?:appsettings|application|values|\.env))[-._]([^/]+?)(?:\.(?:json|ya?ml|properties))?$/i,
   new RegExp(`^(.*/[^/]+?)[-._](${regionalStages})\\.\\w+$`, 'i'),
@@ -88,25 +100,27 @@ const fileNames: readonly RegExp[] = [
 ];
 
 interface FileEnvironment {
+  /** A key that a base file shares with the environment files that override it. */
   readonly base: string;
+  /** The environment. Absent for a base file. */
   readonly name?: string;
 }
 
 const stageFolder = new RegExp(`^(.*/)(${regionalStages})/([^/]+)$`, 'i');
 
-/** `config/prod/app.yaml` overrides `config/app.yaml`. */
+/** Derives the environment from the directory of a file: `config/prod/app.yaml` overrides `config/app.yaml`. */
 function findFolderEnvironment(file: string): FileEnvironment {
   const [, parent, name, rest] = stageFolder.exec(`/${file}`) ?? [];
   return name === undefined ? { base: `/${file}` } : { base: `${parent}${rest}`, name };
 }
 
-/** The environment that the name of a file shows, and what it shares with the files that it overrides. */
+/** Derives the environment from the name of a file: `app-prod.yaml` overrides `app.yaml`. */
 export function findEnvironment(file: string): FileEnvironment {
   const path = `/${file}`;
   const isBase = /\/(?:appsettings|application|values)\.\w+$/i.test(path);
   const [, base = path.replace(/(?<=[^/])\.\w+$/, ''), name] =
     (isBase ? undefined : fileNames.map((pattern) => pattern.exec(path)).find(Boolean)) ?? [];
-  // `prod.yaml` overrides the general file of its folder.
+  // Generic names are removed from the key, so that `prod.yaml` overrides `values.yaml` or `default.yaml`.
   return {
     base: base.replace(/(?<=\/)(?:values|default|base|common|\.env)$/, ''),
     ...(name !== undefined && { name }),
@@ -117,7 +131,7 @@ export function findEnvironment(file: string): FileEnvironment {
 export const findStage = (file: string): string =>
   findEnvironment(file).name ?? /([^/]+?)(?:\/terraform)?\.tfvars(?:\.json)?$/.exec(file)?.[1] ?? file;
 
-/** Naming the file of one environment selects that environment. */
+/** Passing the file of an environment by its path selects that environment, unless files of several are passed. */
 export function findNamedEnvironment(files: readonly Pick<SettingsFile, 'name' | 'isNamed'>[]): readonly string[] {
   const named = files.flatMap(({ name, isNamed }) => {
     if (isNamed !== true) return [];
@@ -134,7 +148,7 @@ interface Applied {
   readonly names: readonly string[];
 }
 
-/** The documents after each base file is overridden by its environment. */
+/** Merges each base file with the file of its selected environment, first by file name and then by directory. */
 export function applyEnvironments(documents: readonly TextDocument[], requested: readonly string[]): Applied {
   const byName = groupByBase(documents, findEnvironment).map((group) =>
     applyToGroup(group, requested, findEnvironment),
@@ -143,7 +157,7 @@ export function applyEnvironments(documents: readonly TextDocument[], requested:
     byName.flatMap((each) => each.documents),
     findFolderEnvironment,
   ).map((group): Applied =>
-    // Without a counterpart, a folder named `demo` or `dev` may be the project itself.
+    // If no other directory has the same file, `demo` or `dev` may be the project's name and not an environment.
     group.length === 1
       ? { documents: group, unused: [], names: [] }
       : applyToGroup(group, requested, findFolderEnvironment),
@@ -179,7 +193,8 @@ function applyToGroup(
   const available = group.flatMap((each) => nameOf(each) ?? []);
   const names = [...available, ...listDeclared(group)];
   const bases = group.filter((each) => nameOf(each) === undefined);
-  // One file without a base was given deliberately, and `values-kafka.yaml` without one is no environment.
+  // A single environment file without a base is read as it is, unless a stage is requested. Files such as
+  // `values-kafka.yaml` that have no base and no well-known stage are not environments.
   const areUnrelated = bases.length === 0 && !available.some(isStage);
   if (available.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
     return { documents: group, unused: [], names };
@@ -201,7 +216,10 @@ function applyToGroup(
   return { documents: [{ ...first, node: keepAgreed(outcomes) ?? first.node }], unused, names };
 }
 
-/** .NET compares keys without case, and merges lists by index. Elsewhere a list replaces the list of the base. */
+/**
+ * Merges an override into a base value. .NET compares keys case-insensitively and merges lists by index. In other
+ * formats, a list replaces that of the base.
+ */
 function override(base: Node, own: Node | undefined, isLoose: boolean): Node {
   if (isLoose && base.kind === 'list' && own?.kind === 'list') {
     const items = base.items.map((item, index) => override(item, own.items[index], isLoose));
@@ -220,12 +238,13 @@ function override(base: Node, own: Node | undefined, isLoose: boolean): Node {
   return { ...base, entries: [...entries, ...own.entries.filter((entry) => !keys.has(keyOf(entry)))] };
 }
 
+/** The value that applies in one environment. `name` is undefined for the base files alone. */
 interface Outcome {
   readonly name: string | undefined;
   readonly node: Node | undefined;
 }
 
-/** What is the same in every possible environment. The rest is left open. */
+/** Keeps the values that are the same in every possible environment, and makes the others unresolved. */
 function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
   const nodes = outcomes.flatMap(({ node }) => node ?? []);
   const [first] = nodes;
@@ -236,7 +255,7 @@ function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
     const firsts = new Map(lists.toReversed().flatMap((list) => list.map((entry) => [entry.key, entry] as const)));
     const entries = [...firsts.values()].map((entry) => {
       const value = keepAgreed(outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })));
-      // The name of a variable stays readable, so that its value becomes a question.
+      // In a `{ name, value }` pair, the name is kept, so that the variable is recognized and its value is reported.
       const isLabel = entry.key === 'name' && value?.kind === 'unresolved';
       return isLabel || value === undefined ? entry : { ...entry, value };
     });

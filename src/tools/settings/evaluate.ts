@@ -1,3 +1,5 @@
+// Converts the settings of one section to profile inputs. A section is the configuration of one queue, topic, function,
+// client or server. `section.kind.settings` defines how each of its settings is interpreted.
 import { canBeUnlimited, type Excerpt, inputAt, type InputValue } from '../../model/inputs.ts';
 import type {
   Reads,
@@ -12,20 +14,23 @@ import { startsWithDays, valueOf } from './measure.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { isEmpty, plain, textOf, type Place } from './tree.ts';
 
-/** A value of a plan's input that a setting says. */
+/** The value of a profile input, derived from a setting. */
 export interface ReadValue extends Pick<Reads, 'prevails'> {
   readonly input: SettingInput;
   readonly value: SettingValue;
   readonly setting: string;
   readonly place: Place;
+  /** Where the value is defined, if the setting only refers to it, for example through a variable. */
   readonly from?: Place;
+  /** Hashes of the source text, with which a comparison with a baseline detects edits. */
   readonly excerpts?: readonly Excerpt[];
-  /** The store that it is a setting of. */
+  /** For a setting of a database or cache: the value of `inbox.store` for which it applies. */
   readonly store?: string;
-  /** Nobody set it: the client's default counts, and the place is where the section begins. */
+  /** The setting is absent, so its default applies. `place` is then the start of the section. */
   readonly isDefault?: true;
 }
 
+/** A profile input that a setting does not determine, with the reason. Reports list it under "Open questions". */
 export interface OpenQuestion {
   readonly setting: string;
   readonly place: Place;
@@ -35,34 +40,38 @@ export interface OpenQuestion {
   readonly isUnread?: true;
 }
 
+/** A setting that is present but has no effect. */
 export interface DeadSetting {
   readonly setting: string;
   readonly place: Place;
-  /** Another setting that decides, or a reason in words. */
+  /** The name of the setting that disables this one if `isSetting` is true, and otherwise an explanation. */
   readonly because: string;
   readonly isSetting: boolean;
 }
 
-/** What one section says. */
+/** The result of evaluating one section. */
 export interface SectionEvaluation {
   readonly section: SettingsSection;
   readonly values: readonly ReadValue[];
   readonly questions: readonly OpenQuestion[];
   readonly dead: readonly DeadSetting[];
-  /** Inputs that are set to "no limit": there is no number, and no default either. */
+  /** The inputs that are set to "no limit". They have no numeric value, and no default may replace it. */
   readonly unlimited: readonly OpenQuestion[];
-  /** Whether it is the dead-letter queue of the plan, and so says nothing about the source. */
+  /** The section is the dead-letter queue of the planned source, so its values do not describe the source itself. */
   readonly isDeadLetter?: true;
 }
 
-/** Sections by what refers to them, in both directions. */
+/** The references between sections. A relation is the role of the target, such as `queue` or `dead letter`. */
 export interface Links {
+  /** The section that `section` refers to. The suffix ` of`, as in `dead letter of`, follows a relation backwards. */
   readonly linked: (section: SettingsSection, relation: string) => SettingsSection | undefined;
+  /** The id or address that `section` refers to, even if the files do not declare that target. */
   readonly target: (section: SettingsSection, relation: string) => string | undefined;
+  /** All sections that refer to `section` with this relation. */
   readonly referrers: (section: SettingsSection, relation: string) => readonly SettingsSection[];
 }
 
-/** What a section looks like to the entries of its table. */
+/** Creates the read-only view of a section that is passed to the callbacks of its setting definitions. */
 export function viewOf(section: SettingsSection, links: Links): SectionView {
   return {
     value: (name) => {
@@ -86,7 +95,7 @@ export function viewOf(section: SettingsSection, links: Links): SectionView {
   };
 }
 
-/** Values, open questions and settings without effect of one section. */
+/** Evaluates every setting that the kind of a section defines, including the settings that the file omits. */
 export function evaluate(section: SettingsSection, links: Links): SectionEvaluation {
   const view = viewOf(section, links);
   const values: ReadValue[] = [...(section.derived ?? [])];
@@ -105,6 +114,7 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
       unlimited.push(...withoutLimit(setting, value, line, view));
       continue;
     }
+    // If the setting has no effect, `dead` returns the name of the setting that disables it, or an explanation.
     const decidedBy = setting.dead?.(view);
     if (decidedBy !== undefined) {
       const decider = settingOf(section, decidedBy);
@@ -135,7 +145,10 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
   return { section, values, questions, dead, unlimited };
 }
 
-/** The inputs that get neither a value nor a default, by the list in a profile that names them. */
+/**
+ * Lists the inputs that must get neither a value nor a default. Each list is paired with the profile path that stores
+ * it: `practices.unknown` for all of them, and `practices.unlimited` for those that have no limit.
+ */
 export const listOpenInputs = (
   questions: readonly OpenQuestion[],
   unlimited: readonly OpenQuestion[],
@@ -144,7 +157,7 @@ export const listOpenInputs = (
   ['practices.unlimited', unlimited.filter(({ input }) => canBeUnlimited(input))],
 ];
 
-/** A value that no plan takes is a question: it would be refused where it is written. */
+/** Turns out-of-range values into open questions, because profile validation would reject them. */
 export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
   const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
   return {
@@ -163,7 +176,7 @@ export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluat
   };
 }
 
-/** Whether a plan takes the value: a batch of 0 or a share above 1 is nothing to plan with. */
+/** Whether a value is in the valid range of an input. For example, a batch size of 0 or a fraction above 1 is not. */
 export function isPossible(path: string, value: InputValue): boolean {
   const declaration = inputAt(path);
   if (declaration?.kind !== 'quantity' || typeof value !== 'number') return true;
@@ -172,6 +185,7 @@ export function isPossible(path: string, value: InputValue): boolean {
   return !(declaration.unit === 'share' && value > 1);
 }
 
+/** Whether an enum value that sets no input is invalid. `ignores` matches the valid values that set no input. */
 const isUnknownWord = ({ measure, ignores }: Setting, value: SettingValue): boolean =>
   measure === 'word' && ignores?.test(String(value)) !== true;
 
@@ -186,7 +200,10 @@ function findOverridden({ kind }: SettingsSection, setting: Setting, lines: read
     .map(({ label, place }) => ({ setting: label, place, because, isSetting: false }));
 }
 
-/** Aliases have no defined precedence, except in Spring and in RabbitMQ policies. */
+/**
+ * Returns the conflicting values if a section sets one setting under several names. Such names have no defined
+ * precedence, except in Spring and in exported RabbitMQ definitions (the client `definitions`).
+ */
 function findAliasConflict(setting: Setting, lines: readonly Line[], view: SectionView): ReadValue[] | undefined {
   if (setting.combine === 'least' || ['spring', 'definitions'].includes(view.client ?? '')) return undefined;
   const aliases = new Map(lines.map((line) => [plain(line.name), line]));
@@ -198,6 +215,7 @@ function findAliasConflict(setting: Setting, lines: readonly Line[], view: Secti
   return new Set(values.map(({ value }) => String(value))).size > 1 ? values : undefined;
 }
 
+/** Flags a .NET TimeSpan that is parsed as days although it may not be meant so, such as `30` or `48:00:00`. */
 function flagDays({ isTimeSpan }: Setting, { node, label, place }: Line): ReadValue[] {
   const text = textOf(node)?.trim() ?? '';
   return startsWithDays(text) || (isTimeSpan === true && /^[1-9]\d*$/.test(text))
@@ -208,7 +226,7 @@ function flagDays({ isTimeSpan }: Setting, { node, label, place }: Line): ReadVa
 const settingOf = ({ kind }: SettingsSection, name: string): Setting | undefined =>
   kind.settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
 
-/** A setting without a value is a place kept free, and says nothing. So does a 0 that asks for the default. */
+/** The lines that set a setting. An empty value counts as absent, and so does a 0 that means "use the default". */
 const linesOf = (section: SettingsSection, setting: Setting): readonly Line[] =>
   section.lines.filter(
     ({ setting: own, node }) =>
@@ -222,7 +240,10 @@ interface Chosen {
   readonly value: SettingValue;
 }
 
-/** Of several lines the smallest number or the last one. A line that is open leaves the setting open. */
+/**
+ * Picks the line that applies: the last one, or the smallest if `combine` is `least`. A negative value means "no
+ * limit", so it loses to any other. Returns undefined if a value that could apply is unresolved or invalid.
+ */
 function chosenLine(setting: Setting, lines: readonly Line[]): Chosen | undefined {
   const known = lines.map((line): Chosen | undefined => {
     const value = meant(setting, line);
@@ -235,6 +256,7 @@ function chosenLine(setting: Setting, lines: readonly Line[]): Chosen | undefine
   return (limits.length > 0 ? limits : numbers).toSorted((left, right) => Number(left.value) - Number(right.value))[0];
 }
 
+/** The value of a line in base units, or undefined if it is unresolved or invalid. */
 function meant(setting: Setting, { node }: Line): SettingValue | undefined {
   if (node.kind === 'unresolved') return setting.fromVariables?.(node.variables);
   if (node.kind === 'resource' && setting.fromResource) return setting.fromResource(node.id);
@@ -242,10 +264,11 @@ function meant(setting: Setting, { node }: Line): SettingValue | undefined {
   return value === 0 && typeof setting.zero === 'number' ? setting.zero : value;
 }
 
-/** Whether a number means that there is no limit; a time of -1 is still that in seconds. */
+/** Whether a value means "no limit". If -1 does, so does any negative value, because -1 ms is converted to -0.001 s. */
 const isNone = ({ none = [] }: Setting, value: SettingValue): boolean =>
   typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
 
+/** Converts the value of a setting to the profile inputs in `setting.reads`. `as` is the conversion for one input. */
 function readsOf(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
   if (isNone(setting, value)) return [];
   return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
@@ -258,7 +281,7 @@ function readsOf(setting: Setting, line: Line, value: SettingValue, view: Sectio
   });
 }
 
-/** Where a setting is named, or would be. */
+/** The name and location of a setting. For an absent setting, the location is that of its section. */
 type SourcePosition = Pick<Line, 'label' | 'place'>;
 
 function withoutLimit(
@@ -284,12 +307,12 @@ function byDefault(
   });
 }
 
-/** The name of a setting in the format of the section, or else the one that looks like its other keys. */
+/** Picks the spelling of a setting that fits the section: by its `keyCase`, or else by the style of its other keys. */
 function spelledLike(names: readonly string[], { lines, keyCase, name: own = '' }: SettingsSection): string {
   const uses = (wanted: typeof keyCase, pattern: RegExp): boolean =>
     keyCase === undefined ? lines.some(({ label }) => pattern.test(label)) : keyCase === wanted;
   const isSnake = uses('snake', /_/);
-  // A section without settings is at least named in the manner of its language.
+  // A section without keys shows its naming convention only in its own name.
   const isCapital = keyCase === undefined && lines.length === 0 ? /^[A-Z]/.test(own) : uses('pascal', /^[A-Z][a-z]/);
   const isCamel = uses('camel', /^[a-z]+[A-Z]/);
   return (
@@ -304,10 +327,10 @@ function spelledLike(names: readonly string[], { lines, keyCase, name: own = '' 
 
 const invalid = 'not a valid';
 
-/** Whether a question is about a value that cannot be read, as opposed to one that leaves an input open. */
+/** Whether a question is about a malformed value, rather than an unresolved or missing one. */
 export const isInvalidValue = ({ why }: OpenQuestion): boolean => why.startsWith(invalid);
 
-/** Why a line says nothing; a setting that fills no input is no question of the plan. */
+/** Creates the open question for a line whose value cannot be used. There is none if the setting affects no input. */
 function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[] {
   const input = inputOf(setting, view);
   if (input === undefined) return [];
@@ -323,14 +346,17 @@ function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[
   return [{ setting: line.label, place: line.place, input, why, isUnread: true }];
 }
 
+/** The main profile input that a setting affects in this section. */
 function inputOf(setting: Setting, view: SectionView): SettingInput | undefined {
   if (setting.modifies !== undefined) return setting.modifies;
   const [first, second] = setting.reads ?? [];
-  // Of two readings of a number the one that holds for this section answers a number.
+  // A setting can map to either of two inputs, as a retention does for a source or a dead-letter queue. The conversion
+  // that applies to this section is the one that returns a value for a sample number.
   const holds = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
   return holds(first) || second === undefined ? first?.input : holds(second) ? second.input : first?.input;
 }
 
+/** What error messages call the values of each unit. Units that are not listed are durations. */
 const wordsOfMeasure: Readonly<Partial<Record<string, string>>> = {
   count: 'integer',
   share: 'fraction',

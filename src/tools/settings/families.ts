@@ -1,16 +1,21 @@
+// Keeps the settings of different brokers apart. A family is a broker with all its clients, and has the broker's id. A
+// part is a role in a plan, such as source or consumer, and an alternative is one candidate for that role.
 import type { Part } from '../../systems/setting.ts';
 import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { familyOf, filledBy } from './links.ts';
 
-/** Parts that are of one broker: a queue of SQS is not read by a consumer of Kafka. */
+/** The parts that must belong to the same broker. For example, a Kafka consumer cannot read an SQS queue. */
 const ofABroker: readonly Part[] = ['broker', 'source', 'consumer'];
 const readers: readonly Part[] = ['source', 'consumer'];
 
 export const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string[] =>
   evaluations.flatMap(({ section }) => familyOf(section, links) ?? []);
 
-/** The brokers that the files have something to read of; those of the chosen names where there are any. */
+/**
+ * The brokers of the queues and consumers that `names` select, or of all of them if the names select none. If those
+ * imply no broker, the result is that of the first compatible server in the files.
+ */
 export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
   const all = readers.flatMap((part) => parts.get(part) ?? []);
   const families = new Set(narrow(all, names).flatMap((each) => familiesIn(each, links)));
@@ -18,17 +23,19 @@ export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Link
   const kinds = kindsIn(all, links);
   const servers = (parts.get('broker') ?? []).flatMap(({ evaluations }) => evaluations);
   const fitting = servers.flatMap(({ section }) => {
+    // `source.kind` says whether the broker provides queues or logs.
     const kind = filledBy(section, links)['source.kind'];
     return kinds.length === 0 || kinds.some((each) => each === kind) ? (familyOf(section, links) ?? []) : [];
   });
-  // A worker on queues has nothing to do with a server of logs beside it.
+  // A queue worker such as Celery must not get the settings of a Kafka server in the same files. `none` matches no
+  // broker, so it excludes all such servers.
   return fitting.length > 0 || servers.length === 0 ? fitting.slice(0, 1) : ['none'];
 }
 
 const kindsIn = (all: readonly Alternative[], links: Links): readonly string[] =>
   all.flatMap(({ evaluations }) => evaluations.flatMap(({ section }) => filledBy(section, links)['source.kind'] ?? []));
 
-/** Servers of brokers that nothing in the files reads from: their settings are told, and are in no plan. */
+/** The servers of brokers that are not in `families`. Their settings are reported, but no plan uses them. */
 export function serversApart(parts: Parts, families: readonly string[], links: Links): readonly Alternative[] {
   const servers = parts.get('broker') ?? [];
   const others = new Set(servers.flatMap((server) => familiesIn(server, links)));
@@ -42,7 +49,7 @@ export function serversApart(parts: Parts, families: readonly string[], links: L
   );
 }
 
-/** The parts without what is of another broker. */
+/** Removes the servers, sources and consumers that belong to another broker than `family`. */
 export function withinFamily(parts: Parts, family: string | undefined, links: Links): Parts {
   if (family === undefined) return parts;
   return new Map(
@@ -53,7 +60,7 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
           [undefined, family].includes(familyOf(section, links)),
         );
         if (evaluations.length === alternative.evaluations.length) return [alternative];
-        // The function of another broker's queue is no source of this one.
+        // The first section of a source is the queue itself. If that is removed, its Lambda function goes too.
         const isKept = part === 'source' ? evaluations[0] === alternative.evaluations[0] : evaluations.length > 0;
         return isKept ? [{ ...alternative, evaluations }] : [];
       });
@@ -62,14 +69,14 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
   );
 }
 
-/** What there is to read of several brokers: one of them has to be chosen before anything is put together. */
+/** All sources and consumers, of any broker. */
 export const readersIn = (parts: Parts): readonly Alternative[] => readers.flatMap((part) => parts.get(part) ?? []);
 
-/** The parts that belong to no broker. */
+/** The parts that do not depend on the source's broker, such as the producer and the dedup store. */
 export const besidesBrokers = (parts: Parts): Parts =>
   new Map([...parts].filter(([part]) => !ofABroker.includes(part)));
 
-/** A queue of one broker and a consumer of another may have one name: then their kinds tell them apart. */
+/** Appends the kind to names that are used with several brokers: `orders.sqs-queue` and `orders.kafka-consumer`. */
 export function withOwnNames(parts: Parts, links: Links): Parts {
   const listFamilies = (some: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
     const families = new Map<string, Set<string | undefined>>();
@@ -81,7 +88,7 @@ export function withOwnNames(parts: Parts, links: Links): Parts {
     return families;
   };
   const all = listFamilies(readersIn(parts));
-  // What has the name itself keeps it, if a module call has the same one.
+  // If a resource and a Terraform module call have the same name, only the module call is renamed.
   const declared = listFamilies(readersIn(parts).filter((each) => findCall(each) === undefined));
   const ownName = (alternative: Alternative): Alternative => {
     const { name, evaluations } = alternative;

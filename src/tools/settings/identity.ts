@@ -1,3 +1,5 @@
+// Identifies and names sections. A section is the configuration of one queue, topic, function, client or server. The
+// user selects one by appending its name to a path, as in `infra#orders`.
 import { isEnvironment } from './environments.ts';
 import type { Links } from './evaluate.ts';
 import { familyOf } from './links.ts';
@@ -14,16 +16,19 @@ function findApplication({ kind, place: { file }, isDeployed, name }: SettingsSe
     : undefined;
 }
 
-/** Gives sections the same id if they describe the same thing. Equal names in separate applications do not. */
+/**
+ * Maps each section to an id that it shares with the other sections for the same queue or client. Clients with the same
+ * name in separate applications get different ids.
+ */
 export function identifySections(
   sections: readonly SettingsSection[],
   links: Links,
 ): ReadonlyMap<SettingsSection, string> {
   const applications = new Map<string, Set<string>>();
   const named = sections.map((section) => {
-    // An application that listens to two brokers is a consumer of each.
+    // An application that consumes from two brokers counts as two consumers.
     const broker = section.kind.part === 'consumer' ? familyOf(section, links) : '';
-    // Spring runs a topology apart from its listeners, even under one name.
+    // Spring runs a Kafka Streams topology separately from its listeners, even if they have the same name.
     const isTopology = section.client === 'spring' && section.kind.id === 'kafka-streams';
     const key = [
       section.identity ?? section.ids[0] ?? section.name,
@@ -38,11 +43,13 @@ export function identifySections(
   return new Map(
     named.map(({ section, key, application }) => [
       section,
+      // `#` is the placeholder for a section that belongs to no application.
       (applications.get(key)?.size ?? 0) > 1 ? `${key}\n${application ?? '#'}` : key,
     ]),
   );
 }
 
+/** A name with increasingly specific qualifiers, from `orders` to `infra/main.tf:3/orders`. */
 const qualify = (name: string, kind: string, { file, line }: Place): readonly string[] => [
   ...new Set([
     name,
@@ -53,13 +60,16 @@ const qualify = (name: string, kind: string, { file, line }: Place): readonly st
   ]),
 ];
 
-/** Its name, and in a module also the label of its resource. Either reads a section that would be skipped. */
+/**
+ * The name of a section and the labels of its Terraform block. Selecting any of them includes a section that would
+ * otherwise be skipped.
+ */
 export const listOwnNames = ({ kind, name = kind.id, block }: SettingsSection): readonly string[] => [
   name,
   ...(block?.labels ?? []),
 ];
 
-/** Every name that selects a section, alone or among others. */
+/** Every name that selects a section, including names that also select other sections. */
 export function listAliases(section: SettingsSection): readonly string[] {
   const { kind, place, block } = section;
   const { call } = block ?? {};
@@ -69,9 +79,13 @@ export function listAliases(section: SettingsSection): readonly string[] {
   ];
 }
 
+/** The full address of a section in a Terraform module, such as `billing.queue.this`. */
 const nameFully = ({ kind, block }: SettingsSection): string => safeName(block?.call?.names.at(-1) ?? '') ?? kind.id;
 
-/** `#staging` selects an environment if there is one, and not also a module call of that name. */
+/**
+ * Renames a section to its full address if its Terraform module call has the name of an environment. `#staging` then
+ * selects only the environment, and not also the module call.
+ */
 export const avoidEnvironments = (section: SettingsSection, environments: readonly string[]): SettingsSection =>
   section.block?.call && isEnvironment(section.name ?? '', environments)
     ? { ...section, name: nameFully(section) }
@@ -88,7 +102,7 @@ export function nameDistinctly(sections: readonly SettingsSection[]): readonly s
     return qualify(isTaken ? nameFully(section) : name, kind.id, block.call.place);
   });
   const counts = countOf(candidates.flat());
-  // The instances of a for_each share their line.
+  // The instances of a Terraform `for_each` have the same line, so a number is appended if no candidate is unique.
   return candidates.map(
     (names, index) => names.find((name) => counts.get(name) === 1) ?? `${names.at(-1)}.${index + 1}`,
   );

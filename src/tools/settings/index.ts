@@ -1,3 +1,10 @@
+// Turns configuration files into profile inputs and findings. The terms in this folder are:
+// - section: the configuration of one queue, topic, function, client or server.
+// - part: a role in a plan, such as source, consumer, producer or broker.
+// - alternative: one candidate for a part, such as one of several queues.
+// - variant: a combination of one alternative per part, which can be planned.
+// - layer: the profile inputs that come from the files, by path.
+// - family: a broker with all its clients.
 import type { Evidence, IgnoredQueue } from '../../model/inputs.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
@@ -59,63 +66,73 @@ export type { SettingsFile } from './syntax.ts';
 export type { SettingsFinding } from './profile-layer.ts';
 export type { SettingsLayer } from './profile-layer.ts';
 
-/** A value, with the thing it belongs to where the files hold several. */
+/** A value for the report. If the files have several queues or clients, `of` names the one that it belongs to. */
 export interface ShownValue extends ReadValue {
   readonly of?: string;
 }
 
-/** A question; a choice names what there is to choose from. */
+/** An input that the files do not determine, or a request to select one of the queues or clients in `among`. */
 export interface ShownQuestion extends Omit<OpenQuestion, 'input'> {
   readonly input?: SettingInput;
   readonly among?: readonly string[];
-  /** The flags that make the choice. */
+  /** Command-line arguments that would select one of them. */
   readonly example?: string;
 }
 
-/** Everything that settings files say, and everything that they leave open. */
+/** The result of reading configuration files: their values, open questions, findings and variants. */
 export interface SettingsReading {
   readonly files: Collection['files'];
-  /** Includes files without relevant settings. */
+  /** The number of files examined, including those without relevant settings. */
   readonly filesScanned?: number;
   readonly values: readonly ShownValue[];
   readonly questions: readonly ShownQuestion[];
+  /** Settings that are present but have no effect. */
   readonly dead: readonly DeadSetting[];
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
+  /** The errors of files that could not be decoded or parsed. */
   readonly faults: readonly Fault[];
   readonly skipped: Collection['skipped'];
   readonly incompleteCalls?: Collection['incompleteCalls'];
-  /** What there is to choose from, by name. */
+  /** The names of the queues, clients and environments that `PATH#NAME` can select. */
   readonly names: readonly string[];
-  /** The selected names that are not among those, but select a queue or client too. */
+  /** The user's selections that match a queue or client, including by an alias that is not in `names`. */
   readonly aliases?: readonly string[];
-  /** What the files give a profile, once every choice is made. */
+  /** The profile inputs of the parts that have only one alternative, or whose alternative the user selected. */
   readonly layer: SettingsLayer;
-  /** Each combination of what there is to choose from; one without a name where nothing is. */
+  /** Every combination of alternatives. If there is nothing to choose, there is one variant with empty `names`. */
   readonly variants: readonly SettingsVariant[];
   /** Says why no queue or consumer applies, if all of them are on another broker than the profile names. */
   readonly mismatch?: string;
 }
 
-/** What the files say when every choice is made one way. */
+/** The settings of one combination of a queue and its clients. */
 export interface SettingsVariant {
-  /** Its consumer has no settings of its own, and the same file declares another that a single plan can take. */
+  /**
+   * The variant's consumer has no settings of its own, and the same file declares another consumer. A command that
+   * makes only one plan uses the other consumer.
+   */
   readonly isSecondary?: boolean;
-  /** The names of all its queues and clients, including those that needed no choice, and those of their Terraform blocks. */
+  /**
+   * The names of all queues and clients in the variant, even if they needed no choice, and of their Terraform blocks.
+   */
   readonly members?: readonly string[];
-  /** It has only what several queues have in common. */
+  /** The variant has only the settings that several queues have in common. */
   readonly isShared?: boolean;
+  /** Where the queues and clients are declared, which shows whether variants come from the same Terraform block. */
   readonly provenance?: Provenance;
-  /** What was chosen. */
+  /** The names of the alternatives that distinguish this variant from the others. */
   readonly names: readonly string[];
   readonly layer: SettingsLayer;
+  /** The queues and consumers that were left out because the profile names another broker. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
+  /** Hashes of the files and of the unread settings, with which a comparison with a baseline detects edits. */
   readonly evidence?: Evidence;
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
 }
 
-/** What the files say to a profile that names this broker, or none. */
+/** Returns the settings that apply to the broker that a profile names, or to any broker if it names none. */
 export type ReadingForBroker = (broker?: StatedBroker) => SettingsReading;
 
 /**
@@ -131,13 +148,20 @@ export type SettingsSelector = (
 interface Evaluated extends SortedSections {
   readonly collection: Collection;
   readonly aliases: Aliases;
-  /** Whether a name only chooses among the parts. Another can add one, such as a disabled queue. */
+  /**
+   * Whether a name only selects among existing alternatives. Any other name may add one, such as a disabled queue, so
+   * the files must be evaluated again.
+   */
   readonly isChoice: (name: string) => boolean;
 }
 
+/** How many evaluations are cached for one set of files. */
 const mostEnvironments = 16;
 
-/** Opens settings files, in any order. They are evaluated once for each environment, however many queues are selected. */
+/**
+ * Returns a function that selects queues and clients from the files. The files are evaluated once per environment,
+ * however many queues are selected, and their order does not matter.
+ */
 export function openSettings(files: readonly SettingsFile[], hashes = hashFiles(files)): SettingsSelector {
   const cache = new Cache<Promise<Evaluated>>(mostEnvironments);
   return async (names, paths, onRead) => {
@@ -167,6 +191,7 @@ const listNames = (parts: Parts): readonly string[] => [
   ...new Set([...parts.values()].flat().flatMap(({ name, sourceName = name }) => [name, sourceName])),
 ];
 
+/** Applies the user's `PATH#NAME` selections to the evaluated files. */
 function select(
   declared: Evaluated,
   written: readonly string[],
@@ -176,6 +201,7 @@ function select(
   const { collection } = declared;
   const aliases = written.filter((name) => declared.aliases.has(name) && !isEnvironment(name, collection.profiles));
   const names = [...new Set([...written, ...declared.aliases.resolve(aliases)])];
+  // The names can pair a Lambda function with a queue in another stack, although no reference connects the two.
   const join =
     joinSelected(collection.sections, declared.parts, declared.links, written) ??
     joinSelected(collection.sections, declared.parts, declared.links, names);
@@ -219,10 +245,12 @@ function select(
   };
 }
 
+/** The sections grouped by their part in a plan, and the results that do not depend on the selected broker. */
 interface SortedSections {
   readonly parts: Parts;
   readonly links: Links;
   readonly findUnread: UnreadFinder;
+  /** Reports consumers that may read a queue, although no reference connects them to it. */
   readonly unlinked: UnlinkedConsumers;
   readonly misspelled: readonly Misspelled[];
   readonly skipped: readonly Fault[];
@@ -243,6 +271,10 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
   };
 }
 
+/**
+ * Builds the result for the selected names, with one variant for each combination of the remaining alternatives.
+ * @param empty the layer for a variant that has no relevant settings
+ */
 function describe(
   collection: Collection & { readonly hashes: Evidence['files'] },
   parts: Parts,
@@ -345,6 +377,7 @@ function describe(
   return addUnreadSources(reading, [...collection.unread, ...unchecked]);
 }
 
+/** The unread settings that get no warning, but whose edits a comparison with a baseline must still detect. */
 const traceSilent = (all: readonly Alternative[]): Evidence['unread'] =>
   dropAnswered(all).flatMap((evaluation) =>
     listSilent(evaluation).map((entry) => ({
@@ -364,6 +397,7 @@ const reportUnchecked = (among: readonly Alternative[]): UnreadSetting => ({
 
 const listValues = ({ values, repeats }: Merged): readonly ReadValue[] => [...values.values(), ...repeats];
 
+/** The alternatives that are still possible for a part: the chosen one, or else all that match the names. */
 function choiceOf(
   part: Alternative['part'],
   parts: Parts,
@@ -390,7 +424,7 @@ function choiceQuestion(among: readonly Alternative[], example: string): ShownQu
   };
 }
 
-/** The gravest first, then by place; what several combinations find is found once. */
+/** Sorts findings by severity and then by location. A finding that several variants share is kept once. */
 function inOrder(findings: readonly SettingsFinding[]): readonly SettingsFinding[] {
   const found = new Map(
     findings.toReversed().map((each) => [`${each.rule} ${each.level} ${each.setting} ${each.file}:${each.line}`, each]),

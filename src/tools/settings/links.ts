@@ -1,16 +1,23 @@
+// Resolves references between sections. A section is the configuration of one queue, topic, function, client or server.
 import { lambdaAliasKind } from '../../systems/sqs-settings.ts';
 import { type Links, viewOf } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import type { Node } from './tree.ts';
 import { findBroker } from '../../systems/brokers.ts';
 
+/** A reference from one section to another, such as from a queue to its dead-letter queue. */
 interface Link {
   readonly from: SettingsSection;
+  /** The role of the target, such as `queue`, `function` or `dead letter`. */
   readonly relation: string;
+  /** The target as the file gives it: a resource id, a name, or an address such as an ARN or URL. */
   readonly to: string;
 }
 
-/** Who refers to whom among the sections, by the ids that their language knows them by. */
+/**
+ * Indexes the references between sections in both directions. The reverse of a relation has the suffix ` of`: if A has
+ * the `dead letter` B, then B is the `dead letter of` A.
+ */
 export function linksOf(sections: readonly SettingsSection[]): Links {
   const byId = new Map<string, SettingsSection>();
   for (const section of sections) for (const id of section.ids) if (!byId.has(id)) byId.set(id, section);
@@ -22,10 +29,11 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
     }),
   ]);
   const byName = namedSections(sections.filter(({ kind }) => kind !== lambdaAliasKind));
-  // An address names a queue or topic by the name that a file gives it.
+  // A target that is not a known id is looked up by the name at the end of its address.
   const findTarget = ({ relation, to }: Link): SettingsSection | undefined =>
     byId.get(to) ?? byName.get(keyOf(readName(to, relation), relation === 'function'));
   const forward = new Map<SettingsSection, Map<string, Link>>();
+  // A reference to a Lambda alias or version resolves to the function behind it.
   const found = (link: Link): SettingsSection | undefined => {
     const section = findTarget(link);
     if (section?.kind !== lambdaAliasKind) return section;
@@ -44,7 +52,8 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
     const own = backward.get(other) ?? new Map<string, SettingsSection[]>();
     backward.set(other, own.set(`${link.relation} of`, [...(own.get(`${link.relation} of`) ?? []), link.from]));
   }
-  // Whoever keeps one worker runs its connectors there, and reads what its only producer writes.
+  // Some relations are implied. If the files have exactly one Kafka Connect worker, every connector is assumed to run
+  // on it. If they have exactly one producer, every consumer is assumed to read its messages.
   const only = (part: string): SettingsSection | undefined => {
     const all = sections.filter(({ kind }) => kind.part === part);
     return all.length === 1 ? all[0] : undefined;
@@ -62,26 +71,30 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
   };
 }
 
-/** A resource, or the id in an address that names one: the last part of an ARN, the text of a name. */
+/**
+ * Returns the resource id, name or address that a setting's value refers to. For an unresolved value, that is the first
+ * variable that looks like `type.name`, other than Terraform's `var.*` and `local.*`.
+ */
 function target(node: Node): string | undefined {
   if (node.kind === 'resource') return node.id;
   if (node.kind === 'unresolved')
     return node.refersTo ?? node.variables.find((name) => /\w\.\w/.test(name) && !/^(?:var|local)\./.test(name));
   if (node.kind !== 'scalar' || node.value === null) return undefined;
   const text = String(node.value);
+  // A resource that was interpolated into a string appears in it as `<id>`.
   return /<([^>]+)>/.exec(text)?.[1] ?? text;
 }
 
-/** The name in an address. That of a function can be followed by a version or an alias. */
+/** Extracts the resource name from an ARN or URL. A Lambda function's version or alias suffix is dropped. */
 const readName = (address: string, relation: string): string =>
   (relation === 'function' ? /(?:^|:function:)([\w-]+):[\w$-]+$/.exec(address)?.[1] : undefined) ??
   address.split(/[:/]/).at(-1) ??
   address;
 
-/** A function often has the name of its queue. */
+/** The key of a name in the index. Functions get a prefix, because a function often has the same name as its queue. */
 const keyOf = (name: string, isFunction: boolean): string => (isFunction ? `function ${name}` : name);
 
-/** Sections by the name that they give themselves; the first one counts. */
+/** Indexes sections by their name setting, such as `QueueName`. If two have the same name, the first one wins. */
 function namedSections(sections: readonly SettingsSection[]): ReadonlyMap<string, SettingsSection> {
   const named = new Map<string, SettingsSection>();
   for (const section of sections) {
@@ -101,19 +114,23 @@ function namedSections(sections: readonly SettingsSection[]): ReadonlyMap<string
   return named;
 }
 
+/** Profile inputs by path, such as `{ 'source.system': 'rabbitmq' }`. */
 type Filled = ReturnType<NonNullable<SettingsSection['kind']['fills']>>;
 
-/** Every part is asked for its broker many times over, and says the same each time. */
+/** Caches the implied inputs of each section, because its broker is looked up many times. */
 const known = new WeakMap<SettingsSection, Filled>();
 
-/** What follows from the kind of a section alone. */
+/** The profile inputs that the kind of a section implies. For example, an SQS queue implies `source.system`. */
 export function filledBy(section: SettingsSection, links: Links): Filled {
   const filled = known.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
   known.set(section, filled);
   return filled;
 }
 
-/** The broker that a section is for, where it says so; a framework over several of them goes with any. */
+/**
+ * The id of the broker that a section configures. It is undefined if the section implies no broker, as for a framework
+ * that supports several. Callers treat such a section as compatible with any broker.
+ */
 export function familyOf(section: SettingsSection, links: Links): string | undefined {
   const system = filledBy(section, links)['source.system'];
   return system === undefined ? undefined : findBroker(system);

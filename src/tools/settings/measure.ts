@@ -1,10 +1,16 @@
+// Parses the text of a setting as a duration, size, count, boolean or list.
 import type { SettingUnit, SettingValue } from '../../systems/setting.ts';
 import type { Node } from './tree.ts';
 
 const seconds = { ns: 1e-9, us: 1e-6, ms: 1e-3, s: 1, min: 60, h: 3600, d: 86_400 } as const;
 const bytes = { B: 1, kB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 } as const;
 
-/** A node as a value in base units, or undefined when it is none of this measure. */
+/**
+ * Parses a value and converts durations to seconds and sizes to bytes. Returns undefined if the value is invalid.
+ * @param measure the expected type: `word` (string), `words` (list of strings), `switch` (boolean), `count` (integer),
+ * `share` (non-negative decimal), `redis bytes` (size in Redis notation), or `times ns` and `times s` (lists of
+ * durations). For a duration or size, it is the unit of a bare number, such as `ms` or `kB`.
+ */
 export function valueOf(node: Node, measure: SettingUnit): SettingValue | undefined {
   if (measure === 'words' || measure === 'times ns' || measure === 'times s') return listOf(node, measure);
   if (node.kind === 'resource') return measure === 'word' ? node.id : undefined;
@@ -53,7 +59,10 @@ function switchOf(text: string): boolean | undefined {
 
 const decimal = '[+-]?\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?';
 
-/** `3s`, `1h30m`, `15min`, `PT30S`, `P14D`, `1.00:30:00`, or a bare number in the setting's own unit. */
+/**
+ * Converts a duration to seconds. Accepts `3s`, `1h30m`, `15min`, ISO 8601 (`PT30S`, `P14D`), a .NET TimeSpan
+ * (`1.00:30:00`), or a bare number in `unit`.
+ */
 function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
   if (new RegExp(`^${decimal}$`, 'i').test(text)) return exact(Number(text) * seconds[unit], Number(text), unit);
   const iso =
@@ -81,7 +90,10 @@ function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
   return parts.reduce((sum, [, amount, name = 's']) => sum + Number(amount) * unitOf(name.toLowerCase()), 0);
 }
 
-/** 1500 ms are 1.5 s and not 1.5000000000000002 s. */
+/**
+ * Converts `amount` to seconds. Units below a second are divided, because multiplying by a factor such as 0.001 can add
+ * a rounding error. For other units, `product` is already the result.
+ */
 const exact = (product: number, amount: number, unit: keyof typeof seconds): number =>
   seconds[unit] < 1 ? amount / Math.round(1 / seconds[unit]) : product;
 
@@ -92,7 +104,7 @@ function unitOf(name: string): number {
   return { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }[name[0] ?? 's'] ?? 1;
 }
 
-/** Sizes whose prefixes count by 1024, as PostgreSQL and most brokers write them. */
+/** Converts a size to bytes. Prefixes are powers of 1024, as in PostgreSQL and most brokers. */
 function sizeOf(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
   const found = new RegExp(`^(${decimal})\\s*(B|[kKmMgGtT]i?B?)?$`).exec(text);
   if (found === null) return undefined;
@@ -102,7 +114,7 @@ function sizeOf(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
   return Number(amount) * 1024 ** power;
 }
 
-/** `1k` is 1000 and `1kb` is 1024, without regard to case. */
+/** Converts a Redis size to bytes: `1k` is 1000 and `1kb` is 1024. The unit is case-insensitive. */
 function redisBytes(text: string): number | undefined {
   const found = /^(\d+)(b|[kmg]b?)?$/i.exec(text);
   if (found === null) return undefined;

@@ -1,16 +1,23 @@
+// Combines the values of several sections into one value per profile input. A section is the configuration of one
+// queue, topic, function, client or server.
 import type { SettingInput, SettingValue } from '../../systems/setting.ts';
 import type { Alternative } from './alternatives.ts';
 import type { DeadSetting, OpenQuestion, ReadValue, SectionEvaluation } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 import type { Place } from './tree.ts';
 
+/** A profile input that several settings of equal precedence set to different values. */
 export interface Conflict {
   readonly input: string;
   readonly places: readonly Place[];
-  /** The store that the settings are of. */
+  /** For settings of a database or cache: the value of `inbox.store` for which the conflict matters. */
   readonly store?: string;
 }
 
+/**
+ * The precedence of settings; the higher rank wins. `server` is a broker or Kafka Connect worker, `application` a
+ * queue, topic or client, and `deployment` a value supplied at run time, such as a container variable.
+ */
 const ranks = { server: 0, application: 1, deployment: 2 };
 
 function rankSection({ kind: { part }, isDeployed }: SettingsSection): number {
@@ -18,7 +25,10 @@ function rankSection({ kind: { part }, isDeployed }: SettingsSection): number {
   return isDeployed === true ? ranks.deployment : ranks.application;
 }
 
-/** The sections of the alternatives, without the questions that a value of a higher rank answers. */
+/**
+ * Returns the evaluated sections of the given queues and clients. An input is removed from a section's `questions` and
+ * `unlimited` if a section of higher rank sets it explicitly.
+ */
 export function dropAnswered(alternatives: readonly Alternative[]): readonly SectionEvaluation[] {
   const all = alternatives.flatMap(({ evaluations }) => evaluations);
   const isAnswered = ({ input }: OpenQuestion, rank: number): boolean =>
@@ -33,7 +43,7 @@ export function dropAnswered(alternatives: readonly Alternative[]): readonly Sec
   }));
 }
 
-/** What the chosen parts say together. */
+/** The combined settings of the selected queues, clients and servers. */
 export interface Merged {
   readonly values: ReadonlyMap<SettingInput, ReadValue>;
   /** Further places that set an input to the same value. */
@@ -41,12 +51,16 @@ export interface Merged {
   /** Application settings that the deployment overrides. */
   readonly overridden: readonly DeadSetting[];
   readonly conflicts: readonly Conflict[];
+  /** Inputs that the settings do not determine, with the reason. */
   readonly questions: readonly OpenQuestion[];
   /** Inputs without a number, because there is no limit. */
   readonly unlimited: readonly OpenQuestion[];
 }
 
-/** A topic overrides its broker, and a deployment its application. Different values of equal rank conflict. */
+/**
+ * Merges the settings of the given queues, clients and servers. A topic overrides its broker, and a deployment
+ * overrides its application. Different values of equal rank are a conflict.
+ */
 export function merge(alternatives: readonly Alternative[]): Merged {
   const byInput = new Map<SettingInput, { value: ReadValue; rank: number }[]>();
   const evaluations = alternatives.flatMap((alternative) => alternative.evaluations);
@@ -105,7 +119,10 @@ export function merge(alternatives: readonly Alternative[]): Merged {
   };
 }
 
-/** The smallest or largest values, if the broker chooses between them. A default takes part too. */
+/**
+ * For some inputs, the broker applies the smallest or largest value of a topic and its subscription, even if that value
+ * is a default. Returns the winning values for such an input, and undefined for any other.
+ */
 function findPrevailing(all: readonly ReadValue[]): readonly ReadValue[] | undefined {
   const rule = all[0]?.prevails;
   if (rule === undefined || all.some(({ prevails }) => prevails !== rule)) return undefined;

@@ -3,19 +3,23 @@ import { editDistance } from '../../units/expectation.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { type Place, plain } from './tree.ts';
 
+/** A key that has no effect because it is misspelled or in the wrong place. */
 export interface Misspelled {
   readonly setting: string;
+  /** The key that the author probably intended. */
   readonly meant: string;
   readonly place: Place;
+  /** The configuration of the queue, client or server that contains the key. */
   readonly section: SettingsSection;
 }
 
-/** A name of fewer letters is too often some other program's own. */
+/** Shorter setting names are never suggested, because a key that resembles one often belongs to another program. */
 const shortest = 8;
 const mostEdits = 2;
 
-/** Settings that no kind of their section knows, each with a name that is nearly the same. */
+/** Finds the keys that are misplaced, or are unknown but resemble a known setting. Each is reported once. */
 export function misspelledIn(sections: readonly SettingsSection[]): readonly Misspelled[] {
+  // `kind.others` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
   const closed = sections.filter(({ kind }) => kind.others !== undefined);
   const known = new Set(
     sections.flatMap((section) =>
@@ -43,7 +47,7 @@ const keyOf = ({ file, line }: Place, label: string): string => `${file}:${line}
 
 const othersOf = new Map<SettingsKind, ReadonlySet<string>>();
 
-/** Whether the program has such a setting, also where no plan reads it. */
+/** Whether a key is valid for the configured program, even if the planner does not use it. */
 function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
   if (setting !== undefined) return true;
   const others = othersOf.get(kind) ?? new Set((kind.others ?? []).map(plain));

@@ -1,3 +1,6 @@
+// Builds profile inputs from configuration files, and runs the rules that need no plan on them. A section is the
+// configuration of one queue, topic, function, client or server. An `Alternative` is one selectable queue or client
+// with its sections.
 import type { RuleId } from '../../generated/ids.ts';
 import {
   createRuleContext,
@@ -32,10 +35,13 @@ import type { Misspelled } from './misspelled.ts';
 import { isPossible, type Links, listOpenInputs } from './evaluate.ts';
 import { type SettingsSection } from './section.ts';
 
-/** What the chosen parts of a configuration say of a profile, by path. */
+/** The profile inputs that come from configuration files, by input path. */
 export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
 
-/** The inputs that files give, with the setting and line that each came from, and what follows from their kinds. */
+/**
+ * Builds the layer from the merged values of the chosen queues and clients. Each input records its setting and line.
+ * The layer also has the inputs that the sections imply, such as `source.system`.
+ */
 export function layerOf(
   merged: Merged,
   chosen: readonly Alternative[],
@@ -61,6 +67,7 @@ export function layerOf(
     put(layer, path, [...new Set(open.map(({ input }) => input))].toSorted(), origin);
   }
   const implied = listImplied(chosen, links);
+  // If the sections imply both a broker and a client library for it, the client is the source system.
   const client = selectSource(
     undefined,
     implied.filter(({ path }) => path === 'source.system'),
@@ -69,6 +76,7 @@ export function layerOf(
   for (const { path, word, origin } of client ? [client, ...implied] : implied)
     if (!layer.has(path)) put(layer, path, word, origin);
   const source = layer.get('source.system');
+  // `practices.sourceRead: false` records that the files name a broker, but do not declare the queue or topic.
   if (source !== undefined && !declaresSource(chosen)) put(layer, 'practices.sourceRead', false, source.origin);
   return layer;
 }
@@ -81,6 +89,7 @@ export const declaresSource = (chosen: readonly Alternative[]): boolean =>
     ),
   );
 
+/** The condition under which a setting of a database or cache applies: the plan must use it as the dedup store. */
 export const limitToStore = (store: string | undefined): Pick<SettingsValue, 'onlyWhen'> =>
   store === undefined ? {} : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } };
 
@@ -90,7 +99,10 @@ interface Implied {
   readonly origin: Origin;
 }
 
-/** What follows from the kinds of the sections. A client says more than its queue, but a framework for many brokers says less. */
+/**
+ * The inputs that the kinds of the sections imply, most specific first: those of a consumer, then those of a queue or
+ * other section, then those of a framework that supports many brokers.
+ */
 function listImplied(chosen: readonly Alternative[], links: Links): readonly Implied[] {
   const rank = (section: SettingsSection): number =>
     'consumer.framework' in filledBy(section, links) ? 2 : Number(section.kind.part !== 'consumer');
@@ -110,6 +122,7 @@ function listImplied(chosen: readonly Alternative[], links: Links): readonly Imp
   );
 }
 
+/** Adds an input to the layer, unless its value is out of range. */
 function put(
   layer: Map<string, SettingsValue>,
   path: string,
@@ -120,7 +133,7 @@ function put(
   if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...details });
 }
 
-/** The value as a person writes it in a profile. */
+/** Formats a value as it would be written in a profile, such as `30 s`. */
 export function writtenAs(path: string, value: InputValue): string {
   const declaration = inputAt(path);
   if (typeof value === 'number')
@@ -136,7 +149,7 @@ export function writtenAs(path: string, value: InputValue): string {
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** A finding at the setting that it is about. */
+/** A finding with the name and location of the setting that caused it. */
 export interface SettingsFinding {
   readonly rule: string;
   readonly level: Level;
@@ -147,7 +160,7 @@ export interface SettingsFinding {
   readonly advice: string;
 }
 
-/** Rules of a plan that hold for settings alone too. */
+/** The rules of a full plan that can also be checked from settings alone. */
 const alsoRules = new Set<RuleId>([
   'transaction.random-id',
   'transaction.shared-id',
@@ -163,7 +176,7 @@ const alsoRules = new Set<RuleId>([
 const others = rules.filter(({ id }) => alsoRules.has(id));
 const misspelledRule: RuleId = 'settings.misspelled';
 
-/** A finding for each setting that its program does not know, where it stands. */
+/** Creates a finding for each misspelled or misplaced key. */
 export function misspelledFindings(misspelled: readonly Misspelled[]): readonly SettingsFinding[] {
   const level = settingsRules.find(({ id }) => id === misspelledRule)?.level ?? 'warning';
   return misspelled.map(({ setting, meant, place }) => ({
@@ -176,12 +189,16 @@ export function misspelledFindings(misspelled: readonly Misspelled[]): readonly 
   }));
 }
 
-/** The layer with the defaults that a plan would add, except for values that are set elsewhere. */
+/**
+ * Adds the defaults of the broker and clients, as a plan would. An input gets no default if it is unresolved, or
+ * belongs to a queue that the files do not declare.
+ */
 function addClientDefaults(layer: SettingsLayer): SettingsLayer {
-  // Whether idempotence is on by default depends on the other settings.
+  // `producer.idempotent` gets no default, because its default depends on the producer's other settings.
   const unknown = ['producer.idempotent', layer.get('practices.unknown')?.value].flat();
   const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
-  // A Service Bus lock is never longer than the default renewal, whatever the queue sets.
+  // `source.lease` is the visibility timeout. For Service Bus, its default is safe to use without the queue's settings,
+  // because no lock duration can exceed the client's default lock renewal time.
   const lease = source?.traits?.includes('five-minute-lock') === true ? [] : ['source.lease'];
   if (layer.has('practices.sourceRead'))
     unknown.push(...lease, 'source.retention', 'source.deliveries', 'source.transactionMaximum');
@@ -196,7 +213,7 @@ function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   return new Map([...defaults, ...layer]);
 }
 
-/** A framework requires its settings of every design, so no plan is needed to judge them. */
+/** Checks the settings that a framework requires. They are the same for every design, so the check needs no plan. */
 const frameworkRule: SettingsRule = {
   id: 'design.requirement-broken',
   level: 'warning',
@@ -219,7 +236,7 @@ const frameworkRule: SettingsRule = {
   },
 };
 
-/** What is wrong with the settings of one combination. Rules that need figures speak in the plan. */
+/** Runs the rules that need only settings. Rules that need computed metrics are left to the plan. */
 export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
   const own = settingsRules.filter(({ id }) => id !== misspelledRule);
   const asked: ResolvedInput[] = [];
@@ -238,13 +255,16 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
     const named = (found.inputs ?? []).flatMap(
       (path) => layer.get(path) ?? (path === 'practices.progress' ? runner : undefined) ?? [],
     );
+    // The finding is located at the first input that comes from a file, among those that the rule names or reads.
     const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
     if (deciding?.origin.kind !== 'setting') return [];
     const { setting, file, line, isDefault } = deciding.origin;
-    // A server in a repository is more often a cache. A plan that names the store reports the rule at its own level.
+    // A server such as Redis is more often a cache than the dedup store, so its findings are only notes here. A plan
+    // that uses it as the dedup store reports them at the rule's own level.
     const isConditional = layer.get(deciding.path)?.onlyWhen !== undefined;
     const advice = filled(found.advice, known) ?? '';
-    // Other rules lower their level by what a profile says about the effect, which settings do not.
+    // The other rules adjust their level to the effect of a message, which settings do not describe, so they keep their
+    // declared level.
     const level = alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level;
     return [
       {
@@ -289,22 +309,27 @@ export function emptyLayer(file: string): SettingsLayer {
   return layer;
 }
 
+/** Adapts a rule of a full plan to run on settings alone. Metrics that need a plan evaluate to NaN. */
 function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
   const check = ({ profile }: { readonly profile: Profile }): Found | undefined => {
-    // The only metric that settings alone determine, and that one of these rules needs.
+    // `lease.heldAtMost` is the longest time that a handler may hold a message. These rules need it, and settings alone
+    // determine it.
     const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);
     return runRule(rule, createRuleContext(profile, read));
   };
   return { id: rule.id, level: rule.level, when: rule.when, check };
 }
 
-/** The text with its inputs in it, or undefined where it speaks of a figure, which needs a plan. */
+/**
+ * Substitutes input values for the placeholders in a message. Returns undefined if a placeholder is not in the layer,
+ * such as a metric that needs a plan.
+ */
 function filled(template: string, layer: SettingsLayer): string | undefined {
   if (listPlaceholders(template).some((path) => !layer.has(path))) return undefined;
   return template.replaceAll(placeholder, (_hole, path: string) => layer.get(path)?.written ?? '');
 }
 
-/** A profile of the layer that notes what a rule asked it for: the first answer is what it was about. */
+/** Wraps a layer as a profile that appends each input that a rule reads to the given array. */
 function watched(layer: SettingsLayer, asked: ResolvedInput[]): Profile {
   const inputs = new Map(layer);
   const get = inputs.get.bind(inputs);

@@ -1,3 +1,4 @@
+// Renders the report of the `settings` command.
 import type { SettingsDocument } from './document.ts';
 import type { Level } from '../../model/index.ts';
 import type { SettingsReading } from '../settings/index.ts';
@@ -11,14 +12,14 @@ import { inputText, present } from '../../report/template.ts';
 import { renderSections } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 
-/** A file that could not be read, in the words of the one who tried. */
+/** A file or resource that was not read. `message` gives the reason. */
 interface Unread {
   readonly place: string;
   readonly position?: SourcePosition;
   readonly message: string;
 }
 
-/** A reading as the document that every form is made of. */
+/** Converts the result of reading configuration files to the JSON document from which every format is rendered. */
 export function settingsDocument(
   reading: SettingsReading,
   unread: readonly Unread[],
@@ -64,10 +65,10 @@ const plainValue = (value: SettingsReading['values'][number]['value']): Settings
   return numbers.length === value.length ? numbers : value.map(String);
 };
 
-/** How much of a reading a report shows; the JSON form has all of it. */
+/** The maximum number of rows in each list or table of the report. The JSON format has no limit. */
 const mostRows = 200;
 
-/** A reading in one line: `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
+/** The one-line summary, such as `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
 export function settingsTitle({
   files,
   values,
@@ -100,7 +101,7 @@ interface SourcePosition {
 
 const at = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
 
-/** What was read, what it means, and what is wrong with it. */
+/** The sections of the text and Markdown reports. */
 export function settingsReview(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
   return present([
@@ -135,7 +136,7 @@ export function settingsReview(document: SettingsDocument): Section[] {
   ]);
 }
 
-/** The absence of findings says nothing about what was not read. */
+/** The "Findings" section if there are none. It says what was checked, so that it is not taken as a full review. */
 function describeChecked({ values, questions, conflicts }: SettingsDocument): Section | undefined {
   if (values.length + questions.length + conflicts.length === 0) return undefined;
   const text =
@@ -145,6 +146,7 @@ function describeChecked({ values, questions, conflicts }: SettingsDocument): Se
   return { title: 'Findings', blocks: [{ kind: 'paragraph', text }] };
 }
 
+/** A finding's message without its location and setting name, for comparing the messages of one rule. */
 const omitSubject = (finding: SettingsDocument['findings'][number]): string =>
   finding.message.replace(at(finding), '').replace(finding.setting, '');
 
@@ -188,7 +190,7 @@ function otherFilesSection(document: SettingsDocument): Section | undefined {
   };
 }
 
-/** One file: what its settings are in a profile, by line. */
+/** The table of one file's settings, with the profile input and value that each maps to. */
 function fileSection(
   { file, kinds }: SettingsDocument['files'][number],
   values: SettingsDocument['values'],
@@ -224,6 +226,7 @@ function listSection(
   return { title, blocks: [{ kind: 'list', items: shown }, ...hidden(items.length)] };
 }
 
+/** The note about omitted rows, if a list of `count` rows exceeds the limit. */
 const hidden = (count: number): readonly Block[] =>
   count <= mostRows
     ? []
@@ -234,7 +237,7 @@ const hidden = (count: number): readonly Block[] =>
         },
       ];
 
-/** A reading for a terminal or a log. */
+/** Renders the report as text for a terminal or a CI log. */
 export const renderSettingsText = (document: SettingsDocument, layout: Layout): string =>
   renderSections(settingsTitle(document), settingsReview(document), layout);
 
@@ -246,7 +249,7 @@ export const renderSettingsSarif = (document: SettingsDocument): string =>
 
 const commands = { failure: 'error', warning: 'warning', info: 'notice' } as const satisfies Record<Level, string>;
 
-/** Annotations of GitHub at the lines of settings, the gravest first, and a line for the log. */
+/** Renders one GitHub Actions annotation per finding, followed by the one-line summary. */
 export function renderSettingsGithub(document: SettingsDocument): string {
   const annotations = document.findings.map(({ rule, level, message, file, line }) =>
     commandLine({ command: commands[level], title: `dedup-planner: ${rule}`, place: { file, line }, text: message }),

@@ -1,3 +1,5 @@
+// A section is the configuration of one queue, topic, function, client or server, whatever the format of its file. Its
+// kind, such as `sqs-queue`, lists the settings that the planner knows.
 import type { UnreadConsequence } from '../../model/index.ts';
 import type { Excerpt } from '../../model/inputs.ts';
 import type { Setting, SettingInput, SettingsKind, SettingValue } from '../../systems/setting.ts';
@@ -16,19 +18,19 @@ import {
 } from './tree.ts';
 import { inheritDefaults } from './variables/defaults.ts';
 
-/** One setting as a file has it. */
+/** One key and its value, as found in a file. */
 export interface Line {
-  /** The setting of the kind that it is, where the kind knows it. */
+  /** The definition of the setting, or undefined if the section's kind does not know the key. */
   readonly setting: Setting | undefined;
-  /** Its name within the section. */
+  /** The dotted path of the key within the section. */
   readonly name: string;
-  /** Its name as the file spells it, or as its program calls it. */
+  /** The name to show in messages: the key as the file spells it, or as the configured program names it. */
   readonly label: string;
   readonly node: Node;
   readonly place: Place;
-  /** Where its program would read it, when it stands where nobody does. */
+  /** Set if the configured program ignores the key as written. It is the key that the program would read. */
   readonly belongs?: string;
-  /** A variable whose default the value uses, and where it is assigned another value. */
+  /** Set if the value uses the default of a variable to which another file assigns a different value. */
   readonly override?: { readonly name: string; readonly place: Place; readonly values: readonly Node[] };
 }
 
@@ -36,25 +38,25 @@ export interface Line {
 export interface UnreadSetting {
   readonly setting: string;
   readonly place: Place;
-  /** The text behind it, by which an edit is noticed. */
+  /** The value of the setting. It is hashed, so that a comparison with a baseline detects edits to it. */
   readonly node?: Node | undefined;
-  /** The same, if it is in several places. */
+  /** Precomputed hashes to use instead of `node`, for a value that is spread over several places. */
   readonly excerpts?: readonly Excerpt[];
-  /** Absent for a key that the planner does not know. */
+  /** Why the setting was not read. Absent for a key that the planner does not know. */
   readonly reason?: string;
-  /** The input with which the user can make up for it. */
+  /** The profile input that the user can set to supply the missing information. */
   readonly input?: string;
-  /** The planner knows the setting, but not the value that it gives `input`. */
+  /** The planner knows that the setting determines `input`, but does not know its value. */
   readonly hidesInput?: true;
-  /** Its value was read, and only the delay that it allows is unknown. */
+  /** The value was read and means "no limit", so the maximum delay of a duplicate is unknown. */
   readonly isUnlimited?: true;
-  /** It is a whole file. */
+  /** A whole file could not be read. */
   readonly isFile?: true;
-  /** For an assignment of a variable: the setting that uses its default instead. */
+  /** For a variable assignment that was not applied: the location of the setting that uses the default instead. */
   readonly defaultAt?: Place;
-  /** The dedup window from which it no longer matters, as a profile writes it. */
+  /** The setting matters only if the dedup window is shorter than this duration, such as `1 d`. */
   readonly belowWindow?: string;
-  /** Absent if it may lose messages. */
+  /** The only harm that the setting can do, such as causing duplicates. Absent if it may also lose messages. */
   readonly only?: UnreadConsequence;
 }
 
@@ -62,27 +64,30 @@ export interface UnreadSetting {
 export interface BlockOrigin {
   /** The label of the block, and for an instance of its `for_each` also `label.key`. */
   readonly labels: readonly string[];
-  /** The same object for all instances of the block. Absent in a followed file. */
+  /**
+   * The location of the block. All instances share this object, so it can be compared by identity. Absent if the file
+   * is outside the paths that the user passed, and was read only through a module call.
+   */
   readonly declaration?: Place;
-  /** Present in a called module. */
+  /** The module call that created the section. Absent for a block in the root module. */
   readonly call?: {
     /** From the outermost call to the full address: `billing`, `billing.queue`, `billing.queue.this`. */
     readonly names: readonly string[];
-    /** Of the outermost call. */
+    /** The location of the outermost call. */
     readonly place: Place;
-    /** The directory that the outermost call names. */
+    /** The directory of the module that the outermost call refers to. */
     readonly module: string;
-    /** Identifies that call with its key. */
+    /** Identifies one instance of the outermost call, such as one `for_each` key. Compared by identity. */
     readonly instance: object;
   };
 }
 
-/** A part of the configuration that is one thing: a queue, a client, a server. */
+/** The configuration of one queue, topic, function, client or server. */
 export interface SettingsSection {
   readonly kind: SettingsKind;
   readonly place: Place;
   readonly lines: readonly Line[];
-  /** Further keys that belong to it, but say nothing about what it is. */
+  /** Other keys of the same queue or client. They are not evaluated, but can be reported as not read. */
   readonly otherLines?: readonly Line[];
   /** Values that follow from other resources, such as the TTL of a retry queue. */
   readonly derived?: readonly {
@@ -91,32 +96,37 @@ export interface SettingsSection {
     readonly setting: string;
     readonly place: Place;
   }[];
-  /** Why it is not deployed, as a clause. */
+  /** Set if the resource is not deployed. It is the reason, worded as a clause for use in a message. */
   readonly disabled?: string;
-  /** A `for_each` that could not be evaluated, on which its unresolved values may depend. */
+  /** A Terraform `for_each` that could not be evaluated. The section's unresolved values may depend on it. */
   readonly instances?: Node;
   readonly block?: BlockOrigin;
-  /** What its reader could not take into account. */
+  /** Settings and references that were found while extracting the section, but could not be interpreted. */
   readonly unread?: readonly UnreadSetting[];
-  /** What people call it; never a value that could be a secret. */
+  /** The name that reports show and `PATH#NAME` selects. It is never a value that could be a secret. */
   readonly name?: string;
-  /** What tells it from others of its kind, if its name does not. It is never printed. */
+  /** Distinguishes the section from others of its kind, if `name` does not. It is never printed. */
   readonly identity?: string;
-  /** What others refer to it by, within one language of references. */
+  /** The ids by which other sections refer to this one, such as its Terraform address or CloudFormation logical id. */
   readonly ids: readonly string[];
+  /** The library or format that the settings are written for, such as `java`, `librdkafka` or `spring`. */
   readonly client?: string;
-  /** How its format spells keys, for naming one that is not set. */
+  /** The naming convention of the file format. It is used to spell the name of a setting that the file omits. */
   readonly keyCase?: 'snake' | 'pascal' | 'camel' | undefined;
-  /** The prefix of its keys in the file. */
+  /** The prefix of the section's keys in the file, such as `debezium.source.`. */
   readonly prefix?: string | undefined;
-  /** The container whose environment it comes from. */
+  /** The name of the container, if the settings are its environment variables. */
   readonly container?: string | undefined;
-  /** Given to a program where it runs, and so stronger than the files that are packed in it. */
+  /** The settings are supplied at deployment, so they override the files that are packaged with the application. */
   readonly isDeployed?: true;
-  /** Relations that do not come from a setting: a function and the event below it. */
+  /**
+   * References to other sections that follow from the structure of the file rather than from a setting. For example, an
+   * event that is nested in a function has the relation `function` to it.
+   */
   readonly links?: readonly { readonly relation: string; readonly id: string }[];
 }
 
+/** The optional properties of a new section. See `SettingsSection` for their meaning. */
 export interface SectionParts {
   readonly name?: string | undefined;
   readonly ids?: readonly string[];
@@ -124,13 +134,13 @@ export interface SectionParts {
   readonly keyCase?: SettingsSection['keyCase'];
   readonly links?: SettingsSection['links'] | undefined;
   readonly place?: Place;
-  /** The label of a path of keys; the last key where none is given. */
+  /** Builds `Line.label` from a key path. The default is the last key. */
   readonly label?: (path: readonly string[]) => string;
 }
 
 const settingsByName = new Map<SettingsKind, ReadonlyMap<string, Setting>>();
 
-/** The setting that a name means in a kind of section. */
+/** Finds the definition of a setting by any of its names, ignoring case and separators. */
 export function settingNamed(kind: SettingsKind, name: string): Setting | undefined {
   const byName =
     settingsByName.get(kind) ??
@@ -145,12 +155,12 @@ const kindsByResource = new Map(
   ),
 );
 
-/** The kind of a resource type of some tool. Azure does not look at the case of its types. */
+/** The kind for a resource type such as `aws_sqs_queue`. Case is ignored, because Azure types are case-insensitive. */
 export const kindOfResource = (type: string): SettingsKind | undefined => kindsByResource.get(type.toLowerCase());
 
 export const kindById = (id: string): SettingsKind | undefined => settingsKinds.find((kind) => kind.id === id);
 
-/** A section from the mapping that holds its settings. */
+/** Creates a section from the mapping that holds its settings. */
 export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionParts = {}): SettingsSection {
   const { name, client, keyCase, links } = parts;
   const label = parts.label ?? ((path) => bare(path.at(-1) ?? ''));
@@ -171,8 +181,10 @@ export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: Secti
   };
 }
 
+/** A value in a nested mapping that is not itself a mapping. */
 interface Found {
   readonly path: readonly string[];
+  /** The key path from which the label is built. */
   readonly shown: readonly string[];
   readonly node: Node;
   readonly place: Place;
@@ -184,14 +196,14 @@ function linesOf(body: SettingMapping, above: readonly string[]): Found[] {
     const inner = value.kind === 'scalar' ? jsonIn(value) : value;
     if (inner.kind === 'mapping') {
       const inside = linesOf(inner, path);
-      // What stands in a text is shown by the name of the text.
+      // A value inside a JSON string is reported under the key and location of that string.
       return value.kind === 'scalar' ? inside.map((line) => ({ ...line, shown: path, place })) : inside;
     }
     return [{ path, shown: path, node: inner, place }];
   });
 }
 
-/** JSON in a text, as environments and policies hold it, with every line that of the text. */
+/** Parses a string that holds a JSON object, as environment variables and policies do. Other nodes are unchanged. */
 function jsonIn(node: Node): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !/^\s*\{[\s\S]*\}\s*$/.test(node.value)) return node;
   try {
@@ -201,7 +213,7 @@ function jsonIn(node: Node): Node {
   }
 }
 
-/** A value of JSON as a node; every line is that of the place. */
+/** Converts a parsed JSON value to a tree whose nodes all have the location `place`. */
 function plainNode(value: unknown, place: Place, depth: number): Node {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return scalar(value, place);
   if (value === null || typeof value !== 'object') return scalar(null, place);
@@ -224,7 +236,10 @@ const loose = (text: string): string => text.toLowerCase().replaceAll(/[-_]/g, '
 
 const groupPatterns = new Map<string, RegExp>();
 
-/** The part of a path below the first group that holds it. */
+/**
+ * Joins a key path with dots, and removes the first of `groups` that is a prefix of it. With the group `spec.config`,
+ * `spec.config.retention.ms` becomes `retention.ms`. In a group, `*` matches any one key.
+ */
 function withoutGroup(path: readonly string[], groups: readonly string[]): string {
   const whole = path.join('.');
   for (const group of groups) {
@@ -243,11 +258,11 @@ function withoutGroup(path: readonly string[], groups: readonly string[]): strin
   return whole;
 }
 
-/** Names of things are shown; whatever could be an address or a credential is not. */
+/** Returns the name if it is safe to print, or undefined if it could be a URL or a credential. */
 export const safeName = (name: string): string | undefined =>
   /^[\w.$/ -]{1,120}$/.test(name) && !/pass|secret|token|credential/i.test(name) ? name : undefined;
 
-/** The mapping with only the entries below a prefix, which they lose. */
+/** Keeps the entries whose key starts with `prefix`, and removes that prefix. Returns undefined if there are none. */
 export function below(body: Node, prefix: string): SettingMapping | undefined {
   const entries = entriesOf(body).filter(({ key }) => key.startsWith(prefix) && key.length > prefix.length);
   if (entries.length === 0 || body.kind !== 'mapping') return undefined;
@@ -257,7 +272,10 @@ export function below(body: Node, prefix: string): SettingMapping | undefined {
   );
 }
 
-/** Marks keys that only another tool accepts. `corrections` maps each to the key that this tool reads. */
+/**
+ * Marks keys as having no effect because they are valid only in another deployment tool. `corrections` maps each such
+ * key to the correct key for the section's own tool.
+ */
 export const rejectKeys = (section: SettingsSection, corrections: ReadonlyMap<string, string>): SettingsSection => ({
   ...section,
   lines: section.lines.map((line) => {

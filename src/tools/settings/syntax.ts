@@ -1,21 +1,28 @@
+// Decodes a configuration file, detects its syntax, and calls the parser for that syntax.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { settingsKinds } from '../../systems/settings-registry.ts';
 import { mostBytes, type Node, refuse } from './tree.ts';
 import { unicodeText } from '../../files/unicode.ts';
 
-/** A settings file under the name that messages give it. */
+/** A configuration file. `name` is its path as messages print it. */
 export interface SettingsFile {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** Named itself, not found in a directory. */
+  /** The user passed the path of this file, rather than a directory or glob that contains it. */
   readonly isNamed?: boolean;
-  /** Read only because a Terraform file calls its directory as a module. */
+  /** The file is read only because a Terraform file calls its directory as a module. */
   readonly isFollowed?: boolean;
-  /** The directory that each of its local module sources leads to, under the name that the files in it have. */
+  /**
+   * For a Terraform file: maps each local module `source`, such as `../queue`, to the directory of that module. The
+   * directory is written as the prefix of its files' names, such as `modules/queue/`.
+   */
   readonly modules?: ReadonlyMap<string, string>;
 }
 
-/** The text of a file: Unicode, or whatever programs take that look at bytes. */
+/**
+ * Decodes a file as UTF-8 or UTF-16, or as Latin-1 if its format allows that, and converts line endings to `\n`.
+ * @throws InputError if the file is too large or has an unsupported encoding.
+ */
 export function textOfFile({ name, bytes }: SettingsFile): string {
   if (bytes.length > mostBytes) {
     refuse(
@@ -31,7 +38,10 @@ export function textOfFile({ name, bytes }: SettingsFile): string {
   return refuse({ file: name, line }, 'is not valid UTF-8', 'UTF-8, or UTF-16 with a byte order mark');
 }
 
-/** Files whose programs do not ask for an encoding: what is no ASCII stands in their comments. */
+/**
+ * Formats that do not require an encoding. Their non-ASCII characters are normally in comments, so decoding them as
+ * Latin-1 does not affect the settings.
+ */
 const readsBytes = /\.(?:properties|conf|cnf|cfg|ini|env)$|(?:^|\/)\.env[^/]*$/;
 
 const lines = (text: string): string => text.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
@@ -42,31 +52,33 @@ const postgresWords =
   /^\s*(?:listen_addresses|max_connections|shared_buffers|wal_level|checkpoint_timeout|max_wal_size|autovacuum\w*|max_slot_wal_keep_size|idle_in_transaction_session_timeout|max_replication_slots)\s*(?:=|\s)\s*\S/m;
 const hclWords = /^\s*(?:resource|variable|locals|module|provider|terraform|output|data)\b[^=:\n]*\{/m;
 
-/** A text and its name, as one tells a syntax by them. */
+/** The properties of a file from which its syntax is detected. */
 interface Seen {
+  /** The file name in lower case, without its directory. */
   readonly base: string;
   readonly ending: string;
   readonly text: string;
-  /** Without a byte order mark and the comments before the first word. */
+  /** The text without its byte order mark, leading whitespace and leading C-style comments. */
   readonly content: string;
-  /** The share of the lines with words that a pattern fits. */
+  /** The fraction of lines that match a pattern, from 0 to 1. Blank lines and comments are not counted. */
   readonly share: (pattern: RegExp) => number;
 }
 
-/** A syntax that is read. */
+/** A supported file syntax. */
 interface Syntax {
-  /** What help calls it. */
+  /** The name of the syntax in `--help` and in error messages. */
   readonly title: string;
-  /** Endings of names that decide, unless the content is surely in another syntax. */
+  /** File extensions that select this syntax, unless the content is unmistakably in another one. */
   readonly endings?: readonly string[];
+  /** Whether the content is unmistakably in this syntax. This test takes precedence over the file extension. */
   readonly isSurely?: (seen: Seen) => boolean;
-  /** Asked of a text whose name says nothing, in the order of the list. */
+  /** A heuristic for files whose extension selects no syntax. The first match in `syntaxes` wins. */
   readonly looksLikeIt?: (seen: Seen) => boolean;
-  /** Loads the parser when the first file comes. */
+  /** Parses a text into one tree per document. The parser is imported on first use. */
   readonly read: (text: string, file: string) => Promise<readonly Node[]>;
 }
 
-/** The syntaxes. A new one is a file in `readers` and an entry here. */
+/** The supported syntaxes by id. To add one, write a parser in `readers` and list it here. */
 const syntaxes: Readonly<Record<string, Syntax>> = {
   hcl: {
     title: 'HCL',
@@ -118,13 +130,16 @@ const syntaxes: Readonly<Record<string, Syntax>> = {
   },
 };
 
-/** JSON that does not begin like it is none, and nothing else either. */
+/** A `.json` file that does not start like JSON must not be mistaken for Java properties or YAML. */
 const isJsonName = (ending: string): boolean => ending === 'json' || ending === 'jsonc';
 
-/** What help calls the syntaxes. */
+/** The names of the supported syntaxes, for `--help` and error messages. */
 export const syntaxTitles: readonly string[] = Object.values(syntaxes).map(({ title }) => title);
 
-/** Which syntax a text is in. The content decides; a name decides only between syntaxes that look alike. */
+/**
+ * Returns the id of a file's syntax, or undefined if none matches. Unmistakable content is checked first, then the file
+ * extension, then the heuristics.
+ */
 export function syntaxOf(name: string, text: string): string | undefined {
   const base = name.slice(name.lastIndexOf('/') + 1).toLowerCase();
   let said: readonly string[] | undefined;
@@ -147,17 +162,21 @@ export function syntaxOf(name: string, text: string): string | undefined {
   );
 }
 
-/** Reads a text that is in a syntax. */
+/** Parses a text into one tree per document. `syntax` is an id in `syntaxes`. */
 export const readSyntax = async (syntax: string, text: string, file: string): Promise<readonly Node[]> =>
   syntaxes[syntax]?.read(text, file) ?? [];
 
+/**
+ * Builds a regular expression that allows any separator, or none, between the words of a name. For example, the pattern
+ * for `max.poll.records` also matches `max_poll_records` and `maxpollrecords`.
+ */
 export const anySeparator = (name: string): string =>
   name
     .split(/[^A-Za-z0-9]+/)
     .filter(Boolean)
     .join('[^A-Za-z0-9]{0,40}');
 
-/** Whether a text holds any name that some kind of settings is told by; most files of a repository hold none. */
+/** Matches the resource types and keys that identify a supported queue, client or server. */
 const marks = new RegExp(
   [
     'spring[._:]',
@@ -184,9 +203,13 @@ const marks = new RegExp(
   'i',
 );
 
+/** Whether a text may contain relevant settings. Most files in a repository do not, and need not be parsed. */
 export const holdsSettings = (text: string): boolean => marks.test(text);
 
-/** A text that names settings in no syntax that is read here says so: nothing found in it would read like nothing wrong. */
+/**
+ * Rejects a file of unknown syntax if it mentions relevant settings. If the file were skipped silently, the user would
+ * take the absence of findings to mean that it has no problems.
+ */
 export function refuseUnknown(name: string, text: string): void {
   if (!holdsSettings(text)) return;
   refuse({ file: name, line: lineOfMark(text) }, 'has an unsupported syntax', syntaxTitles.join(', '));
@@ -194,7 +217,7 @@ export function refuseUnknown(name: string, text: string): void {
 
 const lineOfMark = (text: string): number => text.slice(0, marks.exec(text)?.index).split('\n').length;
 
-/** Bicep has no parser but its own compiler, which makes JSON of it that is read here. */
+/** Rejects a Bicep file with relevant settings. Bicep is not parsed, but the JSON that its compiler emits is. */
 export function refuseBicep(name: string, text: string): void {
   if (!name.endsWith('.bicep') || !holdsSettings(text)) return;
   refuse(

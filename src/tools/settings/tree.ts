@@ -1,11 +1,13 @@
+// The tree that every configuration file is parsed into, whatever its syntax, and the limits that the parsers enforce.
 import { InputError } from '../../profile/index.ts';
 
-/** Where something stands: a file under the name it was given by, and a line from 1. */
+/** A source location: the file's path as messages print it, and a 1-based line number. */
 export interface Place {
   readonly file: string;
   readonly line: number;
 }
 
+/** The directory of a path with its trailing slash, or an empty string if the path has no directory. */
 export const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1);
 
 /** The default of a variable, which a deployment can replace. */
@@ -14,7 +16,7 @@ export interface VariableDefault {
   readonly name: string;
   /** The keys that lead to the value, if the variable is a map or list. */
   readonly path: readonly string[];
-  /** For comparison only: it can be a secret. */
+  /** The default value as text. Use it only for comparisons and never print it, because it can be a secret. */
   readonly text: string | undefined;
   readonly file: string;
 }
@@ -23,13 +25,16 @@ export interface SettingScalar {
   readonly kind: 'scalar';
   readonly value: string | number | boolean | null;
   readonly place: Place;
-  /** Where the value stands when the setting only refers to it. */
+  /** Where the value is defined, if the setting only refers to it, for example through a variable. */
   readonly from?: Place;
-  /** The defaults that the value was computed from. */
+  /** The variable defaults that the value was computed from. */
   readonly defaults?: readonly VariableDefault[];
-  /** The expression and the values that it was computed from, if `from` cannot tell them all. */
+  /** The expression and the values that this value was computed from, if one location in `from` is not enough. */
   readonly sources?: readonly Node[];
-  /** For the value of an environment that nobody selected: the one that applies without it. */
+  /**
+   * Set if the value comes from an environment that the user did not select explicitly. It is the value that applies if
+   * that environment is not the deployed one.
+   */
   readonly otherwise?: Node;
 }
 
@@ -41,7 +46,7 @@ export interface SettingList {
 
 export interface SettingEntry {
   readonly key: string;
-  /** Where the key stands. */
+  /** The location of the key. */
   readonly place: Place;
   readonly value: Node;
 }
@@ -52,50 +57,60 @@ export interface SettingMapping {
   readonly place: Place;
 }
 
-/** What a language computes: a reference, a call, an operation, a text with holes. Its meaning is that of the language. */
+/**
+ * An unevaluated reference, function call, operation or string template. The code for its configuration language, such
+ * as Terraform or CloudFormation, evaluates it later.
+ */
 export interface Expression {
   readonly kind: 'expression';
-  /** `reference`, `template`, `conditional`, `operator +`, or the name of a function (`call jsonencode`, `call Ref`). */
+  /** For example `reference`, `template`, `conditional`, `operator +`, `call jsonencode` or `call Ref`. */
   readonly operation: string;
-  /** The words of a reference: `var`, `max_receives`. For an expression that is not evaluated, its text. */
+  /**
+   * For a reference, its segments, such as `['var', 'max_receives']`. For a `for` expression, its loop variables. For
+   * an unsupported expression, its source text.
+   */
   readonly path: readonly string[];
   readonly operands: readonly Node[];
   readonly place: Place;
 }
 
-/** A value that no file gives; `why` names the variable and never its text. */
+/** A value that cannot be determined from the files. */
 export interface Unresolved {
   readonly kind: 'unresolved';
+  /** The reason, for the user. It may name a variable, but never quotes a value, which could be a secret. */
   readonly why: string;
-  /** The variables that nobody gives. */
+  /** The names of the variables that the files do not set. */
   readonly variables: readonly string[];
   readonly place: Place;
-  /** The expression and the values that it would be computed from. */
+  /** The expression and the values that the unresolved value depends on. */
   readonly sources?: readonly Node[];
-  /** It is known to have no value, like a missing key, so a fallback for it applies. */
+  /** The value is known to be absent, like a missing key, so a fallback such as that of Terraform's `try` applies. */
   readonly isAbsent?: boolean;
-  /** The id of the resource that it is an attribute of. */
+  /** If the value is an attribute of a resource, the id of that resource. */
   readonly refersTo?: string;
 }
 
-/** A value that is another part of the configuration: a queue, a function, a topic. */
+/** A value that refers to another resource in the configuration, such as a queue, function or topic. */
 export interface Reference {
   readonly kind: 'resource';
   readonly id: string;
   readonly place: Place;
-  /** The resource is disabled, so a fallback for it applies. */
+  /** The resource is disabled, so a fallback such as that of Terraform's `try` applies. */
   readonly isAbsent?: boolean;
-  /** It is the resource itself or its address, and so neither null nor empty. */
+  /** The value is the resource itself or an attribute that identifies it, so it is neither null nor empty. */
   readonly isAddress?: boolean;
-  /** It stands for all instances of a `count` or an unknown `for_each`. */
+  /** The value represents all instances of a Terraform `count` or `for_each` that could not be expanded. */
   readonly isList?: boolean;
-  /** The expression that chose it, or the block of a data source. */
+  /** The expression that selected the resource, or the block of a Terraform data source. */
   readonly sources?: readonly Node[];
-  /** Its attribute or instance. Each is evaluated on demand, because two modules can use outputs of each other. */
+  /**
+   * Returns an attribute or instance of the resource. It is evaluated on demand, because two modules can use each
+   * other's outputs.
+   */
   readonly pick?: (key: string | undefined) => Node;
 }
 
-/** What all syntaxes have in common: what was said and on which line, not yet what it means. */
+/** A value in a configuration file with its location. The tree does not record what a setting means for a plan. */
 export type Node = SettingScalar | SettingList | SettingMapping | Expression | Unresolved | Reference;
 
 export const scalar = (value: SettingScalar['value'], place: Place, from?: Place): SettingScalar => ({
@@ -120,11 +135,11 @@ export const unresolved = (why: string, place: Place, variables: readonly string
   place,
 });
 
-/** Records what an unresolved value depends on, so that an edit there is noticed although the value is unknown. */
+/** Records what an unresolved value depends on, so that a comparison with a baseline detects edits to those sources. */
 export const traceUnresolved = (result: Node, sources: readonly (Node | undefined)[]): Node =>
   result.kind === 'unresolved' ? { ...result, sources: sources.filter((source) => source !== undefined) } : result;
 
-/** The value of a key; where a key stands twice the last one counts, as in every syntax read here. */
+/** Returns the value at a path of keys. If a key is repeated, the last value applies, as in every supported syntax. */
 export function at(node: Node | undefined, ...path: readonly string[]): Node | undefined {
   let here = node;
   for (const key of path) {
@@ -134,7 +149,7 @@ export function at(node: Node | undefined, ...path: readonly string[]): Node | u
   return here;
 }
 
-/** The value of a key whatever its case and separators (`QueueName`, `queue_name`). */
+/** Returns the value at a path of keys, ignoring case and separators: `QueueName` matches `queue_name`. */
 export function loosely(node: Node | undefined, ...path: readonly string[]): Node | undefined {
   let here = node;
   for (const key of path) {
@@ -144,7 +159,7 @@ export function loosely(node: Node | undefined, ...path: readonly string[]): Nod
   return here;
 }
 
-/** A name without what spellings differ in: case, dots, dashes, underscores. */
+/** Converts a name to lower case and removes its separators, so that its different spellings compare equal. */
 export const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
 
 export const textOf = (node: Node | undefined): string | undefined =>
@@ -153,12 +168,13 @@ export const textOf = (node: Node | undefined): string | undefined =>
 export const entriesOf = (node: Node | undefined): readonly SettingEntry[] =>
   node?.kind === 'mapping' ? node.entries : [];
 
+/** The items of a list. Any other node is treated as a list of one. */
 export const itemsOf = (node: Node | undefined): readonly Node[] => {
   if (node?.kind === 'list') return node.items;
   return node === undefined ? [] : [node];
 };
 
-/** Every mapping of a tree with the keys that lead to it and the place of the last of them, the outermost first. */
+/** Yields every mapping in a tree, parents first, with its key path and the location of its key or list item. */
 export function* mappings(
   node: Node,
   above: readonly string[] = [],
@@ -172,19 +188,21 @@ export function* mappings(
   for (const entry of node.entries) yield* mappings(entry.value, [...above, entry.key], entry.place);
 }
 
-/** Larger than any configuration that a person wrote: the rest of a file is not looked at. */
+/** The maximum file size. It is far above that of a hand-written configuration, and larger files are rejected. */
 export const mostBytes = 4 * 1024 * 1024;
-/** Keys and items of one file, counted after anchors are followed. */
+/** The maximum number of keys and list items in a file, after YAML aliases are expanded. */
 const mostNodes = 100_000;
-/** Mappings within mappings. */
+/** The maximum nesting depth of mappings, lists and expressions. */
 export const deepest = 64;
 
-/** Refuses a file at a place. The message never quotes the file: what stands there may be a password. */
+/** Throws an `InputError` for a location. The message must not quote the file, which may contain a password. */
 export function refuse(place: Place, message: string, expected = 'a valid configuration file'): never {
   throw new InputError([{ place: `${place.file}:${place.line}`, position: place, message, expected }]);
 }
 
-/** Counts what a reader makes of one file, and stops it where no configuration goes on. */
+/**
+ * Counts the nodes that a parser creates for one file, and rejects the file if they are too many or nest too deeply.
+ */
 export class NodeLimit {
   readonly #file: string;
   #nodes = 0;
@@ -200,7 +218,7 @@ export class NodeLimit {
   }
 }
 
-/** Line of an offset in a text, by bisection. */
+/** Converts a character offset in a text to a 1-based line number by binary search. */
 export class LineStarts {
   readonly #starts: number[] = [0];
 
@@ -220,18 +238,18 @@ export class LineStarts {
   }
 }
 
-/** One document of a file. */
+/** One parsed document. A YAML or properties file can contain several. */
 export interface TextDocument {
   readonly file: string;
   readonly syntax: string;
   readonly node: Node;
-  /** For a file that stands in another one, such as an `application.yml` in a ConfigMap: its own name. */
+  /** For a file that is embedded in another, such as an `application.yml` in a ConfigMap: the embedded file's name. */
   readonly embedded?: string;
-  /** Why it is not deployed, as a clause. */
+  /** Set if the document is not deployed. It is the reason, worded as a clause for use in a message. */
   readonly disabled?: string | undefined;
 }
 
-/** The value of a choice that cannot be evaluated, if all its outcomes are the same. */
+/** Returns the scalar that all nodes share, if any. It resolves a conditional whose branches are all the same. */
 export const findCommonValue = ([first, ...others]: readonly (Node | undefined)[]): SettingScalar | undefined =>
   first?.kind === 'scalar' && first.value !== null && others.every((each) => textOf(each) === textOf(first))
     ? first

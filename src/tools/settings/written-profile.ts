@@ -1,3 +1,5 @@
+// Writes the values from configuration files to a profile, for `settings --write`. A layer is the set of those values,
+// by input path.
 import { Document, isMap, isScalar, isSeq, type Pair, Scalar, stringify, YAMLMap } from 'yaml';
 import { inputAt, type ResolvedInput } from '../../model/inputs.ts';
 import type { ProfileText, SettingsValue } from '../../profile/index.ts';
@@ -12,8 +14,8 @@ const opening = ` A dedup-planner profile generated from configuration files. Co
  throughput: 2000 msg/s`;
 
 /**
- * What settings files say as a profile in YAML, with the place of every setting beside its value, and everything that
- * stays open in comments. Planning it gives the same plan as planning from the files.
+ * Renders a new YAML profile. Comments give the setting and location of each value, and list the open questions. The
+ * profile gives the same plan as the configuration files do.
  */
 export function writtenProfile({ layer, questions, conflicts }: SettingsReading): string {
   const root = new YAMLMap();
@@ -38,10 +40,10 @@ export function writtenProfile({ layer, questions, conflicts }: SettingsReading)
   return `${text.trimEnd()}\n${comments.join('\n')}`;
 }
 
-/** A profile with the values that settings files have; whatever else it says stays as it was written. */
+/** Updates an existing profile with the values from configuration files. The rest of its text is unchanged. */
 export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsReading): string {
   const sourceKind = findSourceKind((path) => layer.get(path));
-  // A new key goes to the top of its section, so the last is written first.
+  // A new key is inserted at the top of its YAML mapping, so the inputs are written in reverse order.
   return knownIn(layer)
     .filter(({ path }) => counts(layer, path))
     .toReversed()
@@ -51,15 +53,20 @@ export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsR
         inputAt(path)?.kind === 'records'
           ? JSON.stringify(input.value)
           : stringify(plain(input), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
+      // `writeValue` replaces an existing comment if it starts with this text, and keeps any other.
       const kind = origin.kind === 'setting' ? onOneLine(origin.setting) : written;
       return writeValue(name, sofar, { path, value, comment: sourceOf(input) ?? written, kind }, sourceKind);
     }, text);
 }
 
+/** The values whose path is a declared profile input. */
 const knownIn = (layer: SettingsLayer): readonly SettingsValue[] =>
   [...layer.values()].filter(({ path }) => inputAt(path) !== undefined);
 
-/** Whether the plan of a profile with these values alone would use an input. */
+/**
+ * Whether an input applies. Some apply only if another input has a certain value, such as `inbox.store: redis`. That
+ * condition is checked against the layer, or else against the default of the other input.
+ */
 function counts(layer: SettingsLayer, path: string): boolean {
   const condition = conditionOf(layer.get(path), path);
   if (condition === undefined) return true;
@@ -71,7 +78,7 @@ function counts(layer: SettingsLayer, path: string): boolean {
 
 const conditionOf = (input: SettingsValue | undefined, path: string) => input?.onlyWhen ?? inputAt(path)?.onlyWhen;
 
-/** A value that counts only once something else is said of the service. */
+/** Describes a value that is left out of the profile because its condition is not met. */
 function unused(input: SettingsValue): string {
   const { path, written, origin } = input;
   const { path: other = '', is = [] } = conditionOf(input, path) ?? {};
@@ -103,7 +110,7 @@ function valueOf(input: ResolvedInput): unknown {
   return node;
 }
 
-/** A value as YAML has it: a list, a word for yes or no, or what a person writes. */
+/** The value to serialize: a boolean or list of objects as it is, and anything else as text, such as `30 s`. */
 function plain({ path, value, written }: ResolvedInput): ResolvedInput['value'] {
   if (typeof value === 'boolean' || inputAt(path)?.kind === 'records') return value;
   return Array.isArray(value) ? written.slice(1, -1).split(', ') : written;
@@ -117,5 +124,5 @@ function sourceOf({ origin }: ResolvedInput): string | undefined {
 
 const at = ({ file, line }: Place): string => `${onOneLine(file)}:${line}`;
 
-/** A line break in a file's name would end the comment. */
+/** Collapses whitespace and control characters, because a line break in a file name would end the YAML comment. */
 const onOneLine = (text: string): string => text.replaceAll(/[\p{Control}\s]+/gu, ' ');
