@@ -7,7 +7,7 @@ import { isCodeMigration } from '../table/code-migrations.ts';
 import { marksProgram } from './left-out.ts';
 import { displayName } from '../../../files/profile-files.ts';
 
-/** What a configuration is never written in; a file that is named itself is read whatever its name. */
+/** File types that are not configuration. A directory search skips them, but they are read if passed by their path. */
 export const noSettings = new RegExp(
   `\\.(?:${[
     'lock|log|map|md|mdx|rst|adoc|txt|csv|tsv|proto|xsd|xml|html?|s?css|less|svg|png|jpe?g|gif|webp|ico|pdf|woff2?',
@@ -18,7 +18,10 @@ export const noSettings = new RegExp(
   'i',
 );
 
-/** Copies and downloads, such as the baseline and the cache of the CI job, and the configuration of tests. */
+/**
+ * Directories of dependencies and generated files that no search enters. `.dedup-planner-*` holds the baseline and the
+ * cache of the CI job.
+ */
 const neverBelow = [
   'node_modules',
   '.git',
@@ -29,6 +32,7 @@ const neverBelow = [
   '.venv',
   '.dedup-planner-*',
 ].map((folder) => `**/${folder}/**`);
+/** Build output and test configuration. A directory search skips them, but a glob does not. */
 const copies = ['**/target/classes/**', '**/build/resources/**', '**/target/test-classes/**', '**/src/test/**'];
 
 /** Test source sets of Maven, Gradle and sbt, .NET test projects, and common fixture directories. */
@@ -42,18 +46,18 @@ const testDirectories = [
 const isTestFile = (path: string): boolean =>
   !/\.tf(?:vars)?$/.test(path) && testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
 
-/** More files than this are no configuration: somebody named a disk. */
+/** A directory with more files than this is probably a mistake, such as the root of a disk. */
 const mostFiles = 200_000;
 
 export interface Found {
   readonly path: string;
-  /** Named itself, not found in a folder: then it has to be readable. */
+  /** The user passed the path of this file, rather than a directory or glob. Failing to read it is then an error. */
   readonly isNamed: boolean;
-  /** The directory that was searched for it. */
+  /** The directory argument in which the file was found. */
   readonly root?: string;
 }
 
-/** `main.tf#orders`; a file whose own name has such a sign in it is meant as it is. */
+/** Splits an argument such as `main.tf#orders` into a path and a name, unless a file with that whole name exists. */
 export function partsOf(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
   const sign = operand.lastIndexOf('#');
   if (sign <= 0 || existsSync(resolve(cwd, operand))) return { path: operand };
@@ -63,6 +67,7 @@ export function partsOf(operand: string, cwd: string): { readonly path: string; 
 const glob = { dot: true, ignore: neverBelow, followSymbolicLinks: false };
 const directory = { ...glob, pattern: '**/*', ignore: [...neverBelow, ...copies] };
 
+/** Lists the files for one command-line argument, which is a file, a directory or a glob. */
 export function filesOf(operand: string, cwd: string): readonly Found[] {
   const found = expandOperand(operand, cwd, { directory, glob });
   if (found.kind === 'file') return [{ path: found.path, isNamed: true }];
@@ -77,6 +82,7 @@ export function filesOf(operand: string, cwd: string): readonly Found[] {
     ]);
   }
   const couldConfigure = (file: string): boolean =>
+    // Infrastructure code, such as a CDK project, and migrations written in code are kept to be reported as not read.
     (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
     !isTestFile(relative(root, file));
   const realRoot = realpathSync(root);
@@ -85,7 +91,10 @@ export function filesOf(operand: string, cwd: string): readonly Found[] {
     .map((path) => ({ path, isNamed: false, ...(kind === 'directory' && { root }) }));
 }
 
-/** A link that leads out of the folder is not followed: whoever named the folder did not name that file. */
+/**
+ * Whether a path is a regular file, or a symbolic link to one inside `root`. A link that leads outside is not followed,
+ * because the user asked only for that directory.
+ */
 function staysIn(root: string, file: string): boolean {
   const status = lstatSync(file, { throwIfNoEntry: false });
   if (status?.isSymbolicLink() !== true) return status?.isFile() === true;

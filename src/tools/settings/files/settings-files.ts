@@ -1,3 +1,5 @@
+// Loads the configuration files that command-line arguments refer to. An argument can end in `#NAME` to select a queue,
+// client or environment.
 import { existsSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { type Fault, InputError } from '../../../profile/index.ts';
@@ -31,26 +33,27 @@ import { findNamedEnvironment, isProduction, isStageName } from '../environments
 import { addLocalModules } from './local-modules.ts';
 import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
-/** Of files that cannot be read in a folder only these are worth a word. */
+/** A file that a search found but could not read is reported only if it has one of these extensions. */
 const couldConfigure = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
 
-/** A dump on standard input or from a pipe has no file extension. */
+/** Whether a file is SQL. A dump on standard input or from a pipe has no extension, so its content is checked. */
 const isSql = ({ name, bytes }: SettingsFile): boolean =>
   /\.(?:sql|ddl)$/i.test(name) ||
   (/^standard input$|\/fd\/\d+$/.test(name) && /^create table /im.test(new TextDecoder().decode(bytes)));
 
-/** Prisma and Drizzle record their database next to the migrations. */
+/** Whether this is the file in which Prisma or Drizzle records the SQL dialect of its migrations. */
 const isDeclaration = ({ name }: SettingsFile): boolean => /(?:migration_lock\.toml|meta._journal\.json)$/.test(name);
 
 interface Progress {
+  /** Reports how many files are done. */
   at(done: number): void;
   end(): void;
 }
 
-/** Each set holds all of its evaluated queues, so only a few are kept. */
+/** How many sets of opened files are cached. Each retains all its evaluated queues, so the number is small. */
 const mostFileSets = 8;
 
-/** What one run has read. */
+/** Caches directory listings, file contents and parse results for one run of the program. */
 export class FileCache {
   readonly #listings = new Cache<readonly Found[]>();
   readonly #neighbours = new Cache<readonly Neighbour[]>();
@@ -62,7 +65,10 @@ export class FileCache {
     return this.#listings.get([path, cwd], () => filesOf(path, cwd));
   }
 
-  /** The files that override those which these paths name. Naming the file of an environment leaves out the others. */
+  /**
+   * Lists the files that override an explicitly passed file in the same directory, such as `terraform.tfvars`. If the
+   * file of one environment is passed, the files of other environments are left out unless they are selected.
+   */
   listOverrides(paths: readonly string[], cwd: string, selected: readonly string[]): readonly string[] {
     const named = paths
       .flatMap((path) => (path === '-' ? [] : this.listFiles(path, cwd)))
@@ -85,17 +91,21 @@ export interface ReadContext {
   readonly startProgress?: (total: number, noun: string) => Progress;
 }
 
-/** Settings read, and the files of folders that could not be. */
+/** The result of reading the files of all arguments. */
 export interface ReadOperands {
+  /** The values, open questions and findings for all brokers. */
   readonly reading: SettingsReading;
+  /** Returns the values, open questions and findings for one broker. */
   readonly forBroker: ReadingForBroker;
+  /** The errors of files that a search found, but that could not be read or parsed. */
   readonly unread: readonly Fault[];
-  /** Of each file, by name. */
+  /** The content hash of each file, by name. */
   readonly hashes: ReadonlyMap<string, string>;
-  /** What is valid, but was not read. */
+  /** Notes about files and resources that were skipped deliberately, such as test fixtures and disabled queues. */
   readonly leftOut: readonly Fault[];
-  /** Found with the others, and left to the table reader. */
+  /** The SQL files. They are not parsed here, but by the code that imports table definitions. */
   readonly sqlFiles: readonly (SettingsFile & { readonly isNamed: boolean })[];
+  /** The Prisma and Drizzle files that record the SQL dialect. */
   readonly declarations: readonly SettingsFile[];
   /** The names of migrations that are not SQL. */
   readonly codeMigrations: readonly string[];
@@ -103,12 +113,15 @@ export interface ReadOperands {
 
 interface OpenedFiles extends Omit<ReadOperands, 'reading' | 'forBroker'> {
   readonly files: readonly SettingsFile[];
-  /** The names of the files that were not found by a search. */
+  /** The names of the files that the user passed by their own path. */
   readonly named: ReadonlySet<string>;
   readonly select: SettingsSelector;
 }
 
-/** @param tests the test environments that were selected */
+/**
+ * Loads the files of all paths, and the local Terraform modules that they call.
+ * @param tests the test environments that the user selected, whose files would otherwise be skipped
+ */
 async function openFiles(
   paths: readonly string[],
   overrides: readonly string[],
@@ -149,6 +162,7 @@ async function openFiles(
   const opened = io.startProgress?.(found.size, 'files');
   for (const { path, isNamed, root } of found.values()) {
     opened?.at(given.length);
+    // A file such as `cdk.json` shows that infrastructure is declared in code, which is reported as not read.
     if (marksProgram(path) && existsSync(path)) {
       skipped.push(...reportProgram(displayName(path, io.cwd)));
       if (noSettings.test(path)) continue;
@@ -163,7 +177,7 @@ async function openFiles(
       (isNamed ? undefined : leaveOutCopy(file, path, root ?? dirname(path))) ??
       (root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path)));
     skipped.push(...(reasons ?? []));
-    // It still counts as examined, so that a plan from nothing else warns.
+    // A skipped file is kept with empty content, so that a plan still warns if no other file has settings.
     given.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
   }
   opened?.end();
@@ -183,10 +197,10 @@ async function openFiles(
 }
 
 /**
- * Reads the configuration files that arguments name: files, folders with everything below them, globs, `-` for standard
- * input, each with `#NAME` behind it to choose one of several queues or consumers.
- * @throws InputError for a file that cannot be read and was named itself, for a name that the files do not have, and
- * where an argument names nothing.
+ * Reads the configuration files for command-line arguments. Each is a file, a directory (searched recursively), a glob,
+ * or `-` for standard input, optionally followed by `#NAME`.
+ * @throws InputError if an explicitly passed file cannot be read, if a name selects nothing, or if an argument matches
+ * no file.
  */
 export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
   const parts = operands.map((operand) => ({ operand, ...partsOf(operand, io.cwd) }));
@@ -211,7 +225,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     const file = fault.position?.file ?? fault.place;
     (named.has(file) || file === 'standard input' ? faults : unread).push(fault);
   }
-  // Production often has no file of its own, and runs on what the files of other environments override.
+  // Production often has no file of its own and runs on the base files, so it can be selected if any stage exists.
   const isKnown = (name: string): boolean =>
     reading.names.includes(name) ||
     reading.aliases?.includes(name) === true ||

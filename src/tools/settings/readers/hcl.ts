@@ -13,8 +13,8 @@ import {
 } from '../tree.ts';
 
 /**
- * HCL, the language of Terraform. A block is a key with one mapping below another for each of its labels:
- * `resource "aws_sqs_queue" "orders" {…}` is `resource.aws_sqs_queue.orders`.
+ * Parses HCL, the language of Terraform. A block becomes nested mappings, one level for its type and each label:
+ * `resource "aws_sqs_queue" "orders" {…}` is at the path `resource.aws_sqs_queue.orders`.
  */
 export async function readHcl(text: string, file: string): Promise<readonly Node[]> {
   const parser = await loadParser();
@@ -50,6 +50,7 @@ function faultLine(node: Parsed): number {
 const namedOf = (node: Parsed): Parsed[] =>
   node.namedChildren.filter((child) => child !== null && child.type !== 'comment');
 
+/** Converts a tree-sitter syntax tree to settings nodes. Expressions are recorded, but not evaluated. */
 class TreeMaker {
   readonly #file: string;
   readonly #budget: NodeLimit;
@@ -154,7 +155,10 @@ class TreeMaker {
     }
   }
 
-  /** `var.a.b` or `aws_sqs_queue.orders["eu"].arn`. From the first computed key on, it is an `index` operation. */
+  /**
+   * Converts a traversal such as `var.a.b` or `aws_sqs_queue.orders["eu"].arn`. The constant keys form a `reference`.
+   * The first computed key and all later ones become the operands of an `index` expression.
+   */
   #traversal(children: readonly Parsed[], place: Place, depth: number): Node {
     const [first, ...steps] = children;
     if (first === undefined) return scalar(null, place);
@@ -174,7 +178,7 @@ class TreeMaker {
       : { kind: 'expression', operation: 'index', path: [], operands: [root, ...rest], place };
   }
 
-  /** `a.b[*].c`: the operands are the collection, and the keys to pick from each of its items. */
+  /** Converts a splat such as `a.b[*].c`. The operands are the collection and the keys to read from each item. */
   #splat(children: readonly Parsed[], place: Place, depth: number): Node {
     this.#budget.spend(place.line, depth);
     const steps = children.slice(-1).flatMap(namedOf).flatMap(namedOf);
@@ -191,12 +195,15 @@ class TreeMaker {
     return key === undefined ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.value(key, depth + 1);
   }
 
-  /** Its path has the names that it binds. Its operands are the collection, the condition, and the item or the key and value. */
+  /**
+   * Converts a `for` expression. `path` holds the loop variables. The operands are the collection, the condition, and
+   * then either the result item or the result key and value.
+   */
   #loop(loop: Parsed, place: Place, depth: number): Node {
     const children = namedOf(loop);
     const listParts = (parent: string, type: string): readonly Parsed[] =>
       children.flatMap((child) => (child.type === parent ? namedOf(child) : [])).filter((part) => part.type === type);
-    // Grouping by key is not evaluated.
+    // Grouping by key, written as `...`, is not supported.
     if (children.some(({ type }) => type === 'ellipsis')) return this.#unknown([loop], place);
     const read = (parts: readonly Parsed[]): Node[] => parts.map((part) => this.value(part, depth + 1));
     const [condition = scalar(true, place)] = read(listParts('for_cond', 'expression'));
@@ -210,7 +217,10 @@ class TreeMaker {
     };
   }
 
-  /** It is not evaluated, but its text and the variables in it show whether it was edited. */
+  /**
+   * Converts an unsupported expression. Its text and variable references are kept, so that a comparison with a baseline
+   * detects edits to them.
+   */
   #unknown(parts: readonly Parsed[], place: Place): Node {
     const text = parts.map((part) => part.text).join('');
     const operands = [...text.matchAll(/\b(?:var|local|each)\.[\w-]+/g)].map(([name]): Node => ({
@@ -251,7 +261,10 @@ const unquoted = (text: string): string => text.replace(/^\(?"?/, '').replace(/"
 const unescaped = (text: string, type: string): string =>
   type === 'heredoc_template' ? text : text.replaceAll(/\\(["\\])/g, '$1').replaceAll('\\n', '\n');
 
-/** The operands of an operation come as one flat row; a get_attr belongs to the variable before it. */
+/**
+ * Groups the children of an operation by operand. tree-sitter lists them flat, so each attribute access, index or splat
+ * is attached to the expression before it.
+ */
 function operandsOf(children: readonly Parsed[]): Parsed[][] {
   const operands: Parsed[][] = [];
   for (const child of children) {

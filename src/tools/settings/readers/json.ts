@@ -1,7 +1,7 @@
 import { type Node as Parsed, type ParseError, parseTree } from 'jsonc-parser';
 import { NodeLimit, deepest, type SettingEntry, LineStarts, mapping, type Node, refuse, scalar } from '../tree.ts';
 
-/** JSON, with comments and trailing commas. */
+/** Parses JSON. Comments and trailing commas are allowed. */
 export function readJson(text: string, file: string): readonly Node[] {
   refuseDeep(text, file);
   const lines = new LineStarts(text);
@@ -40,7 +40,7 @@ function nodeOf(parsed: Parsed, file: string, lines: LineStarts, budget: NodeLim
   return scalar(known, place);
 }
 
-/** The parser recurses; brackets are counted before it is let in. */
+/** Rejects deeply nested brackets before parsing, because they could overflow the stack of the recursive parser. */
 function refuseDeep(text: string, file: string): void {
   let depth = 0;
   let line = 1;

@@ -1,6 +1,6 @@
 import { NodeLimit, type SettingEntry, mapping, type Node, refuse, scalar } from '../tree.ts';
 
-/** `NAME=value` lines of an environment file, with quotes and `export`. */
+/** Parses the `NAME=value` lines of a `.env` file. Quoted values and a leading `export` are allowed. */
 export function readEnvironment(text: string, file: string): readonly Node[] {
   return lineEntries(text, file, (line) => {
     const found = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)\s*=\s*(.*)$/.exec(line);
@@ -10,7 +10,7 @@ export function readEnvironment(text: string, file: string): readonly Node[] {
   });
 }
 
-/** `name value` lines of redis.conf. */
+/** Parses the `name value` lines of redis.conf. */
 export function readRedisConf(text: string, file: string): readonly Node[] {
   return lineEntries(text, file, (line) => {
     const found = /^\s*([A-Za-z][\w-]*)\s+(.*?)\s*$/.exec(line);
@@ -18,7 +18,7 @@ export function readRedisConf(text: string, file: string): readonly Node[] {
   });
 }
 
-/** `name = value  # comment` lines of postgresql.conf; the equals sign may be left out. */
+/** Parses the `name = value  # comment` lines of postgresql.conf. The equals sign is optional. */
 export function readPostgresConf(text: string, file: string): readonly Node[] {
   return lineEntries(text, file, (line) => {
     const found = /^\s*([A-Za-z_][\w.]*)\s*(?:=|\s)\s*('(?:[^']|'')*'|[^#]*)/.exec(line);
@@ -28,7 +28,9 @@ export function readPostgresConf(text: string, file: string): readonly Node[] {
   });
 }
 
-/** `name = value` lines below `[section]` headers, as Python, librdkafka, RabbitMQ and Pulsar read them. */
+/**
+ * Parses `name = value` lines with optional `[section]` headers, as used by Python, librdkafka, RabbitMQ and Pulsar.
+ */
 export function readIni(text: string, file: string): readonly Node[] {
   let section = '';
   const below = new Map<string, SettingEntry[]>([['', []]]);
@@ -41,6 +43,7 @@ export function readIni(text: string, file: string): readonly Node[] {
       return undefined;
     }
     const found = /^\s*([\w.-]+)\s*[=:]\s*(.*)$/.exec(line);
+    // The key temporarily includes its section, separated by a newline. The loop below splits them again.
     return found === null ? undefined : [`${section}\n${found[1] ?? ''}`, unquoted(found[2] ?? '')];
   });
   if (all?.kind !== 'mapping') return [];
@@ -56,6 +59,9 @@ export function readIni(text: string, file: string): readonly Node[] {
   return [mapping([...own, ...sections], all.place)];
 }
 
+/**
+ * Builds one mapping from the key and value that `read` returns for each line. Comments and blank lines are skipped.
+ */
 function lineEntries(
   text: string,
   file: string,
@@ -74,7 +80,7 @@ function lineEntries(
   return entries.length === 0 ? [] : [mapping(entries, { file, line: entries[0]?.place.line ?? 1 })];
 }
 
-/** Without its quotes, or without the comment behind it. */
+/** Removes the quotes around a value, and a trailing `#` comment. */
 function unquoted(text: string): string {
   const quoted = /^(["'])((?:\\.|(?!\1)[^\\])*)\1\s*(?:#.*)?$/.exec(text);
   if (quoted !== null) return quoted[1] === '"' ? (quoted[2] ?? '').replaceAll(/\\(["\\$])/g, '$1') : (quoted[2] ?? '');

@@ -1,7 +1,7 @@
 import { parseLines } from 'dot-properties';
 import { NodeLimit, type SettingEntry, LineStarts, mapping, type Node, scalar } from '../tree.ts';
 
-/** Java properties. Spring's `#---` cuts a file into documents. */
+/** Parses Java properties. As in Spring, the comment `#---` separates documents. */
 export function readProperties(text: string, file: string): readonly Node[] {
   const budget = new NodeLimit(file);
   const lines = new LineStarts(text);

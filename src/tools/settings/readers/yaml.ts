@@ -12,7 +12,7 @@ import { NodeLimit, deepest, type SettingEntry, mapping, type Node, type Place, 
 
 const fenceMessage = 'contains a Markdown code fence; keep only the lines inside it';
 
-/** YAML: several documents, anchors and merges, and the tags that CloudFormation computes with. */
+/** Parses YAML, including multiple documents, aliases, merge keys and CloudFormation tags such as `!Ref`. */
 export function readYaml(text: string, file: string): readonly Node[] {
   refuseDeep(text, file);
   const lineCounter = new LineCounter();
@@ -26,7 +26,8 @@ export function readYaml(text: string, file: string): readonly Node[] {
   const budget = new NodeLimit(file);
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document): Node[] => {
-    // `@project.version@` and its like are filled in by a build, and stand there as they are until then.
+    // Build placeholders such as `@project.version@` are invalid YAML until they are substituted, so that error is
+    // ignored.
     const error = document.errors.find(({ code }) => code !== 'BAD_SCALAR_START');
     if (error !== undefined) {
       const fence = text.search(/^(?:```|~~~)/m);
@@ -90,7 +91,10 @@ class TreeMaker {
     return scalar(value === null ? null : (source ?? null), place);
   }
 
-  /** What a merge brings comes first: keys of the mapping itself win, because the last one counts. */
+  /**
+   * Converts one key and value. The merge key `<<` expands to the entries of the merged mappings. The last duplicate of
+   * a key applies, so the mappings are reversed to give the first one precedence.
+   */
   #entries(key: unknown, value: unknown, place: Place, depth: number): readonly SettingEntry[] {
     const keyPlace = isParsed(key) ? this.#placeOf(key) : place;
     const name = isScalar(key) ? String(key.value) : '';
@@ -108,7 +112,7 @@ class TreeMaker {
 
 const isParsed = (value: unknown): value is Parsed => isScalar(value) || isMap(value) || isSeq(value) || isAlias(value);
 
-/** The parser recurses; indentation and brackets are counted before it is let in. */
+/** Rejects deep indentation and brackets before parsing, because they could overflow the recursive parser's stack. */
 function refuseDeep(text: string, file: string): void {
   let brackets = 0;
   for (const [index, line] of text.split('\n').entries()) {
