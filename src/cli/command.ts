@@ -19,26 +19,28 @@ export type FlagGroup =
   | 'Sweep'
   | 'Output';
 
-/** A flag as yargs takes it, with a correct value for messages and the input of the profile that it sets. */
+/** A yargs option, extended with the metadata that help, completion and error messages need. */
 export interface Flag extends Options {
   readonly group: FlagGroup;
-  /** What it does, in one sentence. */
+  /** The description that `--help` prints. */
   readonly describe: string;
-  /** A few words for `-h`, if the first sentence of `describe` is too long. */
+  /** A shorter description for `-h`, if the first sentence of `describe` is too long. */
   readonly brief?: string;
+  /** A valid value, for help and error messages. */
   readonly example?: string;
+  /** The profile input that the flag sets, such as `workload.throughput`. */
   readonly path?: InputPath;
-  /** The unit of a value that is no input. */
+  /** The unit of the value, for a flag that sets no profile input. */
   readonly unit?: Unit;
-  /** Other words for its choices. */
+  /** Maps each accepted alternative spelling to one of `choices`. */
   readonly synonyms?: Readonly<Record<string, string>>;
-  /** The names that reports print for them. */
+  /** Like `synonyms`, for the names that reports print. These are accepted too, but the help does not list them. */
   readonly printedAs?: Readonly<Record<string, string>>;
-  /** The words of a list with commas. */
+  /** The allowed items, for a flag that takes a comma-separated list. */
   readonly words?: readonly string[];
 }
 
-/** An argument without a flag. All are optional to yargs: a command words its own error for a missing one. */
+/** A positional argument. All are declared optional to yargs, so that each command reports a missing one itself. */
 export interface Positional extends PositionalOptions {
   readonly describe: string;
 }
@@ -57,22 +59,22 @@ export interface GivenFlag {
 
 /** What the parser adds to the arguments of every command. */
 export interface OrderedArguments {
-  /** In the order of the command line, which yargs does not keep between different flags. */
+  /** The flags in command-line order, which yargs does not preserve between different flags. */
   readonly givenFlags?: readonly GivenFlag[];
 }
 
 interface Declared {
-  /** Command lines without the program's name, each with what it does. */
+  /** Example command lines without the program name, each with a description. */
   readonly examples: readonly (readonly [line: string, purpose: string])[];
-  /** What stands below the list of flags. */
+  /** The text that the help prints below the list of flags. */
   readonly epilogue?: string;
 }
 
-/** A command of the tool: what yargs needs for parsing, help and completion, and its work. */
+/** A CLI command: the declarations for parsing, help and completion, and the function that runs it. */
 export interface Command extends Declared {
   readonly positionals: Positionals;
   readonly flags: Flags;
-  /** Does the work; the arguments are of the types that flags and positionals declare. */
+  /** Runs the command. The arguments have the types that `flags` and `positionals` declare. */
   run(args: Readonly<Record<string, unknown>>, io: Io): ExitCode | Promise<ExitCode>;
 }
 
@@ -87,5 +89,5 @@ export function command<const F extends Flags, const P extends Positionals>(decl
   return declared;
 }
 
-/** The first argument by which the scripts of `completion` ask for words. */
+/** The hidden flag that the shell completion scripts pass as the first argument to request candidates. */
 export const completionRequest = '--complete-words';

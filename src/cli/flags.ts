@@ -11,12 +11,14 @@ interface TextFlag extends Flag {
   readonly type: 'string';
 }
 
-/** The profile that most commands take. */
+/** The PROFILE argument, which most commands take. */
 export const profilePositional = {
   PROFILE: { type: 'string', describe: 'A profile in YAML or JSON; - reads standard input' },
 } as const satisfies Record<string, Positional>;
 
-/** Flags that set inputs of the profile, each with the words, the default and the choices of the input's declaration. */
+/**
+ * Builds flags that set profile inputs. Each takes its description, default and choices from the input's declaration.
+ */
 function inputFlags<Name extends string>(
   group: FlagGroup,
   paths: Readonly<Record<Name, InputPath>>,
@@ -43,7 +45,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     type: 'string',
     group,
     describe: input?.note ?? '',
-    // `7 d` needs no quotes as 7d.
+    // Remove the space from an example such as `7 d`, so that it needs no shell quotes.
     example: /^\S+ [A-Za-z]+$/.test(example) ? example.replace(' ', '') : example,
     path,
     ...(fallback === undefined ? {} : { defaultDescription: fallback }),
@@ -53,7 +55,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   };
 }
 
-/** What the help shows in place of the words of a short name or its input. */
+/** Overrides for the generated help texts of `serviceFlags`, by flag name. */
 const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | 'example'>>> = new Map(
   Object.entries({
     throughput: { brief: 'Mean message rate', example: '2000/s' },
@@ -71,7 +73,10 @@ const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | '
   } satisfies Partial<Record<ShortNameId, object>>),
 );
 
-/** A flag for each short name; `--set` reaches all other inputs. */
+/**
+ * The flags that describe a service. There is one for each short name, which is the alias of a common input path
+ * (`throughput` for `workload.throughput`). All other inputs are set with `--set`.
+ */
 export const serviceFlags = mapped(shortNameRecords, ({ group, path, note }: ShortNameRecord, name): TextFlag => ({
   ...inputFlag(group, path),
   ...(note !== undefined && { describe: note }),
@@ -88,21 +93,21 @@ const {
   ...others
 } = serviceFlags;
 
-/** The flags that name no system. `drill` names its servers by URL instead. */
+/** `serviceFlags` without those that select a system or prices. `drill` uses these, and names its servers by URL. */
 export const workloadFlags = others;
 
-/** The flags that price a plan. */
+/** The flags that add a cost estimate to a plan. */
 export const costFlags = { cost: costFlag, prices: pricesFlag };
 
 export type CostArguments = Partial<Record<keyof typeof costFlags, string | undefined>>;
 
-/** The values of `costFlags`, for commands that load several profiles. */
+/** Converts `--cost` and `--prices` to profile values, for commands that apply them to several profiles. */
 export const readCostFlags = ({ cost, prices }: CostArguments): FlagValue[] => [
   ...(cost === undefined ? [] : [{ flag: '--cost', path: 'cost.service', text: cost }]),
   ...(prices === undefined ? [] : [{ flag: '--prices', path: 'cost.prices', text: prices }]),
 ];
 
-/** The inputs of a key that have a flag where a store is measured. */
+/** The flags of `measure` that describe the dedup key. */
 export const keyFlags = inputFlags('Key', {
   'key-type': 'inbox.key.type',
   'key-length': 'inbox.key.length',
@@ -111,9 +116,10 @@ export const keyFlags = inputFlags('Key', {
   jitter: 'inbox.key.jitter',
 });
 
+/** The flags that set a profile input but are not in `serviceFlags`. */
 const otherInputFlags: Flags = keyFlags;
 
-/** The inputs that flags give, in the order of the command line. A flag that was removed from `args` gives none. */
+/** The profile values that flags set, in command-line order. A flag that the caller removed from `args` is skipped. */
 export const readInputFlags = (args: OrderedArguments): FlagValue[] =>
   (args.givenFlags ?? []).flatMap(({ name, text }) => {
     if (name === 'set') return readSetting(text);
@@ -134,7 +140,7 @@ export const setFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The flag that reads what a service is configured with. */
+/** The flags that read a service's configuration files and table definitions. */
 export const fromFlag = {
   from: {
     type: 'string',
@@ -154,7 +160,7 @@ export const fromFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The flags that choose and change a profile. */
+/** The flags that select a preset, read configuration files or override inputs. */
 export const profileFlags = {
   ...fromFlag,
   preset: {
@@ -167,7 +173,7 @@ export const profileFlags = {
   ...setFlag,
 } as const satisfies Record<string, Flag>;
 
-/** The flags that say how inputs with ranges are sampled. */
+/** The flags that control the random sampling of inputs that are given as ranges. */
 export const samplingFlags = {
   samples: {
     type: 'string',
@@ -185,7 +191,7 @@ export const samplingFlags = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The flags that hold a plan against limits. */
+/** The flags that check a plan against budgets or a baseline. */
 export const budgetFlags = {
   budget: {
     type: 'string',
@@ -211,7 +217,7 @@ export const budgetFlags = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** Turns findings into an exit code. */
+/** `--fail-on` for a command that has findings but no budgets. */
 export const failOnFlag = {
   'fail-on': {
     type: 'string',
@@ -223,7 +229,7 @@ export const failOnFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The same for a command that also has budgets and a baseline. */
+/** `--fail-on` for a command that also has budgets and a baseline. */
 export const gateFlag = {
   'fail-on': {
     type: 'string',
@@ -236,10 +242,8 @@ export const gateFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The values of `--color`. */
 const colorChoices = ['auto', 'always', 'never'] as const;
 
-/** One of the values of `--color`. */
 export type ColorChoice = (typeof colorChoices)[number];
 
 const outputFlag = {
@@ -253,7 +257,7 @@ const outputFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** The flag that lets a file be replaced which does not look like one of ours. */
+/** `--force`, which allows overwriting a file that dedup-planner did not write or that was edited since. */
 export const forceFlag = {
   force: {
     type: 'boolean',
@@ -279,12 +283,12 @@ const layoutFlags = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** Where and in which form a document goes; the forms are those that the table of formats has for it. */
+/** The output flags of a command that writes one report. `kind` determines the choices of `--format`. */
 export function reportFlags(kind: DocumentKind) {
   return { ...formatFlag(kind), ...outputFlag, ...forceFlag, ...layoutFlags };
 }
 
-/** The same for a document that goes into any number of files besides standard output. */
+/** Like `reportFlags`, but `--output` is repeatable, and its files are written in addition to standard output. */
 export function reportsFlags(kind: DocumentKind) {
   const output = {
     type: 'string',
@@ -296,7 +300,7 @@ export function reportsFlags(kind: DocumentKind) {
   return { ...formatFlag(kind), output, ...forceFlag, ...layoutFlags };
 }
 
-/** More than one screen. */
+/** `--full`, which prints the long report instead of the one-screen summary. */
 export const fullFlag = {
   full: {
     type: 'boolean',
@@ -306,7 +310,7 @@ export const fullFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
-/** Where a document goes that has one form only. */
+/** The output flags of a command that has only one format. */
 export const outputFlags = {
   output: {
     type: 'string',

@@ -5,9 +5,10 @@ import { decodeStream } from '../files/unicode.ts';
 import { DeprecationLog } from './profile/deprecations.ts';
 
 /**
- * Text for the log of a build, in which no word of a profile or a file name is a command to the build: GitHub obeys lines
- * that begin with `::`, GitHub and Azure obey `##[…]` and `##vso[…]` anywhere. A character of no width stands between.
- * @param isJson keeps the data as it is: a string of JSON may spell any character by its number
+ * Escapes CI workflow commands, so that text from a profile or a file name cannot control the job that prints it.
+ * GitHub Actions interprets lines that start with `::`. GitHub and Azure Pipelines interpret `##[…]` and `##vso[…]`
+ * anywhere in a line. An inserted zero-width space disables both kinds of command.
+ * @param isJson Writes the second `#` as a JSON escape sequence instead, which leaves the parsed data unchanged.
  */
 export function inert(text: string, isJson = false): string {
   return text
@@ -15,7 +16,7 @@ export function inert(text: string, isJson = false): string {
     .replaceAll(/^([^\S\n]*)(?=::)/gm, '$1\u200B');
 }
 
-/** A stream that takes text, and what a renderer has to know about it. */
+/** An output stream, with the terminal properties that a renderer needs. */
 export interface Sink {
   readonly write: (text: string) => void;
   readonly isTTY: boolean;
@@ -23,37 +24,38 @@ export interface Sink {
   readonly columns: number | undefined;
 }
 
-/** The world as the command line sees it; tests hand in one of their own. */
+/** The streams, environment and per-run state of the CLI. Tests pass an in-memory implementation. */
 export interface Io {
   readonly stdout: Sink;
   readonly stderr: Sink;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** What comes from standard input, in pieces. */
+  /** Standard input as chunks of decoded text. */
   readonly stdin: AsyncIterable<string>;
   /** Standard input without decoding, for binary formats. A run reads either this or `stdin`. */
   readonly stdinBytes?: AsyncIterable<Uint8Array>;
-  /** The folder that relative file names start from. */
+  /** The directory against which relative paths are resolved. */
   readonly cwd: string;
-  /** The real paths of the files that this run has read, none of which it overwrites. */
+  /** The real paths of the files that this run has read. They are tracked so that no output overwrites them. */
   readonly filesRead: Set<string>;
+  /** Collects the deprecated keys and values that were used, for one warning at the end of the run. */
   readonly deprecations: DeprecationLog;
-  /** Where a person can be asked; undefined in a pipe. */
+  /** The streams for interactive prompts. Undefined unless both standard input and standard error are terminals. */
   readonly conversation?: Conversation | undefined;
 }
 
-/** The two directions of a terminal. */
+/** The input and output streams of an interactive terminal. */
 export interface Conversation {
   readonly input: NodeJS.ReadableStream;
   readonly output: NodeJS.WritableStream;
 }
 
-/** The streams, environment and folder of this process. */
+/** Creates the `Io` of the current process. */
 export function processIo(): Io {
   return {
     stdout: sink('stdout'),
     stderr: sink('stderr', inert),
     env: process.env,
-    // Only a run that reads it pays for opening it.
+    // A getter, so that standard input is opened only by a run that reads it.
     get stdin() {
       return decodeStream(process.stdin);
     },
@@ -64,7 +66,7 @@ export function processIo(): Io {
     filesRead: new Set(),
     deprecations: new DeprecationLog(),
     get conversation() {
-      // Questions are no result: they go where a redirected standard output does not take them.
+      // Prompts go to standard error, so that they stay visible when standard output is redirected.
       const { stdin: input, stderr: output } = process;
       return input.isTTY && output.isTTY ? { input, output } : undefined;
     },
@@ -74,24 +76,26 @@ export function processIo(): Io {
 const descriptors = { stdout: 1, stderr: 2 } as const;
 
 /**
- * Standard output or standard error. A pipe and a file take their text at once and without the streams of Node, which are a
- * twentieth of a short run to load; these serve a terminal, and a reader that makes the tool wait.
+ * Wraps standard output or standard error. Pipes and files are written synchronously, because loading Node's streams
+ * takes about 5% of a short run. The stream is used only for a character device such as a terminal, or after a write to
+ * a full non-blocking pipe has failed with EAGAIN.
  */
 function sink(name: 'stdout' | 'stderr', prepared = (text: string) => text): Sink {
   // After a non-bigint stat of a pipe, Node.js stops resolving symbolic links, which breaks drivers installed by pnpm.
   const isDevice = fstatSync(descriptors[name], { bigint: true }).isCharacterDevice();
-  // Nobody misses what a closed standard error would have said.
+  // True from the start for standard error, so that a broken pipe there is never reported as a failure.
   let hadReader = name === 'stderr';
   let opened: NodeJS.WriteStream | undefined;
   const fail = (error: unknown): void => {
-    // A reader may stop reading (`| head -1`), and what is left unread is not our error; one that never read got nothing.
+    // EPIPE after a successful write is normal: the reader stopped early, as `| head -1` does. EPIPE on the first write
+    // means that no output was delivered, which is a failure.
     if (!hadReader || !hasCode(error, 'EPIPE')) reportFailure(name, error);
   };
   const stream = (): NodeJS.WriteStream => {
     opened ??= process[name].on('error', fail);
     return opened;
   };
-  /** Writes what the other side takes now, and returns the rest. */
+  /** Writes as many bytes as the descriptor accepts without blocking, and returns the rest. */
   const unwritten = (text: Uint8Array): Uint8Array => {
     let rest = text;
     try {
@@ -122,7 +126,7 @@ function sink(name: 'stdout' | 'stderr', prepared = (text: string) => text): Sin
 }
 
 function reportFailure(name: 'stdout' | 'stderr', error: unknown): void {
-  // The run goes on to its end and sets its own code; this one is known later and counts.
+  // The command continues and sets its own exit code, so override that code when the process exits.
   process.once('exit', () => (process.exitCode = exitCodes.storeFailed));
   if (name === 'stdout') process.stderr.write(`standard output cannot be written: ${systemReason(error)}\n`);
 }

@@ -8,7 +8,8 @@ import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
 
 /**
- * The whole command line: arguments in, exit code out. Results go to standard output, everything else to standard error.
+ * Runs the CLI with the given arguments and returns the exit code. Results go to standard output; errors and notes go
+ * to standard error.
  */
 export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
   try {
@@ -40,6 +41,7 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     io.stderr.write(renderOverview(io.stderr));
     return exitCodes.inputWrong;
   }
+  // The shell completion scripts call the CLI with this hidden flag, and expect one candidate per line.
   if (argv[0] === completionRequest) {
     const { complete } = await import('./help/completion.ts');
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
@@ -52,7 +54,7 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
   return exitCodes.fine;
 }
 
-/** Says that the fault is ours, and what a report of it needs. */
+/** The message for an unexpected error. It says that this is a bug, and what to include in a bug report. */
 function defectMessage(error: unknown, withStack: boolean): string {
   const message = error instanceof Error ? error.message : String(error);
   const stack = withStack && error instanceof Error ? `${error.stack ?? ''}\n` : '';

@@ -13,27 +13,33 @@ import { inert, type Io } from './io.ts';
 import { openOutput, type Output, type LayoutArguments, layoutOf } from './output/output.ts';
 import { type ExitCode, exitCodes, type Verdict } from './verdict.ts';
 
-/** The arguments of every command that prints a document. */
+/** The flags shared by every command that prints a report. */
 export interface ReportArguments extends LayoutArguments {
   readonly format?: string | undefined;
-  /** One file in place of standard output, or several besides it. */
+  /** A single file replaces standard output. A list of files is written in addition to standard output. */
   readonly output?: string | readonly string[] | undefined;
   readonly force?: boolean | undefined;
 }
 
-/** The way of every command that prints a document: read → compute → document → render → verdict. */
+/**
+ * The command-specific steps of producing a report. They run in the order read, compute, render, verdict. A document is
+ * the data that a command computes, before it is rendered in an output format.
+ */
 export interface Steps<Kind extends DocumentKind, Input> {
   readonly document: Kind;
-  /** Reads all that comes from outside, and throws an InputError for what is wrong with it. */
+  /** Reads and validates all input. Receives the names of the output formats. Throws InputError for invalid input. */
   readonly read: (forms: readonly string[]) => Input | Promise<Input>;
   readonly compute: (input: Input) => Documents[Kind] | Promise<Documents[Kind]>;
-  /** Throws an InputError if the document must not replace this earlier output without `--force`. */
+  /** Receives the current text of an output file. Throws InputError if replacing that text requires `--force`. */
   readonly checkReplacement?: (document: Documents[Kind], replacedText: string) => Promise<void>;
-  /** What the run comes to, when it can fail on what the document says. */
+  /** Derives the exit code from the document. Without this step, the command exits with 0. */
   readonly verdict?: (document: Documents[Kind], input: Input) => Verdict | Promise<Verdict>;
 }
 
-/** Goes this way. The outputs are opened before anything is read, and nothing that is read is overwritten. */
+/**
+ * Runs the steps of a command, writes the document to each output and returns the exit code. The outputs are opened
+ * first, so that an unwritable file is reported before any work is done. An input file is never overwritten.
+ */
 export async function report<Kind extends DocumentKind, Input>(
   { document: kind, read, compute, checkReplacement, verdict }: Steps<Kind, Input>,
   args: ReportArguments,
@@ -42,6 +48,7 @@ export async function report<Kind extends DocumentKind, Input>(
   const forms = await openForms(kind, args, io);
   const papers = forms.map(({ output }) => ({ ...layoutOf(args, io, output), version }));
   const input = await read(forms.map(({ format }) => format));
+  // The input files are known at this point, so an output that would overwrite one is rejected before computing.
   for (const { output } of forms) output.check();
   const document = await compute(input);
   for (const [index, { format, output }] of forms.entries()) {
@@ -49,18 +56,25 @@ export async function report<Kind extends DocumentKind, Input>(
     if (layout === undefined) continue;
     if (output.replacedText !== undefined) await checkReplacement?.(document, output.replacedText);
     const text = await (await rendererOf(kind, format))(document, layout);
+    // A file gets a signature line, if its format has one, so that a later run can recognize and replace the file.
     output.write(output.isStandardOutput ? logged(text, format) : (formats[format]?.sign?.(text) ?? text));
   }
   return pronounced((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
 }
 
-/** Says why a run comes to what it does; a name of a file in it stays on its line and moves no cursor. */
+/**
+ * Prints the messages of a verdict to standard error and returns its exit code. Line breaks and control characters are
+ * removed from each message, because it may contain an untrusted file name.
+ */
 export function pronounced({ code, says = [] }: Verdict, { stderr }: Io): ExitCode {
   for (const line of says) stderr.write(`${onOneLine(line)}\n`);
   return code;
 }
 
-/** Commands to the build are what the form for GitHub is made of; elsewhere they are words of a profile. */
+/**
+ * Escapes CI workflow commands such as `::error`, which could come from text in a profile. The `github` format is
+ * exempt, because it consists of such commands.
+ */
 const logged = (text: string, format: string): string => (format === 'github' ? text : inert(text, format === 'json'));
 
 interface Form {
@@ -68,6 +82,7 @@ interface Form {
   readonly output: Output;
 }
 
+/** Opens each output that `--output` names, and determines its format. */
 async function openForms(
   kind: DocumentKind,
   { format, output, force }: ReportArguments,

@@ -1,23 +1,22 @@
-/** What the exit code of a run says; the numbers are documented and do not change. */
+/** The exit codes of the CLI. The numbers are documented and must not change. */
 export const exitCodes = {
-  /** The run did what it was asked to do. */
+  /** The command succeeded. */
   fine: 0,
-  /** The plan has findings that `--fail-on` does not accept. */
+  /** A check failed, such as a budget, a drill, or a finding at or above the `--fail-on` level. */
   limitBroken: 1,
-  /** The arguments, a profile or an output file are wrong: the user's to mend. */
+  /** The arguments, a profile or an output path are invalid. */
   inputWrong: 2,
-  /** The world outside failed: a store that cannot be measured, an output that breaks while it is written. */
+  /** The environment failed: for example, a database is unreachable or the output cannot be written. */
   storeFailed: 3,
-  /** The user cancelled a measurement (128 and the number of SIGINT); what it had created was removed. */
+  /** The user cancelled the command. By shell convention, the code is 128 plus the signal number of SIGINT. */
   cancelled: 130,
-  /** The tool failed: ours to mend (EX_SOFTWARE of sysexits.h). */
+  /** An internal error, which is a bug in dedup-planner (EX_SOFTWARE in sysexits.h). */
   toolFailed: 70,
 } as const;
 
-/** One of the exit codes. */
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** What a run comes to: its exit code, and the reason in words for the log of a build, each on a line. */
+/** The outcome of a command: its exit code, and the messages to print to standard error, one per line. */
 export interface Verdict {
   readonly code: ExitCode;
   readonly says?: readonly string[];
