@@ -17,20 +17,24 @@ import type { Solved } from '../../report/explore/solution.ts';
 import type { DatedComparison } from '../../tools/measure/report.ts';
 import { signMarkdown, signScript, signText } from './signature.ts';
 
-/** What commands print, by the command. */
+/** The data that each command passes to a renderer (its document), keyed by command name. */
 export interface Documents {
   readonly plan: {
     readonly plan: Plan;
+    /** The results of the budget checks and the baseline comparison, if there were any. */
     readonly gate: Gate | undefined;
+    /** Whether `--full` asks for the long report instead of the summary. */
     readonly full: boolean;
+    /** The command line, from which the summary builds the suggested next command. */
     readonly invocation?: Invocation;
   };
+  /** The results for all checked profiles. */
   readonly check: Fleet;
   readonly diff: PrintedDiff;
-  /** `diff` with directories. */
+  /** The result of `diff` for two directories. */
   readonly changes: DirectoryDiff;
   readonly explain: Question;
-  /** `explain` with a keyword. */
+  /** The result of `explain` for a search keyword. */
   readonly search: SearchResult;
   readonly solve: Solved;
   readonly sweep: Sweep | HeadlineSweep;
@@ -45,27 +49,29 @@ export interface Documents {
   readonly rules: RuleDescription | readonly RuleDescription[];
 }
 
-/** The name of a document. */
 export type DocumentKind = keyof Documents;
 
-/** A document as text that ends with a line break. */
+/** Renders a document as text that ends with a line break. */
 export type Renderer<Document> = (document: Document, layout: ReportLayout) => string | Promise<string>;
 
-/** A form of documents. */
+/** An output format, such as JSON or Markdown. */
 export interface Format {
-  /** Whom it is for, as help says it. */
+  /** The intended use, which the help prints after the name of the format. */
   readonly purpose: string;
-  /** The endings of file names that mean it. */
+  /** The file extensions that select this format, without the dot. */
   readonly endings: readonly string[];
-  /** Marks a file, so that a later run may replace it. A format without this needs a pattern in `signature.ts`. */
+  /**
+   * Adds a signature line to the text of a file, so that a later run recognizes the file as generated and may replace
+   * it. A format without `sign` is recognized by its content, and needs a pattern in `signature.ts`.
+   */
   readonly sign?: (text: string) => string;
-  /** The documents that have this form, each with what prints it; a printer is loaded when it is needed. */
+  /** For each kind of document that supports this format, a function that loads its renderer on demand. */
   readonly of: { readonly [Kind in DocumentKind]?: () => Promise<Renderer<Documents[Kind]>> };
 }
 
 /**
- * Every form of every document, the default of a document first. A new one is a file and an entry here: help, completion,
- * `--format` and `--output` read this table.
+ * All output formats by name. The first format that supports a document is its default. To add a format, write a
+ * renderer and add an entry here; help, completion, `--format` and `--output` all read this table.
  */
 export const formats: Readonly<Record<string, Format>> = {
   text: {
@@ -187,13 +193,14 @@ export const formats: Readonly<Record<string, Format>> = {
   },
 };
 
-// The library shares the renderers of a plan, and passes them their arguments one by one.
+// The plan renderers take positional arguments, because the public API calls them too. The functions below adapt them
+// to the `Renderer` signature.
 
 async function renderPlanText(
   { plan, gate, full, invocation }: Documents['plan'],
   layout: ReportLayout,
 ): Promise<string> {
-  // One screen does not wait for the code of the long report.
+  // The long report is imported on demand, so that printing only the summary starts faster.
   if (full) return (await import('../../report/plan/full-text.ts')).renderFullText(plan, layout, gate);
   return renderText(plan, layout, gate, invocation);
 }
@@ -216,18 +223,18 @@ async function renderSql({ plan, target, ...options }: Documents['ddl']): Promis
   return (await import('../../library/ddl.ts')).renderDdl(plan, target, options);
 }
 
-/** The forms of a document, the default first. */
+/** The names of the formats that support a kind of document. The default format comes first. */
 export function formatNames(kind: DocumentKind): readonly string[] {
   return Object.keys(formats).filter((name) => formats[name]?.of[kind] !== undefined);
 }
 
-/** The form of a document that the ending of a file name means. */
+/** The format that a file's extension selects, if that format supports this kind of document. */
 export function formatOfFile(kind: DocumentKind, file: string): string | undefined {
   const ending = /\.(\w+)$/.exec(file)?.[1]?.toLowerCase() ?? '';
   return formatNames(kind).find((name) => formats[name]?.endings.includes(ending));
 }
 
-/** What prints a document in a form. */
+/** Loads the renderer for a kind of document in the named format. */
 export async function rendererOf<Kind extends DocumentKind>(
   kind: Kind,
   name: string,
@@ -237,6 +244,6 @@ export async function rendererOf<Kind extends DocumentKind>(
   return load();
 }
 
-/** Whether a value of `--output` has the form `FORMAT=FILE`. */
+/** Whether an `--output` value is written as `FORMAT=FILE`. */
 export const namesFormat = (kind: DocumentKind, argument: string): boolean =>
   formatNames(kind).some((name) => argument.startsWith(`${name}=`));

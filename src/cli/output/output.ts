@@ -22,36 +22,37 @@ import { EnvironmentError } from '../../errors/environment-error.ts';
 import { type DocumentKind, formatNames, formats } from './formats.ts';
 import { readSignature, readSignedFile, type Signed } from './signature.ts';
 
-/** Where a result goes. */
+/** The destination of a result: a file or standard output. */
 export interface Output {
   /**
-   * @throws InputError instead of overwriting what the run has read or, without force, a foreign or edited file;
-   * EnvironmentError when the disk fills, say.
+   * @throws InputError if the file is an input of this run or, without `--force`, if dedup-planner did not write it or
+   * it was edited since.
+   * @throws EnvironmentError if the write fails, for example because the disk is full.
    */
   readonly write: (text: string) => void;
-  /** Throws now what `write` would refuse by then. */
+  /** Throws the InputError that `write` would throw, so that a command can fail before it does its work. */
   readonly check: () => void;
-  /** What the file holds now, unless it is replaced by force. */
+  /** The current text of the file, without its signature line. Undefined for a new file, or with `force` or `edits`. */
   readonly replacedText?: string | undefined;
-  /** Whether the result is seen in the terminal, with its colours and width. */
+  /** Only standard output can use the colours and width of the terminal. */
   readonly isStandardOutput: boolean;
 }
 
-/** What may be overwritten besides what this tool wrote. */
+/** Options for opening an output file. By default, only a file that dedup-planner wrote may be overwritten. */
 export interface Overwriting {
-  /** Any file that the run does not read. */
+  /** Allows overwriting any file that is not an input of this run. */
   readonly force?: boolean | undefined;
-  /** Also one that it reads: the text is the old one with a change. */
+  /** The command edits the file in place, so it may overwrite the file even if that is an input of this run. */
   readonly edits?: boolean;
-  /** The flag that names the file; `--output` without it. */
+  /** The flag that named the file, for error messages. Default: `--output`. */
   readonly flag?: Named['flag'];
   /** With an explicit format, any file extension is accepted. */
   readonly format?: string | undefined;
-  /** The document to be written. */
+  /** The kind of report. It determines which extensions an error suggests, and whether a backup can be needed. */
   readonly kind?: DocumentKind;
 }
 
-/** @throws InputError if the extension means a format whose viewer could not open our text. */
+/** @throws InputError if the extension belongs to a format that dedup-planner cannot write, such as PDF or XLSX. */
 export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undefined): void {
   const [extension] = /\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub|png|jpe?g|gif|svg|parquet)$/i.exec(file) ?? [];
   if (extension === undefined) return;
@@ -61,8 +62,8 @@ export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undef
 }
 
 /**
- * Opens the file of `--output`, or standard output without one, before any work is done.
- * @throws InputError when the file cannot be written.
+ * Opens an output file, or standard output if `file` is undefined or `-`. Call this before doing any work.
+ * @throws InputError if the file cannot be written.
  */
 export function openOutput(
   file: string | undefined,
@@ -80,6 +81,7 @@ export function openOutput(
   const writer = replaced === undefined || replaced.isFile() ? atomically : directly;
   attempt(named, () => writer.check(path));
   const isProtected = !force && !edits && replaced?.isFile() === true && replaced.size > 0;
+  // Generated files carry a signature, which shows whether dedup-planner wrote the file and whether it was edited.
   const signed = isProtected ? attempt(named, () => readSignedFile(path)) : undefined;
   const check = (): void => {
     if (edits) return;
@@ -87,7 +89,8 @@ export function openOutput(
     const obstacle = signed && obstacles[signed.state];
     if (obstacle !== undefined) throw fault(named, obstacle, 'another name, or --force');
   };
-  // Stopping would break the jobs that rewrite the files of an earlier release.
+  // Earlier releases wrote plans and DDL without a checksum (state `unchecked`), so manual edits cannot be detected.
+  // Rejecting such a file would break the CI jobs that regenerate it, so it is backed up if the new text differs.
   const mayLoseEdits = (text: string): boolean =>
     signed?.state === 'unchecked' && (kind === 'plan' || kind === 'ddl') && signed.body !== readSignature(text).body;
   return {
@@ -109,12 +112,13 @@ export function openOutput(
   };
 }
 
+/** The signature states that prevent overwriting a file, each with the reason to print. */
 const obstacles: Readonly<Partial<Record<Signed['state'], string>>> = {
   foreign: 'the file exists and was not created by dedup-planner',
   edited: 'the file was edited after dedup-planner wrote it',
 };
 
-/** Copies a file to a name that is not taken, and returns that name. */
+/** Copies a file to the first unused name of `FILE.bak`, `FILE.2.bak` and so on, and returns that name. */
 function backUp(path: string, count = 1): string {
   const copy = `${path}${count === 1 ? '' : `.${count}`}.bak`;
   if (existing(copy) !== undefined) return backUp(path, count + 1);
@@ -127,7 +131,7 @@ interface Writer {
   readonly write: (path: string, text: string) => void;
 }
 
-/** A reader of the file sees the old text or the new one, never a part of it. */
+/** Writes a temporary file and renames it, so that a reader sees either the old or the new text, never a part. */
 const atomically: Writer = {
   check: (path) => {
     const probe = temporary(path);
@@ -149,18 +153,18 @@ const atomically: Writer = {
   },
 };
 
-/** A device or a pipe is written to; a file renamed onto it would take its place. */
+/** Writes in place. Used for devices and pipes, because a rename would replace them with a regular file. */
 const directly: Writer = {
   check: () => undefined,
   write: (path, text) => writeFileSync(path, text),
 };
 
 function temporary(path: string): string {
-  // Unique by process and moment; node:crypto for a random name would cost a tenth of the whole run to load.
+  // The pid and a timestamp make the name unique. Loading node:crypto for a random name would add about 10% to a run.
   return join(dirname(path), `.dedup-planner-${process.pid}-${process.hrtime.bigint()}`);
 }
 
-/** The file behind a link, so that a link to a file stays a link. */
+/** Resolves symbolic links, so that writing replaces the link's target and not the link itself. */
 function target(path: string): string {
   return existing(path) === undefined ? path : realpathSync(path);
 }
@@ -169,6 +173,7 @@ function existing(path: string) {
   return statSync(path, { throwIfNoEntry: false });
 }
 
+/** Runs a file operation, and converts any error to an InputError that names the flag and the file. */
 function attempt<Result>(named: Named, action: () => Result): Result {
   try {
     return action();
@@ -177,7 +182,7 @@ function attempt<Result>(named: Named, action: () => Result): Result {
   }
 }
 
-/** A file by the flag that names it. */
+/** An output file and the flag that named it, for error messages. */
 interface Named {
   readonly flag: keyof typeof examples;
   readonly file: string;
@@ -200,29 +205,29 @@ const usualWidth = 80;
 const narrowest = 40;
 const widest = 1000;
 
-/** The arguments that say what a text is written on. */
+/** The flags that control the colours and width of text output. */
 export interface LayoutArguments {
   readonly color?: ColorChoice | undefined;
   readonly width?: string | undefined;
 }
 
-/** The columns and colours that the arguments, the environment and the terminal ask for. */
+/** Determines the width and colours of an output from the flags, the environment and the terminal. */
 export function layoutOf({ color = 'auto', width }: LayoutArguments, io: Io, output: Output): Layout {
   const isTerminal = output.isStandardOutput && io.stdout.isTTY;
-  // The sixteen colours that every terminal has; the reader's own palette decides what they look like.
+  // Chalk level 1 uses only the 16 basic ANSI colours, which every terminal supports and the user's theme defines.
   const level = wantsColor(color, io.env, isTerminal) ? 1 : 0;
   return { width: columns(width, isTerminal ? io.stdout.columns : undefined), color: new Chalk({ level }) };
 }
 
 function columns(given: string | undefined, terminal: number | undefined): number {
-  // Some terminals without a window (serial lines, build logs) say that they have no columns at all.
+  // Some terminals, such as serial lines and CI logs, report 0 columns. They get the default width.
   if (given === undefined) return Math.max(terminal || usualWidth, narrowest);
   return readWholeNumber(given, { name: 'width', least: narrowest, most: widest, example: '100' });
 }
 
 /**
- * Whether to colour. The flag decides before the environment; there FORCE_COLOR decides before NO_COLOR, as it does in
- * Node itself; then only a terminal that can show colours gets them.
+ * Whether to use colours. The precedence is `--color`, then FORCE_COLOR, then NO_COLOR (the same order as in Node.js).
+ * If none is set, colours are used on any terminal except TERM=dumb.
  */
 export function wantsColor(
   choice: ColorChoice,
@@ -232,7 +237,7 @@ export function wantsColor(
   if (choice !== 'auto') return choice === 'always';
   const forced = env['FORCE_COLOR'];
   if (forced !== undefined && forced !== '') return forced !== '0' && forced !== 'false';
-  // The convention of no-color.org: any value but an empty one.
+  // By the convention of no-color.org, any non-empty value disables colours.
   if ((env['NO_COLOR'] ?? '') !== '') return false;
   return isTTY && env['TERM'] !== 'dumb';
 }

@@ -1,11 +1,12 @@
 import { printSignificant } from '../../units/index.ts';
 import type { Io } from '../io.ts';
 
-/** Shorter work than this needs no sign of life. */
+/** No progress is shown for work that finishes within this many milliseconds. */
 const patience = 500;
+/** The minimum time between two redraws, in milliseconds. */
 const pace = 100;
 
-/** A line on a terminal's standard error that says how far long work is; nothing anywhere else. */
+/** A counter such as "12 of 500 profiles" on standard error. Prints nothing unless standard error is a terminal. */
 export class Progress {
   readonly #io: Io;
   readonly #total: number;
@@ -19,7 +20,7 @@ export class Progress {
     this.#io = io;
   }
 
-  /** Says that so much is done; called as often as one likes. */
+  /** Reports the number of completed items. Redraws are throttled, so frequent calls are cheap. */
   at(done: number): void {
     if (!this.#io.stderr.isTTY) return;
     const now = performance.now();
@@ -30,13 +31,13 @@ export class Progress {
     );
   }
 
-  /** Takes the line away. */
+  /** Erases the progress line, if it was drawn. */
   end(): void {
     if (this.#shown > 0) this.#io.stderr.write('\r\u001B[K');
   }
 }
 
-/** A line on a terminal's standard error that says what long work does now; nothing anywhere else. */
+/** A status line on standard error that names the current step. Prints nothing unless standard error is a terminal. */
 export class Activity {
   readonly #io: Io;
   #text = '';
@@ -45,13 +46,13 @@ export class Activity {
     this.#io = io;
   }
 
-  /** Shows what begins now, until the next thing does. */
+  /** Replaces the text of the status line. */
   says(text: string): void {
     this.#text = text;
     if (this.#io.stderr.isTTY) this.#io.stderr.write(`\r\u001B[K${text}`);
   }
 
-  /** Makes room for a line of the result, and shows the same below it. */
+  /** Clears the status line, calls `write` to print other output, and redraws the status line below that output. */
   around(write: () => void): void {
     if (this.#io.stderr.isTTY) this.#io.stderr.write('\r\u001B[K');
     write();
@@ -65,8 +66,8 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const cleanupMilliseconds = 10_000;
 
 /**
- * Aborts on SIGINT, SIGTERM or SIGHUP, so that the command can clean up. A second signal, or a cleanup that takes too
- * long, prints `leftBehind` and exits.
+ * Returns an AbortSignal that fires on SIGINT, SIGTERM or SIGHUP, so that the command can clean up. A second signal, or
+ * a cleanup that takes too long, prints the given message and exits. `release` removes the signal handlers.
  */
 export function cancelSignal(
   io: Io,
@@ -93,9 +94,10 @@ export function cancelSignal(
   };
 }
 
+/** The width of the progress bar, in characters. */
 const cells = 24;
 
-/** A bar on a terminal's standard error with what is done, how fast, and how long it will take; nothing anywhere else. */
+/** A progress bar with the item count, rate and remaining time. Prints nothing unless standard error is a terminal. */
 export class ProgressBar {
   readonly #io: Io;
   readonly #what: string;
@@ -107,7 +109,7 @@ export class ProgressBar {
     this.#what = what;
   }
 
-  /** Says which share of the work is done, and what it comes to in all where that is known; called as often as one likes. */
+  /** Reports the completed fraction (0 to 1) and, if known, the total number of items. Redraws are throttled. */
   at(share: number, total: number | undefined): void {
     if (!this.#io.stderr.isTTY || share <= 0) return;
     const now = performance.now();
@@ -121,7 +123,7 @@ export class ProgressBar {
     this.#io.stderr.write(`\r\u001B[K${bar(share)}${rate} ${left} left`);
   }
 
-  /** Takes the line away. */
+  /** Erases the progress line, if it was drawn. */
   end(): void {
     if (this.#shown > 0) this.#io.stderr.write('\r\u001B[K');
   }

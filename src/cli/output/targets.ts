@@ -20,13 +20,14 @@ export function readTargets(kind: DocumentKind, output: readonly string[], io: I
   return targets;
 }
 
+/** @throws InputError if two of the names resolve to the same path. */
 export function rejectSharedFile(files: readonly string[], { cwd }: Io): void {
   const paths = files.map((file) => resolve(cwd, file));
   const twice = files.find((_file, index) => paths.indexOf(paths[index] ?? '') !== index);
   if (twice !== undefined) throw new InputError([writtenTwice(twice)]);
 }
 
-/** `FORMAT=FILE`, or a file whose ending tells the form. */
+/** Parses one `--output` value: either `FORMAT=FILE`, or a file name whose extension selects the format. */
 function readTarget(kind: DocumentKind, argument: string): Target {
   const names = formatNames(kind);
   const equals = argument.indexOf('=');
