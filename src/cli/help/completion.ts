@@ -8,14 +8,14 @@ import { presetNames } from '../../files/profile-files.ts';
 import { resolveKey, shortNames } from '../../profile/short-names.ts';
 
 /**
- * The words that can stand where the cursor is.
- * @param words What was typed after the program's name; the last one is the unfinished word, which may be empty.
- * @returns Candidates that begin with the unfinished word; none where any file name will do.
+ * Computes the shell completions for a partial command line.
+ * @param words The words after the program name. The last is the word being completed, and may be empty.
+ * @returns The candidates that start with that word. If there are none, the shell completes file names.
  */
 export async function complete(words: readonly string[]): Promise<readonly string[]> {
   const { line, cut } = joined(words);
   const last = line.at(-1) ?? '';
-  // The other shells leave `--format=json` whole, and expect it back so.
+  // Zsh and fish pass `--format=json` as one word, and expect each candidate to include `--format=`.
   const flag = /^--[\w-]+(?==)/.exec(last)?.[0];
   const kept = flag === undefined ? '' : `${flag}=`;
   const current = last.slice(kept.length);
@@ -25,9 +25,9 @@ export async function complete(words: readonly string[]): Promise<readonly strin
 }
 
 /**
- * Bash cuts `--format=json` and `inbox.store=redis` into three words at the equals sign, and completes the last of them.
- * A flag and its value then read like `--format json`; a path and its value are put together again, and `cut` is what
- * bash has before the word that it completes.
+ * Bash splits `--format=json` and `inbox.store=redis` into three words at the equals sign, and completes only the last.
+ * This converts the former to `--format json` and rejoins the latter. It also returns the length of the prefix
+ * (`inbox.store=`) to remove from each candidate, because bash does not replace that prefix.
  */
 function joined(words: readonly string[]): { readonly line: readonly string[]; readonly cut: number } {
   const line: string[] = [];
@@ -51,6 +51,7 @@ async function candidates(typed: readonly string[], current: string): Promise<re
   const [name = ''] = typed;
   const listed: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
   if (listed === undefined) {
+    // Flags without a command belong to `plan`.
     if (name.startsWith('-')) return candidates(['plan', ...typed], current);
     if (typed.length > 0 && typed.join(' ') !== 'help') return [];
     return current.startsWith('-') ? [...(await candidates(['plan'], current)), '--version'] : Object.keys(commands);
@@ -77,14 +78,14 @@ function flagValues(
     return (words ?? figureIds()).map((id) => `${before}${id}`);
   }
   const known = path === undefined ? choices.map(String) : knownWords(path);
-  // Synonyms would bury the choices, so they are offered only once no choice fits.
+  // Synonyms would clutter the list, so they are offered only if no regular choice matches.
   return known.some((word) => word.startsWith(current)) ? known : Object.keys(synonyms);
 }
 
 const names = shortNames.map(({ name }) => name);
 const inputKeys = [...new Set([...names, ...inputPaths])];
 
-/** Keys, and after the sign the words that the input at that path knows. */
+/** Completes `KEY=VALUE`: input keys before the equals sign, and the known values of that input after it. */
 function inputValues(current: string): readonly string[] {
   const [path = '', value] = current.split('=');
   return value === undefined
@@ -99,6 +100,7 @@ function positionalValues(
   name: string,
   { choices = [] }: Positional,
 ): readonly string[] {
+  // The FIGURE argument of `explain` is a metric, an input or a rule.
   if (name === 'FIGURE') return [...new Set([...figureIds(), ...names, ...ruleCatalogue.map(({ id }) => id)])];
   if (command === 'presets' && name === 'show') return [name, ...presetNames()];
   if (command === 'presets') return first === 'show' ? presetNames() : [];
@@ -115,7 +117,7 @@ function unusedFlags({ flags }: Command, before: readonly string[]): readonly st
   return [...open.map(([name]) => `--${name}`), ...shorthands.map(({ spelling }) => spelling), '--help'];
 }
 
-/** How many arguments without a flag stand before the cursor. */
+/** Counts the positional arguments before the cursor. */
 function positionalsIn({ flags }: Command, before: readonly string[]): number {
   const valued = new Set(
     Object.entries(flags).flatMap(([name, { type }]) => (type === 'boolean' ? [] : [`--${name}`])),

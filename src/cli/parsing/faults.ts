@@ -3,7 +3,7 @@ import type { Fault } from '../../errors/input-error.ts';
 import { nearest } from '../../units/index.ts';
 import type { Flag } from '../command.ts';
 
-/** A flag at the end of the line, before another flag, or with an empty value. */
+/** The error for a flag whose value is missing or empty. */
 export function withoutValue(name: string, { example }: Flag): Fault {
   return {
     place: `--${name}`,
@@ -13,7 +13,7 @@ export function withoutValue(name: string, { example }: Flag): Fault {
   };
 }
 
-/** A value that is not on the list of those allowed. */
+/** The error for a value that is not among the allowed ones. It suggests the closest match, if there is one. */
 export function notOneOf(place: string, value: string, words: readonly string[]): Fault {
   const meant = nearest(value, words);
   return {

@@ -6,7 +6,7 @@ import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
 import { expectedMetric, suggestMetric } from '../../profile/metric-suggestions.ts';
 import { spellFigure } from '../../model/index.ts';
 
-/** Bounds of a flag that takes a quantity, in its base unit. */
+/** A flag that takes a number with a unit. The inclusive bounds are in base units, such as seconds or bytes. */
 interface QuantityFlag {
   readonly name: string;
   readonly unit: Unit;
@@ -15,8 +15,8 @@ interface QuantityFlag {
 }
 
 /**
- * The quantity that a flag's value says, in base units.
- * @throws InputError when it is none, or out of its bounds.
+ * Parses a flag value such as `10 min` into base units.
+ * @throws InputError if the value is invalid or out of range.
  */
 export function readQuantity(text: string, { name, unit, least, most }: QuantityFlag): number {
   const reading = parseQuantity(text, unit);
@@ -39,8 +39,8 @@ export function readQuantity(text: string, { name, unit, least, most }: Quantity
 }
 
 /**
- * The figures that a flag names, between commas; undefined without the flag.
- * @throws InputError with every name that is no figure of the profile, each with what was probably meant.
+ * Parses a comma-separated list of metric ids. Returns undefined if the flag was not given.
+ * @throws InputError listing every id that is not a metric of this profile, with the closest match for each.
  */
 export function figureList(flag: string, text: string | undefined, profile: Profile): readonly string[] | undefined {
   if (text === undefined) return undefined;

@@ -11,7 +11,7 @@ import { keepLast } from './repeated-flags.ts';
 import { expandShorthand } from './shorthands.ts';
 import type { ExitCode } from '../verdict.ts';
 
-/** The command that the arguments name; undefined when they ask for help or the version of the whole tool. */
+/** The command that the arguments name. Undefined if they ask for the top-level help or the version. */
 export async function namedCommand(argv: readonly string[]): Promise<CommandName | undefined> {
   const [first = ''] = argv;
   const word = general.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
@@ -19,7 +19,7 @@ export async function namedCommand(argv: readonly string[]): Promise<CommandName
   throw new InputError([(await import('./unknown-command.ts')).describeUnknownCommand(word)]);
 }
 
-/** Options without a command are those of `plan`. */
+/** Prepends `plan` if the arguments start with a flag and name no command. */
 export function withDefaultCommand(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
   return /^--?\w/.test(first) && !general.has(first) && !argv.some(isCommand) ? ['plan', ...argv] : argv;
@@ -30,7 +30,7 @@ const general = new Set(['help', '--help', '-h', ...versionFlags]);
 
 const isCommand = (word: string): word is CommandName => Object.hasOwn(commands, word);
 
-/** Prints the help or the version of the whole tool. */
+/** Prints the top-level help or the version. */
 export async function printGeneral([first = '']: readonly string[], { stdout }: Io): Promise<void> {
   if (versionFlags.includes(first)) stdout.write(`${version}\n`);
   else if (first === '-h') stdout.write((await import('../help/short-help.ts')).renderShortOverview(stdout));
@@ -54,14 +54,17 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
   }
   let code: ExitCode | undefined;
   let givenFlags: readonly GivenFlag[] = [];
-  // Run as the default command: after a named one, yargs spends time on a help page that is never shown.
+  // The command is registered as yargs's default command (`$0`). After a named command, yargs would spend time building
+  // a help page that is never shown.
   const parser: Argv = base()
     .command(
       line.replace(name, () => '$0'),
       summary,
       (inner) => declareArguments(inner, command),
       async (args) => {
-        // JSON on standard output goes to a program, and has each input both as written and as read.
+        // Notes say how numbers without a unit were interpreted (0.05 as 5%). They are omitted when JSON goes to
+        // standard output, because a program reads it and the JSON has both the text and the parsed value of each
+        // input.
         const isRedirected = name === 'plan' ? args['output'] !== undefined : typeof args['output'] === 'string';
         const isForProgram = args['format'] === 'json' && !isRedirected;
         if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
@@ -90,7 +93,10 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
   }
 }
 
-/** Yargs rejected the arguments. It cannot wait for the code that words the error, which is loaded on demand. */
+/**
+ * Carries a yargs usage error out of the `fail` callback. That callback is synchronous, so it cannot await the import
+ * of the module that formats the message.
+ */
 class Rejection extends Error {
   readonly args: Readonly<Record<string, unknown>>;
 
@@ -104,7 +110,7 @@ function base(): Argv {
   return (
     yargs()
       .scriptName('dedup-planner')
-      // Without a fixed language the headings would follow the system's, and the rest would not.
+      // Otherwise yargs would translate its own messages to the system locale, while all other text is English.
       .locale('en')
       .version(version)
       .help(false)
@@ -133,7 +139,10 @@ function declareArguments(parser: Argv, { positionals, flags }: Command): Argv {
   return parser;
 }
 
-/** Yargs loses positionals that begin with a dash or follow a `--`; behind a sign that no argument can hold they stay. */
+/**
+ * Yargs drops positional arguments that start with a dash, such as `-` or `-x` after `--`. To preserve them, they are
+ * prefixed with NUL, which no real argument can contain, and the prefix is removed after parsing.
+ */
 const shield = '\0';
 
 function shielded(argv: readonly string[]): readonly string[] {
@@ -162,9 +171,12 @@ function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, pos
   }
 }
 
-/** Leaves each single-value flag in `args` with its last value, and returns the flags that count. */
+/**
+ * Resolves repeated flags. A single-value flag keeps its last value in `args`, and a note names the overridden values.
+ * Returns the flags that remain in effect, in command-line order.
+ */
 function settleRepeats(args: Record<string, unknown>, words: readonly string[], flags: Flags, io: Io): GivenFlag[] {
-  // Yargs takes no word that looks like a flag as a value.
+  // Every word that looks like a flag is one, because yargs never consumes such a word as a value.
   const names = words.flatMap((word) => /^--?([^=]+)/.exec(word)?.[1] ?? []);
   const given = names.flatMap((name, index) => {
     const flag = flags[name];

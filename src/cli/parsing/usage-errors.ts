@@ -9,19 +9,21 @@ import { resolveKey } from '../../profile/short-names.ts';
 import { findMisplacedChoice } from '../../profile/value.ts';
 import { writeArguments } from '../../profile/input-names.ts';
 
-/** A command as it was typed. */
+/** A command, and the arguments that it was called with. */
 export interface Invocation {
   readonly name: string;
-  /** The usage line. */
+  /** The usage line, such as `plan [PROFILE]`. */
   readonly line: string;
   readonly command: Command;
   readonly words: readonly string[];
 }
 
-/** What yargs adds of its own, and the flags that every command has. */
+/** The keys that yargs itself adds to the parsed arguments, and the flags that every command accepts. */
 const builtIn: ReadonlySet<string> = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
 
-/** Words the reasons for which yargs rejected the arguments. `args` is what it had parsed by then. */
+/**
+ * Converts a yargs usage error into specific errors with suggestions. `args` is what yargs had parsed when it failed.
+ */
 export function describeRejection(
   message: string,
   args: Readonly<Record<string, unknown>>,
@@ -33,12 +35,12 @@ export function describeRejection(
   const unknown = Object.entries(args)
     .filter(([key]) => !builtIn.has(key) && !(key in flags) && !(key in positionals))
     .map(([key, value]) => {
-      // A URL may contain a password.
+      // Do not echo a URL, because it may contain a password.
       const shown = typeof value === 'string' && !value.includes('://') ? value : undefined;
       return describeUnknownFlag(name, findAsTyped(key, words), shown, command);
     });
   if (flags[missing] !== undefined) {
-    // A value that begins with one dash looks like a flag too.
+    // In `--seed -x`, yargs also parses the intended value as an unknown flag, so report only unknown `--` flags.
     return [withoutValue(missing, flags[missing]), ...unknown.filter(({ place }) => place.startsWith('--'))];
   }
   const invalid = Object.entries({ ...flags, ...positionals }).flatMap(([key, { choices = [] }]) => {
@@ -53,6 +55,7 @@ export function describeRejection(
   return faults.length > 0 ? faults : [describeSurplus(message, args, invocation)];
 }
 
+/** The error for an extra positional argument. If there is none, the message of yargs is passed through. */
 function describeSurplus(
   message: string,
   args: Readonly<Record<string, unknown>>,
@@ -69,6 +72,7 @@ function describeSurplus(
   };
 }
 
+/** The flag as the user spelled it, with one dash or two. */
 function findAsTyped(name: string, words: readonly string[]): string {
   const flag = words.find((word) => word.startsWith('-') && word.replace(/^-+/, '').split('=')[0] === name);
   return flag?.split('=')[0] ?? `--${name}`;
@@ -90,7 +94,7 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
   };
 }
 
-/** `systems kafka` lacks its `show`. */
+/** The error for a missing subcommand, as in `systems kafka` instead of `systems show kafka`. */
 function describeMissingVerb(verb: string, value: string, { name, line, command }: Invocation): Fault {
   const [example = ''] = command.examples.at(1) ?? [];
   const meant = value === 'list' ? name : `${name} ${verb} ${quoteForShell(value)}`;
@@ -102,7 +106,10 @@ function describeMissingVerb(verb: string, value: string, { name, line, command 
   };
 }
 
-/** Improves an error with what only the command line knows: how its words were split, and which inputs have a flag. */
+/**
+ * Improves an error using the command line: it detects an unquoted quantity that the shell split in two, and suggests
+ * an input's own flag instead of `--set`.
+ */
 export function reviseError(error: InputError, { command: { flags }, words }: Invocation): InputError {
   const split = findSplitQuantities(words, flags);
   const unknownFlags = error.faults.filter(({ place }) => /^--\S+$/.test(place) && !(place.slice(2) in flags));
@@ -110,7 +117,9 @@ export function reviseError(error: InputError, { command: { flags }, words }: In
   return new InputError(error.faults.map((fault) => preferFlag(fault, flags)));
 }
 
-/** The shell passes `--window 7 days` as a window of 7 and a file named days. */
+/**
+ * Finds unquoted quantities. For example, `--window 7 days` would be parsed as a window of 7 and a file named `days`.
+ */
 function findSplitQuantities(words: readonly string[], flags: Flags): Fault[] {
   return words.flatMap((word, index): Fault[] => {
     const [amount = '', unit = '-'] = words.slice(index + 1);
@@ -121,6 +130,7 @@ function findSplitQuantities(words: readonly string[], flags: Flags): Fault[] {
   });
 }
 
+/** Rewrites the example `--set KEY=VALUE` as `--FLAG VALUE` if the suggested key has its own flag. */
 function preferFlag(fault: Fault, flags: Flags): Fault {
   const { suggestion = '', example = '' } = fault;
   const [, path, value] = /^--set ([\w.-]+)=(.+)/.exec(example) ?? [];

@@ -1,8 +1,8 @@
-// Apart from numbers.ts, which a plan does not load.
+// This code is separate from numbers.ts, so that `plan` can use it without loading that module at startup.
 import { InputError } from '../../errors/input-error.ts';
 import { type Sampling, usualSampling } from '../../model/explore.ts';
 
-/** Bounds of a flag that takes a whole number. */
+/** A flag that takes a whole number, with its inclusive bounds. */
 interface WholeNumberFlag {
   readonly name: string;
   readonly least: number;
@@ -11,8 +11,8 @@ interface WholeNumberFlag {
 }
 
 /**
- * The whole number that a flag's value, or a part of it, says. Thousands may be grouped.
- * @throws InputError when it is no such number.
+ * Parses a whole number from a flag value. Thousands separators are allowed, as in `10,000`, `10_000` or `10 000`.
+ * @throws InputError if the text is not a whole number within the bounds.
  */
 export function readWholeNumber(text: string, { name, least, most, example }: WholeNumberFlag): number {
   const digits = text.trim().replaceAll(/(?<=\d)[,_ ](?=\d{3}\b)/g, '');
@@ -30,11 +30,11 @@ export function readWholeNumber(text: string, { name, least, most, example }: Wh
   ]);
 }
 
-/** More would not fit into the memory of a small build machine. */
+/** More samples would not fit into the memory of a small CI machine. */
 const mostSamples = 100_000;
 const fewestSamples = 100;
 
-/** How many samples the arguments ask for, and from which seed. */
+/** Reads `--samples` and `--seed`, which control the random sampling of inputs that are given as ranges. */
 export function samplingOf({
   samples,
   seed,
