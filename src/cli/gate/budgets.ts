@@ -16,7 +16,7 @@ export interface BudgetArguments {
 }
 
 /**
- * Reads `--budget` and `--budgets`.
+ * Reads `--budget` and `--budgets`. `book` parses and caches budget expressions.
  * @throws InputError listing every invalid budget.
  */
 export function readBudgetArguments(
@@ -31,6 +31,7 @@ export function readBudgetArguments(
   ]);
 }
 
+/** Reads the file like a profile, but replaces the hints in any error with hints about budget files. */
 function readBudgetFile(file: string, io: Io): ProfileText {
   try {
     return readProfile(file, io.cwd, io.filesRead);
@@ -42,8 +43,9 @@ function readBudgetFile(file: string, io: Io): ProfileText {
 }
 
 /**
- * Reads the budgets of the arguments and of the profile, and returns a function that checks a plan against them and the baseline.
- * @throws InputError when a budget or the baseline cannot be read.
+ * Reads the baseline, and the budgets from the flags and the profile. Returns a function that checks a plan against
+ * both; the `gate` in its result has the outcome of each check.
+ * @throws InputError if a budget or the baseline cannot be read.
  */
 export async function planGate(
   args: BudgetArguments & OrderedArguments & { readonly PROFILE?: string | undefined },

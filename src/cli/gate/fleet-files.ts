@@ -8,14 +8,14 @@ import type { Io } from '../io.ts';
 import { labelSource } from '../../tools/connections/database-url.ts';
 import type { Configuration } from '../profile/settings-files.ts';
 
-/** Something to plan: a profile in a file or on standard input, or a preset. */
+/** One profile in a fleet, which is the set of all profiles that one `check` or `diff` command covers. */
 export interface FleetMember {
-  /** As reports name it. */
+  /** The name that reports print: a file path, `preset:NAME` or "standard input". */
   readonly name: string;
   readonly kind: 'file' | 'preset' | 'standard input';
 }
 
-/** What the arguments named, and those of them that name nothing. */
+/** The profiles that the arguments select, and an error for each argument that matches nothing. */
 export interface FleetMembers {
   readonly members: readonly FleetMember[];
   readonly faults: readonly Fault[];
@@ -25,14 +25,15 @@ const presetPrefix = 'preset:';
 const glob = { ignore: ['**/node_modules/**', '**/.git/**'], followSymbolicLinks: false };
 const directory = { ...glob, pattern: '**/*.{yaml,yml,json}' };
 
-/** No fleet has more services: somebody named a disk. */
+/** A directory or glob with more files than this is assumed to be a mistake, such as the root of a disk. */
 const mostProfiles = 50_000;
 
 /**
- * The profiles that the arguments name, each once: files, folders (every YAML and JSON file below), globs, `preset:NAME`
- * and `-`; `!GLOB` leaves files out again. In the order of the arguments, the files of a folder or glob by name.
- * @param outputs Files that the run writes, which are no profiles even when they lie among them.
- * @throws InputError when no argument is given.
+ * Expands the arguments into a list of distinct profiles. An argument is a file, a directory (every YAML and JSON file
+ * below it), a glob, `preset:NAME` or `-`; `!GLOB` excludes files. The list is in argument order, and the files of one
+ * directory or glob are sorted by name.
+ * @param outputs Files that the run writes. They are skipped even if a directory or glob matches them.
+ * @throws InputError if there is no argument other than exclusions.
  */
 export function findMembers(operands: readonly string[], outputs: readonly string[], io: Io): FleetMembers {
   const excluded = operands.filter(isExclusion).map((operand) => operand.slice(1));
@@ -65,7 +66,10 @@ function membersOf(
   return selectProfiles(found.root, found.paths, excluded, cwd).filter(unwritten);
 }
 
-/** `ddl --directory` often writes next to a profile. A file that cannot be read is reported when it is planned. */
+/**
+ * Whether this is the `alerts.yaml` that `ddl --directory` generates, often next to a profile. An unreadable file
+ * counts as a profile, so that the read error is reported when the profile is loaded.
+ */
 function isAlertFile(path: string): boolean {
   try {
     return basename(path) === 'alerts.yaml' && readFileSync(path, 'utf8').startsWith('# dedup-planner checksum ');
@@ -112,22 +116,23 @@ function nothingNamed(operand: string): Fault {
   };
 }
 
-/** A service that has no profile: what its configuration says, or what is wrong with that. */
+/** A service that is described only by its configuration files, without a profile. */
 export interface Service {
   readonly name: string;
+  /** The settings of one queue or consumer in those files. Absent if the files could not be read; see `faults`. */
   readonly variant?: SettingsVariant;
   readonly faults: readonly Fault[];
 }
 
-/** The operands of a check that name profiles, and the services that the others configure. */
+/** The arguments of `check`, split into those that select profiles and the services read from the remaining ones. */
 export interface Services {
   readonly profiles: readonly string[];
   readonly services: readonly Service[];
 }
 
 /**
- * Sorts operands into profiles and configuration. Each operand without a profile is a service of its own, read together
- * with the files of `--from`; without operands these are the service.
+ * Splits the arguments into profiles and service configuration. Each argument that contains no profile is read as one
+ * service's configuration, together with the `--from` files. Without arguments, the `--from` files alone are read.
  */
 export async function findServices(
   operands: readonly string[],
@@ -141,11 +146,12 @@ export async function findServices(
   for (const operand of configured)
     services.push(...(await servicesOf([operand, ...from], labelSource(operand), configuration)));
   if (operands.length === 0) services.push(...(await servicesOf(from, from.map(labelSource).join(' '), configuration)));
-  // An error in the flag is reported once, and not as that of each profile.
+  // Read `--from` up front, so that an error in it is reported once instead of once per profile.
   if (profiles.length > 0) await configuration.read(from);
   return { profiles, services };
 }
 
+/** Returns one service for each queue or consumer in the files. They are named `name#queue` if they have a name. */
 async function servicesOf(
   operands: readonly string[],
   name: string,

@@ -1,10 +1,10 @@
-// Apart from verdict.ts, which --version loads and which therefore must not import the planner.
+// This code is separate from ../verdict.ts, which `--version` loads and which therefore must not import the planner.
 import { choosePolicy, type FailOn } from '../../gate/fail-on.ts';
 import { listRefusals, type Objection } from '../../gate/refusals.ts';
 import { type BudgetVerdict, type Gate, isRegression } from '../../model/index.ts';
 import { exitCodes, type Verdict } from '../verdict.ts';
 
-/** The budgets that make a run fail: those that do not hold, of the levels that `--fail-on` does not accept. */
+/** The budgets that fail the run: they are exceeded or cannot be evaluated, and `--fail-on` includes their level. */
 function refusedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): readonly BudgetVerdict[] {
   const levels = choosePolicy(failOn).budgets;
   return (gate?.budgets ?? []).filter(
@@ -12,7 +12,11 @@ function refusedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): rea
   );
 }
 
-/** The verdict on one plan and the budgets that it was held against. */
+/**
+ * Determines the exit code of one plan under `--fail-on`, with a message for each kind of failure.
+ * @param objections The rule and level of each finding, including regressions against a baseline.
+ * @param gate The results of the budget checks, if there were any.
+ */
 export function planVerdict(
   objections: readonly Objection[],
   gate: Gate | undefined,

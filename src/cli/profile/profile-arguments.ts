@@ -24,23 +24,26 @@ import {
   type SettingsArguments,
 } from './settings-files.ts';
 
-/** What of the arguments makes a profile. */
+/** The command-line arguments that determine a profile. */
 export interface ProfileArguments extends SettingsArguments, OrderedArguments {
   readonly PROFILE?: string | undefined;
   readonly preset?: string | undefined;
 }
 
-/** What a command adds to the arguments. */
+/** Command-specific options for loading a profile. */
 interface Additions {
-  /** What flags of a command of its own give, such as `--vary`. */
+  /** Profile values from the command's own flags, such as `--vary`. */
   readonly flags?: readonly FlagValue[];
-  /** What counts where neither a file nor a preset is named. */
+  /** Fallback values, used only if there is no profile file, preset or `--from`. */
   readonly values?: ProfileValues;
-  /** The command prints a report that names the ignored queues, so standard error need not. */
+  /** Whether the command's report lists the queues that `--from` ignored, so that standard error needs no note. */
   readonly printsIgnored?: boolean;
 }
 
-/** The profile that the arguments describe: flags over the file over settings over the preset over the defaults. */
+/**
+ * Loads the profile that the arguments describe. The precedence, highest first, is: flags, the profile file, the
+ * configuration files of `--from`, the preset, defaults.
+ */
 export async function profileOf(
   args: ProfileArguments,
   io: Io,
@@ -70,7 +73,8 @@ export async function profileOf(
   );
   const isOverridden = from !== undefined || readInputFlags(args).length > 0;
   if (file !== args.PROFILE && isOverridden) {
-    // This comes before the loader, which may reject a flag because of an inherited value.
+    // List the values taken from the implicit profile before loading it, because one of them may cause a flag to be
+    // rejected.
     const inherited = describeInherited(readStatedInputs(resolved, sources));
     if (inherited !== undefined) io.stderr.write(`Inherited from ${usualProfile}: ${inherited}\n`);
   }
@@ -82,22 +86,25 @@ export async function profileOf(
   return profile;
 }
 
-/** The profile that counts where none is named. */
+/** The profile file that is read if the arguments name no profile or preset. */
 export const usualProfile = 'dedup-planner.yaml';
 
-/** Finds it in the current folder, and says so: a number must not come from a file that nobody thought of. */
+/**
+ * Looks for the default profile in the current directory. Its use is announced on standard error, so that no result
+ * depends on a file that the user is unaware of.
+ */
 function profileHere({ cwd, stderr }: Io): string | undefined {
   if (!existsSync(resolve(cwd, usualProfile))) return undefined;
   stderr.write(`Using ${usualProfile} from the current directory\n`);
   return usualProfile;
 }
 
-/** The text of a profile in a file, or on standard input as `-`. */
+/** Reads a profile from a file, or from standard input if the name is `-`. */
 async function profileText(file: string, io: Io): Promise<ProfileText> {
   return file === '-' ? readStandardInput(io.stdin) : readProfile(file, io.cwd, io.filesRead);
 }
 
-/** The values that flags give. A varied input replaces its flag. */
+/** The profile values from all flags. If `--vary` names an input, any other flag for that input is dropped. */
 function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
   const isVaried = ({ path }: FlagValue): boolean =>
     others.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));

@@ -17,7 +17,12 @@ export interface SettingsArguments {
   readonly table?: readonly string[] | undefined;
 }
 
-/** The configuration files of one revision. The readers are loaded when the first file is needed, and each note is printed once. */
+/**
+ * Reads the configuration files of services (Terraform, client properties, SQL migrations and so on) for one revision:
+ * either the working directory or a baseline. The files come from `--from` and from the `from` key of a profile. The
+ * parsers are imported on first use, and each note about the files is printed to standard error only once.
+ * The files can describe several queues or consumers. A variant is the set of settings for one of them.
+ */
 export class Configuration {
   readonly #args: SettingsArguments;
   readonly #io: Io;
@@ -26,7 +31,7 @@ export class Configuration {
   readonly #notes = new Set<string>();
   #reader: ProfileSettings | undefined;
 
-  /** @param base the counterpart of the current directory in a baseline, whose notes are not printed */
+  /** @param base For a baseline, the directory that corresponds to the current one. A baseline prints no notes. */
   constructor(args: SettingsArguments, io: Io, sources: ProfileSources, base?: string) {
     this.#args = args;
     this.#io = io;
@@ -34,6 +39,7 @@ export class Configuration {
     this.#base = base;
   }
 
+  /** Reads the given paths, together with those under the `from` key of the request's profile. */
   async read(operands: readonly string[], request: ProfileRequest = {}): Promise<SettingsSources> {
     const io = this.#io;
     const files = await import('../../tools/settings/files/profile-settings.ts');
@@ -51,13 +57,14 @@ export class Configuration {
     return this.#reader.read(operands, request, this.#sources);
   }
 
-  /** Every queue or consumer that can apply to a profile. Empty if neither it nor the operands name any files. */
+  /** Lists every variant that can apply to a profile. Empty if neither the profile nor the operands name any files. */
   async listVariants(request: ProfileRequest, operands = this.#args.from ?? []): Promise<readonly SettingsVariant[]> {
     const key = this.#findKey(request);
     if (key === undefined && operands.length === 0) return [];
     const read = await this.read(operands, request);
     const { variants } = read.reading;
-    // Another profile may select those environments. If none does, the report names their edits.
+    // Files for other environments (such as staging) get no note if the profile has a `from` key, because another
+    // profile may select them. If no profile does, the `check` report lists the edits to those files.
     this.#note([...read.skipNotes, ...(key === undefined ? read.environmentNotes : [])]);
     if (request.profile && key === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
       this.#note([
@@ -66,7 +73,7 @@ export class Configuration {
     return variants;
   }
 
-  /** The settings of a single plan. */
+  /** Selects the one variant to use for a single plan. Undefined if no configuration files are named. */
   async selectVariant(request: ProfileRequest, from = this.#args.from): Promise<SettingsVariant | undefined> {
     const key = this.#findKey(request);
     if ((key ?? from) === undefined) return undefined;
@@ -78,11 +85,15 @@ export class Configuration {
     return variant;
   }
 
-  /** For a command whose output does not name the ignored queues. */
+  /**
+   * Prints a note on the queues that were ignored because they belong to another broker. Commands call this if their
+   * own report does not list those queues.
+   */
   noteIgnored(variant: SettingsVariant | undefined): void {
     this.#note(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
   }
 
+  /** The first entry of the profile's `from` key, which may be inherited through `extends`. */
   #findKey({ profile }: ProfileRequest): ProfileHeading | undefined {
     return profile && listFromPaths(readFileChain(profile, this.#sources))[0];
   }
@@ -95,8 +106,9 @@ export class Configuration {
   }
 }
 
-/** Says what a single plan covers, if the files describe more than that. */
+/** A note that says which queues or consumers the plan covers, if the files describe more than one. */
 function describeSelection({ names, isShared }: SettingsVariant, all: readonly SettingsVariant[]): readonly string[] {
+  // A secondary variant is a consumer that has no settings of its own.
   const rest = all.filter((each) => each.names.some((name) => !names.includes(name)));
   const others = [...new Set(rest.flatMap((each) => each.names))].filter((name) => !names.includes(name));
   if (others.length === 0 && isShared !== true) return [];
@@ -114,8 +126,12 @@ function describeSelection({ names, isShared }: SettingsVariant, all: readonly S
   return [sentences.flat().join(' ')];
 }
 
-/** Says which settings of a store were left out because nobody says that the keys are there. */
+/**
+ * Prints a note on settings that were ignored because they apply only to a particular dedup store and the profile names
+ * no store. An example is `maxmemory` in a redis.conf.
+ */
 export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {
+  // `layer` maps input paths to the values read from the files. `onlyWhen` is the condition for using a value.
   const open = [...layer.values()].filter(({ onlyWhen }) => onlyWhen !== undefined && !inputs.has(onlyWhen.path));
   const [first] = open;
   if (first?.onlyWhen === undefined || first.origin.kind !== 'setting') return;
