@@ -3,13 +3,15 @@ import { InputError } from '../../errors/input-error.ts';
 import { command, completionRequest } from '../command.ts';
 import { exitCodes } from '../verdict.ts';
 
-/** The shells that can complete. */
+/** The shells that have a completion script. */
 export const shells = ['bash', 'zsh', 'fish'] as const;
 
-/** One of the shells. */
 export type Shell = (typeof shells)[number];
 
-/** The scripts hand over the words up to the cursor and offer the lines that come back; file names where none does. */
+/**
+ * Each script passes the words up to the cursor to dedup-planner, and offers each line of its output as a candidate. If
+ * there is no output, the script completes file names.
+ */
 const scripts: Readonly<Record<Shell, string>> = {
   bash: `_dedup_planner() {
   local IFS=$'\\n'
@@ -53,12 +55,12 @@ complete -c dedup-planner -f -a '(__dedup_planner_words)'
 `,
 };
 
-/** What a shell has to read to complete the words of this tool. */
+/** The script that a shell must source to enable completion. */
 export function completionScript(shell: Shell): string {
   return scripts[shell];
 }
 
-/** `dedup-planner completion`: the script that teaches a shell our words. */
+/** `dedup-planner completion`: prints the completion script for a shell. */
 export const completion = command({
   positionals: {
     SHELL: { type: 'string', describe: 'The target shell (default: $SHELL)', choices: shells },

@@ -2,7 +2,7 @@ import { renderFormulaPage } from '../../report/reference/formula-page.ts';
 import { command } from '../command.ts';
 import { exitCodes } from '../verdict.ts';
 
-/** `dedup-planner formulas`: the whole sheet, for a reader who checks the arithmetic. */
+/** `dedup-planner formulas`: prints the formula of every metric as Markdown, so that a reader can verify the model. */
 export const formulas = command({
   positionals: {},
   flags: {},

@@ -12,26 +12,26 @@ export const commandGroups = [
   'Reference',
 ] as const;
 
-/** A command as the list of commands shows it; the rest is loaded when it is asked for. */
+/** A command's entry in the top-level help. Its flags and implementation are imported on demand by `load`. */
 export interface Listed {
-  /** The usage line: its name and positionals. */
+  /** The usage line: the command name and its positional arguments. */
   readonly line: string;
   readonly group: (typeof commandGroups)[number];
   /** At most 64 characters, to fit on one line. */
   readonly summary: string;
-  /** Exit codes that only this command has, or that mean more here than they do for every command. */
+  /** Help texts for the exit codes that are specific to this command, or that have a more specific meaning for it. */
   readonly exitCodes?: Readonly<Partial<Record<ExitCode, string>>>;
   readonly load: () => Promise<Command>;
 }
 
-/** Every command, in the order of help. */
+/** All commands. Within each group, the help lists them in this order. */
 export const commands = {
   plan: {
     line: 'plan [PROFILE]',
     group: 'Plan',
     summary: 'Recommend and size a dedup design for a workload',
     exitCodes: { 1: 'A budget failed, or a finding reached the --fail-on level' },
-    // Most runs are plans: one file less to find.
+    // Imported statically, because `plan` is the most common command and this saves loading another file.
     load: async () => plan,
   },
   presets: {
@@ -169,5 +169,4 @@ export const commands = {
   },
 } as const satisfies Record<string, Listed>;
 
-/** The name of a command. */
 export type CommandName = keyof typeof commands;

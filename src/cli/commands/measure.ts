@@ -22,21 +22,25 @@ import { type ExitCode, exitCodes, type Verdict } from '../verdict.ts';
 
 const vacuums = ['after-batch', 'autovacuum'] as const;
 
-/** Fewer rows fill too few pages to say anything. */
+/** Fewer rows fill too few database pages for a meaningful size per row. */
 const fewestRows = 1000;
 const mostRows = 50_000_000;
+/** The upper bound of `--churn`, which is the number of times that all rows are replaced. */
 const mostWindows = 100;
 
-/** Sizes depend on none of what a profile must say. */
+/** Placeholders for the required inputs, used when no profile is given. The size per row does not depend on them. */
 const smallestProfile = { workload: { throughput: '1 msg/s' }, source: { kind: 'queue' } };
 
-/** Flags that describe only the inbox give no workload for which to select a design. */
+/**
+ * Whether the user set nothing but `inbox.*` flags. There is then no real workload for which to select a design, so the
+ * inbox table is measured as described.
+ */
 const describesOnlyInbox = ({ inputs }: Profile): boolean =>
   [...inputs.values()].every(({ path, origin: { kind } }) =>
     kind === 'flag' ? path.startsWith('inbox.') : ['program', 'system', 'default'].includes(kind),
   );
 
-/** `dedup-planner measure`: real bytes beside those of the model. */
+/** `dedup-planner measure`: loads test rows into a database, and compares the bytes per row with the estimate. */
 export const measure = command({
   positionals: {
     PROFILE: { ...profilePositional.PROFILE, describe: 'Profile whose dedup table is measured' },
@@ -121,9 +125,10 @@ export const measure = command({
         document: 'measure',
         read: async () => {
           const store = address();
-          // Here --store is the URL of a server, and no input.
+          // In this command, `--store` is a database URL, so it must not set the profile input of the same name.
           const { store: _url, ...profileArguments } = args;
           const stated = await profileOf(profileArguments, io, { values: smallestProfile });
+          // With `--write`, ignore the profile's row size, so that an earlier measurement does not affect this one.
           const { profile } = configure(args.write === undefined ? stated : withoutRowSize(stated)).context;
           const spec = describesOnlyInbox(stated) ? findStatedLayout(profile) : selectTable(profile);
           const table = prepareTable(profile, spec, store.kind);
@@ -131,6 +136,7 @@ export const measure = command({
           const request = {
             address: store,
             shape: table.shape,
+            // A partition is dropped whole and never has rows deleted, so `--churn` does not apply to it.
             ...(table.isPartition ? { rows: load.rows } : load),
             limits: limitsOf(args.timeout),
           };
@@ -152,7 +158,7 @@ export const measure = command({
 
 type Request = Omit<MeasureRequest, 'signal' | 'onProgress'>;
 
-/** Measures with a line that says how far it is, until it is done or cancelled. */
+/** Runs the measurement with a progress line, and cancels it on a signal such as Ctrl-C. */
 async function watched(request: Request, io: Io): Promise<Measurement> {
   const progress = new Progress(rowsNeeded(request.rows, request.churn), io, 'rows');
   const cancel = cancelSignal(io);
@@ -164,7 +170,10 @@ async function watched(request: Request, io: Io): Promise<Measurement> {
   }
 }
 
-/** Writes a row size into a profile, once there is one; what cannot be written is told before the load. */
+/**
+ * Opens the profile of `--write`, and returns a function that saves the measured row size to it. Opening it up front
+ * reports an unwritable file before any rows are loaded.
+ */
 function writerOf(file: string, io: Io): (calibration: Calibration) => Verdict {
   const target = openOutput(file, io, { edits: true, flag: '--write' });
   const profile = readProfile(file, io.cwd);
@@ -183,7 +192,7 @@ interface LoadArguments {
   readonly vacuum?: (typeof vacuums)[number] | undefined;
 }
 
-/** How many rows are loaded and turned over. */
+/** Reads how many rows to load and, with `--churn`, how to replace them afterwards. */
 function loadOf(args: LoadArguments): { readonly rows: number; readonly churn?: Churn } {
   const rows = readQuantity(args.rows ?? '200000', { name: 'rows', unit: 'row', least: fewestRows, most: mostRows });
   const windows = readQuantity(args.churn ?? '0', { name: 'churn', unit: '1', least: 0, most: mostWindows });
@@ -193,7 +202,7 @@ function loadOf(args: LoadArguments): { readonly rows: number; readonly churn?: 
   return { rows: Math.round(rows), ...(windows > 0 && { churn: { windows, batchShare, vacuum } }) };
 }
 
-/** How long the store may keep the run waiting. */
+/** Derives the statement and connection timeouts from `--timeout`. */
 function limitsOf(timeout = '2 min'): Limits {
   const flag = { name: 'timeout', unit: 's', least: 0.1, most: 86_400 } as const;
   const statementMilliseconds = 1000 * readQuantity(timeout, flag);
@@ -201,6 +210,7 @@ function limitsOf(timeout = '2 min'): Limits {
   return { connectMilliseconds, statementMilliseconds };
 }
 
+/** Implements `--clean`: removes the test data that interrupted runs left behind. */
 async function cleaned(address: ReturnType<typeof parseStore>, limits: Limits, io: Io): Promise<ExitCode> {
   const { removed, kept, inUse } = await clean(address, limits);
   for (const { name, created } of removed) io.stdout.write(`removed ${name}, created ${created.toISOString()}\n`);

@@ -28,9 +28,13 @@ const output = {
 
 const inputFlags = { ...serviceFlags, ...profileFlags };
 
-/** The flags that do not describe the service. */
+/** The flags that control sampling, budgets and output, as opposed to those that describe the service. */
 const planFlags = { ...samplingFlags, ...budgetFlags, ...reportFlags('plan'), output, ...fullFlag, ...gateFlag };
 
+/**
+ * Describes the command line, so that the report can suggest a `ddl` command for the same service. `words` are the
+ * arguments to repeat in that command, and `ownFlags` are the given flags that apply only to `plan`.
+ */
 function describeInvocation(args: OrderedArguments & { readonly PROFILE: string | undefined }): Invocation {
   const { PROFILE: profile, givenFlags = [] } = args;
   const ownFlags = Object.entries(args).flatMap(([name, value]) =>
@@ -38,13 +42,14 @@ function describeInvocation(args: OrderedArguments & { readonly PROFILE: string 
   );
   const isGiven = ([name, value]: [string, unknown]): boolean =>
     value === undefined || !(name in inputFlags) || givenFlags.some((flag) => flag.name === name);
-  // Standard input cannot be read again, and the parser does not list a flag that was given under another name.
+  // The arguments cannot be repeated if the profile came from standard input, or if an input flag is missing from
+  // `givenFlags`, which happens when it was typed under another name.
   if (profile?.startsWith('-') || !Object.entries(args).every(isGiven)) return { ownFlags };
   const flags = givenFlags.filter(({ name }) => !(name in planFlags)).flatMap(({ name, text }) => [`--${name}`, text]);
   return { ownFlags, words: [...(profile === undefined ? [] : [profile]), ...flags] };
 }
 
-/** `dedup-planner plan`: a profile in, a plan out. */
+/** `dedup-planner plan`: recommends and sizes a dedup design for one profile. */
 export const plan = command({
   positionals: profilePositional,
   flags: {
@@ -86,6 +91,8 @@ export const plan = command({
         },
         compute: ({ profile, sampling, judge, forms }) => {
           const { full = false } = args;
+          // The text and Markdown summaries do not show the results of the slower searches (such as thresholds, and
+          // which missing inputs could change the recommendation), so those searches are skipped for them.
           const details = full || forms.some((form) => form !== 'text' && form !== 'markdown');
           const planned = withUncertainty(planOf(profile, { details, trials: details }), sampling);
           return {
@@ -101,7 +108,7 @@ export const plan = command({
     ),
 });
 
-/** Budgets need an evaluator that a plan without any does not wait for. */
+/** Whether there is a budget or a baseline to check. If not, the budget evaluator is not imported, which saves time. */
 function hasBudgets({ budget = [], budgets, baseline }: BudgetArguments, profile: Profile): boolean {
   return budget.length > 0 || (budgets ?? baseline) !== undefined || profile.inputs.has('budgets');
 }

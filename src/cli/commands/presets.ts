@@ -10,7 +10,7 @@ import type { Io } from '../io.ts';
 import { openOutput, layoutOf } from '../output/output.ts';
 import { exitCodes } from '../verdict.ts';
 
-/** `dedup-planner presets`: the profiles that come with the tool. */
+/** `dedup-planner presets`: lists the built-in profiles, or prints one. */
 export const presets = command({
   positionals: {
     show: { type: 'string', describe: 'Optional before NAME' },
@@ -34,7 +34,7 @@ function listed(io: Io): string {
   return renderPresets(described, layoutOf({}, io, openOutput(undefined, io)));
 }
 
-/** Without `show`, the name is the first argument. */
+/** Validates the arguments of `presets NAME`, the short form of `presets show NAME`, and returns the name. */
 function readBareName(name: string, surplus: string | undefined): string {
   if (!presetTexts.has(name)) {
     const meant = name === 'list' ? 'dedup-planner presets' : nearest(name, ['show']);
@@ -64,7 +64,7 @@ function shown(name: string | undefined): string {
   return text;
 }
 
-/** The description that the preset gives itself, on one line. */
+/** The `description` field of a preset, on one line. */
 function description(name: string): string {
   const document: unknown = parse(presetTexts.get(name) ?? '');
   if (typeof document !== 'object' || document === null || !('description' in document)) return '';

@@ -5,7 +5,7 @@ import { notOneOf } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
 import { report } from '../skeleton.ts';
 
-/** `dedup-planner rules`: what a plan looks for. */
+/** `dedup-planner rules`: lists the rules that produce findings, or shows one. */
 export const rules = command({
   positionals: {
     show: { type: 'string', describe: 'Print one rule instead of listing them', choices: ['show'] },

@@ -4,10 +4,10 @@ import { exitCodes } from '../verdict.ts';
 import { createPriceSchema } from '../../profile/prices/schema.ts';
 import { printJson } from '../../report/json.ts';
 
-/** The profile, which people write, is the default. */
+/** The names of the available schemas: the profile (the default), each kind of JSON output, and the price file. */
 const names = ['profile', ...Object.keys(documentSchemas), 'prices'];
 
-/** The libraries that make a schema are loaded here only. */
+/** The schema libraries are imported on demand, so that they do not slow down other commands or the help. */
 async function schemaOf(name: string): Promise<object> {
   if (name === 'prices') return (await import('../../documents/json-schema.ts')).jsonSchemaOf(createPriceSchema());
   const [, load] = Object.entries(documentSchemas).find(([document]) => document === name) ?? [];
@@ -16,7 +16,7 @@ async function schemaOf(name: string): Promise<object> {
   return jsonSchemaOf(document);
 }
 
-/** `dedup-planner schema`: JSON Schema for editors and for programs that read plans. */
+/** `dedup-planner schema`: prints a JSON Schema, for editors and for programs that read the JSON output. */
 export const schema = command({
   positionals: {
     DOCUMENT: { type: 'string', describe: 'The schema to print (default: profile)', choices: names },

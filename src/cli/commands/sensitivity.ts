@@ -9,10 +9,16 @@ import { profileOf } from '../profile/profile-arguments.ts';
 import { report } from '../skeleton.ts';
 import { samplingOf } from '../parsing/whole-numbers.ts';
 
-/** Each sample sizes the load and chooses an instance, which takes far longer than the formulas. */
+/**
+ * The default sample count for the metrics of the plan summary (the headline metrics). It is lower than the usual
+ * default, because each sample sizes the load and selects a database instance, which is far slower than the formulas.
+ */
 const headlineSamples = 1000;
 
-/** `dedup-planner sensitivity`: which of the inputs that nobody knows exactly is worth measuring. */
+/**
+ * `dedup-planner sensitivity`: ranks the inputs that are given as ranges by their effect on the results, to show which
+ * are worth measuring.
+ */
 export const sensitivity = command({
   positionals: profilePositional,
   flags: {
@@ -45,6 +51,7 @@ export const sensitivity = command({
         read: async (forms) => {
           const sampling = samplingOf(args);
           const profile = await profileOf(args, io);
+          // A draw is one random variable: an input with a range, or a group of such inputs that vary together.
           if (drawsOf(profile).length === 0) throw withoutRanges();
           return { profile, sampling, forms, asked: figureList('--of', args.of, profile) };
         },
@@ -55,6 +62,7 @@ export const sensitivity = command({
               args.samples === undefined ? { ...sampling, samples: headlineSamples } : sampling,
             );
           const figures = sensitivityOf(profile, asked ?? usualFigures(profile), sampling);
+          // Unless `--of` names the metrics, omit those that no range affects.
           const moved = figures.figures.filter(({ because }) => because !== 'constant');
           return asked === undefined ? { ...figures, figures: moved } : figures;
         },
@@ -64,7 +72,7 @@ export const sensitivity = command({
     ),
 });
 
-/** The default metrics of JSON that this plan has. */
+/** The metrics that JSON output analyses without `--of`, limited to those that this plan has. */
 function usualFigures(profile: Profile): readonly string[] {
   const { figures } = plan(profile);
   return listUsualMetrics(profile).filter((id) => figures.has(id));

@@ -18,7 +18,10 @@ import { exitCodes } from '../verdict.ts';
 import type { SettingsReading } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
 
-/** `dedup-planner settings`: the configuration files of a service in, what they mean and what is wrong with them out. */
+/**
+ * `dedup-planner settings`: reads the configuration files of a service, and reports the profile inputs that they imply
+ * and any unsafe settings. `--write` saves those inputs as a profile.
+ */
 export const settings = command({
   positionals: {
     PATH: {
@@ -86,7 +89,12 @@ export const settings = command({
     ),
 });
 
-/** A written profile has the settings of the single plan, also if nobody selected one of a module's queues. */
+/**
+ * Chooses the values that `--write` saves. If the files describe several instances of a queue, such as the calls of one
+ * Terraform module, and none is selected, these are the settings common to all instances, as in `plan`.
+ * A variant is the settings of one queue or consumer, and is secondary if that consumer has none of its own. A `layer`
+ * maps input paths to the values read from the files.
+ */
 function shareSettings(reading: SettingsReading): SettingsReading {
   const shared = reading.variants.some(({ names }) => names.length > 0) && findSharedVariant(reading.variants);
   return shared && !reading.variants.some(({ isSecondary }) => isSecondary)
@@ -94,7 +102,7 @@ function shareSettings(reading: SettingsReading): SettingsReading {
     : reading;
 }
 
-/** The files that a profile reads through its key `from`. An error in that key is left to `plan`. */
+/** The files that a profile reads through its `from` key. An error in that key is ignored here; `plan` reports it. */
 async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {
   try {
     const { hashes } = await new Configuration({}, io, profileSources(io.cwd)).read([], { profile });
@@ -105,7 +113,10 @@ async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly stri
   }
 }
 
-/** A copy of a value that the key `from` reads would hide every later edit to it. */
+/**
+ * Returns the text of the profile with the settings merged in. Values from files that the profile already reads through
+ * its `from` key are not copied, because a copy would override every later edit to those files.
+ */
 async function updateProfile(profile: ProfileText, reading: SettingsReading, io: Io): Promise<string> {
   const own = await listOwnFiles(profile, io);
   const layer = new Map(
@@ -116,7 +127,7 @@ async function updateProfile(profile: ProfileText, reading: SettingsReading, io:
   return updatedProfile(profile, { ...reading, layer });
 }
 
-/** Opening a named pipe blocks until it has a reader. */
+/** Rejects a named pipe as the `--write` target, because opening one blocks until it has a reader. */
 function rejectNamedPipe(file: string | undefined, cwd: string): void {
   if (file === undefined || lstatSync(resolve(cwd, file), { throwIfNoEntry: false })?.isFIFO() !== true) return;
   throw new InputError([
@@ -124,7 +135,7 @@ function rejectNamedPipe(file: string | undefined, cwd: string): void {
   ]);
 }
 
-/** The profile that stands where one is to be written. */
+/** Reads the `--write` target if it exists and is a profile. Such a file is updated instead of replaced. */
 function profileAt(file: string | undefined, cwd: string): ProfileText | undefined {
   if (
     file === undefined ||
@@ -137,7 +148,10 @@ function profileAt(file: string | undefined, cwd: string): ProfileText | undefin
   return isProfile(profile) ? profile : undefined;
 }
 
-/** No file says how much there is to do: what a new profile made of them needs first. */
+/**
+ * The message after `--write`, with the command to run next. Configuration files rarely give a message rate, so for a
+ * new profile without one, the command includes `--throughput`.
+ */
 function nextStep(file: string | undefined, isUpdated: boolean, hasRate: boolean): readonly string[] {
   if (file === undefined || file === '-') return [];
   return isUpdated || hasRate

@@ -13,7 +13,7 @@ import { nameKey } from '../../profile/input-names.ts';
 
 const example = "dedup-planner solve window --throughput 2000/s --design inbox --such-that 'size <= 50 GB'";
 
-/** `dedup-planner solve`: the value of one input that a condition asks for. */
+/** `dedup-planner solve`: finds the values of one numeric input that satisfy a condition. */
 export const solve = command({
   positionals: {
     INPUT: { type: 'string', describe: 'A numeric input, such as window' },
@@ -51,6 +51,7 @@ export const solve = command({
           const reading = readConstraint(condition, readSourceKind(profile));
           if (!reading.ok)
             throw new InputError([{ place: '--such-that', given: condition, ...reading.problem, example }]);
+          // Called for its side effect, which records a warning for each deprecated name in the condition.
           for (const { text } of piecesOf(reading.constraint.text)) io.deprecations.resolvePath(text);
           return { profile, input, constraint: reading.constraint };
         },
@@ -73,7 +74,9 @@ const withoutCondition: Fault = {
   example,
 };
 
-/** Only numbers can be solved for; everything else is answered with what was probably meant. */
+/**
+ * Returns `path` if it names a numeric input. Otherwise throws InputError, with the closest numeric input as a hint.
+ */
 function numericInput(path: string | undefined): string {
   const numbers = inputPaths.filter((candidate) => inputAt(candidate)?.kind === 'quantity');
   if (path !== undefined && numbers.includes(resolveKey(path))) return path;

@@ -7,7 +7,7 @@ import { reportFlags } from '../flags.ts';
 import { report } from '../skeleton.ts';
 import { listMeanings } from '../../model/inputs.ts';
 
-/** `dedup-planner systems`: the catalogue of message systems. */
+/** `dedup-planner systems`: lists the supported brokers, databases and frameworks, or shows the facts about one. */
 export const systems = command({
   positionals: {
     show: { type: 'string', describe: 'Print one system instead of listing them', choices: ['show'] },
@@ -41,6 +41,7 @@ function named(id: string | undefined): System {
   const system = findSystem(listSystemsNamed(id)[0] ?? id);
   const choices = listMeanings(id)[0]?.question?.choices ?? systemIds;
   if (system === undefined) throw new InputError([notOneOf('systems show', id, choices)]);
+  // The name may be a product that shares a catalogue entry with others. If so, apply that product's own requirements.
   const product = listMeanings(id).find((each) => each.system === system.id);
   return product ? applyRequirements(system, product) : system;
 }

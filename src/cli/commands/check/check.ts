@@ -27,7 +27,10 @@ import { exitCodes, type Verdict } from '../../verdict.ts';
 import { describeSkipped } from '../../gate/skipped-paths.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
-/** `dedup-planner check`: many profiles in, a table of the fleet and a verdict out. A bad one does not hide the others. */
+/**
+ * `dedup-planner check`: plans many profiles (a fleet), and reports one table row for each and an overall exit code. An
+ * invalid profile gets an error row and does not stop the others from being checked.
+ */
 export const check = command({
   positionals: {
     PROFILE: {
@@ -63,6 +66,7 @@ export const check = command({
         read: async () => {
           const sources = remembering(io.cwd, io.filesRead);
           const flags = readInputFlags(args);
+          // Output, budget and price files are not profiles, even if a directory or glob matches them.
           const others = present([
             ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
             args.budgets,
@@ -94,8 +98,9 @@ export const check = command({
             baseline,
             configuration,
             row: {
-              // Whoever checks settings wants to hear of failures.
+              // With `--from`, the default is `--fail-on failure`, so that unsafe configuration fails the job.
               policy: choosePolicy(args['fail-on'] ?? (args.from === undefined ? undefined : 'failure')),
+              // Substitutes rounded metric values into the messages of findings.
               fill: fillRounded,
             },
           };
@@ -138,7 +143,10 @@ export const check = command({
 const listFiles = (subjects: readonly Subject[]): readonly string[] =>
   subjects.flatMap(({ member }) => (member?.kind === 'file' ? member.name : []));
 
-/** A price file is never a valid profile, so the profiles are read again only if some row is invalid. */
+/**
+ * Removes the rows of price files (`cost.prices`) that a directory or glob picked up as profiles. A price file always
+ * yields an error row, so the search for them is skipped if there is no such row.
+ */
 function dropPriceFiles(
   rows: readonly FleetRow[],
   subjects: readonly Subject[],
@@ -149,6 +157,10 @@ function dropPriceFiles(
   return rows.filter(({ profile }) => !priceFiles.has(profile));
 }
 
+/**
+ * Compares the results with the baseline. `differs` says whether any plan or budget is affected. `unselected` lists the
+ * edited configuration files of environments that no profile selects.
+ */
 async function collectChanges(
   results: readonly SubjectResult[],
   invalid: readonly Subject[],
@@ -174,17 +186,20 @@ async function collectChanges(
   return { changes, budgetChanges, differs, unselected };
 }
 
+/** The files that exist only in the baseline directory and were not merely renamed. */
 function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly string[] {
   if (baseline.directories === undefined) return [];
   const renamed = new Set(baseline.renames?.values());
   return listRemovedFiles(baseline.directories, operands, io).filter((name) => !renamed.has(resolve(io.cwd, name)));
 }
 
+/** The maximum number of errors, and of failed profiles, that are listed on standard error. */
 const mostSpoken = 20;
 
 /**
- * Wrong input before broken limits: a limit that holds means little while a part of the fleet is unknown. The text says
- * why already; other forms are often redirected, and a log shows only what is said here.
+ * Determines the exit code. Invalid input (2) takes precedence over failed checks (1), because the result is incomplete
+ * while some profiles cannot be planned. The text report already gives the reasons. Other formats are often redirected
+ * to a file, so for them the reasons also go to standard error, where the CI log shows them.
  */
 function fleetVerdict({ rows, totals }: Fleet, format: string | undefined): Verdict {
   const code =
@@ -218,7 +233,7 @@ function listPriceFiles(profiles: readonly string[], sources: ProfileSources, cw
       // A profile that is named as a price file by mistake must still be checked.
       return isProfile(prices) ? [] : prices.name;
     } catch (error) {
-      // The row of the profile reports it.
+      // The error is already reported in the profile's own row.
       if (error instanceof InputError) return [];
       throw error;
     }

@@ -4,13 +4,17 @@ import { findMembers, findServices, type FleetMember, type Service, type Service
 import type { Io } from '../../io.ts';
 import type { Configuration } from '../../profile/settings-files.ts';
 
-/** Something to check: a profile, what configuration files say, or both. */
+/** One item that `check` examines: a profile, or a service that is described only by configuration files. */
 export interface Subject extends Partial<Service> {
   readonly name: string;
+  /** Where the profile comes from. Absent for a service without a profile. */
   readonly member?: FleetMember;
 }
 
-/** @param outputs files that are no profiles, even if a directory or glob selects them */
+/**
+ * Expands the arguments of `check` into the profiles and services to check.
+ * @param outputs Files to skip even if a directory or glob matches them.
+ */
 export async function findSubjects(
   operands: readonly string[],
   from: readonly string[] | undefined,
@@ -22,6 +26,7 @@ export async function findSubjects(
     from === undefined ? { profiles: operands, services: [] } : await findServices(operands, from, io, configuration);
   if (profiles.length === 0 && services.length > 0) return { subjects: services, faults: [] };
   const { members, faults } = findMembers(profiles, outputs, io);
+  // Register each profile as an input file, so that no report overwrites it.
   for (const { kind, name } of members) if (kind === 'file') noteRead(name, io.cwd, io.filesRead);
   const planned = members.map((member): Subject => ({ name: member.name, member }));
   return { subjects: [...planned, ...services], faults };

@@ -18,7 +18,7 @@ import { exitCodes, type Verdict } from '../../verdict.ts';
 
 const example = 'dedup-planner diff main.json service.yaml';
 
-/** `dedup-planner diff`: what changed from one plan to another. */
+/** `dedup-planner diff`: compares two plans, or two directories of profiles. BASE is the old version, HEAD the new. */
 export const diff = command({
   positionals: {
     BASE: {
@@ -78,7 +78,10 @@ interface Sides {
 const isDirectory = (operand: string, { cwd }: Io): boolean =>
   operand !== '-' && statSync(resolve(cwd, operand), { throwIfNoEntry: false })?.isDirectory() === true;
 
-/** Settings and prices apply to both sides. */
+/**
+ * Returns a function that turns a profile, preset or saved plan into a plan snapshot. `--from`, `--cost` and `--prices`
+ * apply to both BASE and HEAD.
+ */
 async function createParser(
   args: DiffArguments,
   io: Io,
@@ -86,7 +89,7 @@ async function createParser(
 ): Promise<(text: OperandText) => Promise<PlanSnapshot>> {
   const sources = remembering(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
-  // An error in the flag is reported once, and not as that of each profile.
+  // Read `--from` up front, so that an error in it is reported once instead of once per profile.
   if (args.from !== undefined) await configuration.read(args.from);
   const options: OperandOptions = {
     io,
@@ -95,7 +98,7 @@ async function createParser(
     planning: isDirectoryDiff ? { comparison: false } : {},
     selectSettings: async (request) => {
       const variant = await configuration.selectVariant(request);
-      // That report has no entry for an unchanged profile.
+      // A directory diff omits unchanged profiles, so queues that `--from` ignored are noted on standard error instead.
       if (isDirectoryDiff) configuration.noteIgnored(variant);
       return variant;
     },
@@ -118,10 +121,12 @@ async function readSides(
     return bothSides([base, head], async (operand) => parse(await readOperandText(operand, io)));
   }
   if (args.from === undefined) throw new InputError([oneIsMissing(false)]);
+  // Without HEAD, compare BASE as written against BASE with the `--from` settings applied on top.
   const parse = await createParser({ ...args, from: undefined, table: undefined }, io);
   const text = await readOperandText(base, io);
   const written = await parse(text);
   const sources = remembering(io.cwd, io.filesRead);
+  // The systems that BASE names determine which settings apply. Only a saved JSON plan has `savedBy`.
   const stated = 'preset' in text ? {} : written.savedBy === undefined ? { profile: text } : { base: written.profile };
   const variant = await new Configuration(args, io, sources).selectVariant(stated);
   const profile = loadProfile({ ...requestSettings(variant), base: written.profile }, sources);
@@ -137,7 +142,7 @@ function judgeDirectories({ faults }: DirectoryDiff): Verdict {
   return { code: exitCodes.inputWrong, says: [`${first.at}: ${first.message}`, ...others] };
 }
 
-/** Reads both sides, so that the faults of both are told at once. */
+/** Reads BASE and HEAD even if one of them fails, so that the errors of both are reported together. */
 async function bothSides(
   [base, head]: readonly [base: string, head: string],
   read: (operand: string) => Promise<PlanSnapshot>,
@@ -150,7 +155,7 @@ async function bothSides(
     if (result.reason instanceof InputError) return result.reason.faults;
     throw result.reason;
   });
-  // Both sides can fail on the same configuration.
+  // Remove duplicates, because BASE and HEAD can fail on the same configuration file.
   throw new InputError([...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]);
 }
 

@@ -13,7 +13,7 @@ import { usualProfile } from '../../profile/profile-arguments.ts';
 import { exitCodes } from '../../verdict.ts';
 import { plan } from '../plan.ts';
 
-/** `dedup-planner init`: questions in, a commented profile and its plan out. */
+/** `dedup-planner init`: asks questions on the terminal, writes a commented profile and prints its plan. */
 export const init = command({
   positionals: { FILE: { type: 'string', describe: `The profile to write (default: ${usualProfile})` } },
   flags: { preset: profileFlags.preset, ...forceFlag },
@@ -28,7 +28,7 @@ export const init = command({
     if (conversation === undefined) throw new InputError([withoutTerminal]);
     if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([existing(file)]);
     const output = openOutput(file, io, { force, format: 'yaml' });
-    // The library that asks takes longer to load than a plan takes to make.
+    // Imported on demand, because loading the prompt library takes longer than computing a plan.
     const { interview } = await import('./interview.ts');
     const sources = profileSources(io.cwd, io.filesRead);
     const answers = await interview(conversation, preset, sources);
@@ -45,7 +45,7 @@ export const init = command({
     io.stderr.write(
       isStandardOutput ? '\n' : `\nWrote ${file}.${hasRate ? ` To print its plan again: ${again}` : ''}\n\n`,
     );
-    // If standard output has the profile, it must stay valid YAML.
+    // If the profile went to standard output, print the plan to standard error, so that the output stays valid YAML.
     const planIo = isStandardOutput ? { ...io, stdin: Readable.from([text]), stdout: io.stderr } : io;
     if (hasRate) return plan.run({ PROFILE: file }, planIo);
     const profile = loadProfile({ profile: { name: file, text } }, sources);

@@ -7,15 +7,15 @@ import { type Choices, type Question, questions, unanswered } from './questions.
 import { findQuestion, listSystemsNamed } from '../../../profile/system-names.ts';
 import { nearest } from '../../../units/index.ts';
 
-/** The values that the user gave, by path, and the profile that they make. */
+/** The values that the user entered, keyed by input path, and the resulting profile. */
 export interface Answers {
   readonly given: ReadonlyMap<string, string>;
-  /** How a value was derived, if it is not the answer itself. */
+  /** By input path, a YAML comment that explains a value which was derived from an answer instead of entered. */
   readonly comments: ReadonlyMap<string, string>;
   readonly profile: Profile;
 }
 
-/** Asks what decides a plan. The values of the preset are the default answers. */
+/** Asks the questions of `init`. The values of the preset are offered as default answers. */
 export async function interview(
   { input: terminal, output }: Conversation,
   preset: string | undefined,
@@ -32,7 +32,7 @@ export async function interview(
   }
 }
 
-/** Ctrl-C, or the end of the input. */
+/** Whether a prompt was aborted by Ctrl-C or by the end of the input. */
 const isExit = (error: unknown): error is Error => error instanceof Error && error.name === 'ExitPromptError';
 
 async function askAll(
@@ -56,7 +56,7 @@ async function askAll(
     const isNew = (text: string): boolean => text !== unanswered && text !== inherited;
     const validate = (text: string): true | string => !isNew(text) || findRejection(() => load(toInputs(text, before)));
     const choices = question.choices?.(before);
-    // Pressing Enter adds no system to a preset that names none.
+    // If the preset names no system, preselect "no answer", so that pressing Enter leaves the preset unchanged.
     const start = inherited ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
     const answer = await (
       choices === undefined
@@ -66,6 +66,7 @@ async function askAll(
       if (question.isOptional && isExit(error) && !error.message.includes('SIGINT')) return unanswered;
       throw error;
     });
+    // Skipping a follow-up question also discards the earlier answer that depends on it.
     if (answer === unanswered && given.delete(question.completes ?? '')) profile = load();
     if (!isNew(answer)) continue;
     for (const [key, text] of Object.entries(toInputs(answer, before))) given.set(key, text);
@@ -77,7 +78,7 @@ async function askAll(
 
 type Validate = (text: string) => true | string;
 
-/** An empty answer is valid, because the plan says what it assumes instead. */
+/** Prompts for a number with a unit. An empty answer is valid; the plan then reports the value that it assumes. */
 async function askQuantity(
   { asks, addUnit = (text) => text }: Question,
   inherited: string | undefined,
@@ -98,11 +99,14 @@ async function askQuantity(
   return complete(answer);
 }
 
-/** A list cannot reject an answer, so it omits those that contradict the preset or an earlier answer. */
+/**
+ * Removes the choices that contradict the preset or an earlier answer. A selection prompt cannot reject an answer after
+ * it is chosen.
+ */
 function listValid(choices: Choices, inherited: string | undefined, validate: Validate): Choices {
   const valid = Object.entries(choices).filter(([value]) => validate(value) === true);
   if (inherited === undefined) return Object.fromEntries(valid);
-  // A profile cannot remove a value of its preset.
+  // Do not offer "no answer", because a profile cannot unset a value that it inherits from its preset.
   const { [unanswered]: _unanswered, ...others } = Object.fromEntries(valid);
   return { ...others, [inherited]: choices[inherited] ?? inherited };
 }
@@ -121,7 +125,7 @@ function askChoice(
   return search({ ...options, message: `${asks} (type to search)`, source }, conversation);
 }
 
-/** Why an answer is rejected, in the words of a profile's error. */
+/** Returns true if the profile loads, and otherwise the loader's first error as a message for the prompt. */
 function findRejection(load: () => unknown): true | string {
   try {
     load();
@@ -137,7 +141,7 @@ function findRejection(load: () => unknown): true | string {
   }
 }
 
-/** The ids among `choices` that fit what was typed, best first. The answer for an unlisted system always stays. */
+/** The system ids in `choices` that match a search term, best first. The "no answer" choice is always kept. */
 export function searchSystems(term: string, choices: Choices, role: Role): readonly string[] {
   const ids = Object.keys(choices);
   const simple = simplifyName(term.trim());

@@ -7,36 +7,40 @@ import { convertPeak, isLikelyRate } from '../../../profile/peak-rate.ts';
 import { InputError } from '../../../profile/index.ts';
 import { resolveAssignment, dedupTableWindowPath } from '../../../profile/short-values.ts';
 
-/** Values to choose from, each with what it means. */
+/** The choices of a question: each value with the label that the prompt shows. */
 export type Choices = Readonly<Record<string, string>>;
 
-/** A question that decides a plan. Its functions get the profile so far, which is undefined before the first answer. */
+/**
+ * A question of `init`. Its functions receive the profile built from the preset and the answers so far, which is
+ * undefined if there are neither.
+ */
 export interface Question {
-  /** The input that it gives. */
+  /** The profile input that the answer sets. */
   readonly path: InputPath;
+  /** The text of the prompt. */
   readonly asks: string;
-  /** A question without choices takes a quantity. */
+  /** A question without choices takes a number with a unit as free text. */
   readonly choices?: (profile: Profile | undefined) => Choices;
-  /** The choices are systems of this role, and too many to scroll through. */
+  /** Makes the list searchable. The choices are then systems in this role: message source or effect target. */
   readonly searches?: Role;
-  /** Adds the unit that a bare number has here. */
+  /** Appends the implied unit to a number that was entered without one. */
   readonly addUnit?: (text: string) => string;
   /** The inputs that an answer sets, if it is not simply the value of `path`. */
   readonly toInputs?: (answer: string, profile: Profile | undefined) => Readonly<Record<string, string>>;
-  /** How the value follows from the answer, for a comment in the profile. */
+  /** Explains how the value was derived from the answer, for a comment in the written profile. */
   readonly explain?: (answer: string, profile: Profile | undefined) => string;
-  /** If the input ends here, the profile is still written, so that a script need not answer it. */
+  /** If standard input ends at this question, the profile is still written, so that a script need not answer it. */
   readonly isOptional?: true;
-  /** An earlier answer that cannot be judged without this one, and is dropped if this one is empty. */
+  /** The input of an earlier question that this one follows up on. That answer is discarded if this one is empty. */
   readonly completes?: InputPath;
-  /** Whether the answers so far leave it open. */
+  /** Whether to ask the question, given the answers so far. Default: always. */
   readonly when?: (profile: Profile | undefined) => boolean;
 }
 
-/** Stands for an answer that is not on the list, or not known. */
+/** The value of "no answer": the user does not know, or the right choice is not listed. */
 export const unanswered = '';
 
-/** These lead their lists, so that each kind of system is on the first screen. */
+/** These systems are listed first, so that the first page of a prompt shows each kind of system. */
 const common: readonly string[] = [
   'kafka',
   'sqs-standard',
@@ -64,6 +68,7 @@ function listSystems(role: Role, fits: (id: string) => boolean = () => true): Ch
   return Object.fromEntries(listed.map(([word, system]) => [word, labelSystem(word, system)]));
 }
 
+/** What the handler acts on: an external service that it calls, a broker that it publishes to, or a database. */
 type Target = 'service' | 'broker' | 'store';
 
 function classifyTarget(kind: string | undefined): Target {
@@ -76,6 +81,7 @@ const findTarget = (profile: Profile | undefined): Target => classifyTarget(prof
 const findEffectKind = (id: string): string | undefined =>
   findSystem(id)?.defaults.effect?.find(({ path }) => path === 'effect.kind')?.value;
 
+/** The systems that match the profile's kind of effect, plus the system that the profile already names. */
 function listTargets(profile: Profile | undefined): Choices {
   return listSystems(
     'effect',
@@ -83,13 +89,14 @@ function listTargets(profile: Profile | undefined): Choices {
   );
 }
 
+/** Whether the profile names the system that the handler calls. A generic entry (`unchecked` is set) does not count. */
 const namesProvider = (profile: Profile | undefined): boolean =>
   profile?.systems?.effect !== undefined && profile.systems.effect.unchecked === undefined;
 
 const isLog = (profile: Profile | undefined): boolean =>
   profile !== undefined && choice(profile, 'source.kind') === 'log';
 
-/** Not a design of its own: an inbox in another store than the data. */
+/** A choice that has no design id. It maps to an inbox that is kept in Redis, apart from the application's data. */
 const redisKeys = 'redis-keys';
 
 function listDesigns(profile: Profile | undefined): Choices {
@@ -130,14 +137,17 @@ const deployRates: Choices = {
   '0.25/week': 'about once a month',
 };
 
-/** Without a count, the model gives all the traffic to one instance, so one restart stands for the whole deploy. */
+/** Defaults to 1: without a count, the model assigns all traffic to one instance, so a deploy is one restart. */
 const countInstances = (profile: Profile | undefined): number =>
   (profile && quantity(profile, 'consumer.instances')) ?? 1;
 
 const findDeployInput = (profile: Profile): string =>
   applies(profile, 'consumer.rebalanceRate') ? 'consumer.rebalanceRate' : 'consumer.crashRate';
 
-/** Few people know their rebalance or crash rate, but a rolling deploy causes one for each instance. */
+/**
+ * Asks for the deploy frequency, which users know better than their rebalance or crash rate. A rolling deploy causes
+ * one rebalance or restart per instance, so the input is the deploy rate times the number of instances.
+ */
 const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event: string): Question => ({
   path,
   asks: `How often is the service deployed? (a ${event} can repeat messages)`,
@@ -150,12 +160,15 @@ const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event
     return `deployed ${deployRates[rate]}, with one ${event} ${instances > 1 ? `for each of ${instances} instances` : 'per deploy'}; add crashes and autoscaling`;
   },
   isOptional: true,
-  // The rate of a preset includes more than deploys.
+  // Do not ask if a preset sets the rate, because that rate also covers causes other than deploys.
   when: (profile) =>
     profile !== undefined && path === findDeployInput(profile) && !publishesOnly(profile) && !profile.inputs.has(path),
 });
 
-/** Without the window of an existing table, the plan would approve the one that it chooses itself. */
+/**
+ * Asks for the dedup window if the user chose one of `designs` as their current design. Without the answer, the planner
+ * would choose a window itself and approve a design that differs from the deployed one.
+ */
 const askWindow = (path: InputPath, designs: readonly string[], examples: string): Question => ({
   path,
   asks: `How long are its keys kept? (such as ${examples}; empty skips the review)`,
@@ -163,11 +176,12 @@ const askWindow = (path: InputPath, designs: readonly string[], examples: string
   isOptional: true,
   when: (profile) => {
     const design = profile?.inputs.get('design');
+    // The answers are loaded as flags, so this excludes a design that comes from the preset.
     return design?.origin.kind === 'flag' && designs.includes(design.written);
   },
 });
 
-/** In the order in which one answer leads to the next. The plan derives the row size. */
+/** The questions in the order in which they are asked. There is none for the row size, which the planner derives. */
 export const questions: readonly Question[] = [
   {
     path: 'source.system',
@@ -178,7 +192,7 @@ export const questions: readonly Question[] = [
   {
     path: 'source.kind',
     asks: 'Is it a log or a queue?',
-    // A broker that is not listed is more often a queue.
+    // `queue` comes first and is the default, because an unlisted broker is more often a queue.
     choices: () => ({ queue: inputs['source.kind'].meanings.queue, log: inputs['source.kind'].meanings.log }),
     when: (profile) => profile?.inputs.has('source.system') !== true,
   },
@@ -186,7 +200,7 @@ export const questions: readonly Question[] = [
   {
     path: 'effect.kind',
     asks: 'What does the handler do with a message?',
-    // The other questions are about a consumer.
+    // `none` (a producer without a consumer) is not offered, because the other questions assume a consumer.
     choices: () =>
       Object.fromEntries(Object.entries(inputs['effect.kind'].meanings).filter(([kind]) => kind !== 'none')),
   },
@@ -266,7 +280,7 @@ export const questions: readonly Question[] = [
   {
     path: 'effect.idempotencyKeyWindow',
     asks: 'How long does the provider retain that key? (such as 24 h)',
-    // A named provider has been asked about already.
+    // If the user named a provider, the retention of its keys was already asked for above.
     when: (profile) =>
       profile?.inputs.get('design')?.value === 'provider-key' &&
       !namesProvider(profile) &&

@@ -4,7 +4,7 @@ import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import { quoteForShell } from '../../../errors/shell-word.ts';
 
-/** Arguments that say which log `observe` reads, and how. */
+/** The arguments that select the event log that `observe` reads, and how to read it. */
 export interface LogArguments {
   readonly LOG?: readonly string[] | undefined;
   readonly key?: readonly string[] | undefined;
@@ -23,13 +23,13 @@ export interface LogArguments {
   readonly 'fail-on'?: string | undefined;
 }
 
-/** Whether an argument names a server and not a file. */
+/** Whether an argument is a PostgreSQL URL rather than a file. */
 export const isServer = (operand: string): boolean => /^postgres(?:ql)?:/i.test(operand);
 
 /**
- * The arguments that name logs; none where another flag names one.
- * @throws InputError where there is none, or where one of several would be left unread: a run reads files, one table or a
- * result.
+ * Validates the choice of source and returns the LOG arguments, which are empty with `--sql` or `--summary`. A run
+ * reads exactly one source: files, one PostgreSQL table, or the saved result of the `--sql` query.
+ * @throws InputError if there is no source, if LOG is combined with another, or if a flag does not apply to it.
  */
 export function logsOf({
   LOG = [],
@@ -62,7 +62,10 @@ export function logsOf({
   return LOG;
 }
 
-/** @throws InputError for flags that act on a report. With --sql, a CI job would pass without checking anything. */
+/**
+ * Rejects the flags that affect only the report. `--sql` prints a query and no report, so a CI job with `--fail-on`
+ * would pass without checking anything.
+ */
 export function rejectReportFlags(args: LogArguments): void {
   const faults = (['count-repeats', 'fail-on'] as const)
     .filter((flag) => args[flag] !== undefined)
@@ -84,7 +87,7 @@ const noLog = (message: string): InputError =>
     },
   ]);
 
-/** The value of a flag that this way of reading cannot do without. */
+/** Returns the value of a flag that the selected source requires, or throws InputError if the flag is missing. */
 export function needed(flag: string, value: string | undefined, expected: string, example: string): string {
   if (value !== undefined) return value;
   throw new InputError([notGiven(flag, expected, example)]);
@@ -97,7 +100,11 @@ const notGiven = (flag: string, expected: string, example: string): Fault => ({
   example: `--${flag} ${quoteForShell(example)}`,
 });
 
-/** @param canListColumns leaves a missing --key or --time to the reader, whose error lists the available columns */
+/**
+ * Reads the flags that name the columns of the log and filter its rows.
+ * @param canListColumns If true, a missing `--key` or `--time` is not rejected here. The code that opens the log
+ * rejects it later, with an error that lists the available columns.
+ */
 export function columnsOf(
   { key, time, partition, offset, where, 'date-order': dateOrder }: LogArguments,
   canListColumns: boolean,
@@ -122,14 +129,14 @@ export function columnsOf(
   };
 }
 
-/** One key in so many. */
+/** Parses `--sample` and returns N, where one key in N is sampled. Accepts `1/64`, `1 in 64` and `64`. */
 export function sampleOf(text: string | undefined): number {
   if (text === undefined) return 1;
   const [, count = text] = /^1\s*(?:\/|in)\s*(.+)$/.exec(text.trim()) ?? [];
   return readWholeNumber(count, { name: 'sample', least: 1, most: 100_000, example: '1/64' });
 }
 
-/** A zone that this machine knows, in the spelling that it gives it. */
+/** Validates `--zone` and returns the canonical name of the time zone. */
 export function zoneOf(zone: string | undefined): string | undefined {
   if (zone === undefined) return undefined;
   try {

@@ -41,11 +41,16 @@ import { exitCodes, type Verdict } from '../../verdict.ts';
 const column = (describe: string, example: string) =>
   ({ type: 'string', group: 'Log', describe, example }) as const satisfies Flag;
 
+/** The upper bound of `--window`: ten years, in seconds. */
 const longestWindow = 10 * 365 * 86_400;
+/** The bounds of `--memory`, in bytes. */
 const leastMemory = 256e6;
 const mostMemory = 1e12;
 
-/** `dedup-planner observe`: duplicates and their delays, counted in an event log. */
+/**
+ * `dedup-planner observe`: measures the rate and delay of duplicates in an event log. The log is first aggregated into
+ * a summary of counts. Alternatively, `--sql` prints the aggregation query, and `--summary` reads its result.
+ */
 export const observe = command({
   positionals: {
     LOG: {
@@ -137,6 +142,7 @@ export const observe = command({
         ? undefined
         : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: longestWindow });
     const sample = sampleOf(args.sample);
+    // The dedup windows, in seconds, for which missed duplicates are counted.
     const windows = [...new Set([...usualWindows, ...(window === undefined ? [] : [window])])].toSorted(
       (one, other) => one - other,
     );
@@ -193,10 +199,14 @@ function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, writte
   return { code, says: [...written, ...says] };
 }
 
-/** @throws InputError if no event was usable, with the reasons. */
+/**
+ * Validates the summary of a log, and adds a note if its timestamps are in the future.
+ * @throws InputError if no event was usable, with the reasons.
+ */
 function checkReading(reading: LogReading): LogReading {
   const { summary, notes } = reading;
   if (summary.events === 0) {
+    // `traffic` counts events before sampling, so it is non-empty if the log has events but the sample has none.
     const isUnsampled = summary.traffic.length > 0;
     const reasons = listSkipped(summary.skipped, 0).map(({ message }) => message);
     throw new InputError([
@@ -211,14 +221,18 @@ function checkReading(reading: LogReading): LogReading {
           },
     ]);
   }
+  // The time of the last event, in epoch milliseconds.
   const end = summary.start + summary.length;
-  // A wrong time zone explains at most a day.
+  // Tolerate up to one day in the future, which a wrong time zone could explain.
   if (end < Date.now() + 86_400_000) return reading;
   const note = `The latest timestamp is in the future (${new Date(end).toISOString().slice(0, 10)}). Check that --time is the arrival time.`;
   return { ...reading, notes: [...notes, note] };
 }
 
-/** Each reader is imported lazily to keep start-up fast. */
+/**
+ * Summarizes the log from a `--summary` file, a PostgreSQL table or log files. The code for each source is imported on
+ * demand to keep startup fast.
+ */
 async function readingOf(
   logs: readonly string[],
   args: LogArguments,
@@ -271,7 +285,7 @@ async function readingOf(
   }
 }
 
-/** Many times the rows that the query returns. */
+/** The size limit of a `--summary` file, in bytes. It is far above the size of a normal query result. */
 const longestSummary = 64 * 1024 * 1024;
 
 async function summaryText(file: string, io: Io): Promise<string> {
@@ -298,14 +312,18 @@ async function summaryText(file: string, io: Io): Promise<string> {
   return text;
 }
 
-/** Opens the profile first, so that a write error is reported before a long read. */
+/**
+ * Opens the profile of `--write`, and returns a function that saves the measured values to it and returns the messages
+ * to print. Opening it up front reports an unwritable file before a long read.
+ */
 function writerOf(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
   const target = openOutput(file, io, { force: true, flag: '--write' });
   const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
   return (document) => {
     const values = profileValues(document);
-    // A new key goes to the top of its section, so the last is written first.
+    // A new key is inserted at the top of its section, so writing the values in reverse preserves their order.
     target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
+    // Repeats of a key are "set aside", and not counted as duplicates, if they look like scheduled jobs or outliers.
     const repeats = countRepeatsSetAside(document.setAside);
     return [
       `Updated ${profile.name}: ${values.map(({ path }) => nameKey(path)).join(', ')}.`,

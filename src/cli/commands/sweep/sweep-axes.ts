@@ -22,20 +22,20 @@ const flag = '--vary';
 const example = 'window=1h..30d';
 const expected = `an input and a range, KEY=LOW..HIGH, or a list in quotes, 'KEY=A, B, C'`;
 
-/** What of the arguments says how an axis is cut. */
+/** The flags that control how the range of a varied input (an axis of the sweep) is divided into values. */
 interface AxisArguments {
   readonly scale?: SweepScale | undefined;
   readonly steps?: string | undefined;
 }
 
 export interface VariedInput extends FlagValue {
-  /** The values of a list. `text` is then the range that they span. */
+  /** The values in base units, if they were given as a list. `text` is then the range that they span. */
   readonly listed?: readonly number[];
 }
 
 /**
- * The inputs that `--vary` names, as values of flags: a sweep is read like any range, with the same words for faults.
- * @throws InputError when there is none or are more than two, or one cannot vary.
+ * Parses the `--vary` arguments into flag values, so that the profile loader validates them like any other range.
+ * @throws InputError if there are none or more than two, or if an input cannot be varied.
  */
 export function variedInputs(given: readonly string[], deprecations: DeprecationLog): readonly VariedInput[] {
   if (given.length === 0) throw refuse({ place: 'sweep', message: '--vary is required' });
@@ -54,7 +54,9 @@ export function variedInputs(given: readonly string[], deprecations: Deprecation
   return inputs;
 }
 
-/** Reads the values of a list. Any other input is unchanged. */
+/**
+ * Parses a value such as `1d,3d,7d` into a list of numbers. An input whose value is not a list is returned unchanged.
+ */
 function readList(input: FlagValue): VariedInput {
   const { path: key, text } = input;
   const [path, parts, place] = [resolveKey(key), splitValues(text), `${flag} ${key}`];
@@ -62,7 +64,7 @@ function readList(input: FlagValue): VariedInput {
   if (declaration?.kind !== 'quantity' || isRangeText(text) || parts.length < 2) return input;
   const reject = (fault: Omit<Fault, 'place'>): InputError =>
     refuse({ place, given: text, example: `${flag} 'window=1d,3d,7d'`, ...fault });
-  // In `1,10,100msg`, the missing units would turn two values into one of 10,100.
+  // Require a unit on every value or on none. Otherwise `1,10,100msg` could be read as the two values 1 and 10,100.
   const bare = parts.find((part) => isBareNumber(part) && part !== '0');
   if (bare !== undefined && parts.some((part) => /\d/.test(part) && !isBareNumber(part)))
     throw reject({ message: `"${bare}" has no unit`, expected: 'a unit for each value of the list' });
@@ -72,14 +74,17 @@ function readList(input: FlagValue): VariedInput {
     const [problem] = reading.problems;
     throw reject({ message: problem?.message ?? '', expected: problem?.expected ?? expected });
   });
-  // Sorting would hide a comma that was meant as part of a number.
+  // Reject an unordered list instead of sorting it, because it may contain a comma meant as a thousands separator.
   if (listed.some((value, index) => value <= (listed[index - 1] ?? -Infinity)))
     throw reject({ message: `the values ${parts.join(', ')} do not increase`, expected: 'a list in ascending order' });
   const bounds = [Math.min(...listed), Math.max(...listed)].map((value) => printExact(value, declaration.unit));
   return { ...input, text: bounds.join('..'), listed };
 }
 
-/** What the loader cannot know: that the value is about to vary. Unknown paths and bad values are the loader's. */
+/**
+ * The error for an input that cannot be varied, if any. Unknown paths and invalid values are left for the profile
+ * loader to report.
+ */
 function cannotVary({ path, text }: FlagValue): Fault | undefined {
   const declaration = inputAt(resolveKey(path));
   const place = `${flag} ${path}`;
@@ -88,7 +93,7 @@ function cannotVary({ path, text }: FlagValue): Fault | undefined {
     return { place, given: text, message: `is not numeric; run a plan for each value instead` };
   }
   if (!isRangeText(text)) {
-    // Another sign between two ends is the loader's to explain.
+    // Leave a range with the wrong separator, such as `1h-2h`, to the profile loader, whose error explains the syntax.
     return /\d.*(?:[-–—…~]|\bto\b).*\d/.test(text)
       ? undefined
       : { place, given: text, message: `"${text}" is a single value, but a sweep needs a range or a list` };
@@ -99,8 +104,8 @@ function cannotVary({ path, text }: FlagValue): Fault | undefined {
 }
 
 /**
- * The axes of the inputs that vary in a loaded profile.
- * @throws InputError when one does not count there, or there are too many steps.
+ * Builds the axis of each varied input, which has the values at which the plan is evaluated.
+ * @throws InputError if an input does not apply to the profile, or if there are too many combinations of values.
  */
 export function axesOf(
   { scale, steps: asked }: AxisArguments,
@@ -127,10 +132,10 @@ export function axesOf(
   throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: "--steps '50,20'" }]);
 }
 
-/** The most values between the bounds, for one input and for each of two. */
+/** The maximum number of values between the bounds of an axis: 12 for a single axis, or 4 and 2 for two axes. */
 const mostInner = [[12], [4, 2]];
 
-/** The same axes with values that a person would choose. `--steps` still sets their number. */
+/** Replaces the values of each range with round numbers, such as 100, 200 and 500. `--steps` still sets their count. */
 export const roundAxes = (axes: readonly SweepAxis[], { steps }: AxisArguments): readonly SweepAxis[] =>
   axes.map((axis, index) => {
     if (axis.scale === 'list') return axis;
@@ -142,6 +147,7 @@ export const roundAxes = (axes: readonly SweepAxis[], { steps }: AxisArguments):
     return { ...axis, values: steps === undefined ? chooseRoundSteps(axis, most, isWhole) : roundSteps(axis) };
   });
 
+/** Parses `--steps` into a number of values for each of `count` ranges. A single number applies to all of them. */
 function stepsOf(text: string | undefined, count: number): readonly number[] | undefined {
   if (text === undefined) return undefined;
   const parts = text
@@ -164,6 +170,7 @@ function axisOf(
   steps: number,
   asked: SweepScale | undefined,
 ): SweepAxis {
+  // One key can set several inputs: `window` can also set the dedup table's window. `linked` has the additional paths.
   const [path, ...linked] = listPathsSet(key, profile);
   const declaration = inputAt(path);
   const range = profile.inputs.get(path)?.range;

@@ -19,13 +19,16 @@ import { remembering } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
 import { printExact } from '../../../units/index.ts';
 
-/** Steps that nobody asked for: fewer of a second input, because each is a column, or a chart. */
+/**
+ * The default number of values for the first and the second varied input. The second gets fewer, because each of its
+ * values adds a table column or a chart.
+ */
 const usualSteps = { table: [20, 5], chart: [60, 3] } as const;
 
-/** One chart a figure and value is enough to scroll through. */
+/** The maximum number of values of the second input in chart format. Each value adds one chart per metric. */
 const mostCharts = 6;
 
-/** `dedup-planner sweep`: a plan at every value of one or two inputs. */
+/** `dedup-planner sweep`: evaluates the plan at each of a series of values of one or two inputs. */
 export const sweep = command({
   positionals: profilePositional,
   flags: {
@@ -91,10 +94,13 @@ export const sweep = command({
           const charts = axes[1]?.values.length ?? 1;
           if (isChart && charts > mostCharts) throw tooManyCharts(charts, inputs);
           const shown = figureList('--show', args.show, profile);
-          // Programs rely on the default metrics and steps of JSON and CSV.
+          // Headline metrics are those of the plan summary, such as size and cost. By default, a sweep shows them at
+          // round values. JSON and CSV keep their own default metrics and steps, because programs rely on those.
           const isHeadline = (shown ?? []).every(isHeadlineId) && !forms.includes('json') && !forms.includes('csv');
           const isOfDesign = isHeadline || shown?.some(isHeadlineId) === true;
           return {
+            // Headline metrics describe the selected design. If the window is varied and the planner would choose a
+            // design that ignores the window, an inbox is selected instead.
             profile: isOfDesign ? selectWindowSubject(profile, listCorners(axes)) : profile,
             axes: isHeadline && !isChart ? roundAxes(axes, args) : axes,
             shown,
@@ -111,7 +117,7 @@ export const sweep = command({
     ),
 });
 
-/** Every combination of the first and the last values. */
+/** Every combination of the first and last values of the axes. */
 const listCorners = (axes: readonly SweepAxis[]): readonly Values[] =>
   axes.reduce<readonly Values[]>(
     (corners, { path, values }) =>
@@ -119,7 +125,10 @@ const listCorners = (axes: readonly SweepAxis[]): readonly Values[] =>
     [{}],
   );
 
-/** The profile is loaded again for each step, because defaults can depend on the varied inputs. */
+/**
+ * Returns a function that computes the plan for one value of each axis. It reloads the profile each time, because
+ * defaults can depend on the varied inputs.
+ */
 function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: readonly number[]) => Plan {
   const sources = remembering(io.cwd, io.filesRead);
   return (at) => {
