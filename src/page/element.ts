@@ -1,4 +1,4 @@
-/** An element with attributes and children; texts go in as texts. */
+/** Creates an element with attributes and children. A string child becomes a text node, and is not parsed as HTML. */
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string>>,
@@ -10,7 +10,7 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-/** The element of the page with this id; the page and its program are made together, so it is there. */
+/** Returns the element with this id. The HTML and this script are built together, so a missing element is a bug. */
 export function byId(id: string): HTMLElement {
   const found = document.getElementById(id);
   if (found === null) throw new Error(`the page has no element ${id}`);

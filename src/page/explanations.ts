@@ -3,7 +3,10 @@ import { qualifyTitle } from '../report/answer/after-fix.ts';
 import { explanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 
-/** The advised plan, in which the inputs that it changes say so. */
+/**
+ * Replans with the advised changes: the fixes for findings, and the recommended partition interval. Each changed input
+ * gets a pseudo-flag as its origin, so that explanations show it as set by "the fix" or "the recommendation".
+ */
 function applyAdvice(stated: Plan): Plan {
   const plan = planAdvised(stated);
   const inputs = new Map(plan.profile.inputs);
@@ -18,7 +21,7 @@ function applyAdvice(stated: Plan): Plan {
   return { ...plan, profile: { ...plan.profile, inputs } };
 }
 
-/** The dialog in which a number tells where it comes from; `plan` gives the plan as it is then. */
+/** Installs the dialog that explains a metric or an input when the user clicks it. `plan` returns the current plan. */
 export function openExplanations(plan: () => Plan): void {
   const title = element('h2', { id: 'explanation-title', tabindex: '-1' });
   const body = element('div', { class: 'body' });
@@ -32,7 +35,9 @@ export function openExplanations(plan: () => Plan): void {
     body,
   );
   byId('main').after(dialog);
+  // The ids that were opened, for the Back button. The last one is shown.
   const trail: string[] = [];
+  // Whether the dialog was opened from a part of the page that shows the plan with the advised changes.
   let isFixed = false;
 
   const show = (): void => {
@@ -50,7 +55,7 @@ export function openExplanations(plan: () => Plan): void {
 
   document.addEventListener('click', ({ target }) => {
     const asked = target instanceof Element ? target.closest('[aria-haspopup="dialog"]') : null;
-    // A number names its metric in an attribute, and an id is its own text.
+    // A button that shows a number has the id in `data-explain`. Any other button has the id as its text.
     const id = asked?.getAttribute('data-explain') ?? asked?.textContent;
     if (id === null || id === undefined) return;
     if (!dialog.open) isFixed = asked?.closest('[data-fixed]') !== null;
@@ -63,7 +68,7 @@ export function openExplanations(plan: () => Plan): void {
   });
   close.addEventListener('click', () => dialog.close());
   dialog.addEventListener('click', ({ target }) => {
-    // The dialog fills its box with its children, so that what hits itself hit the backdrop.
+    // The dialog's children cover its whole area, so a click on the dialog element itself is a click on the backdrop.
     if (target === dialog) dialog.close();
   });
   dialog.addEventListener('close', () => trail.splice(0));

@@ -9,24 +9,29 @@ import { element } from './element.ts';
 import { groupOptions } from './option-groups.ts';
 import { findNearestStop, listStops, type Stop } from './stops.ts';
 
-/** One input of the form. */
+/** The form field for one input of the profile. */
 export interface Field {
   readonly path: string;
   readonly element: HTMLElement;
-  /** Shows the text of a change, or else the value that the plan uses and what the answer assumes about it. */
+  /**
+   * Updates the field. It shows `change` if the user entered that text, and otherwise the value that the plan uses.
+   * `assumption` is the summary's sentence about an assumed value, and becomes a tooltip.
+   */
   readonly show: (plan: Plan, change: string | undefined, assumption: string | undefined) => void;
+  /** Shows validation errors below the field, or clears them. */
   readonly showFaults: (faults: readonly Fault[]) => void;
 }
 
 export type OnChange = (path: string, text: string) => void;
 
-/** What takes the value of a field. */
+/** The interactive elements of a field, and a function that updates them. */
 interface Control {
   readonly input: HTMLInputElement | HTMLSelectElement;
   readonly slider?: HTMLInputElement;
   readonly show: (text: string, plan: Plan) => void;
 }
 
+/** The tooltip of each tag that a field can show next to its value. */
 const markMeanings: Readonly<Record<InputMark, string>> = {
   chosen: 'The planner chose this value. Set it to review another.',
   assumed: 'The planner assumes this value. Set it if you know it.',
@@ -36,7 +41,10 @@ const markMeanings: Readonly<Record<InputMark, string>> = {
   missing: 'The plan is incomplete without this value.',
 };
 
-/** A selector, or a text field that reads what the command line reads. With `stops` it also has a slider. */
+/**
+ * Builds a field with a drop-down list, or with a text box that accepts the same values as the command line. With
+ * `stops`, the values that a slider can take, a numeric field also gets a slider.
+ */
 export function buildField(path: string, stops: readonly number[] | undefined, onChange: OnChange): Field {
   const id = `input-${path}`;
   const control = buildControl(path, stops, (text) => onChange(path, text));
@@ -53,9 +61,10 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
     element: wrapper,
     show: (plan, change, assumption) => {
       const shown = showInput(plan, path, assumption !== undefined);
-      // An empty change removes the stated value, so the planner's shows.
+      // An empty change removes the stated value, so the field shows the value that the planner uses instead.
       const { text, mark } = change ? { text: change, mark: undefined } : shown;
       wrapper.classList.toggle('changed', change !== undefined);
+      // The class `open` dims a field whose value is empty or has a tag, such as "assumed".
       wrapper.classList.toggle('open', mark !== undefined || text === '');
       tag.className = `input-mark ${mark ?? ''}`;
       tag.textContent = mark ?? '';
@@ -78,7 +87,7 @@ function buildControl(path: string, stops: readonly number[] | undefined, commit
   const input = element('input', { type: 'text', autocomplete: 'off', spellcheck: 'false', placeholder: 'not set' });
   input.addEventListener('change', () => commit(input.value.trim()));
   const show = (text: string): void => {
-    // Assigning the same text would drop the selection of a field that the reader has just tabbed into.
+    // Assigning the same text would clear the selection in a field that the user has just tabbed into.
     if (input.value !== text) input.value = text;
   };
   const declaration = inputAt(path);
@@ -97,7 +106,10 @@ function buildControl(path: string, stops: readonly number[] | undefined, commit
 const buildOptions = (options: Options): readonly HTMLElement[] =>
   [...options].map(([value, words]) => element('option', { value }, words));
 
-/** A selector whose first option is the empty text. It also shows a value that it does not offer. */
+/**
+ * Builds a drop-down list whose first option has an empty value. If it is asked to show a value that is not among
+ * `options`, it adds a temporary option for that value.
+ */
 export function buildSelector(
   options: Options,
   emptyWords: string,
@@ -137,7 +149,7 @@ function buildSlider(
     input,
     show: (text, likely) => {
       input.setAttribute('aria-valuetext', text || 'not set');
-      // While the slider moves, its stops must not.
+      // The slider is already at this value. Rebuilding its stops would shift them while the user drags it.
       if (stops[Number(input.value)]?.text === text) return;
       stops = listStops(values, unit, text);
       const parsed = parseQuantity(text, unit);
@@ -147,7 +159,7 @@ function buildSlider(
   };
 }
 
-/** A fault in one sentence or two. */
+/** Formats a validation error, with the expected value and a suggestion if it has them. */
 export function describeFault({ message, expected, suggestion }: Fault): string {
   const hopes = expected === undefined ? '' : ` Expected ${expected}.`;
   const meant = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;

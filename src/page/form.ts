@@ -12,24 +12,32 @@ import { goTo, unfold } from './navigation.ts';
 import { presetSources } from '../profile/embedded-presets.ts';
 import type { Edits } from './replan.ts';
 
-/** What the reader can do in the form. */
+/** The callbacks for the user's actions in the form. */
 export interface FormActions {
   readonly change: OnChange;
-  /** Takes back the change of one input, or all edits. */
+  /** Undoes the change to one input, or all changes if `path` is omitted. */
   readonly undo: (path?: string) => void;
-  /** Starts again from a preset, or from the page's own profile. */
+  /** Discards all changes and loads a preset, or the page's own profile if `preset` is undefined. */
   readonly choosePreset: (preset: string | undefined) => void;
 }
 
-/** Shows the last valid plan with the edits. Each fault goes under its field, and those without a field are returned. */
+/**
+ * Updates the form from the last valid plan, its summary (`answer`) and the user's edits. Each validation error is
+ * shown below its field. Returns the errors that the caller must also show, because they belong to no edited field.
+ */
 export type ShowForm = (stated: Plan, answer: FullAnswer, edits: Edits, faults: readonly Fault[]) => readonly Fault[];
 
-/** A field, and its place in a folded group while it is not one of the open ones. */
+/**
+ * A field, and its container in a collapsed group. The field is in `home` unless it is shown at the top of the form.
+ */
 interface PlacedField extends Field {
   readonly home: HTMLElement;
 }
 
-/** Builds the form: the core inputs, and then folded groups. A link with `data-field` opens the field that it names. */
+/**
+ * Builds the form. The core inputs, which matter most for the current design, are at the top, and the others are in
+ * collapsed groups. Clicking a link with `data-field` reveals and focuses the field that it names.
+ */
 export function buildForm(place: HTMLElement, { change, undo, choosePreset }: FormActions): ShowForm {
   const presets = buildSelector(
     new Map(presetSources.presetNames().map((name) => [name, name])),
@@ -38,7 +46,10 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
   );
   presets.input.id = 'preset';
   const fields = new Map<string, PlacedField>();
-  /** An edit can change the design, and with it the open fields. The edited one must stay under the pointer. */
+  /**
+   * The path of the field that is being edited. An edit can change the design, and with it the core inputs, but this
+   * field must not move away from the pointer.
+   */
   let editing: string | undefined;
   const addField = (path: string, stops?: readonly number[]): HTMLElement => {
     const field = buildField(path, stops, (...edit) => {
@@ -61,7 +72,8 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
   undoAll.addEventListener('click', () => undo());
   const changesGroup = element('fieldset', {}, element('legend', {}, 'Changes'), changed, undoAll);
 
-  // Whoever is sent a report wants its answer, which the form would push down on a screen with one column.
+  // In a one-column layout, the form would push the results down. A saved report is opened for its results, so there
+  // the form starts collapsed.
   const isFolded = place.dataset['saved'] === 'true' && getComputedStyle(place).position !== 'sticky';
   place.append(
     element(
@@ -106,7 +118,7 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
     for (const group of groups) group.hidden = group.querySelector('.field:not([hidden])') === null;
     changesGroup.hidden = changes.size === 0;
     changed.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
-    // A field that the reader did not edit may be out of view.
+    // A field that the user did not edit may be out of view, so its errors are returned too.
     return faults.filter(({ path = '' }) => !fields.has(path) || !changes.has(path));
   };
 
@@ -130,7 +142,7 @@ function buildChange(path: string, text: string, undo: (path: string) => void): 
   return element('li', {}, element('code', {}, text === '' ? `${path} removed` : `${path}=${text}`), button);
 }
 
-/** Every other input, as `--set` takes it. */
+/** Builds a key and value form that sets any input, as `--set` does. */
 function buildAnyInput(onChange: OnChange): HTMLElement {
   const path = element('input', {
     id: 'other-path',

@@ -2,22 +2,25 @@ import type { Profile } from '../model/inputs.ts';
 import { migratePath, migrateValue } from '../profile/migration.ts';
 import type { Edits } from './replan.ts';
 
-/** The edits in a link, and whether the link was made on a page with the same inputs as this one. */
+/** The edits in a link. `samePage` is false if the link was created on a page with other original inputs. */
 export interface Linked extends Edits {
   readonly samePage: boolean;
 }
 
-/** The part of an address after `#` that carries edits: `set=inbox.window=24h&set=…&of=…`, or `preset=…&set=…`. */
+/**
+ * Encodes edits as a URL fragment, such as `#set=inbox.window=24h&of=…` or `#preset=…&set=…`. `of` is a fingerprint of
+ * `base`, the profile that the edits apply to.
+ */
 export function toFragment({ preset, changes }: Edits, base: Profile): string {
   if (preset === undefined && changes.size === 0) return '';
   const parameters = new URLSearchParams(preset === undefined ? {} : { preset });
   for (const [path, text] of changes) parameters.append('set', `${path}=${text}`);
-  // A preset replaces the inputs of the page, so its link means the same on every page.
+  // A preset replaces the page's own inputs, so a link with a preset needs no fingerprint of them.
   if (preset === undefined) parameters.append('of', fingerprint(base));
   return `#${parameters.toString()}`;
 }
 
-/** Reads what `toFragment` wrote; undefined for a fragment that carries no edits, such as the id of a section. */
+/** Decodes the result of `toFragment`; undefined for a fragment without edits, such as the id of a section. */
 export function fromFragment(fragment: string, base: Profile): Linked | undefined {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   const settings = parameters.getAll('set').flatMap((setting) => {
@@ -30,13 +33,14 @@ export function fromFragment(fragment: string, base: Profile): Linked | undefine
   if (preset === undefined && settings.length === 0) return undefined;
   const of = parameters.get('of');
   if (of === null || of === fingerprint(base)) return { preset, changes: new Map(settings), samePage: true };
-  // The hosted calculator of 0.3.0 had no cloud, and a price can change the plan that a link was saved for.
+  // Links from the hosted calculator of version 0.3.0 have the fingerprint of a profile without `cost.service`. For
+  // such a link, unset that input, because prices can change the plan that the link was saved for.
   const inputs = new Map([...base.inputs].filter(([path]) => path !== 'cost.service'));
   const samePage = of === fingerprint({ inputs });
   return { preset, changes: new Map(samePage ? [['cost.service', ''], ...settings] : settings), samePage };
 }
 
-/** A short number that differs for other inputs (FNV-1a, 32 bits). */
+/** A short hash of a profile's inputs (32-bit FNV-1a). */
 function fingerprint({ inputs }: Profile): string {
   const text = [...inputs.values()].map(({ path, value }) => `${path}=${JSON.stringify(value)}`).join('\n');
   let hash = 0x81_1c_9d_c5;

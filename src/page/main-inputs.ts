@@ -1,7 +1,7 @@
 import type { InputPath } from '../model/inputs.ts';
 import { decades } from './stops.ts';
 
-/** An input that always has a field where it applies. */
+/** An input that has a form field whenever it applies to the profile. */
 export interface MainInput {
   readonly path: InputPath;
   /** The values at which its slider stops, in the base unit. */
@@ -17,12 +17,16 @@ const minutes = [1, 2, 3, 5, 10, 15, 20, 30, 45].map((count) => count * minute);
 const seconds = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 3, 5, 10, 15, 20, 30, 45];
 
 const whole = (stops: readonly number[]): number[] => stops.filter(Number.isInteger);
+/** 0 to 100% in steps of 5%. */
 const shares = Array.from({ length: 21 }, (_, index) => index / 20);
-/** Rare things: nothing, then 0.001% to 10%. */
+/** The fraction of messages that are retried: 0, then 0.001% to 10%. */
 const rates = [0, ...decades(-5, -1)];
 const perDay = [0, ...whole(decades(0, 3))];
 
-/** The inputs that a review asks about first, in the groups that hold them while they are not open. */
+/**
+ * The inputs that a design review most often needs, grouped as in the form's collapsible sections. The form moves the
+ * few that matter most for the current design out of their groups and to the top.
+ */
 export const mainInputs: readonly { readonly title: string; readonly inputs: readonly MainInput[] }[] = [
   {
     title: 'Workload and cloud',

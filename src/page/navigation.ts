@@ -1,4 +1,4 @@
-/** Opens every folded section around an element. */
+/** Expands every `<details>` element that contains the given element. */
 export function unfold(goal: Element | null): void {
   const section = goal?.closest('details');
   if (!section) return;
@@ -6,7 +6,7 @@ export function unfold(goal: Element | null): void {
   unfold(section.parentElement);
 }
 
-/** Unfolds the part of the page or the field with this id, such as `findings`, and moves there. */
+/** Reveals the section or form field with this id, such as `findings`, focuses it and scrolls to it. */
 export function goTo(id: string): void {
   const goal = document.getElementById(id);
   if (goal === null) return;
@@ -15,11 +15,11 @@ export function goTo(id: string): void {
   if (!focused.matches('summary, input, select')) focused.tabIndex = -1;
   focused.focus({ preventScroll: true });
   const field = goal.closest('.field');
-  // Next to the form, the answer should stay where it is.
+  // Scroll as little as possible for a form field, so that the results next to the form stay in view.
   (field ?? goal).scrollIntoView({ block: field === null ? 'start' : 'nearest' });
 }
 
-/** Links to a part of the page go there without changing the address, which carries the inputs. */
+/** Handles links within the page without changing the URL, because its fragment stores the edited inputs. */
 export function followLinksWithinPage(): void {
   document.addEventListener('click', (event) => {
     const id = event.target instanceof Element ? event.target.closest('a[data-go]')?.getAttribute('data-go') : null;
@@ -29,9 +29,9 @@ export function followLinksWithinPage(): void {
   });
 }
 
-/** What scrolls sideways and holds nothing to focus must take the focus itself, or no keyboard can scroll it. */
+/** Lets keyboard users scroll wide content, by making its container focusable if it has no focusable child. */
 export function makeScrollersFocusable(): void {
-  // Measuring a folded table would lay it out.
+  // Skip collapsed sections, because measuring their tables would force the browser to lay them out.
   for (const scroller of document.querySelectorAll<HTMLElement>('.scroll:not(details:not([open]) *)')) {
     const scrolls = scroller.scrollWidth > scroller.clientWidth;
     if (scrolls && scroller.querySelector('button, a') === null) scroller.tabIndex = 0;

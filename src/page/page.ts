@@ -18,12 +18,13 @@ import { buildTools } from './tools.ts';
 
 const unedited: Edits = { changes: new Map() };
 
-/** Wires the page: what is changed in a control, or came with the link, is planned again and shown everywhere. */
+/** Starts the calculator. Each edit, from a form field or from the URL, causes a replan that updates the whole page. */
 function start(): void {
   const embedded = embeddedIn(byId('profile').textContent);
   const first = replan(embedded, unedited);
   if (!first.ok) throw new Error('the profile of this page cannot be planned');
-  // The command line also judged budgets and a baseline, which the page cannot. Its answer holds until an input changes.
+  // The summary that the CLI rendered includes budget and baseline checks, which the browser cannot repeat. Keep its
+  // HTML, and show it whenever the inputs are unchanged.
   const original = new Map(['brief', 'answer'].map((id) => [id, byId(id).innerHTML]));
   let plan: Plan = first.plan;
   let answer = answerOf(plan);
@@ -33,10 +34,11 @@ function start(): void {
 
   const announce = (words: string): void => {
     clearTimeout(spoken);
-    // While a slider moves nobody wants to hear every stop.
+    // Debounce, so that a screen reader does not announce every step of a moving slider.
     spoken = setTimeout(() => (byId('status').textContent = words), 600);
   };
   const change = (values: Changes): void => {
+    // Clearing an input that the original profile does not set is no change, so it is not recorded.
     const isIdle = ([path, text]: readonly [string, string]): boolean =>
       text === '' && values.has(path) && !isExplicit(findBase(embedded, edits), path);
     edit({ ...edits, changes: new Map([...new Map([...edits.changes, ...values])].filter((each) => !isIdle(each))) });
@@ -64,6 +66,7 @@ function start(): void {
     announce(planned.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
     const others = showForm(plan, answer, edits, planned.ok ? [] : planned.faults);
     warn(others.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
+    // `#kept` is the notice that the last valid plan is still shown.
     byId('kept').hidden = planned.ok;
     if (!planned.ok)
       byId('brief').replaceChildren(
@@ -102,11 +105,11 @@ function start(): void {
   showForm(plan, answer, edits, []);
   openLink();
   window.addEventListener('hashchange', openLink);
-  // A table has its final width only once its section is open. The toggle event does not bubble.
+  // A table has its final width only after its section is expanded. Use capture, because `toggle` does not bubble.
   document.addEventListener('toggle', makeScrollersFocusable, { capture: true });
 }
 
-/** The problems and the recommendation in the card, for a screen reader. */
+/** The text of the problems and the recommendation in the summary, to announce to a screen reader. */
 const readStatements = (): string =>
   Array.from(document.querySelectorAll('.statement'), ({ textContent }) => textContent).join(' ');
 

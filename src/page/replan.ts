@@ -6,6 +6,7 @@ import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile } from '../profile/index.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
 
+/** The schema of a `ResolvedInput`, one input of a loaded profile, as the page embeds it. */
 const input = v.object({
   path: v.string(),
   value: inputValue,
@@ -27,27 +28,27 @@ const embedded = v.object({
   markdown: v.exactOptional(v.string()),
 });
 
-/** What the page was made from. */
+/** The data that the CLI embedded in the HTML page. */
 export interface Embedded {
   readonly profile: Profile;
-  /** How its ranges were sampled, if it has any. */
+  /** The sample count and seed, if the profile has inputs that are ranges. */
   readonly sampling: Sampling | undefined;
-  /** The design note for these inputs, with the budgets and the baseline. */
+  /** The Markdown report for the unedited profile, including the budget and baseline checks of the CLI. */
   readonly markdown: string | undefined;
 }
 
-/** Reads what the page carries. */
+/** Parses and validates the JSON that is embedded in the page. */
 export function embeddedIn(text: string): Embedded {
   const { inputs, sampling, markdown, ...headings } = v.parse(embedded, JSON.parse(text));
   return { profile: { ...headings, inputs: new Map(inputs.map((one) => [one.path, one])) }, sampling, markdown };
 }
 
-/** Inputs as somebody changed them: the text at each path, as `--set` would take it. An empty text removes the input. */
+/** The user's changes: the new text for each input path, as `--set` accepts it. An empty text removes the input. */
 export type Changes = ReadonlyMap<string, string>;
 
-/** What the reader did to the inputs of the page. */
+/** Everything that the user has changed on the page. */
 export interface Edits {
-  /** Takes the place of the page's own profile. */
+  /** A preset that replaces the page's own profile. */
   readonly preset?: string | undefined;
   readonly changes: Changes;
 }
@@ -56,7 +57,7 @@ export interface Edits {
 export const findBase = ({ profile }: Embedded, { preset }: Edits): Profile =>
   preset === undefined ? profile : loadPreset(preset);
 
-/** A plan for changed inputs, or what is wrong with them. */
+/** The plan for the changed inputs, or their validation errors. */
 export type Replanned =
   { readonly ok: true; readonly plan: Plan } | { readonly ok: false; readonly faults: readonly Fault[] };
 
@@ -66,7 +67,8 @@ export function replan(page: Embedded, edits: Edits): Replanned {
     return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // A reader who selects a database without a list price did not select the cloud, and still wants the plan.
+    // The price service (`cost.service`) may have no price for the database that the user selected. Unless the user
+    // also chose that service, plan without prices rather than report an error.
     if (error.faults.some(({ path }) => path === 'cost.service') && !edits.changes.has('cost.service'))
       return replan(page, { ...edits, changes: new Map([...edits.changes, ['cost.service', '']]) });
     return { ok: false, faults: error.faults };
@@ -78,7 +80,8 @@ function applyChanges(base: Profile, changes: Changes): Profile {
   const flags = [...changes].flatMap(([path, text]) => (unset.includes(path) ? [] : { flag: '--set', path, text }));
   const changed = loadProfile({ flags, unset, base }, presetSources);
   const extended = unset.length === 0 ? undefined : findExtendedPreset(changed);
-  // No profile can remove a value of the preset that it extends, so this one must state the others itself.
+  // A profile cannot unset a value that it inherits from a preset. In that case, copy the remaining values into the
+  // profile and stop extending the preset.
   const removesInherited = extended !== undefined && unset.some((path) => isExplicit(loadPreset(extended), path));
   return removesInherited ? loadProfile({ base: detachPreset(changed) }, presetSources) : changed;
 }

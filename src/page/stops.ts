@@ -6,7 +6,7 @@ export interface Stop {
   readonly text: string;
 }
 
-/** From one power of ten up to another, in steps that look even on a logarithmic scale. */
+/** Values from 10^from to 10^to, spaced about evenly on a logarithmic scale. */
 export function decades(from: number, to: number): number[] {
   const stops = Array.from({ length: to - from }, (_, index) => from + index).flatMap((exponent) =>
     [1, 1.5, 2, 3, 4, 5, 7].map((first) => Number(`${first}e${exponent}`)),
@@ -14,7 +14,10 @@ export function decades(from: number, to: number): number[] {
   return [...stops, Number(`1e${to}`)];
 }
 
-/** The stops of a slider in order, with the text of its field among them. A rate keeps the period of that text. */
+/**
+ * The stops of a slider in ascending order, including the current text of its field. If that text is a message rate per
+ * minute or a longer period, such as `2M/day`, stops in the same period replace `values`.
+ */
 export function listStops(values: readonly number[], unit: Unit, shown: string): readonly Stop[] {
   const period = unit === 'msg/s' ? /(?:\/|\bper )\s*([a-z]+)$/i.exec(shown)?.[1] : undefined;
   const one = parseQuantity(`1/${period ?? 's'}`, 'msg/s');
@@ -29,7 +32,7 @@ export function listStops(values: readonly number[], unit: Unit, shown: string):
   return [...new Map(stops).values()].toSorted((a, b) => a.value - b.value);
 }
 
-/** Keeps the logarithm of zero finite; below every stop but zero. */
+/** Added to a value to keep the logarithm of zero finite. It is smaller than every non-zero stop. */
 const tiny = 1e-9;
 
 /** The index of the stop that is nearest to a value on a logarithmic scale. */
