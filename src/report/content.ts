@@ -13,48 +13,49 @@ import {
   unitOfColumn,
 } from '../units/index.ts';
 
-/** Text that is a name in the tool: a path, an id, an expression. */
+/** Text that prints as code, such as an input path, a metric id or an expression. */
 export interface Code {
   readonly code: string;
 }
 
-/** Words to see first; `tone` says how good or grave they are. */
+/** Emphasized text. `tone` selects its colour. */
 export interface Strong {
   readonly strong: string;
   readonly tone?: Tone;
 }
 
-/** From good to grave. */
+/** `good`, or the severity of a finding. */
 export type Tone = 'good' | Level;
 
-/** What a profile says at a path, in words. */
+/** The value of the input at `path`, already formatted as text. */
 export interface Stated {
   readonly stated: string;
   readonly path: string;
 }
 
-/** A number in its base unit, on its way into a table or a sentence, and the figure or input that it is. */
+/** A number in its base unit, such as seconds or bytes, that is yet to be formatted for a table or a sentence. */
 export interface Amount extends Estimate {
+  /** The id of the metric, or the path of the input, that has this value. */
   readonly figure?: string;
-  /** Digits that mean something, where that is fewer than usual: a percentile of samples, a step of a sweep. */
+  /** The significant digits to print in place of the default, as for a sampled percentile. */
   readonly digits?: number;
-  /** The number is an end of what is possible, because something that counts was not given. */
+  /** Set if the value is only a lower or upper bound, for example because an input is missing. */
   readonly bound?: Bound;
-  /** The words beside it say its unit already. */
+  /** Omits the unit, because the surrounding text or the column header gives it. */
   readonly bare?: true;
 }
 
-/** A piece of a text before it prints. */
+/** One unformatted part of a `Text`. */
 export type Inline = string | Code | Strong | Stated | Amount;
 
-/** A sentence, a cell, a name: words, amounts, names and emphasis, which stay apart until a format prints them. */
+/** Rich text, such as a sentence or a table cell. Each output format decides how to print its parts. */
 export type Text = Inline | readonly Inline[];
 
-/** A part of a text as it prints. */
+/** One part of a `Text` after its number, if any, has been formatted. The kind `words` is plain text. */
 export interface Piece {
   readonly kind: 'words' | 'code' | 'strong' | 'number';
   readonly text: string;
-  /** The figure or input that it gives. */
+  /** For a number, the id of its metric or the path of its input. */
   readonly about?: string;
   readonly tone?: Tone;
 }
@@ -65,10 +66,9 @@ const partsOf = (text: Text): readonly Inline[] => (isList(text) ? text : [text]
 /** Whether a text is one number and nothing else. */
 const isAmount = (text: Text | undefined): text is Amount => typeof text === 'object' && 'value' in text;
 
-/** The numbers in a text. */
 const amountsIn = (text: Text): readonly Amount[] => partsOf(text).filter(isAmount);
 
-/** The figure as an amount; undefined when the plan does not have it. */
+/** The metric with this id as an amount; undefined if the plan does not have it. */
 export function amountOf(plan: Plan, id: string): Amount | undefined {
   const figure = plan.figures.get(id);
   if (figure === undefined) return undefined;
@@ -76,21 +76,24 @@ export function amountOf(plan: Plan, id: string): Amount | undefined {
   return { value, unit, figure: id, ...(bound && { bound }) };
 }
 
-/** What stands before an end of what is possible: words in a sentence, a sign in the narrow column of a table. */
+/** The prefix of a lower or upper bound: words in a sentence, and a shorter sign in a table. */
 const ends = {
   words: { 'at-least': 'at least ', 'at-most': 'at most ' },
   signs: { 'at-least': '≥ ', 'at-most': '≤ ' },
 } as const;
 
-/** Amounts as they print, by the amount. */
+/** The formatted number and unit of each amount, keyed by object identity. */
 export type PrintedAmounts = ReadonlyMap<Amount, PrintedQuantity>;
 
-/** A lower bound of about 0 says only that the value is not known. */
+/** Whether the amount is a lower bound of about 0. Such a bound has no information, and prints as "unknown". */
 export const isVacuous = (amount: Amount): boolean => amount.bound === 'at-least' && isNegligible(amount);
 
-/** Prints amounts that are read together, as estimates unless they are `exact` or set their own digits. */
+/**
+ * Formats amounts that appear together, as in one sentence. They are rounded as estimates, with more digits where
+ * rounding would hide which is larger. An amount that sets `exact` or `digits` gets that precision instead.
+ */
 export function printAmounts(amounts: readonly Amount[], style: keyof typeof ends = 'words'): PrintedAmounts {
-  // A bare rate must stay in the unit that the words next to it give.
+  // A slow rate is normally converted to a rate per day. That would be wrong if the surrounding text gives the unit.
   const scaled = amounts.map((amount): Amount =>
     amount.bare && amount.unit.endsWith('/s') ? { ...amount, unit: '1' } : amount,
   );
@@ -110,23 +113,26 @@ export function printAmounts(amounts: readonly Amount[], style: keyof typeof end
 
 const noQuantity: PrintedQuantity = { number: '', unit: '' };
 
-/** One amount as a text. */
+/** Formats one amount. `printed` is the result of `printAmounts` for a group that includes it. */
 export function amountText(amount: Amount, printed: PrintedAmounts = printAmounts([amount])): string {
   const { number, unit } = printed.get(amount) ?? noQuantity;
   return number + unit;
 }
 
-/** A template has the plural after its number. The nouns are listed, because a verb ends in s too. */
+/**
+ * Matches a plural noun after a number, so that it can be made singular after "1". The nouns are listed, because verbs
+ * can end in "s" too.
+ */
 const countedNoun =
   /^( (?:[a-z]+ )?(?:vCPU|message|duplicate|write|partition|shard|node|instance|consumer|handler|relay|worker|command|commit|transaction|unit|key|time|attempt|volume))s\b/;
 
-/** Fits the words after a number to it: `1 vCPU`, and `400× its capacity` next to `90% of its capacity`. */
+/** Adjusts the grammar after a number: "1 vCPUs" becomes "1 vCPU", and "400× of its capacity" loses its "of". */
 function agreeWith(number: string, words: string): string {
   if (number.endsWith('×')) return words.replace(/^ of /, ' ');
   return /(?:^| )1$/.test(number) ? words.replace(countedNoun, '$1') : words;
 }
 
-/** A text in pieces, its numbers printed together, or as they were printed with others. */
+/** Formats the parts of a text. Pass `printed` if its amounts were formatted as part of a larger group. */
 export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(amountsIn(text))): readonly Piece[] {
   return partsOf(text).map((part, index, parts): Piece => {
     if (typeof part === 'string') {
@@ -141,39 +147,41 @@ export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(amou
   });
 }
 
-/** Clauses one after the other, with commas between them. */
 export const joinedByCommas = (clauses: readonly Text[]): readonly Inline[] =>
   clauses.flatMap((clause, index) => [...(index === 0 ? [] : [', ']), ...partsOf(clause)]);
 
-/** Sentences as one paragraph. */
 export const joinSentences = (sentences: readonly Text[]): readonly Inline[] =>
   sentences.flatMap((sentence, index) => [...(index === 0 ? [] : [' ']), ...partsOf(sentence)]);
 
-/** A text for a place that knows no markup: a JSON document, a log. */
+/** Formats a text without markup, as for a JSON document or a CI log. */
 export const plainText = (text: Text): string =>
   piecesOf(text)
     .map((piece) => piece.text)
     .join('');
 
-/** The same text with its numbers at full precision. */
+/** Marks every amount in a text to be printed at full precision. */
 export const withExactAmounts = (text: Text): Text =>
   partsOf(text).map((part): Inline => (isAmount(part) ? { ...part, exact: true } : part));
 
-/** Digits of what is known to few of them. */
+/** The significant digits for an approximate value, such as a sampled percentile. */
 export const fewDigits: number = estimateDigits;
-/** The steps of a sweep are inputs, not estimates: 1,024 partitions must stay 1,024. */
+/** The minimum significant digits for the input values that `sweep` tries. 1,024 partitions must print as 1,024. */
 const stepDigits = 4;
+/** Enough significant digits to distinguish any two doubles. */
 const mostDigits = 17;
 
-/** A duration or a slow rate is rounded in its display unit; rounding it in its base unit first would round it twice. */
+/**
+ * Rounds to significant digits. Durations and slow rates are returned unchanged, because they are rounded later in
+ * their display unit, such as hours or messages per day, and must not be rounded twice.
+ */
 const rounded = (value: number, unit: Unit, digits: number): number =>
   unit === 's' || (unit.endsWith('/s') && isSlowRate(value)) ? value : Number(value.toPrecision(digits));
 
-/** A number that is known to few digits only (a percentile of samples, a step of a sweep), as one reads it; counts too. */
+/** Formats a number with `digits` significant digits. Unlike `printAmounts` by default, it also rounds counts. */
 export const printRounded = (value: number, unit: Unit, digits: number = fewDigits): string =>
   amountText({ value, unit, digits });
 
-/** The same for numbers that are read one below the other, with more digits where two of them would read alike. */
+/** Formats a series of numbers, and adds digits until different values print differently. */
 export function printRoundedTogether(values: readonly number[], unit: Unit): string[] {
   const different = new Set(values).size;
   const print = (digits: number): string[] => values.map((value) => amountText({ value, unit, digits, exact: true }));
@@ -188,7 +196,7 @@ export type Cell = Text;
 export interface TableColumn {
   readonly head: string;
   readonly align: 'left' | 'right';
-  /** The numbers measure one thing: their unit moves to the head when they all print with the same one. */
+  /** If every amount in the column prints with the same unit, the unit moves from the cells to the header. */
   readonly oneUnit?: true;
   /** Prose that wraps in the width left by the other columns. */
   readonly prose?: true;
@@ -205,7 +213,7 @@ export interface Table {
 export interface Paragraph {
   readonly kind: 'paragraph';
   readonly text: Text;
-  /** The sentence to remember of its section. */
+  /** Prints the paragraph in bold in a terminal. */
   readonly strong?: true;
 }
 
@@ -216,9 +224,10 @@ export interface Heading {
 }
 
 export interface ListItem {
+  /** The bullet, such as `•` or `✓`. */
   readonly mark: string;
   readonly tone?: Tone;
-  /** What the item is about, before the text. */
+  /** The subject of the item, printed as a label before `text`. */
   readonly about?: Text;
   readonly text: Text;
 }
@@ -238,22 +247,22 @@ export interface FindingBlock {
 
 export type Block = Table | Paragraph | Heading | BulletList | FindingBlock;
 
-/** A part of a report; a format decides how it looks. */
+/** A section of a report, independent of the output format. */
 export interface Section {
   /** Empty for the part that directly follows the title of the report. */
   readonly title: string;
   readonly blocks: readonly Block[];
-  /** Reference matter, which a format may fold away. */
+  /** Marks supporting detail, which an output format may collapse. */
   readonly reference?: true;
 }
 
-/** A table whose numbers are printed. */
+/** A table after its amounts have been formatted. Each cell is a list of pieces. */
 export interface PrintedTable {
   readonly heads: readonly string[];
   readonly rows: readonly (readonly (readonly Piece[])[])[];
 }
 
-/** Prints the cells of a table. A unit shared by a column moves to its head. */
+/** Formats the cells of a table. The common unit of a `oneUnit` column moves to its header. */
 export function printTable({ columns, rows }: Table): PrintedTable {
   const printed = columns.map(({ head, oneUnit }, index) => {
     const amounts = oneUnit ? rows.map((row) => row[index]).filter(isAmount) : [];
@@ -276,7 +285,7 @@ function sharedUnit([first, ...others]: readonly Amount[]): string | undefined {
   return unitOfColumn(first.unit);
 }
 
-/** Says what a report leaves out, if anything. */
+/** A note that `count` entries were omitted, if any were. `what` is a plural phrase: "profiles are not shown". */
 export function noteHidden(count: number, what: string): Block[] {
   if (count <= 0) return [];
   return [

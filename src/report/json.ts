@@ -1,7 +1,10 @@
 /** JSON indented by two spaces; ends with a line break. */
 export const printJson = (document: object): string => `${JSON.stringify(document, undefined, 2)}\n`;
 
-/** A document with a long list as its last key, an item a line: two of them compare well, line by line. */
+/**
+ * Prints the fields of `head`, followed by `items` as an array under `key`. Each item takes one line, so that two
+ * documents can be compared with a line-based diff.
+ */
 export function jsonWithLines(head: object, key: string, items: readonly unknown[]): string {
   const keys = Object.entries(head).map(([name, value]) => {
     const written = JSON.stringify(value, undefined, 2).replaceAll('\n', '\n  ');

@@ -28,13 +28,15 @@ import {
 } from './content.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 
-/** The unit of a number (or a list of numbers) at a path; undefined for words. */
+/** The unit of the input at `path`; undefined if the input is not a number or a list of numbers. */
 export function inputUnit(path: string): Unit | undefined {
   const declaration = inputAt(path);
   return declaration?.kind === 'quantity' || declaration?.kind === 'quantities' ? declaration.unit : undefined;
 }
 
-/** A rate such as 20/min has no end in msg/s, but is a whole number per day. */
+/**
+ * Formats an input's value. A rate such as 20/min, a repeating decimal per second, prints as a whole number per day.
+ */
 function printInput(value: number, unit: Unit): string {
   const daily = toDaily({ value, unit });
   const isEndless = Number(value.toPrecision(10)) !== Number(value.toPrecision(13));
@@ -42,7 +44,7 @@ function printInput(value: number, unit: Unit): string {
   return isDaily ? printQuantity(daily.value, daily.unit) : printQuantity(value, unit);
 }
 
-/** A value as a report prints it: quantities in the unit a person expects, yes or no, words, lists with commas. */
+/** Formats an input's value for a report: a quantity in a readable unit, "yes" or "no", or a comma-separated list. */
 export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>, print = printInput): string {
   const unit = inputUnit(path);
   const number = (item: number): string => (unit === undefined ? String(item) : print(item, unit));
@@ -57,8 +59,8 @@ export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>
 }
 
 /**
- * The text that stands in the profile or the flag, when a reader would not recognise it in the printed value: `168h`
- * beside 7 d, but not `2000/s` beside 2,000 msg/s.
+ * The value as the user wrote it, if its numerals differ from those of the formatted value; otherwise undefined. For
+ * example, `168h` is returned because it prints as "7 d", but `2000/s`, which prints as "2,000 msg/s", is not.
  */
 export function writtenText(input: ResolvedInput): string | undefined {
   if (inputUnit(input.path) === undefined) return undefined;
@@ -66,12 +68,15 @@ export function writtenText(input: ResolvedInput): string | undefined {
   return numerals(input.written) === numerals(printed) ? undefined : input.written.trim();
 }
 
-/** Equal values with equal numerals have the same scale as well, so the unit need not be compared. */
+/**
+ * Extracts the numbers from a text. Two spellings of one value that have the same numbers also have the same scale, so
+ * their units need not be compared.
+ */
 function numerals(text: string): string {
   return (text.replaceAll(/(?<=\d)[,_](?=\d{3})/g, '').match(/[\d.]+/g) ?? []).map(Number).join(' ');
 }
 
-/** Where a value came from, in few words. */
+/** Describes briefly where a value came from, such as a flag or a file and line. */
 export function originText(origin: Origin): string {
   switch (origin.kind) {
     case 'flag':
@@ -91,7 +96,7 @@ export function originText(origin: Origin): string {
   }
 }
 
-/** The inputs that count for this profile, in reading order. */
+/** The inputs that apply to this profile, in its order. Outbox inputs are omitted unless it uses an outbox. */
 export function applicableInputs(profile: Profile): ResolvedInput[] {
   const silent = usesOutbox(profile) ? undefined : 'outbox.';
   return [...profile.inputs.values()].filter(
@@ -99,17 +104,20 @@ export function applicableInputs(profile: Profile): ResolvedInput[] {
   );
 }
 
-/** A number in brackets, which a sentence can do without. */
+/** Matches a placeholder in parentheses, which is dropped from its sentence if the value is unknown. */
 const aside = new RegExp(String.raw` \(${placeholder.source}\)`, 'g');
 
-/** "Up to" says nothing before a number that is unknown or a lower bound. */
+/** Matches "up to" before a placeholder. Those words are dropped if the value is unknown or a lower bound. */
 const upperBound = new RegExp(String.raw`\bup to (${placeholder.source})`, 'g');
 
 const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? statedAt(id, plan)) !== undefined;
 
-/** A template with the figure or input of the plan in place of each `{figure.or.input.id}`, or words if it has no value. */
+/**
+ * Replaces each `{id}` in a template with that metric or input of the plan. A placeholder without a value becomes a
+ * phrase such as "an unknown rate".
+ */
 export function templateText(template: string, plan: Plan): Text {
-  // Splitting at a pattern with a group puts the ids between the words.
+  // `placeholder` has a capture group, so `split` puts the ids at odd indexes.
   const parts = shortenPaths(template, plan.profile)
     .replaceAll(aside, (text, id: string) => (isKnown(id, plan) || isEndless(id, plan) ? text : ''))
     .replaceAll(upperBound, (text, bare: string, id: string) =>
@@ -143,10 +151,11 @@ const unknownWords: Readonly<Partial<Record<Unit, string>>> = {
   B: 'an unknown size',
 };
 
+/** Whether the metric is an unbounded maximum delay, or the dedup window that such a delay would require. */
 const isEndless = (id: string, { horizons }: Plan): boolean =>
   horizons.some(({ figure, seconds }) => seconds === Infinity && (id === figure || id === 'window.required'));
 
-/** Words for a number that is unknown or has no bound. */
+/** The phrase that replaces a placeholder whose value is unknown or unbounded. `before` is the preceding text. */
 function unknown(id: string, plan: Plan, before: string): string {
   if (plan.unbounded.includes(id)) return 'an unbounded number of messages';
   if (isEndless(id, plan)) return /(?:\(| is )$/.test(before) ? 'unbounded' : 'an unlimited time';
@@ -154,11 +163,11 @@ function unknown(id: string, plan: Plan, before: string): string {
   return unit === undefined || plan.unknownCauses.length === 0 ? 'n/a' : (unknownWords[unit] ?? 'an unknown number');
 }
 
-/** A template as plain text with its numbers at full precision, for JSON. */
+/** Fills a template as plain text with numbers at full precision, for JSON. */
 export const fillTemplate = (template: string, plan: Plan): string =>
   plainText(withExactAmounts(templateText(template, plan)));
 
-/** A template as plain text with its estimates rounded, for people. */
+/** Fills a template as plain text with rounded estimates, for reports. */
 export const fillRounded = (template: string, plan: Plan): string => plainText(templateText(template, plan));
 
 function amountNamed(id: string, plan: Plan): Amount | undefined {
@@ -176,8 +185,8 @@ function statedAt(path: string, plan: Plan): Stated | undefined {
 }
 
 /**
- * A sentence made of clauses, each a template; a clause that names a figure that the plan does not have is left out.
- * Undefined when nothing remains.
+ * Joins clauses, each a template, into one sentence. A clause is omitted if it refers to a metric that the plan does
+ * not have. Returns undefined if no clause remains.
  */
 export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
   const sayable = clauses.filter((clause) =>
@@ -190,7 +199,7 @@ export const paragraph = (text: Text): Paragraph => ({ kind: 'paragraph', text }
 
 export const toItem = (text: Text): ListItem => ({ mark: '•', text });
 
-/** A list under its heading, if it has one; nothing when there are no items. */
+/** A list with an optional heading; no blocks if there are no items. */
 export function listOf(heading: string | undefined, items: readonly ListItem[]): Block[] {
   if (items.length === 0) return [];
   return present<Block>([
@@ -199,12 +208,12 @@ export function listOf(heading: string | undefined, items: readonly ListItem[]):
   ]);
 }
 
-/** A section of the blocks that exist; undefined when none does. */
+/** A section without its undefined blocks; undefined if no block remains. */
 export function sectionOf(title: string, blocks: readonly (Block | undefined)[]): Section | undefined {
   return present(blocks).length === 0 ? undefined : { title, blocks: present(blocks) };
 }
 
-/** A table of the rows that exist; undefined when none does. */
+/** A table without its undefined rows; undefined if no row remains. */
 export function tableOf(
   columns: readonly TableColumn[],
   rows: readonly (readonly Cell[] | undefined)[],
@@ -213,13 +222,13 @@ export function tableOf(
   return existing.length === 0 ? undefined : { kind: 'table', columns, rows: existing };
 }
 
-/** The columns of a table of labels and what stands beside them. */
+/** The two columns, without headers, of a table of labels and values. */
 export const labelColumns: readonly TableColumn[] = [
   { head: '', align: 'left' },
   { head: '', align: 'left' },
 ];
 
-/** Those that exist. */
+/** Removes the undefined values from a list. */
 export function present<Value>(values: readonly (Value | undefined)[]): Value[] {
   return values.filter((value) => value !== undefined);
 }

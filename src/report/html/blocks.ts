@@ -2,7 +2,7 @@ import type { Level, Plan } from '../../model/index.ts';
 import { type Block, type FindingBlock, type ListItem, printTable, type Section, type Table } from '../content.ts';
 import { type Html, html, piecesHtml, textHtml } from './markup.ts';
 
-/** A table: its first column heads the rows, and it scrolls by itself where it is wider than the page. */
+/** A table whose first column holds the row headers. It scrolls horizontally if it is wider than the page. */
 function tableHtml(plan: Plan, table: Table, caption: string): Html {
   const printed = printTable(table);
   const align = (index: number): Html | undefined =>
@@ -43,14 +43,14 @@ function tableHtml(plan: Plan, table: Table, caption: string): Html {
 /** The id of a section in the page, for links. */
 const sectionId = ({ title }: Pick<Section, 'title'>): string => title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
 
-/** A section under a heading of this level. */
+/** A section whose title is an `<h2>` or `<h3>`, according to `level`. */
 export const sectionHtml = (plan: Plan, section: Section, level: 2 | 3): Html =>
   html`<section class="section" id="${sectionId(section)}">
     <h${level}>${section.title}</h${level}>
     ${section.blocks.map((block) => blockHtml(plan, block, section.title, level + 1))}
   </section>`;
 
-/** One block; a heading in it gets this level. */
+/** One block as HTML. `title` is the caption if the block is a table, and `level` the level if it is a heading. */
 export function blockHtml(plan: Plan, block: Block, title: string, level = 3): Html {
   switch (block.kind) {
     case 'table':
@@ -68,7 +68,7 @@ export function blockHtml(plan: Plan, block: Block, title: string, level = 3): H
   }
 }
 
-/** What marks mean to someone who hears them. */
+/** The text that a screen reader announces in place of each bullet symbol. */
 const markWords: ReadonlyMap<string, string> = new Map([
   ['✓', 'met: '],
   ['✗', 'not met: '],

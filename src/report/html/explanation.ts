@@ -5,13 +5,16 @@ import { drawWhiteboard, mostSteps } from '../explain/whiteboard.ts';
 import { blockHtml } from './blocks.ts';
 import { type Html, html, textHtml } from './markup.ts';
 
-/** What an explanation shows, under its title. */
+/** The content of the dialog that explains a metric or an input. */
 export interface Explanation {
   readonly title: string;
   readonly body: Html;
 }
 
-/** Where a figure comes from, or what an input means and who reads it; undefined for an id that is neither. */
+/**
+ * Explains how a metric is calculated, or what an input means and which metrics use it. Returns undefined for any other
+ * id.
+ */
 export function explanation(plan: Plan, id: string): Explanation | undefined {
   const board = drawWhiteboard(plan, id) ?? explainInput(plan, id);
   if (board === undefined) return undefined;
@@ -22,6 +25,10 @@ export function explanation(plan: Plan, id: string): Explanation | undefined {
   return { title: board.label, body };
 }
 
+/**
+ * Renders a calculation as nested lists. A step's `head` is its label and result, `tail` its arithmetic, and `below`
+ * the steps that compute its operands.
+ */
 function renderSteps(plan: Plan, steps: readonly Step[]): Html | undefined {
   const items = steps.map(
     ({ head, tail, below }) => html`<li>${textHtml(plan, [...head, ' ', ...tail])}${renderSteps(plan, below)}</li>`,

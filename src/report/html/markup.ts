@@ -2,7 +2,7 @@ import { inputAt } from '../../model/inputs.ts';
 import type { Plan } from '../../model/index.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
 
-/** Text that is HTML already. Made by `html` only, so that whatever a profile says has been escaped on its way in. */
+/** Text that is safe to insert as HTML. Create it with the `html` tag, which escapes values from a profile. */
 export class Html {
   readonly text: string;
 
@@ -14,23 +14,23 @@ export class Html {
 type Part = Html | string | number | undefined | readonly Part[];
 
 /**
- * HTML from a template: strings are escaped, HTML and lists of it go in as they are, undefined is left out. Line breaks
- * and indents of the template itself are for its reader, and end up as one space.
+ * A template tag that escapes interpolated strings, inserts `Html` unchanged, concatenates arrays and omits undefined.
+ * Each run of whitespace in the template itself collapses to one space.
  */
 export function html(literals: TemplateStringsArray, ...parts: readonly Part[]): Html {
   return new Html(literals.map((literal, index) => literal.replaceAll(/\s+/g, ' ') + textOf(parts[index])).join(''));
 }
 
-/** What stands in the head of a page. */
+/** The content of a page's `<head>`. */
 export interface PageHead {
   readonly title: string;
   readonly version: string;
   readonly styles: string;
-  /** Where scripts and styles may come from, as a policy of the browser: nothing else is let in. */
+  /** The Content-Security-Policy directives for scripts and styles. The policy blocks everything else. */
   readonly sources: string;
 }
 
-/** A whole page as the text of a file that needs nothing else and asks no address for anything. */
+/** Renders a self-contained HTML file that makes no network requests. */
 export function pageFile({ title, version, styles, sources }: PageHead, body: Html): string {
   const { text } = html`<!doctype html>
     <html lang="en">
@@ -53,7 +53,7 @@ export function pageFile({ title, version, styles, sources }: PageHead, body: Ht
   return `${text.trimEnd()}\n`;
 }
 
-/** Data for a script element: no text in it can end the element or begin a comment. */
+/** Serializes JSON for a `<script>` element. `<` is escaped, so no string can close the element or open a comment. */
 export function scriptData(value: unknown): Html {
   return new Html(JSON.stringify(value).replaceAll('<', '\\u003c'));
 }
@@ -75,10 +75,10 @@ const entities: Readonly<Record<string, string>> = {
 
 const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? '');
 
-/** A text of a plan as HTML, the numbers and names in it linked to what explains them. */
+/** Renders rich text as HTML. The values and ids of metrics and inputs become buttons that open their explanations. */
 export const textHtml = (plan: Plan, text: Text): Html => piecesHtml(plan, piecesOf(text));
 
-/** The same of pieces that were printed with others. */
+/** Like `textHtml`, for pieces whose numbers are already formatted. */
 export function piecesHtml(plan: Plan, pieces: readonly (Piece | Html)[]): Html {
   return flowing(pieces.map((piece) => (piece instanceof Html ? piece : pieceHtml(plan, piece))));
 }
@@ -96,7 +96,7 @@ function pieceHtml(plan: Plan, { kind, text, about }: Piece): Html | string {
   }
 }
 
-/** A number that tells on demand where it comes from; the exact value stands beside the printed one for programs. */
+/** A number as a button that opens its explanation. For programs, `data-value` has a metric's unrounded value. */
 function explainedNumber(plan: Plan, id: string, text: string): Html {
   const figure = plan.figures.get(id);
   if (figure === undefined && inputAt(id) === undefined) return html`${text}`;
@@ -104,17 +104,23 @@ function explainedNumber(plan: Plan, id: string, text: string): Html {
   return html`<button aria-haspopup="dialog" data-explain="${id}" ${value}>${text}</button>`;
 }
 
-/** The id of a metric or an input, which opens its explanation. Like a number, it is in no form and needs no `type`. */
+/**
+ * The id of a metric or an input as a button that opens its explanation. These buttons are never inside a `<form>`, so
+ * they need no `type` attribute.
+ */
 const explainer = (id: string): Html => html`<button aria-haspopup="dialog"><code>${id}</code></button>`;
 
 const opening = /\($/;
 const closing = /^[.,:;)]+/;
 
-/** A browser would break a line between a button and its punctuation. */
+/** Keeps a button on one line with the punctuation around it, where a browser would otherwise break the line. */
 export const keepTogether = (before: string | undefined, piece: Html, after: string | undefined): Html =>
   before || after ? html`<span class="together">${before}${piece}${after}</span>` : piece;
 
-/** Words and numbers in turn; no line ends between a number and the bracket before it or the punctuation after it. */
+/**
+ * Joins plain text and elements. Each element stays on one line with an opening parenthesis before it and any
+ * punctuation after it.
+ */
 function flowing(pieces: readonly (Html | string)[]): Html {
   const isNumber = (index: number): boolean => typeof pieces[index] === 'object';
   const edge = (index: number, pattern: RegExp): string => {
@@ -130,6 +136,9 @@ function flowing(pieces: readonly (Html | string)[]): Html {
   })}`;
 }
 
-/** The numbers in this part open the formulas of `plan`, which is the stated one or the advised one. */
+/**
+ * Marks `part` with `data-fixed` if it shows a plan with the advised changes rather than the plan for the stated
+ * inputs. The page's script then explains the numbers in that part with the same changes applied.
+ */
 export const scopeTo = (plan: Plan, stated: Plan, part: Html): Html =>
   plan === stated || part.text === '' ? part : html`<div data-fixed>${part}</div>`;

@@ -13,29 +13,32 @@ import { regions } from './regions.ts';
 import { renderDefinitions } from './terms.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 
-/** The program and the styles of the page, and the hashes by which its policy lets just these two in. */
+/** The script and styles of the page, and the hashes by which its Content-Security-Policy allows only these two. */
 export interface PageAsset {
   readonly script: string;
   readonly styles: string;
-  /** `sha256-…` of each. */
+  /** Both hashes have the format `sha256-…`. */
   readonly scriptHash: string;
   readonly stylesHash: string;
-  /** An HTML comment with the licenses of the packages in the script. A page is passed on without the package. */
+  /**
+   * An HTML comment with the licenses of the packages bundled in the script. The page must include them, because it is
+   * shared without the npm package and its license files.
+   */
   readonly notices: string;
 }
 
 export interface PageOptions {
   readonly asset: PageAsset;
   readonly version: string;
-  /** The budgets that the plan was held against. The page cannot check them again: they stay as they were. */
+  /** The results of the budget checks. The page cannot repeat the checks, so they do not change with its inputs. */
   readonly gate?: Gate;
-  /** The address of the manual's folder, for a page that is hosted with it. */
+  /** The URL of the manual's folder, for a page that is hosted with the manual. */
   readonly manual?: string;
 }
 
 /**
- * A plan as one HTML file that needs nothing else: the report to read and print, and a program that plans again with
- * the same model when an input is changed. No part of it may ask any address for anything.
+ * Renders a plan as a self-contained HTML file: a printable report, and a script that replans with the same model when
+ * the user changes an input. The page must make no network requests.
  */
 export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
   const part = regions(plan, answerOf(plan, gate));
@@ -131,7 +134,10 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
   return pageFile(head, body);
 }
 
-/** The page plans again without the baseline, so these findings need a section that it leaves alone. */
+/**
+ * The findings from the comparison with a baseline, which is an earlier version of the plan. The page replans without
+ * the baseline, so these findings need a section that its script does not replace.
+ */
 function baselineSection(plan: Plan): Section | undefined {
   const accepted = plan.accepted?.filter(({ rule }) => isBaselineRule(rule)) ?? [];
   const blocks = [
@@ -147,13 +153,16 @@ const renderDiagram = (id: string, title: string, content: Html): Html =>
     <div id="${id}" class="diagram">${content}</div>
   </section>`;
 
-/** The hash of a short secret can be guessed, so none leaves the process. */
+/**
+ * Removes `excerpts`, which have hashes of configuration text, because a short secret can be guessed from its hash.
+ * `hides` is the configured value that a stated value overrides, and can have excerpts too.
+ */
 const omitExcerpts = ({ excerpts: _excerpts, hides, ...input }: ResolvedInput): ResolvedInput => ({
   ...input,
   ...(hides && { hides: omitExcerpts(hides) }),
 });
 
-/** What the program in the page starts from: the inputs, and how their ranges were sampled. */
+/** The data from which the page's script replans: the profile, and how its input ranges were sampled. */
 function embeddedPlan({ profile: { name, description, inputs, priceFile }, uncertainty }: Plan) {
   const sampling = uncertainty && { samples: uncertainty.samples, seed: uncertainty.seed };
   return { name, description, inputs: [...inputs.values()].map(omitExcerpts), priceFile, sampling };

@@ -26,7 +26,10 @@ type RegionId =
   | 'script'
   | keyof ReturnType<typeof renderAppendix>;
 
-/** The parts of the page that depend on the plan, by the id of the element that holds them. */
+/**
+ * Renders the parts of the page that depend on the plan, keyed by the id of the element that contains each. `answer` is
+ * the content of the summary. Its `plan` includes the advised changes, if there are any.
+ */
 export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
   const withFix = (part: Html): Html => scopeTo(answer.plan, plan, defineTerms(part));
   return {

@@ -12,18 +12,18 @@ import {
 import { splitAtArguments } from '../../errors/shell-word.ts';
 
 /**
- * A text as Markdown: names as code, emphasis in bold, and everything else as it is, on one line, with nothing in it that
- * GitHub takes for markup, a link, a mention, a cell border, an element or an entity, nor at its start for a heading, a
- * quotation, a list or a rule.
+ * Renders rich text as one line of Markdown. Plain text is escaped, so that GitHub does not interpret it as markup, a
+ * link, a mention, a cell border or HTML, nor its start as a heading, quotation, list or horizontal rule.
  */
 export const markdownText = (text: Text): string => piecesMarkdown(piecesOf(text), fenceCode);
 
-/** The same of pieces that were printed with others. */
+/** Like `markdownText`, for pieces whose numbers are already formatted. */
 function piecesMarkdown(pieces: readonly Piece[], printCode: (code: string) => string): string {
   const inline = pieces.map(({ kind, text }) => {
     if (kind === 'code') return printCode(text);
     // Emphasis cannot begin or end with a space.
     if (kind === 'strong') return escapeInline(text).replace(/\S(?:.*\S)?/, '**$&**');
+    // The parts at odd indexes are suggested flags or commands with their arguments.
     return splitAtArguments(text)
       .map((part, index) => (index % 2 === 1 && isChangedByEscapes(part) ? printCode(part) : escapeInline(part)))
       .join('');
@@ -35,29 +35,32 @@ function piecesMarkdown(pieces: readonly Piece[], printCode: (code: string) => s
     .replace(/^(?=#+\s|>|[+-]\s|[-=]+$)/, '\\');
 }
 
-/** Escapes would undo the quoting of a suggested argument, or add an invisible character to it. */
+/**
+ * Whether escaping would break a suggested shell argument, by undoing its quoting or by adding a zero-width space. Such
+ * an argument is printed as code instead.
+ */
 const isChangedByEscapes = (argument: string): boolean => argument.includes("'") || argument.search(linked) !== -1;
 
 const countBackticks = (code: string): number =>
   (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
 
-/** Lines of code, in a fence that they cannot close. */
+/** A fenced code block. The fence is longer than any run of backticks in the code, so the code cannot close it. */
 export function codeBlock(language: string, code: string): string {
   const fence = '`'.repeat(Math.max(3, countBackticks(code) + 1));
   return `${fence}${language}\n${code.trimEnd()}\n${fence}`;
 }
 
-/** Code on one line, between more backticks than it has in a row. */
+/** Inline code, whose delimiter is longer than any run of backticks in it. */
 function fenceCode(code: string): string {
   const longest = countBackticks(code);
   const [fence, padding] = ['`'.repeat(longest + 1), longest > 0 ? ' ' : ''];
   return fence + padding + code.replaceAll(/[\p{Control}\s]+/gu, ' ') + padding + fence;
 }
 
-/** Code in a table, where a pipe ends the cell even inside code. */
+/** Inline code for a table cell. Pipes are escaped, because a pipe ends the cell even inside code. */
 export const codeSpan = (code: string): string => fenceCode(code.replaceAll(/(?<!\\)(\\*)\|/g, String.raw`$1$1\|`));
 
-/** What becomes a mention of a person, a reference to an issue or a link, however it is escaped. */
+/** Matches the start of a mention, an issue reference or a URL, which would be linked even if it were escaped. */
 const linked = /@(?=[\w-])|[#!](?=\d)|:(?=\/\/)|\bwww(?=\.)|\bGH-(?=\d)/gi;
 
 const escapeInline = (text: string): string =>
@@ -66,7 +69,7 @@ const escapeInline = (text: string): string =>
     .replaceAll(/[\\`*_[\]|~$]/g, String.raw`\$&`)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
-    // A space of no width keeps it words.
+    // A zero-width space prevents the automatic link.
     .replaceAll(linked, '$&&#8203;');
 
 /** One block of a section as GitHub-flavoured Markdown. */
@@ -104,15 +107,15 @@ function finding({ level, rule, message, advice }: FindingBlock): string {
   return `- **${level}** ${fenceCode(rule)}: ${markdownText(message)}${advised}`;
 }
 
-/** A section as GitHub-flavoured Markdown; reference matter is folded away. */
+/** A section as GitHub-flavoured Markdown. A section that is marked as `reference` is collapsed. */
 export function markdownSection({ title, blocks, reference }: Section): string {
   const body = blocks.map(markdownBlock).join('\n\n');
-  // GitHub reads Markdown inside an element only after an empty line.
+  // GitHub parses Markdown inside an HTML element only after an empty line.
   if (reference) return `<details>\n<summary>${markdownText(title)}</summary>\n\n${body}\n\n</details>`;
   return title === '' ? body : `### ${markdownText(title)}\n\n${body}`;
 }
 
-/** A whole text of a title and sections; ends with a line break. */
+/** A whole report as Markdown. The result ends with a line break. */
 export function markdownSections(title: string, sections: readonly Section[]): string {
   return `${[`## ${markdownText(title)}`, ...sections.map(markdownSection)].join('\n\n')}\n`;
 }

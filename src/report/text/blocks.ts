@@ -9,7 +9,7 @@ const indent = 2;
 /** Longer lines of prose are hard to read, however wide the terminal is. */
 const widestProse = 100;
 
-/** Blocks with space between them; a heading stands close to what it heads. */
+/** Renders blocks as lines, with an empty line between two blocks, except after a heading. */
 export function renderBlocks(blocks: readonly Block[], layout: Layout): string[] {
   return blocks.flatMap((block, index) => {
     const isFirst = index === 0 || blocks[index - 1]?.kind === 'heading';
@@ -57,12 +57,12 @@ function levelColor(level: Level, color: ChalkInstance): ChalkInstance {
   return level === 'warning' ? color.yellow : color.cyan;
 }
 
-/** A section for a terminal: its title, then its blocks. */
+/** Renders a section for a terminal: its title, then its blocks. */
 export function renderSection({ title, blocks }: Section, layout: Layout): string[] {
   return [...(title === '' ? [] : [layout.color.bold(onOneLine(title))]), ...renderBlocks(blocks, layout)];
 }
 
-/** A whole text of a title and sections; ends with a line break. */
+/** Renders a whole report for a terminal. The result ends with a line break. */
 export function renderSections(title: string, sections: readonly Section[], layout: Layout): string {
   const head = wrap(onOneLine(title), layout.width, 0).map((line) => layout.color.bold(line));
   const parts = [head, ...sections.map((section) => renderSection(section, layout))];

@@ -5,7 +5,7 @@ import { displayWidth, type Layout, lengthOf, linesOf, onOneLine, type Word, wor
 
 /** Spaces between two columns. */
 const gap = 2;
-/** A row's label may stand above its numbers when its column would be wider than this. */
+/** The width to which a label column may shrink. A label that does not fit is printed on a line above its row. */
 const narrowestLabel = 14;
 const narrowestProse = 24;
 
@@ -17,16 +17,16 @@ interface FittedColumn {
 }
 
 /**
- * A table in a terminal: in columns where they fit, with words wrapped where that makes them fit, and else each row as
- * its first cell with the others below it.
- * @param title stands where the head of the first column would, and the rows are set in below it
+ * Renders a table for a terminal. Optional columns that do not fit are dropped, and cells wrap if necessary. If the
+ * table is still too wide, each row prints as its first cell with the other cells below it. A `title` replaces the
+ * first column's header, and the rows are indented below it.
  */
 export function renderTable(table: Table, { width, color }: Layout, indent: number, title?: string): string[] {
   const printed = printTable(table);
   const heads = printed.heads.map((head, index) =>
     title !== undefined && index === 0 ? painted(title, color.bold) : painted(head, color.dim),
   );
-  // An arrow stands in the margin of its row.
+  // In a row that starts with an arrow, the arrow takes the place of the indent.
   const isSetIn = (label: readonly Piece[]): boolean => title !== undefined && !hasArrow(label);
   const rows = printed.rows.map((row) =>
     row.map((pieces, index) => [...(index === 0 && isSetIn(pieces) ? setIn : []), ...wordsOf(pieces, color)]),
@@ -58,25 +58,25 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
 
 const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
 
-/** Sets a row in by two columns: this one and the space after it. */
+/** Indents a row by two characters: this blank word and the space that follows every word. */
 const setIn: Words = [{ shown: ' ', width: 1 }];
 
 const painted = (text: string, paint: ChalkInstance): Words =>
   wordsOf([{ kind: 'words', text }], paint).map(({ shown, width }) => ({ shown: paint(shown), width }));
 
 /**
- * Rows in columns without borders; a row of one cell runs across all columns.
- * @param isTitled whether the first row has a title, which stays next to the rows if a head takes two lines
+ * Draws rows in columns without borders. A row with only one cell spans all columns. With `isTitled`, the header row is
+ * aligned at the bottom, so that the title stays directly above the rows if another header wraps.
  */
 function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColumn[], isTitled: boolean): string[] {
   const drawing = new Drawing({
     chars: borderless,
-    // The library would paint heads and borders red and grey, in a pipe too.
+    // By default, cli-table3 colours headers red and borders grey, even if the output is piped.
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
     colWidths: columns.map(({ width }) => width),
     colAligns: columns.map(({ align }) => align),
   });
-  // Of the gaps inside a cell that runs across, the library counts one column each.
+  // The width of a cell that spans all columns. cli-table3 counts each gap between them as one character.
   const across = sum(columns.map(({ width }) => width)) + columns.length - 1;
   for (const row of rows) {
     if (row.length > 1) {
@@ -94,7 +94,7 @@ function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColum
   return drawing.toString().split('\n');
 }
 
-/** Sets in what goes on below a long name and its text. */
+/** The indent of the continuation lines of a cell that spans all columns. */
 const hanging = '    ';
 
 const borderless = {
@@ -115,13 +115,13 @@ const borderless = {
   middle: ' '.repeat(gap),
 } as const;
 
-/** Whether the first column names what stands beside it, so that a long name may stand above. */
+/** Whether the first column holds row labels, which is assumed if every other column is right-aligned or prose. */
 const isLabelled = ({ columns }: Table): boolean =>
   columns.slice(1).every(({ align, prose }) => align === 'right' || prose);
 
 const longest = (words: Words): number => Math.max(0, ...words.map(({ width }) => width));
 
-/** The indexes of the optional columns that would make a row wrap. Heads may wrap. */
+/** The indexes of the optional columns to drop, because they would make a row wrap. Headers are allowed to wrap. */
 function listOmitted(
   { columns }: Table,
   heads: readonly Words[],
@@ -139,6 +139,11 @@ function listOmitted(
   return omitted;
 }
 
+/**
+ * Divides `width` among the columns; undefined if even their minimum widths do not fit. For each column, `narrowest`
+ * starts as the minimum width and grows as spare width is assigned. `body` is the width at which no cell wraps, and
+ * `natural` the width at which the header does not wrap either.
+ */
 function fitColumns(
   table: Table,
   heads: readonly Words[],
@@ -156,17 +161,17 @@ function fitColumns(
   });
   let spare = width - gap * (sizes.length - 1) - sum(sizes.map(({ narrowest }) => narrowest));
   if (spare < 0) return undefined;
-  // A label without room costs a line a row, and a head one line: where all labels have room, theirs comes first.
+  // A narrow label column adds a line to each row, but a wrapped header adds only one. So widen the label column first.
   const [label] = isLabelled(table) ? sizes : [];
   if (label !== undefined && label.natural - label.narrowest <= spare) {
     spare -= label.natural - label.narrowest;
     label.narrowest = label.natural;
   }
-  // Cells come before heads, and the columns that need least come first, so that one long cell does not wrap all others.
+  // Unwrap cells before headers. Start with the columns that need least, so that one long cell does not wrap the rest.
   for (const goal of ['body', 'natural'] as const) {
     const lack = (size: (typeof sizes)[number]): number => Math.max(0, size[goal] - size.narrowest);
     const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => lack(one) - lack(other));
-    // Once a head takes two lines, wider columns save nothing.
+    // If some header must wrap anyway, widening the other headers saves no line.
     if (goal === 'natural' && isTitled && sum(wrapping.map(lack)) > spare) break;
     for (const [at, size] of wrapping.entries()) {
       const added = Math.min(lack(size), Math.floor(spare / (wrapping.length - at)));
@@ -181,6 +186,7 @@ function fitColumns(
   }));
 }
 
+/** The fallback for a table that is too wide: a row's first cell, with "header: value · header: value" below it. */
 function stacked(
   [first = [], ...others]: readonly Words[],
   [, ...heads]: readonly string[],

@@ -3,28 +3,28 @@ import stringWidth from 'fast-string-width';
 import type { Piece } from '../content.ts';
 import { splitAtArguments } from '../../errors/shell-word.ts';
 
-/** The width and colours of the terminal (level 0 where there are none). */
+/** The width of the terminal in columns, and its colours. `color` has level 0 if colours are off. */
 export interface Layout {
   readonly width: number;
   readonly color: ChalkInstance;
 }
 
-/** The same, and the version of this package, which some forms name. */
+/** A `Layout` with the version of this package, which some output formats include. */
 export interface ReportLayout extends Layout {
   readonly version: string;
 }
 
-/** Characters that are one column wide. Most text has no others, and measuring those is slow. */
+/** Matches text in which every character is one column wide. Most text does, and avoids the slow `stringWidth`. */
 const narrow = /^[ -~\u00A0–—•…·×÷→✓✗≥≤]*$/;
 
 /** The width of a text in terminal columns. */
 export const displayWidth = (text: string): number => (narrow.test(text) ? text.length : stringWidth(text));
 
-/** Control characters by their numbers: to prepare a pattern with their name takes longer than a table. */
+/** Lists code points, because compiling a pattern with `\p{Control}` takes longer than rendering a table. */
 // oxlint-disable-next-line no-control-regex -- these are what is taken out
 const control = /[\0-\x1F\x7F-\x9F]/g;
 
-/** A text from a person on one line: line breaks and control characters (colour codes too) become spaces. */
+/** Puts user-supplied text on one line. Line breaks and other control characters, such as ESC, become spaces. */
 export function onOneLine(text: string): string {
   return text.replaceAll(control, ' ').replaceAll(/\s+/g, ' ').trim();
 }
@@ -32,19 +32,22 @@ export function onOneLine(text: string): string {
 // oxlint-disable-next-line no-control-regex -- these are what is replaced
 const controlCharacters = /[\0-\x08\x0B\x0C\x0E-\x1F\x7F-\x9F]/g;
 
-/** A text with its line breaks and tabs, in which nothing steers a terminal. */
+/** Replaces control characters with U+FFFD, so that the text cannot control a terminal. Keeps line breaks and tabs. */
 export const stripControlCharacters = (text: string): string => text.replaceAll(controlCharacters, '\uFFFD');
 
-/** What stands between two places where a line may end: as it is shown, and the columns that it takes. */
+/** A run of text that is never split across lines. `shown` may contain colour codes, which `width` does not count. */
 export interface Word {
   readonly shown: string;
   readonly width: number;
 }
 
-/** A duration, size or load that is part of the words stays on one line too. */
+/** Matches whitespace at which a line may break. That excludes the space before a unit, as in "5 min" or "2 GB". */
 const spaces = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b)\s+)/;
 
-/** Words, with the spaces between them at odd indexes. A line break in a quoted argument would become part of it. */
+/**
+ * Splits text into words, with the separators at odd indexes. A quoted shell argument is not split, because a line
+ * break would become part of the argument when the user pastes it.
+ */
 function splitAtSpaces(text: string, separator: RegExp): readonly string[] {
   if (!text.includes("'")) return text.split(separator);
   const parts: string[] = [];
@@ -56,7 +59,7 @@ function splitAtSpaces(text: string, separator: RegExp): readonly string[] {
   return parts;
 }
 
-/** The words of a text. A number stays with its unit, and emphasis is painted. */
+/** Splits formatted text into words. A number stays with its unit, and emphasis is coloured if `color` is given. */
 export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[] {
   const tones = color && { good: color.green, info: color.cyan, warning: color.yellow, failure: color.red };
   const words: Word[] = [];
@@ -82,11 +85,14 @@ export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[]
   return words;
 }
 
-/** A line break would end a pasted command, so code that fits on a line stays whole, as a number and its unit do. */
+/**
+ * Prevents line breaks in code that fits on one line, because a break would end a pasted command. Such code is
+ * relabelled as a number, which `wordsOf` never splits.
+ */
 export const keepCode = (pieces: readonly Piece[], width: number): readonly Piece[] =>
   pieces.map((piece) => (piece.kind === 'code' && piece.text.length < width ? { ...piece, kind: 'number' } : piece));
 
-/** The lines of some words; a word that is wider than `width` has a line of its own. */
+/** Wraps words into lines. A word that is wider than `width` gets a line of its own. */
 export function linesOf(words: readonly Word[], width: number, firstWidth: number = width): string[] {
   const lines: string[] = [];
   let line = '';
@@ -107,14 +113,14 @@ export function linesOf(words: readonly Word[], width: number, firstWidth: numbe
   return [...lines, line];
 }
 
-/** The columns that some words take on one line. */
+/** The width of the words on one line, including the spaces between them. */
 export const lengthOf = (words: readonly Word[]): number =>
   Math.max(
     0,
     words.reduce((total, { width }) => total + width + 1, -1),
   );
 
-/** Prose with one indent for its first line and another, no smaller, for the rest. */
+/** Wraps words with a hanging indent: `first` for the first line, and `rest`, which is no smaller, for the others. */
 export function wrapHanging(words: readonly Word[], width: number, first: number, rest: number): string[] {
   return linesOf(words, width - rest, width - first).map(
     (line, index) => ' '.repeat(index === 0 ? first : rest) + line,
@@ -129,13 +135,13 @@ const plainWords = (text: string): Word[] =>
 const wordsIn = (text: string | readonly Word[]): readonly Word[] =>
   typeof text === 'string' ? plainWords(text) : text;
 
-/** Prose in lines of at most `width` columns, the margin included. */
+/** Wraps text into lines of at most `width` columns, including the indent. */
 export function wrap(text: string | readonly Word[], width: number, indent: number): string[] {
   const margin = ' '.repeat(indent);
   return linesOf(wordsIn(text), width - indent).map((line) => margin + line);
 }
 
-/** Prose beside a mark. */
+/** Wraps text after a bullet such as `→`. Continuation lines align with the start of the text. */
 export function wrapBeside(mark: string, text: string | readonly Word[], width: number, indent: number): string[] {
   const margin = ' '.repeat(indent);
   const blank = ' '.repeat(mark.length);
