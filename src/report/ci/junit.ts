@@ -3,23 +3,23 @@ import { describeEntry } from '../fleet/remarks.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** A test case as build servers count it. */
+/** A JUnit test case. */
 export interface JunitCase {
   readonly name: string;
   readonly outcome: 'passed' | 'failure' | 'error';
-  /** A rule, a level or a cause, for readers that group by it. */
+  /** The `type` attribute of a failure or error, such as a rule id. CI tools can group cases by it. */
   readonly type: string;
   readonly text?: string;
 }
 
-/** Cases that belong together, and the file that they are about. */
+/** A JUnit test suite. `file` is the file that its cases are about. */
 export interface JunitSuite {
   readonly name: string;
   readonly file?: string;
   readonly cases: readonly JunitCase[];
 }
 
-/** Results in the form of JUnit. Written by hand, since five characters are all that the form asks to escape. */
+/** Renders JUnit XML. It uses no XML library, because XML requires only five characters to be escaped. */
 export function renderJunit(title: string, suites: readonly JunitSuite[]): string {
   const all = suites.flatMap(({ cases }) => cases);
   return [
@@ -61,7 +61,7 @@ const entities: Readonly<Record<string, string>> = {
   '\t': '&#9;',
 };
 
-/** Text for an attribute or an element; what no XML document may hold becomes the replacement character. */
+/** Escapes text for an attribute or an element. Characters that XML forbids become U+FFFD. */
 function escapeXml(text: string): string {
   return (
     text
@@ -72,9 +72,9 @@ function escapeXml(text: string): string {
 }
 
 /**
- * A check in the form of JUnit, which build servers read: a suite a profile, and in it a case for the profile itself
- * (an error when it cannot be planned), for each budget and for each finding above a note. What `--fail-on` accepts is
- * a passed case that says what was found.
+ * Renders the results of `check` as JUnit XML, with one suite per profile. A suite has a case for the profile itself,
+ * which is an error if the profile is invalid, and a case for each budget, warning and failure. A finding that does not
+ * fail the run under `--fail-on` is a passed case, with the finding's message as its output.
  */
 export const renderFleetJunit = ({ rows }: Fleet): string =>
   renderJunit(

@@ -5,20 +5,20 @@ import { printJson } from '../json.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** Something that was found, and where it stands. */
+/** A result to report, with its location in a file. */
 export interface Located {
   readonly rule: string;
   readonly level: Level;
   readonly message: string;
   readonly file: string;
   readonly line?: number | undefined;
-  /** Why the profile accepts it. */
+  /** Set if the profile accepts the finding: the reason that it gives. The result is then marked as suppressed. */
   readonly reason?: string;
 }
 
 const sarifLevels = { failure: 'error', warning: 'warning', info: 'note' } as const satisfies Record<Level, string>;
 
-/** Findings in the Static Analysis Results Interchange Format 2.1.0, which code scanning reads; ends with a line break. */
+/** Renders results as SARIF 2.1.0, the format that GitHub code scanning reads. The text ends with a line break. */
 export function renderSarif(results: readonly Located[], version: string): string {
   const ids = [...new Set(results.map(({ rule }) => rule))].toSorted();
   const log = {
@@ -55,7 +55,7 @@ export function renderSarif(results: readonly Located[], version: string): strin
  */
 const escapeMessage = (text: string): string => text.replaceAll('](', '] (').replaceAll(/[{}]/g, '$&$&');
 
-/** A check for code scanning: what is wrong with profiles, broken budgets, and findings. */
+/** Renders the results of `check` as SARIF: errors in profiles, failed budgets and findings. */
 export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): string {
   const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [], ignoredQueues }): Located[] => [
     ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
@@ -79,7 +79,7 @@ export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): st
       message: `Ignored: ${text}`,
       file: profile,
     })),
-    // Not every reader of SARIF honors a suppression, so these are also lowered to notes.
+    // Not every SARIF consumer honours suppressions, so accepted findings are also lowered to notes.
     ...accepted.flatMap(({ rule, reason, finding, place }): Located[] =>
       finding === undefined ? [] : [{ rule, level: 'info', message: finding.message, reason, file: profile, ...place }],
     ),
@@ -88,8 +88,8 @@ export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): st
 }
 
 /**
- * GitHub rejects an upload if any URI has a scheme other than that of the checkout. Colons are therefore encoded, so that
- * `preset:NAME` is a relative reference, and absolute paths become `file:` URIs.
+ * GitHub rejects an upload if any URI has a scheme other than that of the checkout. Colons are therefore encoded, so
+ * that `preset:NAME` is a relative reference, and absolute paths become `file:` URIs.
  */
 function encodeArtifactUri(file: string): string {
   const path = file.split(/[/\\]/).map(encodeURIComponent).join('/');

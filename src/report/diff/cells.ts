@@ -4,16 +4,16 @@ import { printMoney } from '../../units/money.ts';
 import { type Amount, amountText, printAmounts } from '../content.ts';
 import { inputText, present } from '../template.ts';
 
-/** What one side does not have. */
+/** The placeholder for a value that one of the two compared plans, `base` (old) or `head` (new), does not have. */
 export const absent = '–';
 
-/** A range is shown as written, since its likely value may be the same on both sides. */
+/** Formats an input. A range is shown as written, because its most likely value may be the same in both plans. */
 export function describeInput(input: ResolvedInput | undefined): string {
   if (input === undefined) return absent;
   return input.range === undefined ? inputText(input) : input.written;
 }
 
-/** Both sides printed together, so that two that differ never read alike. */
+/** Formats the old and new values together, with enough digits to show that they differ. */
 export function printSides(base: number | undefined, head: number | undefined, unit: Unit | undefined): string[] {
   const amounts = [base, head].map((value): Amount | undefined =>
     value === undefined ? undefined : { value, unit: unit ?? '1' },
@@ -22,7 +22,10 @@ export function printSides(base: number | undefined, head: number | undefined, u
   return amounts.map((amount) => (amount === undefined ? absent : amountText(amount, printed)));
 }
 
-/** Unlike a fraction of a whole, a change needs no further digits near 100%. */
+/**
+ * Formats a relative change as a signed percentage. It is rounded to three digits first, because the formatter adds
+ * digits near 100%, which suits a fraction of a whole but not a change.
+ */
 export const printRelative = (change: number): string => printSigned(Number(change.toPrecision(3)), 'share');
 
 export function printSigned(value: number, unit: Unit): string {
@@ -31,16 +34,19 @@ export function printSigned(value: number, unit: Unit): string {
   return `${value < 0 ? '−' : '+'}${unit === 'USD' ? printMoney(size) : printEstimate(size, unit)}`;
 }
 
-/** Estimates have three digits, so a smaller relative change is noise. */
+/** The smallest relative change to report. Estimates have three significant digits, so a smaller one is noise. */
 export const leastChange = 0.005;
 
-/** Whether only one side has the value, or it changes by at least `leastChange` and a byte or a cent. */
+/**
+ * Whether only one plan has the value, or it changes by at least `leastChange`. A size must also change by at least a
+ * byte, and a price by at least a cent.
+ */
 export function isNoticeable(base: number | undefined, head: number | undefined, unit: Unit): boolean {
   if (base === undefined || head === undefined) return base !== head;
   return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : unit === 'USD' ? 0.01 : 0, base * leastChange);
 }
 
-/** `+$6.14 (+50%)` for a size or a price, and otherwise `+50%`; empty if a side is absent. */
+/** `+$6.14 (+50%)` for a size or a price, and otherwise `+50%`; empty if either value is missing. */
 export function printChange(base: number | undefined, head: number | undefined, unit: Unit): string {
   if (base === undefined || head === undefined) return '';
   if (base === 0) return printSigned(head, unit);

@@ -20,7 +20,7 @@ import type { ReportLayout } from '../text/wrap.ts';
 type SideDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;
 
-/** A diff as JSON, two spaces deep; ends with a line break. */
+/** Renders the diff of two plans, `base` (old) and `head` (new), as JSON. The result ends with a line break. */
 export function renderDiffJson(diff: PlanDiff, { version }: ReportLayout): string {
   return printJson(diffDocument(diff, version));
 }
@@ -40,6 +40,7 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
     inputs: inputs.map(inputChangeDocument),
     figures,
     findings: {
+      // New findings, resolved findings, and the number of unchanged ones.
       came: findings.came.map(findingDocument),
       went: findings.went.map(findingDocument),
       stayed: findings.stayed,
@@ -71,7 +72,7 @@ function inputChangeDocument({ path, base, head }: InputChange): DiffDocument['i
   };
 }
 
-/** The findings of a saved plan have more fields. */
+/** Copies only the fields of the diff schema. A finding that was read from a saved plan has additional ones. */
 const findingDocument = ({ rule, level, message, advice }: SnapshotFinding): SnapshotFinding => ({
   rule,
   level,
@@ -84,6 +85,7 @@ const acceptanceDocument = ({ finding, ...entry }: SnapshotAcceptance): Snapshot
   ...(finding && { finding: findingDocument(finding) }),
 });
 
+/** `headline` holds the main metrics for text and Markdown reports, and is not part of the JSON schema. */
 const omitHeadline = ({ headline: _headline, ...side }: DesignSummary): DesignSummary => side;
 
 export function changeDocument(change: ProfileChange): ChangesDocument['changes'][number] {
@@ -98,6 +100,7 @@ export function changeDocument(change: ProfileChange): ChangesDocument['changes'
   };
 }
 
+/** Renders the diff of two directories of profiles as JSON. */
 export function renderChangesJson(diff: DirectoryDiff, { version }: ReportLayout): string {
   const document: ChangesDocument = {
     schema: 'dedup-planner/changes/v1',

@@ -26,7 +26,7 @@ import { compareDesigns, reviewChange } from '../fleet/changes.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** Whether the answer changed, and because of what, in sentences. */
+/** Sentences that say whether the recommendation changed from `base` (the old plan) to `head` (the new), and why. */
 export function recommendationText(diff: PlanDiff): string[] {
   const { base, head, cause } = diff;
   if (cause === undefined) return [`Unchanged: ${nameWithParts(head.recommendation)}.`];
@@ -65,10 +65,13 @@ function changeText(path: string, { inputs }: PlanDiff): string {
   return `${path} (${before} → ${after})`;
 }
 
-/** A diff in one line. */
+/** The names of the two plans, as in `main.yaml → service.yaml`. */
 export const diffTitle = ({ base, head }: PlanDiff): string => `${sideName(base)} → ${sideName(head)}`;
 
-/** A new failure comes first: a saving in the same change is often its cause. */
+/**
+ * The report's heading. It starts with the number of new failures if there are any, and otherwise with the change in
+ * cost. Failures take precedence, because a saving in the same change is often their cause.
+ */
 function headingOf(diff: PlanDiff): string {
   const failures = diff.findings.came.filter(({ level }) => level === 'failure').length;
   const lead = failures === 0 ? describeCostChange(diff) : `${failures} new ${failures === 1 ? 'failure' : 'failures'}`;
@@ -84,11 +87,12 @@ export interface PrintedDiff extends PlanDiff {
   readonly full?: boolean | undefined;
 }
 
-/** What `check` prints for a changed profile, with at most this many entries in each list. */
+/** The summary of a diff, as `check` prints it for a changed profile. Each list has at most `maxItems` entries. */
 function summarizeDiff(diff: PrintedDiff, most: number): Section {
   const { base, head, findings, cause, full } = diff;
   const change = compareVersions(head.name, base, head);
   const blocks = change ? reviewChange(change, most).blocks : [];
+  // `came` and `went` are the new and resolved findings. `unseen` has configuration edits that neither plan reflects.
   const differences = [diff.inputs, diff.figures, findings.came, findings.went, change?.unseen ?? []];
   const isSame = differences.every(({ length }) => length === 0);
   const notes = present([
@@ -109,7 +113,10 @@ function summarizeDiff(diff: PrintedDiff, most: number): Section {
 
 const mostLines = 40;
 
-/** It has the same content in every format and at every width. */
+/**
+ * The longest summary that fits in `maxLines` lines. It is always measured as 80-column text, so that it has the same
+ * content in every format and at every width.
+ */
 function fitSummary(diff: PlanDiff): Section {
   const layout = { width: 80, color: new Chalk({ level: 0 }) };
   const fits = (most: number): boolean =>
@@ -119,7 +126,7 @@ function fitSummary(diff: PlanDiff): Section {
   return summarizeDiff(diff, [20, 12, 8, 5, 3, 2, 1].find(fits) ?? 0);
 }
 
-/** @param withDesigns whether the full form lists the metrics of every design as well */
+/** The sections of the report. With `withDesigns`, the `--full` report also lists the metrics of every design. */
 function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
   if (diff.full !== true) return [fitSummary(diff)];
   const visible = diff.figures.filter(isVisible);
@@ -139,7 +146,7 @@ function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
   ]);
 }
 
-/** JSON has the changes that are too small to print. */
+/** Whether a metric changed enough to show in a table. Smaller changes appear only in JSON. */
 function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange): boolean {
   if (relative !== undefined && Math.abs(relative) < 0.001) return false;
   const [before, after] = printSides(base, head, unit);
@@ -197,12 +204,12 @@ function findingItem(mark: string, { rule, level }: SnapshotFinding, text: strin
   return { mark, about: `${level} ${rule}`, text };
 }
 
-/** A diff for a terminal, without the many figures of designs that nobody chose; ends with a line break. */
+/** Renders a diff for a terminal, without the many per-design metrics. The result ends with a line break. */
 export function renderDiffText(diff: PrintedDiff, layout: Layout): string {
   return renderSections(headingOf(diff), reviewDiff(diff, false), layout);
 }
 
-/** A diff as a comment in GitHub-flavoured Markdown, without the metrics that barely move; ends with a line break. */
+/** Renders a diff as a Markdown comment, without metrics that barely change. The result ends with a line break. */
 export function renderDiffMarkdown(diff: PrintedDiff): string {
   const figures = diff.figures.filter(({ relative }) => relative === undefined || Math.abs(relative) >= leastChange);
   return markdownSections(headingOf(diff), reviewDiff({ ...diff, figures }, true));
@@ -210,7 +217,10 @@ export function renderDiffMarkdown(diff: PrintedDiff): string {
 
 const mostCauses = 3;
 
-/** The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither side is priced. */
+/**
+ * The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither plan is
+ * priced.
+ */
 function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
   const sides = [base, head].map((side) => ({
     isPriced: side.profile.inputs.has('cost.service'),

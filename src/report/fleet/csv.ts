@@ -16,13 +16,14 @@ import { type ReportLayout, stripControlCharacters } from '../text/wrap.ts';
 import { jsonWithLines } from '../json.ts';
 import { nameQueue } from '../sections/ignored-queues.ts';
 
+/** A CSV column: its header, and a function that reads its value from the result of `check` for one profile. */
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
 
 const nameColumn = (id: string, unit: string): string => (unit === '1' ? id : `${id} [${unit}]`);
 
 const toColumn = (id: FleetFigure): Column => [nameColumn(id, fleetFigures[id]), ({ figures }) => figures[id]];
 
-/** The columns, the unit of a number in brackets; they keep their order, and new ones come last. */
+/** The CSV columns. A header gives the unit in brackets. Keep the order stable, and add new columns at the end. */
 const columns: readonly Column[] = [
   ['profile', ({ profile }) => profile],
   ['name', ({ name }) => name],
@@ -73,8 +74,8 @@ const columns: readonly Column[] = [
 ];
 
 /**
- * A check as a table for a spreadsheet (RFC 4180), a profile a line, numbers in the unit of their column. A text that a
- * spreadsheet would run as a formula gets an apostrophe before it.
+ * Renders the results of `check` for a set of profiles (a fleet) as CSV (RFC 4180), with one profile per line. Text
+ * that a spreadsheet would run as a formula is prefixed with an apostrophe.
  */
 export function renderFleetCsv({ rows }: Fleet): string {
   const lines = rows.map((row) =>
@@ -88,7 +89,7 @@ export function renderFleetCsv({ rows }: Fleet): string {
 
 type ProfileDocument = CheckDocument['profiles'][number];
 
-/** A check as the JSON document that other programs read, a profile a line; ends with a line break. */
+/** Renders the results of `check` as JSON, with one profile per line. The text ends with a line break. */
 export function renderFleetJson(
   { rows, totals, differs, changes, budgetChanges }: Fleet,
   { version }: ReportLayout,
@@ -105,6 +106,7 @@ export function renderFleetJson(
   return jsonWithLines(head, 'profiles', rows.map(profileDocument));
 }
 
+/** Omits `headline` and `results`, which are not part of the JSON schema. `summary` has the same main metrics. */
 function profileDocument({
   headline: _headline,
   results: _results,
@@ -118,6 +120,7 @@ function profileDocument({
   };
 }
 
+/** Adds the budget's location in its file (`place`), and whether it fails the run (`refused`). */
 function budgetOf(budget: FleetBudget): ProfileDocument['budgets'][number] {
   const { place, refused } = budget;
   return { ...budgetDocument(budget), ...(place === undefined ? {} : { place }), refused };

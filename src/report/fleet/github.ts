@@ -8,7 +8,7 @@ import { describeEntry } from './remarks.ts';
 import { describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** An annotation of GitHub: a remark at a line of a file of the pull request. */
+/** A GitHub annotation: a message that is shown at a line of a file in the pull request. */
 interface Annotation {
   readonly command: 'error' | 'warning' | 'notice';
   readonly title: string;
@@ -17,8 +17,8 @@ interface Annotation {
 }
 
 /**
- * A check as workflow commands of GitHub Actions, which show at the profile's line in the pull request: faults first,
- * then what fails the run, then warnings and accepted findings, since GitHub shows only the first of many.
+ * Renders the results of `check` for a set of profiles (a fleet) as GitHub Actions workflow commands, which create
+ * annotations. Errors come first, then warnings, then notices, because GitHub shows only the first of many.
  */
 export function renderFleetGithub(fleet: Fleet): string {
   const byRow = new Map(listChanged(fleet).map(({ row, problems }) => [row, problems]));
@@ -30,6 +30,11 @@ export function renderFleetGithub(fleet: Fleet): string {
   return `${[...[...errors, ...warnings, ...notices].map(commandLine), summary].join('\n')}\n`;
 }
 
+/**
+ * The annotations for one profile. `refused` marks a finding or budget that fails the run. Each of `problems` groups
+ * the findings that have one cause, and becomes a single annotation at its main finding, `lead`. Its `waiver` says how
+ * to let the check pass without a fix.
+ */
 function annotationsOf(
   { profile, faults, budgets, findings, accepted = [], replacedBudgets = [], ignoredQueues }: FleetRow,
   problems: readonly Problem[],
@@ -85,7 +90,7 @@ function annotationsOf(
   ];
 }
 
-/** The annotation as a command in a log. */
+/** Formats an annotation as a workflow command. */
 export function commandLine({ command, title, place: { file, line, column }, text }: Annotation): string {
   const properties = [
     `file=${property(file)}`,
@@ -96,7 +101,7 @@ export function commandLine({ command, title, place: { file, line, column }, tex
   return `::${command} ${properties.join(',')}::${data(text)}`;
 }
 
-/** Escapes as the toolkit of GitHub Actions does: a line break would begin another command. */
+/** Escapes a message as the GitHub Actions toolkit does. An unescaped line break could start another command. */
 const data = (text: string): string =>
   stripControlCharacters(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

@@ -3,12 +3,13 @@ import { type Block, plainText, type Section, noteHidden } from '../content.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { describeAcceptance } from '../sections/accepted.ts';
 
+/** One list item in the report of `check`. `about` is its label, such as a profile or a rule. */
 export interface Remark {
   readonly about: string;
   readonly text: string;
 }
 
-/** Far longer than any sentence of the tool: only a huge value quoted from a profile is shortened. */
+/** In characters. This exceeds every message of the tool, so only a huge value quoted from a profile is truncated. */
 const longestRemark = 1000;
 
 export const shorten = (text: string): string =>
@@ -19,6 +20,7 @@ export const describeFault = ({ at, message }: FleetFault): Remark => ({ about: 
 export const describeFinding = ({ message, advice = '' }: SnapshotFinding): string =>
   advice === '' ? message : `${message} → ${advice}`;
 
+/** Describes an entry of a profile's `accept` list, which lets the findings of one rule pass. */
 export const describeEntry = (entry: SnapshotAcceptance): string => plainText(describeAcceptance(entry));
 
 export function listRemarks(remarks: readonly Remark[], most: number): Block[] {
@@ -36,19 +38,19 @@ export function remarksSection(title: string, remarks: readonly Remark[], most: 
   return { title: `${title} (${remarks.length.toLocaleString('en')})`, blocks: listRemarks(remarks, most) };
 }
 
-/** How much of a fleet a report shows; what it leaves out it says. */
+/** The maximum numbers of profiles, and of remarks per list, that a report shows. It notes how many it omits. */
 export interface Extent {
   readonly profiles: number;
   readonly remarks: number;
 }
 
-/** More than this nobody reads in a terminal. */
+/** The limits for a terminal, where a longer report would be hard to read. */
 export const terminalExtent: Extent = { profiles: 100, remarks: 50 };
 
-/** GitHub refuses a comment of more than 65,536 characters; a heading or a marker of the pipeline still has to fit. */
+/** GitHub rejects a comment of over 65,536 characters. This leaves room for a heading or marker that CI adds. */
 const mostCharacters = 60_000;
 
-/** Renders the largest extent that fits into one comment. */
+/** Renders a report on `count` profiles as Markdown, and halves the number shown until it fits in one comment. */
 export function fitComment(title: string, count: number, review: (extent: Extent) => readonly Section[]): string {
   for (let profiles = Math.min(count, 1000); ; profiles = Math.floor(profiles / 2)) {
     const remarks = profiles === 0 ? 2 : Math.min(Math.max(profiles * 5, profiles === count ? 30 : 0), 100);

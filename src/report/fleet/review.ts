@@ -32,7 +32,11 @@ import { tabulateFleet } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** A check in any format. With a baseline, one folded section has everything that the change did not cause. */
+/**
+ * The sections of the report of `check`, for any output format. A fleet is the set of checked profiles, and has a row
+ * of results for each. If they were compared with a baseline (an earlier version), all results that the change did not
+ * cause go into one collapsed section.
+ */
 function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
   const { rows, changes } = fleet;
   const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
@@ -70,13 +74,13 @@ function ignoredSection(rows: readonly FleetRow[], { remarks: most }: Extent): r
   const remarks = rows.flatMap(({ profile, ignoredQueues }) =>
     describeIgnoredQueues(ignoredQueues).map((text) => ({ profile, key: text, about: 'Not applied', text })),
   );
-  // The rows of one profile, one for each of its consumers, ignore the same queues.
+  // A profile has one row for each of its consumers. Those rows ignore the same queues, so remove the repeats.
   const distinct = groupBy(remarks, ({ profile, text }) => [profile, text]).map(([first]) => first);
   return present([remarksSection('Ignored queues', mergeRemarks(distinct), most)]);
 }
 
 function profilesSection({ rows }: Fleet, { profiles: most }: Extent): Section {
-  // Everything in the order it was named; of too many the gravest, then the largest.
+  // Keep the user's order if all profiles fit. Otherwise show those with the worst status, and then the largest.
   const shown = rows.length <= most ? rows : gravestFirst(rows).slice(0, most);
   const note = noteHidden(rows.length - shown.length, 'profiles are not shown; none has a worse status');
   return { title: 'Profiles', blocks: [...tabulateFleet(rows, shown), ...note, ...noteRecommended(rows)] };
@@ -94,6 +98,7 @@ const listWarnings = ({ profile, subject = profile, findings }: FleetRow): reado
     .filter(({ level, refused }) => level === 'warning' && !refused)
     .map((finding) => remarkOnFinding(subject, finding));
 
+/** Lists failures, and any other finding that fails the run under `--fail-on`, which is marked as `refused`. */
 function listFailures(rows: readonly FleetRow[]): Remark[] {
   const isSingle = rows.length === 1;
   return rows.flatMap(({ profile, subject = profile, findings }) =>
@@ -115,6 +120,7 @@ function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => bo
   );
 }
 
+/** Lists the entries of the profiles' `accept` lists that match a finding (`isMatched`), or those that match none. */
 function acceptancesOf(rows: readonly FleetRow[], matches: boolean): Remark[] {
   return rows.flatMap(({ profile, accepted = [] }) =>
     accepted
@@ -123,12 +129,12 @@ function acceptancesOf(rows: readonly FleetRow[], matches: boolean): Remark[] {
   );
 }
 
-/** A fleet for a terminal or a log; ends with a line break. */
+/** Renders the results of `check` for a terminal or a CI log. The text ends with a line break. */
 export function renderFleetText(fleet: Fleet, layout: Layout): string {
   return renderSections(describeVerdict(fleet), reviewFleet(fleet, terminalExtent), layout);
 }
 
-/** A fleet as GitHub-flavoured Markdown that fits into one comment, and says what it left out for it. */
+/** Renders the results of `check` as Markdown that fits in one GitHub comment, with a note on what was omitted. */
 export function renderFleetMarkdown(fleet: Fleet): string {
   const count = Math.max(fleet.rows.length, fleet.changes?.length ?? 0);
   const note = fleet.budgetChanges?.some(mayAllowMore) === true ? '; budget changes need review' : '';
