@@ -22,7 +22,7 @@ const columns: readonly TableColumn[] = [
   { head: '', align: 'left', prose: true },
 ];
 
-/** What `explain` is asked about. Without an id, all figures. */
+/** The arguments of the `explain` command. Without an id, it lists all metrics. */
 export interface Question {
   readonly plan: Plan;
   readonly id: string | undefined;
@@ -36,7 +36,7 @@ export function renderExplanationText({ plan, id, full }: Question, layout: Layo
   return explanation;
 }
 
-/** Every figure of a plan with its value, by section, so that one can be asked for; ends with a line break. */
+/** Lists every metric of a plan with its value, grouped by the first part of its id. Ends with a line break. */
 function renderFigureList(plan: Plan, layout: Layout): string {
   const sections = new Map<string, Cell[][]>();
   for (const { id, label } of plan.figures.values()) {
@@ -51,13 +51,17 @@ function renderFigureList(plan: Plan, layout: Layout): string {
   return joinParts([...tables, hint]);
 }
 
-/** `window` and `cost` are inputs too, but mean the figure of the summary. */
+/**
+ * Resolves the short name of an input to its path. The name of a headline figure (a main number of the summary, such as
+ * `size`) is returned unchanged, even if it also names an input, as `window` and `cost` do.
+ */
 const resolveName = ({ profile }: Plan, name: string): string =>
   isHeadlineId(name) ? name : resolveKey(name, readSourceKind(profile));
 
+/** The maximum length of an explanation without `--full`. */
 const mostLines = { metric: 40, input: 30 };
 
-/** Where a metric or a headline figure comes from, or what an input means. Undefined for any other id. */
+/** Explains how a metric or a headline figure is calculated, or what an input means. Undefined for any other name. */
 export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
   const id = resolveName(plan, name);
   const figure = declaredFigure(plan, id);
@@ -71,6 +75,7 @@ export function renderExplanation(plan: Plan, name: string, layout: Layout, full
   );
 }
 
+/** The ids of the metrics that add up to a headline figure; empty for any other id. */
 function listSummed(plan: Plan, id: string): readonly string[] {
   return isHeadlineId(id) ? (readResults(plan)[id]?.metrics ?? []) : [];
 }
@@ -93,6 +98,10 @@ const renderHead = (title: string, notes: readonly string[], { width, color }: L
   ...notes.flatMap((note) => wrap(wordsOf(piecesOf(note), color), width, 0)),
 ];
 
+/**
+ * Renders a calculation. A step's `head` is its label and result, `tail` its arithmetic, and `below` the steps that
+ * compute its operands. The arithmetic moves to its own line if the step does not fit on one.
+ */
 function renderSteps(steps: readonly Step[], layout: Layout, indent: number): readonly string[] {
   const print = (text: Text, first: number): string[] =>
     wrapHanging(wordsOf(piecesOf(text), layout.color), layout.width, first, indent + 6);
@@ -103,7 +112,7 @@ function renderSteps(steps: readonly Step[], layout: Layout, indent: number): re
   });
 }
 
-/** Leaves out the least important steps until the text fits. */
+/** Renders an explanation with up to `count` steps, and drops the least important until it fits in `limit` lines. */
 function fit(head: readonly string[], board: Whiteboard, layout: Layout, limit: number, count: number): string {
   const { steps, blocks } = board.calculate(count);
   const hint = steps.length === 0 ? [] : [layout.color.dim('--full prints every step.')];
@@ -115,7 +124,7 @@ function fit(head: readonly string[], board: Whiteboard, layout: Layout, limit: 
 const joinParts = (parts: readonly (readonly string[])[]): string =>
   parts.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n');
 
-/** Where a number comes from, or without an id every figure, for other programs; ends with a line break. */
+/** Renders an explanation as JSON, or all metrics if there is no id. The result ends with a line break. */
 export const renderExplanationJson = ({ plan, id }: Question, { version }: ReportLayout): string =>
   printJson(explainDocument(plan, id, version));
 
@@ -125,7 +134,7 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
     return { ...head, ...partsOf(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
   const figure = declaredFigure(plan, id);
   if (figure !== undefined) return { ...head, asked: id, meaning: figure.note, ...partsOf(plan, behind(plan, [id])) };
-  // Scripts may rely on the search results for these words.
+  // A headline figure also gets `matches`, the search results for its name, because scripts may rely on that field.
   if (isHeadlineId(id))
     return { ...head, asked: id, ...partsOf(plan, behind(plan, listSummed(plan, id))), matches: [...searchNames(id)] };
   const path = resolveName(plan, id);

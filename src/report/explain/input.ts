@@ -15,7 +15,10 @@ import { fillRounded, inputText, labelColumns, originText, present, tableOf } fr
 import { whyAbsent } from './origins.ts';
 import type { Whiteboard } from './whiteboard.ts';
 
-/** An input: its value, what it means, as what it was written and where. */
+/**
+ * Explains an input: its value, its meaning, where it was set and which metrics use it. An input has no calculation
+ * steps. Returns undefined if `path` is not an input.
+ */
 export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
   const declaration = inputAt(path);
   if (declaration === undefined) return undefined;
@@ -24,6 +27,7 @@ export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
   const decision = plan.decisions.find((each) => each.input === path);
   const known = decision ?? given;
   const value = known === undefined ? 'n/a' : inputText({ path, value: known.value });
+  // The profile has a default for this input, but the plan does not use it.
   const isModelled = given === undefined && plan.profile.inputs.has(path) && applies(plan.profile, path);
   const absence = isModelled ? "not set, so the store's size model applies" : whyAbsent(plan, path);
   const source = given === undefined ? `${sentenceCase(absence)}.` : provenance(given);
@@ -45,6 +49,7 @@ export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
   };
 }
 
+/** A note for `inbox.window` if the selected design does not use that input. */
 function describeOtherWindow(plan: Plan): string | undefined {
   if (usesWindow(designOf(plan.assessment))) return undefined;
   const { window } = readHeadline(plan);
@@ -62,14 +67,17 @@ function provenance({ written, origin }: ResolvedInput): string {
   }
 }
 
-/** The figures that read an input, itself or through what is derived from it. */
+/** The metrics whose formulas use an input, either directly or through a value that is derived from it. */
 export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
   const derived = [...derivedInputs].flatMap(([name, { from }]) => (from.some((key) => key === path) ? [name] : []));
   const names = new Set([path, ...derived]);
   return sheetFor(plan.profile).figures.filter(({ reads }) => reads.some((name) => names.has(name)));
 }
 
-/** The same as a table. If it is cut, direct readers and the metrics of what is built come first. */
+/**
+ * A table of at most `maxRows` metrics that use an input. If it must be shortened, it prefers metrics that use the
+ * input directly, and then those that apply to the selected design.
+ */
 function readerBlocks(plan: Plan, path: string, most: number): Block[] {
   const readers = readersOf(plan, path);
   const rank = ({ id, reads }: SheetFigure): number =>

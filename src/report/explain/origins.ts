@@ -24,7 +24,10 @@ import { inputText, inputUnit, listOf, originText } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 
-/** A figure of the plan, or as the sheet declares it when it does not apply to this profile; undefined for any other name. */
+/**
+ * Finds a metric in the plan, or else its declaration if the plan has no value for it. Returns undefined if `id` is not
+ * a metric.
+ */
 export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined {
   return (
     plan.figures.get(id) ??
@@ -35,13 +38,12 @@ export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined 
 
 const constantsByName: ReadonlyMap<string, Constant> = new Map(Object.entries(constants));
 
-/** The constant of the model with this name. */
 export const constantNamed = (name: string): Constant | undefined => constantsByName.get(name);
 
-/** The derived input with this name. */
+/** Finds a derived input: a number that is computed from inputs for use in formulas, such as the sum of a list. */
 export const derivedNamed = (name: string): DerivedInput | undefined => derivedInputs.get(name);
 
-/** The number behind a name in an expression: a figure, a constant or an input; undefined where it does not apply. */
+/** The value of a metric, constant or input that an expression names; undefined if it has no value in this plan. */
 function numberNamed(plan: Plan, name: string): Amount | undefined {
   const known = amountOf(plan, name) ?? constantNamed(name);
   if (known !== undefined) return { value: known.value, unit: known.unit };
@@ -49,7 +51,7 @@ function numberNamed(plan: Plan, name: string): Amount | undefined {
   return Number.isNaN(value) ? undefined : { value, unit: inputUnit(name) ?? derivedNamed(name)?.unit ?? '1' };
 }
 
-/** A name, dotted or not: of a figure, an input, a constant or a function. */
+/** Matches the name of a metric, input, constant or function in an expression. */
 const nameInExpression = /[A-Za-z]\w*(?:\.\w+)*/g;
 
 /** The names of constants in an expression, each once. */
@@ -58,7 +60,7 @@ export function constantsIn(expression: string): string[] {
   return [...new Set(names)].filter((name) => constantsByName.has(name));
 }
 
-/** The inputs at these paths: their values, as they were written, and where that stands. */
+/** A table of inputs, with the value, the original text and the origin of each. */
 export function originBlocks(plan: Plan, paths: readonly string[]): Block[] {
   const rows = paths.map((path) => originRow(plan, path));
   const columns = ['input', 'value', 'as written', 'origin'].map((head) => ({ head, align: 'left' }) as const);
@@ -71,14 +73,14 @@ function originRow(plan: Plan, path: string): Cell[] {
   return [{ code: path }, inputText(input), input.written, originText(input.origin)];
 }
 
-/** Why an input has no value: nobody gave it, or the choices of the profile rule it out. */
+/** Why an input has no value: it is not set, or it applies only for other values of another input. */
 export function whyAbsent(plan: Plan, path: string): string {
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined || applies(plan.profile, path)) return 'not set';
   return `applies only when ${condition.path} is ${condition.is.join(' or ')}`;
 }
 
-/** The constants of the model with these names. */
+/** A table of the model's constants with these names. */
 export function constantBlocks(names: readonly string[]): Block[] {
   const columns = ['constant', 'value', 'meaning'].map((head) => ({ head, align: 'left' }) as const);
   const rows = names.flatMap((name): Cell[][] => {
@@ -92,14 +94,14 @@ export function constantBlocks(names: readonly string[]): Block[] {
 
 const headed = (text: string, table: Table): [Heading, Table] => [{ kind: 'heading', text }, table];
 
-/** What a figure comes from, through all figures between. */
+/** The names of everything that a metric depends on, directly or indirectly. */
 export interface Origins {
   readonly figures: readonly string[];
   readonly inputs: readonly string[];
   readonly constants: readonly string[];
 }
 
-/** The figures, inputs and constants that some figures or inputs come from, including themselves. */
+/** Collects the given metrics or inputs, and all metrics, inputs and constants that they depend on. */
 export function behind(plan: Plan, names: readonly string[]): Origins {
   const figures = new Set<string>();
   const inputs = new Set<string>();
@@ -116,7 +118,7 @@ export function behind(plan: Plan, names: readonly string[]): Origins {
   return { figures: [...figures], inputs: [...inputs], constants: [...used] };
 }
 
-/** Why a figure does not apply: the inputs that have no value, or a result without bound. */
+/** Explains why a metric has no value: it is unbounded, or inputs are missing. Lists at most `maxInputs` inputs. */
 export function absenceBlocks(plan: Plan, figure: SheetFigure, most: number = Infinity): Block[] {
   if (plan.figures.has(figure.id)) return [];
   if (isUnbounded(plan, figure.id)) {
@@ -142,8 +144,8 @@ function absentItem(plan: Plan, path: string): ListItem {
 }
 
 /**
- * Whether the figure with this name is absent although all that it comes from is there (a wait that never ends), or
- * because it reads such a figure.
+ * Whether a metric has no value because it is infinite, such as the drain time of a backlog that never shrinks. This is
+ * assumed if none of its inputs is missing, or if it has its direct inputs and uses an unbounded metric.
  */
 function isUnbounded(plan: Plan, name: string): boolean {
   const figure = plan.figures.has(name) ? undefined : declaredFigure(plan, name);
@@ -153,7 +155,7 @@ function isUnbounded(plan: Plan, name: string): boolean {
   return absentInputs(plan, inputs).length === 0 && figure.reads.some((read) => isUnbounded(plan, read));
 }
 
-/** The inputs without a value that the figures with these names come from. */
+/** The missing inputs that the given metrics or inputs depend on, directly or indirectly. */
 function absentInputs(plan: Plan, names: readonly string[], seen: Set<string> = new Set()): string[] {
   return names.flatMap((name): string[] => {
     if (seen.has(name) || numberNamed(plan, name) !== undefined) return [];
@@ -165,12 +167,12 @@ function absentInputs(plan: Plan, names: readonly string[], seen: Set<string> = 
   });
 }
 
-/** The value behind a name in words; n/a where it does not apply. */
+/** Formats the value of a metric, constant or input. Gives "unbounded" or "n/a" if it has none. */
 export function valueText(plan: Plan, name: string): string {
   return printNamed(plan, [name]).get(name)?.text ?? '';
 }
 
-/** An expression with its names replaced by their numbers and units; functions keep their names. */
+/** Replaces the names in an expression with their values and units. `reads` lists its metrics and inputs. */
 export function withNumbers(plan: Plan, expression: string, reads: readonly string[]): string {
   const printed = printNamed(plan, [...reads, ...constantsIn(expression)]);
   const isProduct = /[*/]/.test(expression);
@@ -182,10 +184,11 @@ export function withNumbers(plan: Plan, expression: string, reads: readonly stri
 
 interface Printed {
   readonly text: string;
+  /** The text has two units, as in "1 h 30 min", and so needs parentheses in a product. */
   readonly isSum: boolean;
 }
 
-/** The values behind names, printed together. */
+/** Formats the values of several names together, at full precision. */
 function printNamed(plan: Plan, names: readonly string[]): ReadonlyMap<string, Printed> {
   const amounts = new Map<string, Amount>();
   for (const name of names) {

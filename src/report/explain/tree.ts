@@ -13,21 +13,24 @@ import {
   withNumbers,
 } from './origins.ts';
 
-/** What an explanation has come past: each figure is explained once, inputs and constants are listed at its end. */
+/** The names visited so far. Each metric is explained only once, and inputs and constants are listed at the end. */
 interface Trail {
   readonly figures: Set<string>;
   readonly inputs: Set<string>;
   readonly constants: Set<string>;
 }
 
-/** The names to explain below a figure. A stated value needs no explanation of what would have replaced it. */
+/**
+ * The metrics and inputs to explain below a metric. If the user set the input that overrides its formula (`statedBy`),
+ * the metrics in that formula have no effect and are skipped.
+ */
 function listFollowed(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
   const statedBy = commonFigures[id]?.statedBy;
   const isStated = statedBy !== undefined && !Number.isNaN(inputNumber(plan.profile, statedBy));
   return isStated ? reads.filter((name) => declaredFigure(plan, name) === undefined) : reads;
 }
 
-/** A figure, its formula in names and in numbers, and below it every figure that it reads. */
+/** Explains a metric and, indented below it, every metric that its formula uses. */
 function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, trail: Trail, depth = 0): string[] {
   trail.figures.add(figure.id);
   for (const name of constantsIn(figure.expression)) trail.constants.add(name);
@@ -39,6 +42,7 @@ function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, trail: T
   return [...figureLines(plan, figure, layout, depth), ...below];
 }
 
+/** Renders one metric: its value, meaning, formula, the formula with values substituted, and its source. */
 function figureLines(plan: Plan, figure: SheetFigure, { width, color }: Layout, depth: number): string[] {
   const indent = depth * 2;
   const value = valueText(plan, figure.id);
@@ -57,16 +61,19 @@ function figureLines(plan: Plan, figure: SheetFigure, { width, color }: Layout, 
   ];
 }
 
+/** If a value is derived from more inputs than this, only those that the profile has are listed. */
 const fewKeys = 12;
 
-/** An input is listed at the end; one derived from keys is told on the position, and its keys are listed. */
+/**
+ * Records an input for the list at the end. A value that is derived from inputs is explained in place instead, and
+ * those inputs are recorded.
+ */
 function explainInput(plan: Plan, name: string, { width }: Layout, trail: Trail, depth: number): string[] {
   const derived = derivedNamed(name);
   if (derived === undefined) {
     trail.inputs.add(name);
     return [];
   }
-  // Of many keys that could say it, those that nobody gave would only fill the list.
   const isFew = derived.from.length <= fewKeys;
   for (const path of derived.from) if (isFew || plan.profile.inputs.has(path)) trail.inputs.add(path);
   if (trail.figures.has(name)) return [];
@@ -79,7 +86,7 @@ function explainInput(plan: Plan, name: string, { width }: Layout, trail: Trail,
   ];
 }
 
-/** Every formula behind a metric in names and in numbers, then all inputs and constants. */
+/** Renders every formula that a metric depends on, with and without values, and then all inputs and constants. */
 export function renderTree(plan: Plan, figure: SheetFigure, layout: Layout): string[] {
   const trail: Trail = { figures: new Set(), inputs: new Set(), constants: new Set() };
   const lines = explainFigure(plan, figure, layout, trail);

@@ -25,7 +25,7 @@ import { printBesideLabel, printPercentile } from '../headline.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
-/** A sensitivity as plain values. */
+/** The JSON document for a sensitivity analysis, which attributes the variance of metrics to uncertain inputs. */
 function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, version: string): SensitivityDocument {
   return {
     schema: 'dedup-planner/sensitivity/v1',
@@ -37,6 +37,10 @@ function sensitivityDocument({ profile, samples, seed, figures }: Sensitivity, v
   };
 }
 
+/**
+ * `first` and `total` are the first-order and total Sobol indices of an input. `atLow` and `atHigh` are the metric's
+ * values at the ends of that input's range. `because` says why a metric has no indices.
+ */
 function figureDocument({
   unit,
   label,
@@ -59,7 +63,10 @@ function figureDocument({
   };
 }
 
-/** A sensitivity as a report reads, with a section for each metric that the user named. */
+/**
+ * The sections of the report: one for each metric that the user named, or else a summary of the headline figures, which
+ * are the main numbers of a plan, such as size and cost. `plan` is set only in the second case.
+ */
 export function sensitivityReview(sensitivity: Sensitivity): readonly Section[] {
   const { figures, plan } = sensitivity;
   return plan
@@ -67,10 +74,13 @@ export function sensitivityReview(sensitivity: Sensitivity): readonly Section[] 
     : [...figures.map(figureSection), methodSection(sensitivity)];
 }
 
-/** An input that causes less of the variance is not worth measuring. */
+/** The summary omits an input that causes a smaller fraction of the variance, because it is not worth measuring. */
 const notable = 0.05;
 
-/** By total effect, whose estimate stays near zero for a minor input even with few samples. */
+/**
+ * Ends a sentence with up to three inputs that cause most of the variance. They are ranked by their total Sobol index,
+ * because its estimate stays near zero for a minor input even with few samples.
+ */
 function describeCauses(influences: readonly Influence[]): string {
   const sum = influences.reduce((all, { total }) => all + total, 0);
   const [first, ...others] = influences
@@ -83,7 +93,7 @@ function describeCauses(influences: readonly Influence[]): string {
   return `. The variance comes from ${joinWords(shares)}.`;
 }
 
-/** A sentence or two for each headline figure, and what else the ranges can change. */
+/** Describes the range of each headline figure, and how often the recommendation and the findings differ. */
 function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Block[] {
   const headline = readHeadline(plan);
   const [items, constant]: [ListItem[], Text[]] = [[], []];
@@ -137,7 +147,6 @@ function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Bloc
   ];
 }
 
-/** What the report is called. */
 export const sensitivityTitle = ({ profile }: Sensitivity): string =>
   `${profile.name ?? 'Deduplication plan'}: sensitivity to uncertain inputs`;
 
@@ -180,6 +189,7 @@ const reasons = {
   unbounded: 'This metric is unbounded or undefined in some samples, so its variance cannot be attributed to inputs.',
 } as const;
 
+/** Names an input, or a group of inputs whose ranges are tied so that they vary together. */
 const inputsText = ({ inputs }: Influence): string =>
   inputs.map((input) => input.replace(/[\w.]+/, (path) => nameKey(path))).join(' with ');
 
@@ -194,7 +204,7 @@ function methodSection({ samples, seed, figures }: Sensitivity): Section {
   return { title: 'Method', blocks: [paragraph(text)] };
 }
 
-/** The forms of a sensitivity. */
+/** The renderer for each output format. */
 export const sensitivityFormats = {
   text: (sensitivity, layout) => renderSections(sensitivityTitle(sensitivity), sensitivityReview(sensitivity), layout),
   json: (sensitivity, { version }) => printJson(sensitivityDocument(sensitivity, version)),

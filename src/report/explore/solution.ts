@@ -7,14 +7,17 @@ import { type Layout, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
-/** A solution, and the unit of the figure that it limits. */
+/** The result of `solve`: the values of one input for which a metric meets a constraint, and that metric's unit. */
 export interface Solved {
   readonly solution: Solution;
   readonly figureUnit: Unit;
   readonly profile?: Profile;
 }
 
-/** A solution in words: what the input may be, what the figure comes to there, and what both are now. */
+/**
+ * Renders the input values that meet the constraint, the metric at the ends of each interval, and the current values of
+ * the input and the metric.
+ */
 export function renderSolution({ solution, figureUnit, profile }: Solved, { width, color }: Layout): string {
   const { input, constraint, now, intervals, reason, closest } = solution;
   const name = nameKey(input, profile);
@@ -63,7 +66,7 @@ function nowWords(
   return `${given}: ${figureId} ${comes}${verdict}`;
 }
 
-/** A solution for other programs: plain numbers in base units. */
+/** Renders a solution as JSON, with numbers in base units. */
 export function renderSolutionJson({ solution, figureUnit }: Solved, { version }: ReportLayout): string {
   return printJson(solutionDocument(solution, figureUnit, version));
 }

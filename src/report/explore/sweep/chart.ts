@@ -9,10 +9,14 @@ const height = 10;
 const indent = 2;
 const narrowest = 20;
 
-/** Values this many times apart are drawn on a logarithmic axis, so that the small ones do not lie on the ground. */
+/** If the maximum is at least this many times the minimum, the axis is logarithmic, so small values stay visible. */
 const farApart = 100;
 
-/** A curve a figure; with two inputs one for each value of the second. Ends with a line break. */
+/**
+ * Renders a sweep, which replans over a range of one or two inputs, as one ASCII chart per metric. With two inputs, a
+ * metric gets a chart for each value of the second. A cell has the results for one combination of input values. The
+ * text ends with a line break.
+ */
 export function renderSweepChart(sweep: Sweep, layout: Layout): string {
   const { axes, figures, cells } = sweep;
   const [first, second] = axes;
@@ -36,7 +40,7 @@ export function renderSweepChart(sweep: Sweep, layout: Layout): string {
   return `${[[layout.color.bold(sweepTitle(sweep))], ...parts, ...verdicts].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-/** The vertical axis of a figure, which all its curves share. */
+/** The vertical axis that all charts of one metric share. If it is logarithmic, its limits are logarithms. */
 interface VerticalAxis {
   readonly isLogarithmic: boolean;
   readonly least: number;
@@ -49,7 +53,7 @@ function axisOf({ unit }: SweepFigure, values: readonly number[]): VerticalAxis 
   const finite = values.filter(Number.isFinite);
   if (finite.length === 0) return undefined;
   const [low, largest] = [Math.min(...finite), Math.max(...finite)];
-  // The plotter never finishes an axis whose ends differ only by rounding.
+  // asciichart does not terminate if the ends of an axis differ only by rounding error, so treat those as equal.
   const high = largest - low > Math.abs(largest) * 1e-9 ? largest : low;
   const isLogarithmic = low > 0 && high / low >= farApart;
   const [least, most] = isLogarithmic ? [Math.log10(low), Math.log10(high)] : [low, high];
@@ -103,7 +107,7 @@ function chart(
   ];
 }
 
-/** A curve of more points than were computed: straight lines between those. */
+/** Stretches a curve to one point per terminal column, by linear interpolation. */
 function stretched(heights: readonly number[], room: number): readonly number[] {
   const points = heights.length;
   if (points >= room) return heights;
@@ -116,7 +120,7 @@ function stretched(heights: readonly number[], room: number): readonly number[] 
   });
 }
 
-/** A mark below each place where something changes. */
+/** A line with ▲ below each step at which the recommendation or the findings change. */
 function marks(cells: readonly SweepCell[], width: number): string {
   const line = Array.from({ length: width }, () => ' ');
   for (const [index, { changes }] of cells.entries()) {
@@ -126,6 +130,7 @@ function marks(cells: readonly SweepCell[], width: number): string {
   return line.join('');
 }
 
+/** Describes the verdict (the recommendation, failures and warnings) at the first step, and each later change. */
 function verdictLines(
   { verdicts }: Sweep,
   title: string,

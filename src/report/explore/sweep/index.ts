@@ -10,9 +10,10 @@ import { changeWords, sweepReview, sweepTitle } from './review.ts';
 import { jsonWithLines } from '../../json.ts';
 
 /**
- * A sweep for a spreadsheet (RFC 4180), a place a line: the inputs, the figures in the unit of their column (empty when
- * one does not apply, Infinity when it has no end), the answer, its failures and warnings, what is new, and the
- * id of the answer.
+ * Renders a sweep, which replans over a range of one or two inputs, as CSV (RFC 4180). Each line is one cell, that is,
+ * one combination of input values. It has the inputs, the metrics, the recommended design, its failures and warnings,
+ * the changes since the previous step, and the design's id. A metric is empty if it does not apply, and `Infinity` if
+ * it is unbounded.
  */
 export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): string {
   const heads = [
@@ -23,6 +24,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
     'changes',
     'recommended.design',
   ];
+  // `at` has the input values, `numbers` the metric values, and `verdict` is an index into `verdicts`.
   const lines = cells.map(({ at, numbers, verdict, changes }) => [
     ...at.map(String),
     ...numbers.map((value) => (Number.isNaN(value) ? '' : String(value))),
@@ -36,13 +38,13 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
 
 const headOf = (id: string, unit: Unit): string => (unit === '1' ? id : `${id} [${unit}]`);
 
-/** A sweep as the JSON document that other programs read, a place a line; ends with a line break. */
+/** Renders a sweep as JSON, with one cell per line. The result ends with a line break. */
 function renderSweepJson(sweep: Sweep, { version }: ReportLayout): string {
   const { cells, ...head } = sweepDocument(sweep, version);
   return jsonWithLines(head, 'cells', cells);
 }
 
-/** A sweep as plain values in base units. */
+/** The JSON document for a sweep, with numbers in base units. Metrics without a finite value are omitted. */
 export function sweepDocument({ profile, axes, figures, cells, verdicts }: Sweep, version: string): SweepDocument {
   return {
     schema: 'dedup-planner/sweep/v1',
@@ -65,7 +67,7 @@ export function sweepDocument({ profile, axes, figures, cells, verdicts }: Sweep
   };
 }
 
-/** The forms of a sweep. */
+/** The renderer for each output format. */
 export const sweepFormats = {
   text: (sweep, layout) => renderSections(sweepTitle(sweep), sweepReview(sweep), layout),
   csv: renderSweepCsv,

@@ -18,25 +18,26 @@ import { listOf, paragraph } from '../../template.ts';
 import { reviewHeadlines } from './headlines.ts';
 import { nameKey } from '../../../profile/input-names.ts';
 
-/** A change in few words: `→ inbox table`, `+ window.not-covered`, `− window.not-covered`. */
+/**
+ * Describes a change between two steps of a sweep: `→ inbox table`, `+ window.not-covered` or `− window.not-covered`.
+ */
 export function changeText(change: SweepChange): string {
   if (change.kind === 'recommendation') return `→ ${change.to.name}`;
   return `${change.appears ? '+' : '−'} ${change.finding.rule}`;
 }
 
-/** The same without signs, which a spreadsheet would take for a formula. */
+/** Describes a change for CSV. It uses words, because a spreadsheet would read a leading sign as a formula. */
 export function changeWords(change: SweepChange): string {
   if (change.kind === 'recommendation') return `recommends ${change.to.name}`;
   return `${change.finding.rule} ${change.appears ? 'appears' : 'disappears'}`;
 }
 
-/** A verdict in one sentence. */
+/** Describes the verdict at one step of a sweep: the recommended design, and the failures and warnings. */
 export function verdictText({ answer, findings }: SweepVerdict): string {
   const rules = findings.map(({ level, rule }) => `${level} ${rule}`);
   return `${answer.name}; ${rules.length === 0 ? 'no failures or warnings' : rules.join(', ')}`;
 }
 
-/** What the signs of changes mean. */
 export const changesLegend = '→ new recommendation, + new failure or warning, − resolved failure or warning.';
 
 /** A letter for each verdict: a to z, then aa, ab and so on. */
@@ -45,7 +46,11 @@ export function verdictMark(index: number): string {
   return index < 26 ? letter : `${verdictMark(Math.floor(index / 26) - 1)}${letter}`;
 }
 
-/** A sweep as a report reads, whatever the format. Named metrics get a table each if two inputs vary. */
+/**
+ * The sections of the report on a sweep, which replans over a range of one or two inputs. With two inputs, each metric
+ * that the user named gets its own table. A `HeadlineSweep` shows the plan's main numbers, such as size and cost, in
+ * place of named metrics.
+ */
 export function sweepReview(sweep: Sweep | HeadlineSweep): readonly Section[] {
   if ('headlines' in sweep) return [{ title: '', blocks: reviewHeadlines(sweep) }];
   const [first, second] = sweep.axes;
@@ -53,7 +58,6 @@ export function sweepReview(sweep: Sweep | HeadlineSweep): readonly Section[] {
   return second === undefined ? [alongOne(sweep, first)] : acrossTwo(sweep, first, second);
 }
 
-/** What the report is called. */
 export const sweepTitle = ({ profile, axes }: Sweep): string =>
   `${profile.name ?? 'Deduplication plan'} by ${axes.map(({ label }) => label).join(' and ')}`;
 
@@ -117,6 +121,7 @@ function figureTable(
   const rows = first.values.map((_, row): Cell[] => [
     steps[row] ?? '',
     ...second.values.flatMap((_value, column): Cell[] => {
+      // `cells` has one result per combination of input values, and the first input varies fastest.
       const cell = cells[column * height + row];
       const letter = verdicts.length === 1 ? [] : [verdictMark(cell?.verdict ?? 0)];
       return [number(cell?.numbers[index], figure), ...letter];
