@@ -34,12 +34,15 @@ import { printJson } from '../json.ts';
 type BudgetDocument = NonNullable<PlanDocument['budgets']>[number];
 type SpreadDocument = NonNullable<FigureDocument['range']>;
 
-/** A plan as the JSON document that other programs read, two spaces deep; ends with a line break. */
+/** Renders a plan as JSON that ends with a line break. `gate` has the results of its budget checks. */
 export function renderJson(plan: Plan, version: string, gate?: Gate): string {
   return printJson(planDocument(plan, version, gate));
 }
 
-/** A plan as plain values: numbers in base units, texts filled in, nothing that does not apply. */
+/**
+ * The JSON document for a plan. Numbers are in base units, the placeholders in texts are filled in, and fields that do
+ * not apply are omitted.
+ */
 export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocument {
   const { name, description } = plan.profile;
   return {
@@ -64,7 +67,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.corrected && { corrected: plan.corrected }),
     recommendation: recommendationDocument(plan, plan.recommendation),
     ...(plan.review && { review: reviewDocument(plan, plan.review) }),
-    // JSON has no infinity.
+    // JSON cannot represent infinity, so capacity checks with an infinite value are omitted.
     assessment: {
       ...plan.assessment,
       checks: plan.assessment.checks.filter(({ needed, available }) => Number.isFinite(needed + available)),
@@ -103,7 +106,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
   };
 }
 
-/** A default that the plan does not use keeps its key, because programs read it. */
+/** All inputs by path. A default that the plan does not use is kept and marked `unused`, because programs read it. */
 function inputDocuments(plan: Plan): PlanDocument['profile']['inputs'] {
   const used = withUsedDefaults(plan).inputs;
   return Object.fromEntries(
@@ -129,7 +132,7 @@ function acceptanceDocument(plan: Plan, { rule, reason, finding }: Acceptance): 
   return { rule, reason, finding: { rule, level: finding.level, message, advice } };
 }
 
-/** A budget as plain values. */
+/** The result of one budget check, for JSON. */
 export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
   const { expression, level, outcome, message, reason, note, figures, measured, limit, baseline, origin } = verdict;
   return {
@@ -148,10 +151,10 @@ export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
   };
 }
 
-/** A spread as plain numbers: JSON has no word for what is unbounded, so that is absent. */
+/** A metric's 5th, 50th and 95th percentiles. An unbounded one is omitted, because JSON cannot represent infinity. */
 export const spreadDocument = ({ low, likely, high }: FigureRange): SpreadDocument => present({ low, likely, high });
 
-/** What the ranges do to a plan, without the figures, which carry their spread themselves. */
+/** The results of sampling the input ranges. The percentiles are omitted here, because each metric has its own. */
 const uncertaintyDocument = ({ figures: _figures, ...rest }: Uncertainty): Omit<Uncertainty, 'figures'> => rest;
 
 export function inputDocument({ path, value, range, written, origin }: ResolvedInput): InputDocument {
@@ -163,7 +166,7 @@ function unitAt(path: string): Pick<InputDocument, 'unit'> {
   return unit === undefined ? {} : { unit };
 }
 
-/** The figures of a plan, or some of them, as plain numbers; one that is unbounded is left out. */
+/** The metrics of a plan by id, or only those in `ids`. Unbounded metrics are omitted. */
 export function figureDocuments(
   plan: Plan,
   ids: Iterable<string> = plan.figures.keys(),
@@ -173,6 +176,8 @@ export function figureDocuments(
   for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
     const range = plan.uncertainty?.figures.get(id);
     const spread = range && { range: spreadDocument(range) };
+    // If the value is only a bound, `without` lists the causes of duplicates that it excludes. `grows` means that a
+    // table is never cleaned up, and that the value is the one after a year.
     const end = bound && without && { bound, without, ...(grows && { grows }) };
     if (Number.isFinite(value))
       documents[id] = { value, unit, label, expression, reads, source, note, ...end, ...spread };
@@ -192,6 +197,7 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
     parts,
     name,
     summary,
+    // The duplicates that the design does not remove, on the producer side and the consumer side.
     leaves: present({ hop1: number('hop1Left'), hop2: number('hop2Left') }),
     ...present({ loses: number('lost') }),
     stores: { ...present({ rows: number('rows'), bytes: number('bytes') }), where, window },
@@ -213,7 +219,7 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
   };
 }
 
-/** The numbers that apply; JSON has no word for what is unbounded, so that is absent as well. */
+/** Keeps only the properties that are finite numbers, because JSON cannot represent infinity or NaN. */
 function present<Key extends string>(numbers: Readonly<Record<Key, number | undefined>>): Partial<Record<Key, number>> {
   const kept: Partial<Record<Key, number>> = {};
   for (const key in numbers) {
@@ -258,6 +264,7 @@ function reviewDocument(
 }
 
 function windowDocument({ windowDesign, horizons, unknownDelays }: Plan): NonNullable<PlanDocument['window']> {
+  // `horizons` compares each maximum delay with the dedup window. A proviso is a condition on which coverage depends.
   const proviso = (horizons.find(({ id }) => id === 'redelivery') ?? horizons[0])?.proviso;
   return {
     ...windowDesign,

@@ -9,7 +9,7 @@ import { renderSection } from '../text/blocks.ts';
 import { type Layout, onOneLine, type ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
-/** Every preset with what it is, as a table. */
+/** Renders a table of all presets with their descriptions. */
 export function renderPresets(
   presets: readonly (readonly [name: string, description: string])[],
   layout: Layout,
@@ -21,7 +21,7 @@ export function renderPresets(
 export const renderRulesText = (shown: RuleDescription | readonly RuleDescription[], layout: Layout): string =>
   'id' in shown ? renderRule(shown, layout) : renderRules(shown, layout);
 
-/** Every rule with its level and when it speaks, as a table. */
+/** Renders a table of rules, with the level of each and the condition that triggers it. */
 function renderRules(rules: readonly RuleDescription[], layout: Layout): string {
   const section: Section = {
     title: 'Rules',
@@ -40,7 +40,7 @@ function renderRules(rules: readonly RuleDescription[], layout: Layout): string 
   return `${renderSection(section, layout).join('\n')}\n`;
 }
 
-/** One rule in full. */
+/** Renders one rule with its level, condition and rationale. */
 function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): string {
   const blocks: Block[] = [
     { kind: 'paragraph', text: `Level: ${level}.` },
@@ -50,7 +50,7 @@ function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): 
   return `${renderSection({ title: id, blocks }, layout).join('\n')}\n`;
 }
 
-/** Rules as the JSON document that other programs read. */
+/** Renders one rule or a list of rules as JSON. */
 export function renderRulesJson(
   shown: RuleDescription | readonly RuleDescription[],
   { version }: ReportLayout,
@@ -74,7 +74,10 @@ const hopWords: Readonly<Record<HopCoverage, string>> = {
 export const renderSystemsText = (shown: System | readonly System[], layout: Layout): string =>
   'id' in shown ? renderSystem(shown, layout) : renderSystems(shown, layout);
 
-/** Every system with its roles and what it does about each hop, as a table. */
+/**
+ * Renders a table of systems, such as brokers and databases. It shows whether each removes duplicates on the producer
+ * side (`hop1`), on the consumer side (`hop2`) and in side effects (`hop3`).
+ */
 function renderSystems(systems: readonly System[], layout: Layout): string {
   const heads = ['system', 'role', 'producer side', 'consumer side', 'side effect'];
   const rows = systems.map(({ id, roles, hops }): Cell[] => [
@@ -97,15 +100,17 @@ function listOtherNames(systems: readonly System[]): Section {
   return { title: 'Other names', blocks: [tableOf(['planned as', 'names'], rows)] };
 }
 
+/** The other product names that the planner treats as this system. */
 const listWords = (id: string): readonly string[] =>
   systemNames.filter(({ system }) => system === id).map(({ words }) => words[0]);
 
-/** One system with all its facts, each with its source and grade. */
+/** Renders everything that the catalogue has on one system, with the source of each fact. */
 function renderSystem(system: System, layout: Layout): string {
   const { id, name, summary, roles, hops, boundary, window, designs } = system;
   const about: Section = {
     title: `${name} (${id})`,
     blocks: [
+      // `reading` is set for a product without its own catalogue entry, and says which system it is planned as.
       { kind: 'paragraph', text: system.reading === undefined ? summary : `${system.reading}.` },
       tableOf(
         ['', ''],
@@ -131,7 +136,7 @@ function renderSystem(system: System, layout: Layout): string {
   return printed([about, ...sectionsOf(system), ...settingsSections(id), ...listSources(system)], layout);
 }
 
-/** The settings of configuration files that are understood for a system: what each fills in, and its default. */
+/** Lists the configuration settings that the tool reads for a system, with the inputs and defaults of each. */
 function settingsSections(id: string): Section[] {
   return settingsOf(id).map(({ name, settings }) => ({
     title: `${name} settings`,
@@ -148,6 +153,7 @@ function settingsSections(id: string): Section[] {
   }));
 }
 
+/** The non-empty tables of a system's details. `unsettled` has the inputs whose published defaults disagree. */
 function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, facts }: System): Section[] {
   const source = (factId: string): string => sourceOf(facts, factId);
   const filledIn = Object.entries(defaults).flatMap(([role, values]) =>
@@ -200,6 +206,7 @@ function listSources({ facts }: System): Section[] {
 }
 
 function describeDefault({ value, of, grade }: SettingDefault): string {
+  // `of` names the client or version that has this default. The grade `memory` means that no source confirms it.
   const notes = [...(of === undefined ? [] : [of]), ...(grade === 'memory' ? ['unverified'] : [])];
   return notes.length === 0 ? value : `${value} (${notes.join('; ')})`;
 }
@@ -213,7 +220,7 @@ const tableOf = (heads: readonly string[], rows: readonly (readonly Cell[])[]): 
 const printed = (sections: readonly Section[], layout: Layout): string =>
   `${sections.map((section) => renderSection(section, layout).join('\n')).join('\n\n')}\n`;
 
-/** Systems as the JSON document that other programs read: of one all that is known, of many what each does. */
+/** Renders systems as JSON: all published details for a single system, and a summary of each for a list. */
 export function renderSystemsJson(shown: System | readonly System[], { version }: ReportLayout): string {
   const document: SystemsDocument = {
     schema: 'dedup-planner/systems/v1',
@@ -226,7 +233,7 @@ export function renderSystemsJson(shown: System | readonly System[], { version }
   return printJson(document);
 }
 
-/** The condition of a requirement is part of its text. */
+/** A system's requirements without their `condition` field, because their text already includes the condition. */
 const listRequired = ({ requires }: System): Pick<System, 'requires'> | undefined =>
   requires && { requires: requires.map(({ condition: _condition, ...entry }) => entry) };
 

@@ -7,6 +7,10 @@ import type { Layout } from '../text/wrap.ts';
 import { renderSections } from '../text/blocks.ts';
 import { printJson } from '../json.ts';
 
+/**
+ * One comparison of an expected value with the value that the model computes (`got`), in a reference case that `verify`
+ * runs. `holds` is true if the comparison passes.
+ */
 type Check = Verification['cases'][number]['checks'][number];
 
 const columns: readonly TableColumn[] = [
@@ -16,9 +20,10 @@ const columns: readonly TableColumn[] = [
   { head: 'computed', align: 'right' },
 ];
 
-/** Digits of a number here: as many as show that it is near. */
+/** Significant digits, enough to show how close the computed value is to the expected one. */
 const digits = 4;
 
+/** Names the compared metric or field, followed by the inputs that distinguish this run of the case (`apart`). */
 const whatOf = ({ figure, field, apart }: Check): string =>
   [figure ?? field, ...Object.entries(apart).map(([path, text]) => `${path}=${text}`)].join(', ');
 
@@ -67,7 +72,7 @@ const junit = ({ cases }: Verification): string =>
     })),
   );
 
-/** The forms of a verification. */
+/** The renderer for each output format. */
 export const verificationFormats = {
   text: (verification, layout) =>
     `${renderSections('Reference cases', sections(verification), layout)}\n${layout.color.bold(sum(verification))}\n`,

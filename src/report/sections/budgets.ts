@@ -1,7 +1,10 @@
 import type { BudgetOutcome, BudgetVerdict, Measured } from '../../model/index.ts';
 import { amountText, type Cell, type ListItem, printAmounts, type Section, type TableColumn } from '../content.ts';
 
-/** What became of a budget, in a word: an unknown one is as bad as a broken one. */
+/**
+ * The label of each outcome. `unknown` means that the budget could not be evaluated, which counts as a failure. `new`
+ * means that the baseline (the earlier version) does not have this profile yet, which passes.
+ */
 const outcomeMarks: Readonly<Record<BudgetOutcome, string>> = {
   met: '✓ passed',
   broken: '✗ failed',
@@ -9,11 +12,11 @@ const outcomeMarks: Readonly<Record<BudgetOutcome, string>> = {
   new: '– new',
 };
 
-/** Whether a budget does not hold. */
+/** Whether a budget failed or could not be evaluated. */
 export const isBroken = ({ outcome }: Pick<BudgetVerdict, 'outcome'>): boolean =>
   outcome === 'broken' || outcome === 'unknown';
 
-/** The budgets of one plan, those that do not hold first; undefined when it has none. */
+/** A table of one plan's budgets, with the failed ones first; undefined if it has none. */
 export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | undefined {
   if (budgets.length === 0) return undefined;
   const inOrder = [...budgets.filter(isBroken), ...budgets.filter((verdict) => !isBroken(verdict))];
@@ -35,7 +38,9 @@ export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | und
   return { title: 'Budgets', blocks: [{ kind: 'table', columns, rows }, ...list] };
 }
 
-/** One budget in one sentence, for an annotation or a log: what it asks, what is, and why it is there. */
+/**
+ * Describes a budget for a CI annotation or log: its expression, the actual value and limit, and its author's message.
+ */
 export function budgetSentence(verdict: BudgetVerdict): string {
   const { expression, message, reason, measured, limit, baseline } = verdict;
   const [is, most, before] = printMeasured([measured, limit, baseline]);
@@ -54,7 +59,7 @@ export function describeReplaced(verdict: BudgetVerdict): string {
   return `The profile replaces and exceeds ${owner}, ${budgetSentence(verdict)}`;
 }
 
-/** Numbers of one budget, printed together so that a limit that is just passed does not read like the number itself. */
+/** Formats the numbers of one budget together, so that a value just over its limit does not print like the limit. */
 function printMeasured(numbers: readonly (Measured | undefined)[]): string[] {
   const amounts = numbers.map((number) => number && { value: number.value, unit: number.unit ?? '1' });
   const printed = printAmounts(amounts.filter((amount) => amount !== undefined));
@@ -70,7 +75,9 @@ function verdictWords({ outcome, level }: BudgetVerdict): string {
   return level === 'warning' && outcome !== 'met' ? `${mark} (warning)` : mark;
 }
 
-/** Why a budget has no verdict, and what its author says when it does not hold. */
+/**
+ * The note below the table: why the budget was not evaluated, its author's message if it failed, and any suggested fix.
+ */
 function noteOf(verdict: BudgetVerdict): ListItem[] {
   const { expression, message, reason } = verdict;
   const said = isBroken(verdict) ? message : undefined;

@@ -6,7 +6,7 @@ import { paragraph, templateText } from '../template.ts';
 
 const gravestFirst = levels.toReversed();
 
-/** What a reviewer should know, the gravest first. */
+/** The findings of a plan, the most severe first. */
 export function findingsSection(plan: Plan): Section {
   const none = paragraph('None.');
   const blocks = plan.findings.map((finding) => findingBlock(plan, finding));
@@ -14,14 +14,18 @@ export function findingsSection(plan: Plan): Section {
 }
 
 export function findingBlock(plan: Plan, { level, rule, message, advice }: Finding): FindingBlock {
+  // A note about a setting that does no harm in this plan needs no action, so its advice is omitted.
   const action = isHarmlessNote({ rule, level }, plan.profile) ? '' : templateText(advice, plan);
   return { kind: 'finding', level, rule, message: templateText(message, plan), advice: action };
 }
 
-/** How grave a finding is, at a glance. */
+/** The symbol for each level of finding. */
 export const levelMarks: Readonly<Record<Level, string>> = { failure: '✗', warning: '!', info: 'i' };
 
-/** The mark of the worst finding that names this metric or input. A verdict never looks worse than its findings. */
+/**
+ * The symbol of the most severe finding about this metric or input; empty if there are only notes or no findings.
+ * Callers prefix a failed check with it, so that the check never looks more severe than its findings.
+ */
 export function markFor({ findings }: Plan, id: string): readonly Inline[] {
   const level =
     findings.find(({ figures, inputs = [] }) => figures.includes(id) || inputs.includes(id))?.level ?? 'info';

@@ -11,7 +11,10 @@ const columns: readonly TableColumn[] = [
   { head: 'high', align: 'right' },
 ];
 
-/** The headline figures that vary, each at its 5th, 50th and 95th percentile. */
+/**
+ * A table row for each headline figure that varies with the input ranges: its label, and its 5th, 50th and 95th
+ * percentiles. A headline figure is a main number of the summary, such as size, and is a sum of metrics.
+ */
 export function listSpreads(plan: Plan): readonly (readonly [label: string, ...Cell[]])[] {
   const headline = readHeadline(plan);
   return present(headlineIds.map((id) => headline[id])).flatMap((figure) => {
@@ -21,14 +24,17 @@ export function listSpreads(plan: Plan): readonly (readonly [label: string, ...C
       .filter((id) => plan.uncertainty?.figures.has(id))
       .toSorted((a, b) => read(b) - read(a));
     const range = plan.uncertainty?.figures.get(largest ?? '');
-    // Percentiles do not add up, so every other part must be constant or negligible.
+    // Percentiles cannot be added, so every metric of the sum except one must be constant or negligible.
     if (largest === undefined || range === undefined || others.some((id) => read(id) > value / 1000)) return [];
     const ends = [range.low, range.likely, range.high];
     return [[label, ...ends.map((end) => printPercentile(figure, end + (value - read(largest))))] as const];
   });
 }
 
-/** How far the headline figures spread when the inputs vary within their ranges, and which answers come of it. */
+/**
+ * The section that shows how the headline figures, the recommendation and the findings vary when the inputs are sampled
+ * from their ranges. Undefined if no ranges were sampled.
+ */
 export function rangesSection(plan: Plan): Section | undefined {
   const { uncertainty } = plan;
   if (uncertainty === undefined) return undefined;
@@ -53,6 +59,7 @@ export function rangesSection(plan: Plan): Section | undefined {
   return { title: 'Ranges', blocks };
 }
 
+/** Lists the sampled inputs. Inputs that are tied, so that they vary together, are joined by "with". */
 function inputsText({ inputs }: Uncertainty): string {
   return inputs.map((tied) => tied.join(' with ')).join(', ');
 }

@@ -11,7 +11,10 @@ const columns: readonly TableColumn[] = [
   { head: 'result', align: 'left', prose: true },
 ];
 
-/** How late each kind of duplicate can arrive, against the window of the selected design. */
+/**
+ * The section that compares the maximum delay of each cause of duplicates (`horizons`) with the dedup window of the
+ * selected design. If that design has a dedup table and no inbox, the dedup table's window (`shortWindow`) applies.
+ */
 export function delaysSection(plan: Plan): Section | undefined {
   const { shortWindow, horizons, unknownDelays } = plan;
   const verdict = describeWindow(plan);
@@ -35,20 +38,24 @@ export function delaysSection(plan: Plan): Section | undefined {
             ['not checked (', { code: nameFlagOrKey(input) }, ')'],
           ]),
         ];
-  // The window of a table that is not built decides nothing.
+  // Omit the result column if the selected design has no window to compare the delays with.
   const width = verdict === undefined ? 2 : 3;
   const table = tableOf(
     columns.slice(0, width),
     rows.map((row) => row.slice(0, width)),
   );
-  // With unknown delays, the verdict on a window that covers the others would only repeat the table.
+  // If the window covers every known delay and others are unknown, the verdict would only repeat the table.
   if (hasInbox && unknownDelays.length > 0 && horizons.every(({ covered }) => covered))
     return sectionOf('Delays', [table]);
   const note = verdict ?? (table && designOf(plan.assessment).delayNote);
   return sectionOf('Delays', [table, note === undefined ? undefined : paragraph(note)]);
 }
 
-/** An assumption never ticks a window: the verdict names what it hangs on. */
+/**
+ * Says whether the window covers one delay. Coverage gets no ✓ if it depends on a condition (`proviso`) or on assumed
+ * inputs; the text names those instead. `unprotectedBy` is the path of an input whose value lets these duplicates
+ * through with any window.
+ */
 function verdictOf(plan: Plan, { covered, assumed, unprotectedBy, proviso }: HorizonVerdict): string {
   if (unprotectedBy !== undefined) return fillRounded(`✗ not covered: ${unprotectedBy} is {${unprotectedBy}}`, plan);
   if (!covered) return '✗ not covered';
