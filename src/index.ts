@@ -95,13 +95,13 @@ export { version } from './version.ts';
 
 /** The sources of a profile. */
 export interface ProfileParts<Values extends ProfileValues = ProfileValues> extends Pick<ProfileRequest, 'preset'> {
-  /** Inputs by short name, by dotted path or in sections. */
+  /** Inputs by short name (`window`), by dotted path (`'inbox.window'`) or nested (`inbox: { window }`). */
   readonly values?: Values & CheckedValues<Values>;
-  /** A profile file; a relative path starts from the working directory. Excludes `text`. */
+  /** The path of a profile file, relative to the working directory. Cannot be combined with `text`. */
   readonly file?: string;
-  /** A profile in YAML or JSON. Excludes `file`. */
+  /** A profile in YAML or JSON. Cannot be combined with `file`. */
   readonly text?: string;
-  /** The result of `readSettings`. */
+  /** The settings found in the service's configuration files, as returned by `readSettings`. */
   readonly settings?: Settings;
 }
 
@@ -129,9 +129,11 @@ export function loadProfile<const Values extends ProfileValues>({
   const profile = file === undefined ? named(text) : readProfile(file, cwd);
   const own = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
   const sources = profileSources(cwd);
+  // Configuration files can describe several queues or consumers, each of which is a variant. A profile uses one.
   const variant = settings && selectVariant(selectReading(settings, readStatedInputs(own, sources)));
   const loaded = load({ ...own, ...requestSettings(variant), ...(preset === undefined ? {} : { preset }) }, sources);
   if (variant !== undefined) refuseConflicts(variant, loaded);
+  // Programs can still look up a renamed input by its old path.
   return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
 }
 
@@ -148,16 +150,15 @@ export function renderJson(plan: Plan): string {
 /** The JSON Schema of the document `dedup-planner/plan/v1`. */
 export const planJsonSchema = (): JsonSchema => jsonSchemaOf(planSchema);
 
-/**
- * The plan as a self-contained HTML page with sliders for the inputs.
- */
+/** The plan as a self-contained HTML page with sliders for the inputs. */
 export function renderHtml(plan: Plan): string {
   return renderPage(plan, { asset: pageAsset, version });
 }
 
 /**
- * Shows the arithmetic behind a metric or a headline figure such as `size`. With `full`, shows every formula.
- * @returns undefined for an id that is neither a figure nor an input.
+ * Shows the arithmetic behind a metric, given by its id or by its name in the summary, such as `size`. With `full`,
+ * shows every formula.
+ * @returns undefined if the id is neither a metric nor an input.
  */
 export function explain(
   plan: Plan,

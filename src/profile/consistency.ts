@@ -8,7 +8,7 @@ import type { Statement } from './statement.ts';
 import { retypeFlag, whereOf } from './provenance.ts';
 import { nameKey } from './input-names.ts';
 
-/** Two numbers of which the first cannot be above the second. */
+/** Two numeric inputs, by path, where `smaller` must not exceed `larger`. The error message includes `why`. */
 interface Order {
   readonly smaller: string;
   readonly larger: string;
@@ -49,7 +49,10 @@ const orders: readonly Order[] = [
   },
 ];
 
-/** The faults of values that cannot be true together, each with both places; layers are the most specific first. */
+/**
+ * Reports input values that are impossible or contradict each other. `layers` has the values of each source (flags,
+ * files, presets), highest precedence first, and `merged` has the values that apply.
+ */
 export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
   return [
     ...belowTheMean(merged),
@@ -90,14 +93,17 @@ function outOfOrder(merged: ReadonlyMap<string, Statement>, { smaller, larger, u
   ];
 }
 
-/** A number, or the end of its range. */
+/** The numeric value, or the given bound if the value is a range. */
 function numberOf({ value, range }: Statement, end: 'low' | 'high'): number {
   return range?.[end] ?? (typeof value === 'number' ? value : Number.NaN);
 }
 
 const variable: readonly unknown[] = ['text', 'bytes'];
 
-/** A length beside a type that has one of its own; what a less specific voice said for another type is only outdated. */
+/**
+ * Rejects a key length for a fixed-size type such as uuid. A length from a source with lower precedence than the type
+ * is ignored instead, because it was meant for the type that has been overridden.
+ */
 function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
   const [type, length] = [merged.get('inbox.key.type'), merged.get('inbox.key.length')];
   if (type === undefined || length === undefined || variable.includes(type.value)) return [];
@@ -114,7 +120,7 @@ function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly 
   ];
 }
 
-/** A key that the unique index of the store refuses. */
+/** Rejects a dedup key that is longer than the store's unique index allows. */
 function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const [store, type, length] = ['inbox.store', 'inbox.key.type', 'inbox.key.length'].map((path) => merged.get(path));
   const model = findEngine(store?.value);
@@ -132,9 +138,10 @@ function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   ];
 }
 
+/** When a log client commits offsets: periodically, every N messages, after each fetch or after each message. */
 const rules: readonly CommitRule[] = ['timer', 'count', 'fetch', 'each'];
 
-/** A commit rule that the client of the profile does not have. */
+/** Rejects a value of `consumer.commitBy` that the source's client does not support. */
 export function foreignCommitRule(
   merged: ReadonlyMap<string, Statement>,
   source: NamedSystem | undefined,
@@ -154,10 +161,13 @@ export function foreignCommitRule(
   ];
 }
 
-/** What a report does not count as something to plan with. */
+/** Inputs that do not describe the service, and so are not enough to make a plan. */
 const besidesThePlan: ReadonlySet<string> = new Set(['budgets', 'accept', 'ties', 'cost.service', 'cost.prices']);
 
-/** No input is required, but a plan of nothing would be a table of defaults: the fault teaches the two first numbers. */
+/**
+ * Rejects a profile that states no input. No single input is required, but such a plan would show only defaults. The
+ * error suggests starting with the throughput and the dedup window.
+ */
 export function nothingGiven(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const given = [...merged.values()].some(({ path, origin }) => origin.kind !== 'default' && !besidesThePlan.has(path));
   if (given) return [];

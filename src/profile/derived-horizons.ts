@@ -2,16 +2,19 @@ import { evaluateProfile, inputDelays, redeliversWithoutEnd } from '../model/ind
 import { isTyped, type Profile, precedenceOf } from '../model/inputs.ts';
 
 /**
- * The profile without the horizons that follow from ingredients which a weightier voice stated: they are worked out anew.
- * One that could not be worked out from them stays.
+ * Removes each maximum delay (`horizons.*`) that can be recomputed from inputs with a higher precedence. For example, a
+ * user's visibility timeout and delivery limit replace a preset's maximum redelivery delay.
+ *
+ * The delay is kept if those inputs give no result, or only a lower bound.
  */
 export function withoutOutdated(profile: Profile): Profile {
   return inputDelays.reduce((sofar, { id, input: path, metric, alternatives = [], settings = [] }) => {
     const ingredients = [...alternatives, ...settings];
     const weight = precedenceOf(sofar, path);
-    // What does not happen here does not follow from anything.
+    // A delay of 0 states that this cause of duplicates does not occur, so there is nothing to recompute.
     const doesNotHappen = sofar.inputs.get(path)?.value === 0;
-    // The retention of a dead-letter queue is read into both inputs, so overriding it must replace both.
+    // A configuration file's dead-letter retention sets both the delay and its alternative input. If the user overrides
+    // the alternative, the delay from the file is out of date too.
     const isOverridden =
       id === 'deadLetter' &&
       sofar.inputs.get(path)?.origin.kind === 'setting' &&

@@ -1,15 +1,15 @@
 import type { Fault } from '../errors/input-error.ts';
 import type { SourcePosition } from './tree.ts';
 
-/** More than a person reads; a text of a hundred thousand faults must not cost a hundred thousand near misses. */
+/** The limit on errors per file. Building an error can involve a slow search for a spelling suggestion. */
 export const MOST_KEPT = 60;
 
-/** The faults of one text, found in any order and told in the order of the text. */
+/** Collects the input errors of one file in any order, and returns them sorted by position. */
 export class FaultList {
   readonly #found: { readonly position: SourcePosition | undefined; readonly fault: Fault }[] = [];
   #firstDropped: Fault | undefined;
 
-  /** `make` is called only for the faults that are kept, and for the place of the next one. */
+  /** Builds the error lazily. Beyond the limit, only the first error is built, to locate the "further errors" note. */
   add(position: SourcePosition | undefined, make: () => Fault): void {
     if (this.#found.length < MOST_KEPT) this.#found.push({ position, fault: make() });
     else this.#firstDropped ??= make();

@@ -6,24 +6,30 @@ import type { Provenance } from './provenance.ts';
 import { readYaml } from './yaml-tree.ts';
 import type { ShortValues } from './short-names.ts';
 
-/** One value of the command line. */
+/** An input value from the command line. */
 export interface FlagValue {
-  /** The flag as typed, with its dashes: `--throughput`, or `--set`, which is named together with its path. */
+  /** The flag as typed, with its dashes: `--throughput` or `--set`. */
   readonly flag: string;
-  /** The key of the profile that it gives: `throughput` or `workload.throughput`. */
+  /** The profile key that the flag sets: `throughput` or `workload.throughput`. */
   readonly path: string;
   /** The value as typed. */
   readonly text: string;
-  /** What was typed, if `path` and `text` were converted from a system's own setting. */
+  /**
+   * What the user typed, if it was a system's native setting such as `max.poll.records`. `path` and `text` are then the
+   * equivalent input and value.
+   */
   readonly setting?: { readonly name: string; readonly text: string };
-  /** The setting has the same value as the input, so advice can use its name. `unit` is that of a bare number. */
+  /**
+   * Present if the native setting maps directly to the input, so that advice can name the setting instead. `unit` is
+   * the unit that the setting assumes for a plain number.
+   */
   readonly sameValue?: { readonly unit: string };
 }
 
 /** Splits the argument of `--set`, `path=value`. Throws an InputError when there is no `=` or no path before it. */
 export const readSetting = (argument: string): FlagValue => readAssignment('--set', argument, 'window=24h');
 
-/** The same for another flag that names a path. */
+/** Splits the `path=value` argument of any flag. `example` is a valid argument for the error message. */
 export function readAssignment(flag: string, argument: string, example: string): FlagValue {
   const equals = argument.indexOf('=');
   const path = argument.slice(0, Math.max(equals, 0)).trim();
@@ -42,8 +48,8 @@ export function readAssignment(flag: string, argument: string, example: string):
 }
 
 /**
- * The tree that a flag's text stands for. Lists and sections may be written as YAML (`[30 s, 5 min]`, `{type: uuid}`),
- * lists also as words between commas. Without a tree, `faults` has been told why.
+ * Parses the value of a flag. Lists and sections may be written as YAML (`[30 s, 5 min]`, `{type: uuid}`), and lists
+ * also as comma-separated items. For invalid YAML, adds the error to `faults` and returns undefined.
  */
 export function flagTree(
   text: string,
@@ -64,10 +70,12 @@ export function flagTree(
 
 const SINGLE: ReadonlySet<string> = new Set(['quantity', 'choice', 'switch', 'text']);
 
-/** A comma that can be no decimal comma: one with a space after it, or one after a letter (`30s,5min`). */
+/**
+ * A comma that separates items: before a space, or after a unit (`30s,5min`). The one in `1,5 h` is a decimal comma.
+ */
 const BETWEEN_ITEMS = /\s*,\s+|(?<=[a-z%])\s*,/i;
 
-/** The place of a flag is the flag; lines and columns within its text would mislead. */
+/** Removes line and column numbers, which would be misleading in an error about a flag. */
 function withoutPositions(tree: Tree): Tree {
   switch (tree.kind) {
     case 'scalar':
@@ -84,7 +92,7 @@ function withoutPositions(tree: Tree): Tree {
   }
 }
 
-/** Values as a program passes them: sections by name, numbers in base units or text as a person would write it. */
+/** Input values for the library, nested like a profile. A quantity is a number in base units or text such as `7 d`. */
 export interface ProfileValues {
   readonly [key: string]: ProfileValue;
 }
@@ -92,16 +100,22 @@ export interface ProfileValues {
 export type ProfileValue =
   string | number | boolean | null | undefined | readonly ProfileValue[] | { readonly [key: string]: ProfileValue };
 
-/** Released programs can have a value of any type under these keys. */
+/** Short names whose values are not type-checked, because existing callers may pass a value of any type for them. */
 type OpenKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
 
-/** The types of the short names. A record whose keys are not known is checked only when it is loaded. */
+/**
+ * Type-checks the values of short names such as `window`. An object with an index signature has no known keys, so it is
+ * validated only at run time.
+ */
 export type CheckedValues<Values> = string extends keyof Values ? unknown : ProfileValues & Omit<ShortValues, OpenKey>;
 
-/** Deeper than any profile. */
+/** The nesting limit, well above the depth of any valid profile. */
 const DEEPEST = 32;
 
-/** The tree of a program's values. What is undefined was not said; what nests too deep, or holds itself, is empty. */
+/**
+ * Converts library values to a tree. Undefined properties are skipped. A circular or too deeply nested object becomes
+ * an empty node.
+ */
 export function programTree(value: ProfileValue, above: readonly object[] = []): Tree {
   if (value === null || value === undefined) return { kind: 'empty' };
   if (typeof value !== 'object') return scalar(value);

@@ -9,8 +9,8 @@ import { listSpellings, shortNames } from './short-names.ts';
 type Shape = v.GenericSchema<unknown, unknown>;
 
 /**
- * The shape of a whole profile, for editors: strict objects, one key a declaration. `loadProfile` does not check with
- * it, because it has to name every fault at once with its line and its near miss; a test holds the two together.
+ * The valibot schema of a profile, from which the JSON Schema for editors is generated. `loadProfile` does not use it,
+ * because it must report every error with its line and a spelling suggestion. A test checks that both agree.
  */
 export function profileShape(): Shape {
   const root = new Section();
@@ -62,7 +62,7 @@ export function profileShape(): Shape {
   return root.shape();
 }
 
-/** A section under construction: its keys are leaves or further sections. */
+/** Builds the schema of a section, such as `inbox`. Each key holds a value or a nested section. */
 class Section {
   readonly #keys = new Map<string, Shape | Section>();
 
@@ -89,7 +89,7 @@ class Section {
 
   #partShape(key: string, part: Shape | Section): Shape {
     if (!(part instanceof Section)) return part;
-    // A composite key is written as a list in the place of the section.
+    // A composite dedup key is written as a list of columns in place of the `key` section.
     return key === 'key' ? v.union([part.shape(), columns()]) : part.shape();
   }
 }
@@ -118,7 +118,7 @@ function leafShape(path: string, declaration: InputDeclaration): Shape {
   });
 }
 
-/** An editor offers them: every word that is known, where there is a list of them. */
+/** The values that an editor offers as completions: all known values of the input, or else one example. */
 function examplesOf(path: string, declaration: InputDeclaration): readonly unknown[] {
   const words = knownWords(path);
   return words.length > 0 ? words : [exampleOf(declaration)];
@@ -127,7 +127,7 @@ function examplesOf(path: string, declaration: InputDeclaration): readonly unkno
 const isListKind = ({ kind }: InputDeclaration): boolean =>
   ['quantities', 'texts', 'columns', 'records', 'ties'].includes(kind);
 
-/** Text with a unit; where a number needs none, also a number. */
+/** A quantity is a string such as `7 d`. If the unit is optional, a number is accepted too. */
 const amount = (bare: boolean): Shape => (bare ? v.union([v.string(), v.pipe(v.number(), v.minValue(0))]) : v.string());
 
 function valueShape(path: string, declaration: InputDeclaration): Shape {
@@ -159,6 +159,7 @@ function valueShape(path: string, declaration: InputDeclaration): Shape {
   }
 }
 
+/** The schema of `accept`, which lists the rules whose findings the user accepts. */
 function acceptances(): Shape {
   const rule = v.picklist(ruleCatalogue.map(({ id }) => id));
   return v.array(v.strictObject({ rule, reason: v.pipe(v.string(), v.regex(/\S/)) }));
@@ -169,12 +170,12 @@ function columns(): Shape {
   return v.pipe(v.array(v.strictObject({ type, length: v.optional(amount(true)) })), v.minLength(1));
 }
 
-/** An identifier, not an address: nothing is served anywhere. */
+/** A URN instead of a URL, because the schema is not hosted anywhere. */
 const ID = 'urn:dedup-planner:profile:v1';
 
 /**
- * The JSON Schema (draft 2020-12) of a profile, made of the same declarations as the loader reads by. Import this
- * module only where a schema is asked for: it loads libraries that nothing else needs.
+ * The JSON Schema (draft 2020-12) of a profile, generated from the input declarations that the loader uses. Import this
+ * module only where the schema is needed, because it loads additional libraries.
  */
 export function profileJsonSchema(): Readonly<Record<string, unknown>> {
   const schema = toJsonSchema(profileShape(), { target: 'draft-2020-12', typeMode: 'input' });
@@ -190,7 +191,10 @@ export function profileJsonSchema(): Readonly<Record<string, unknown>> {
   };
 }
 
-/** A section that is also a short name keeps its `properties`, which programs read and which give editors exact errors. */
+/**
+ * A key such as `source` takes either a section or a single value, which generates an `anyOf`. This moves the section's
+ * `properties` out of the `anyOf`, so that programs can find them and editors give precise errors.
+ */
 function exposeSection(part: JsonSchema | boolean): JsonSchema | boolean {
   const [section, value] = typeof part === 'object' ? (part.anyOf ?? []) : [];
   if (typeof section !== 'object' || section.type !== 'object' || value === undefined) return part;
@@ -198,7 +202,7 @@ function exposeSection(part: JsonSchema | boolean): JsonSchema | boolean {
   return { ...keys, anyOf: [{ type }, value] };
 }
 
-/** The dialect stands at the top already. */
+/** Removes `$schema`, which the caller sets as the first key. */
 function withoutDialect(schema: object): Record<string, unknown> {
   return Object.fromEntries(Object.entries(schema).filter(([key]) => key !== '$schema'));
 }

@@ -1,21 +1,21 @@
 import { inputAt, inputPaths } from '../model/inputs.ts';
 import { resolveKey } from './short-names.ts';
 
-/** What stands beside the sections at the top of a profile. */
+/** The top-level keys of a profile that are metadata, not inputs. */
 export const HEADINGS = ['name', 'description', 'extends', 'from'] as const;
 
 export type Heading = (typeof HEADINGS)[number];
 
 export const isHeading = (key: string): key is Heading => HEADINGS.some((heading) => heading === key);
 
-/** Every section of a profile: `workload`, `inbox`, `inbox.key`. */
+/** The path of every section, which is a key that contains other keys: `workload`, `inbox`, `inbox.key`. */
 export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(sectionsAbove));
 
-/** Whether a path is an input, a section or a heading, in this release or an earlier one. */
+/** Whether a path is an input (under its current or a deprecated name), a section or a metadata key. */
 export const isProfileKey = (path: string): boolean =>
   inputAt(resolveKey(path)) !== undefined || sections.has(path) || isHeading(path);
 
-/** The keys that a section takes, in reading order; the top of the profile is the section ''. */
+/** The keys directly inside a section, in declaration order. The section '' is the top level of the profile. */
 export function keysOf(section: string): string[] {
   const prefix = section === '' ? '' : `${section}.`;
   const below = inputPaths

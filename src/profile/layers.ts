@@ -7,26 +7,27 @@ import { inFile, inPreset, type Provenance, type Where, whereOf } from './proven
 import { readStatements, type ProfileHeading, type Statements } from './statements.ts';
 import { readYaml } from './yaml-tree.ts';
 
-/** The text of a profile under the name that messages and origins give it. */
+/** The content of a profile file, with the name to show in messages. */
 export interface ProfileText {
-  /** A path, or whatever the user knows the text by (`stdin`). */
+  /** A file path, or a label such as `stdin`. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Where texts come from that a profile names. Files are read by the caller: this folder knows no disk. */
+/** Provides the presets and files that a profile refers to. The caller supplies it, because the loader does no I/O. */
 export interface ProfileSources {
-  /** A preset as YAML text, or as parsed when the tool was built; undefined when there is none of this name. */
+  /** A preset as YAML text, or as a tree that was parsed at build time. Undefined for an unknown name. */
   readonly preset: (name: string) => string | Tree | undefined;
   readonly presetNames: () => readonly string[];
   /**
-   * The file at `path`, relative to the file named `from`, under a name that is the same however it is reached.
-   * Throws an InputError when it cannot be read.
+   * Reads the file at `path`, relative to the file `from`. The returned name is canonical: every path to the same file
+   * gives the same name.
+   * @throws InputError if the file cannot be read.
    */
   readonly file: (path: string, from: string) => ProfileText;
 }
 
-/** The statements of a text and of everything it extends, the most specific first. */
+/** A parsed profile and every file or preset that it extends (its bases), highest precedence first. */
 export interface Chain {
   readonly layers: readonly Statements[];
   /** How many of the layers are files; presets come after them. */
@@ -34,9 +35,11 @@ export interface Chain {
   readonly faults: readonly Fault[];
 }
 
+/** Limits on the depth of `extends` and on the total number of bases. */
 const LONGEST_CHAIN = 16;
 const MOST_EXTENDED = 100;
 
+/** One file or preset in a chain of `extends`. */
 interface Link {
   readonly name: string;
   readonly text: string | Tree;
@@ -45,7 +48,10 @@ interface Link {
 
 const chains = new WeakMap<ProfileText, { readonly sources: ProfileSources; readonly chain: Chain }>();
 
-/** Reads a profile from a file, and whatever it extends. It is parsed once, although `from` is needed before the rest. */
+/**
+ * Reads a profile file and its bases. The result is cached, because it is needed twice: to find the configuration files
+ * listed under `from`, and then to load the profile.
+ */
 export function readFileChain(text: ProfileText, sources: ProfileSources): Chain {
   const known = chains.get(text);
   const chain = known?.sources === sources ? known.chain : readChain({ ...text, preset: false }, sources);
@@ -53,12 +59,12 @@ export function readFileChain(text: ProfileText, sources: ProfileSources): Chain
   return chain;
 }
 
-/** An entry of `from` such as `#staging`, which selects an environment in the other entries. */
+/** Whether an entry of the `from` key is only a selector, such as `#staging`, which applies to the other entries. */
 export const isSelector = ({ text }: ProfileHeading): boolean => /^#[\w.+-]+$/.test(text);
 
 /**
- * The entries under `from`, each with the file that states it. As with other keys, the most specific file decides. If
- * it only selects an environment, the paths are those of the next file that has any.
+ * The entries of the `from` key, which lists the service's configuration files. The highest file that has the key
+ * decides. If that file has only selectors, they are combined with the paths of the next file that has any.
  */
 export function listFromPaths({ layers }: Chain): readonly ProfileHeading[] {
   const [own = [], ...inherited] = layers.flatMap(({ headings }) =>
@@ -66,19 +72,20 @@ export function listFromPaths({ layers }: Chain): readonly ProfileHeading[] {
   );
   if (own.length === 0 || !own.every(isSelector)) return own;
   const paths = inherited.find((entries) => entries.length === 0 || !entries.every(isSelector)) ?? [];
-  // A shared variant also serves profiles that read no files.
+  // Ignore an inherited selector without paths: a shared base may also be extended by profiles that read no
+  // configuration files.
   return paths.length === 0 && layers[0]?.headings.get('from') !== own
     ? []
     : [...paths.filter((entry) => !isSelector(entry)), ...own];
 }
 
-/** Reads a preset, and whatever it extends. A name that no preset has is a fault of the `--preset` flag. */
+/** Reads a preset and its bases. An unknown name is reported as an error in `--preset`. */
 export function readPresetChain(name: string, sources: ProfileSources): Chain {
   const text = sources.preset(name);
   if (text !== undefined) return readChain({ name, text, preset: true }, sources);
   const names = sources.presetNames();
   const unknown = unknownPreset(name, names, { place: '--preset' }, `--preset ${names[0] ?? 'payments-ledger'}`);
-  // A URL has slashes too, but is no profile.
+  // A URL also contains slashes, but must not be reported as a profile file.
   const isFile = looksLikeFile(name) && !name.includes('://');
   return { layers: [], files: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
 }
@@ -97,7 +104,10 @@ const describeFileAsPreset = (file: string): Pick<Fault, 'message' | 'details' |
 
 const isSameLink = (one: Link, other: Link): boolean => one.name === other.name && one.preset === other.preset;
 
-/** A base that several files share counts once, below all of them, so that it cannot undo what one of them overrides. */
+/**
+ * Follows `extends` depth first. A base that several files share is included once, below all of them, so that it cannot
+ * undo what one of them overrides.
+ */
 function readChain(first: Link, sources: ProfileSources): Chain {
   const files: Statements[] = [];
   const presets: Statements[] = [];
@@ -153,8 +163,13 @@ function readLink(link: Link): LinkReading {
 }
 
 /**
- * 0.4.0 saved a provider's key as `at-least-once`, but had no short keys. Next to `window`, that name therefore means
- * `none`, except in a copy of such a profile that 0.5.0 saved.
+ * Resolves the two meanings of `design: at-least-once`. In profiles saved by version 0.4.0, it means that calls to an
+ * external service carry an idempotency key. Otherwise it means no dedup, which this function marks by changing the
+ * design's text to `none`.
+ *
+ * Version 0.4.0 had no short names, so a profile is newer if it has `window` instead of `inbox.window`, or has no
+ * window but another short name. `readLink` skips files saved by `plan`, since 0.5.0 saved copies of old profiles with
+ * short names.
  */
 function respellDesign(statements: Statements): Statements {
   const { byPath } = statements;
@@ -166,11 +181,11 @@ function respellDesign(statements: Statements): Statements {
     : statements;
 }
 
-/** As many bases as a fleet extends; beyond it they are read again. */
+/** The size limit of the cache of bases. Further bases are parsed each time. */
 const MOST_BASES = 100;
 const bases = new WeakMap<ProfileSources, Map<string, LinkReading>>();
 
-/** What others extend is read once for the same sources: a fleet extends a few bases thousands of times. */
+/** Parses a base once per `ProfileSources`, because thousands of profiles in one run may extend the same few bases. */
 function readBase(link: Link, sources: ProfileSources): LinkReading {
   const known = bases.get(sources) ?? new Map<string, LinkReading>();
   bases.set(sources, known);
@@ -180,7 +195,7 @@ function readBase(link: Link, sources: ProfileSources): LinkReading {
   return reading;
 }
 
-/** The text that an `extends` names; throws an InputError when there is none or the chain bites its tail. */
+/** Resolves one `extends` entry. Throws an InputError for a missing base, a cycle or a chain that is too long. */
 function follow(heading: ProfileHeading, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
   const next = find(heading, from, sources);
   const chain = [...visited, next].map(({ name }) => name).join(' → ');
@@ -201,7 +216,7 @@ function find(heading: ProfileHeading, from: Link, sources: ProfileSources): Lin
     return { ...sources.file(target, from.name), preset: false };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // Whoever reads the file knows why it failed; where it was asked for is known only here.
+    // Keep the reason for the failure, but report it at the `extends` entry that named the file.
     throw new InputError(error.faults.map((fault) => ({ ...fault, ...whereOf(heading) })));
   }
 }

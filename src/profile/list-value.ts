@@ -43,7 +43,10 @@ export function readColumns(tree: Tree): ValueReading<Column[]> {
 
 type Records = Readonly<Record<string, string>>[];
 
-/** @param required By default only the first field, which is what a record is about. */
+/**
+ * Parses a list of mappings with string values.
+ * @param required the mandatory fields; by default only the first, such as the expression of a budget
+ */
 export function readRecords(
   { fields }: RecordListInput,
   tree: Tree,
@@ -67,14 +70,17 @@ export function readRecords(
   });
 }
 
-/** A budget without options may be only its expression. */
+/** Parses `budgets`. A plain string is short for `{expression: ...}`. */
 export function readBudgets(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
   const expand = (value: Tree): Tree =>
     value.kind === 'scalar' ? { kind: 'mapping', entries: [{ key: 'expression', value }], ...at(value) } : value;
   return readRecords(declaration, tree.kind === 'list' ? { ...tree, items: tree.items.map(expand) } : tree);
 }
 
-/** The list may be empty, so that a profile can drop the entries that it inherits. */
+/**
+ * Parses `accept`, which lists the rules whose findings the user accepts, each with a reason. The list may be empty, so
+ * that a profile can drop the entries that it inherits.
+ */
 export function readAcceptances(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
   if (tree.kind === 'list' && tree.items.length === 0) return accepted([], written(tree));
   return readRecords(declaration, tree, declaration.fields, (key, given) =>
@@ -130,7 +136,7 @@ function readColumn(tree: Tree): ValueReading<Column> {
   return problems.length > 0 ? refused(...problems) : accepted(column, written(tree));
 }
 
-/** Reads every item of a list; an empty list says nothing. */
+/** Parses every item of a list and collects all errors. An empty list is an error. */
 function readList<Item>(
   tree: Tree,
   expected: string,
@@ -148,7 +154,7 @@ function readList<Item>(
   return problems.length > 0 ? refused(...problems) : accepted(values, written(tree));
 }
 
-/** What a tree of another shape is instead. */
+/** The error for the wrong kind of node, such as a list where a mapping is expected. */
 function wrongShape(tree: Tree, expected: string): ValueProblem {
   if (tree.kind === 'empty') return { ...at(tree), message: 'has no value', expected };
   return { ...at(tree), given: written(tree), message: `is ${shapeName(tree)}`, expected };
@@ -169,18 +175,22 @@ function unknownKeys(mapping: Mapping, known: readonly string[]): ValueProblem[]
 const entryOf = (mapping: Mapping, key: string): Entry | undefined =>
   mapping.entries.find((entry) => entry.key === key);
 
+/** Prefixes the location of each problem with the enclosing item or field, such as `[2]` or `.type`. */
 function within(part: string, problems: readonly ValueProblem[]): ValueProblem[] {
   return problems.map((problem) => ({ ...problem, within: `${part}${problem.within ?? ''}` }));
 }
 
-/** What belongs at the key `ties`, for a message. */
+/** Describes the valid values of `ties`, for an error message. */
 export const tiesExpected =
   'a list of groups of two or more correlated inputs; prefix a key with - for an inverse correlation';
 
 const TIE = 'a list of two or more inputs, such as [peak, retry-rate]';
 const PATH = 'a numeric input such as retry-rate; prefix it with - for an inverse correlation';
 
-/** Reads lists of paths; each path at most once in all of them. */
+/**
+ * Parses `ties`: groups of inputs whose ranges are correlated when they are sampled. An input may appear only once
+ * across all groups.
+ */
 export function readTies(tree: Tree): ValueReading<string[][]> {
   const seen = new Set<string>();
   return readList(tree, tiesExpected, (item): ValueReading<string[]> => {
@@ -197,6 +207,7 @@ function readPath(tree: Tree, seen: Set<string>): ValueReading<string> {
     if (!words.ok) return words;
     const isReversed = words.value.startsWith('-');
     const key = words.value.replace(/^-\s*/, '');
+    // A short name such as `batch-size` means a different input on a log than on a queue, so it is ambiguous here.
     const [path, onLog] = [resolveKey(key), resolveKey(key, 'log')];
     const problem =
       path === onLog

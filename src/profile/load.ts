@@ -48,40 +48,42 @@ import { resolveKey } from './short-names.ts';
 import { sections } from './keys.ts';
 import type { Statement } from './statement.ts';
 
-/** What a setting of a configuration file says; one of a store counts only where the keys are in that store. */
+/** An input that was read from a configuration file of the service. */
 export interface SettingsValue extends ResolvedInput {
+  /** Restricts the value to some profiles. For example, a Redis setting applies only if Redis is the dedup store. */
   readonly onlyWhen?: Applicability;
 }
 
-/** Everything a profile can be made of. Each part wins over the ones after it, value by value. */
+/** The sources of a profile. For each input, the precedence is: flags, values, profile, settings, preset, base. */
 export interface ProfileRequest {
-  /** Flags of a command line; the last one that gives a path counts. */
+  /** Command-line flags. If several set the same input, the last one wins. */
   readonly flags?: readonly FlagValue[];
-  /** Inputs whose stated values are dropped, because a flag removes their limit. */
+  /** The paths of inputs to remove from every source, because a flag has set them to "unlimited". */
   readonly unset?: readonly string[];
-  /** Values of a program: numbers in base units, or text as a person would write it. */
+  /** Values passed to the library: numbers in base units, or text such as `7 d`. */
   readonly values?: ProfileValues;
-  /** A profile in YAML or JSON, with whatever it extends after it. */
+  /** A profile in YAML or JSON. It overrides the files and presets that it extends. */
   readonly profile?: ProfileText;
-  /** What the configuration files of a service say, by path: it counts below files and above presets. */
+  /** Inputs from the service's configuration files, by path. They override presets, but not profile files. */
   readonly settings?: ReadonlyMap<string, SettingsValue>;
-  /** What those files have of other brokers, for the reports. */
+  /** Queues in the configuration files that belong to another broker than the source. Reports list them as ignored. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
-  /** What those files showed besides their values. */
+  /** The hashes of the configuration files and the settings that could not be read, for comparison with a baseline. */
   readonly evidence?: Evidence | undefined;
-  /** A preset by name, with whatever it extends after it. */
+  /** The name of a preset. */
   readonly preset?: string;
-  /** A profile that was loaded before: counts as the texts that it was made of, without reading them again. */
+  /** A profile that is already loaded. Its stated inputs are reused without reading its files again. */
   readonly base?: Profile;
-  /** Called for each old key or value that was accepted. */
+  /** Called for each deprecated key or value that was accepted. */
   readonly onDeprecation?: (deprecation: Deprecation) => void;
 }
 
 /**
- * Makes one checked profile: flags over a program's values over the profile over what it extends over the preset over
- * a profile loaded before over the defaults of the systems it names over the declared defaults; a horizon gives way to
- * what follows from ingredients that were stated above it. Every value is in base units (seconds, bytes, messages, rows, shares of 1) and remembers the words it was given in and where. Throws an
- * InputError that holds all faults of all texts and flags.
+ * Merges the sources of a request into one validated profile. Each source is a layer: a map from input paths to values.
+ * The request's layers override the defaults of the named library and systems, which override the built-in defaults.
+ *
+ * Every value is in base units (seconds, bytes, messages, rows, fractions of 1) and keeps its original text and origin.
+ * @throws InputError with the errors of all files and flags.
  */
 export function loadProfile(request: ProfileRequest, sources: ProfileSources): Profile {
   const { written, spoken, settings, evidence = request.base?.evidence, faults: unread } = readLayers(request, sources);
@@ -127,13 +129,14 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   });
 }
 
-/** What a request states, without defaults. Errors are left to `loadProfile`. */
+/** The inputs that a request states, without defaults. Ignores errors, which `loadProfile` reports. */
 export const readStatedInputs = (request: ProfileRequest, sources: ProfileSources): Layer =>
   merge(readLayers(request, sources).written);
 
 interface RequestLayers {
-  /** The most specific first. */
+  /** The stated inputs of each source, highest precedence first. */
   readonly written: readonly Layer[];
+  /** The flags, library values, files and presets as parsed, with their metadata and deprecations. */
   readonly spoken: readonly Statements[];
   /** The values of the configuration files that apply to this service. */
   readonly settings: Layer | undefined;
@@ -147,6 +150,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...(request.preset === undefined ? [] : [readPresetChain(request.preset, sources)]),
   ];
   const texts = chains.flatMap(({ layers }) => layers);
+  // The service's configuration ranks below profile files and above presets, so the layers are split there.
   const files = chains[0]?.files ?? 0;
   const found = new FaultList();
   const program = request.values && readStatements(programTree(request.values), '', inProgram, found);
@@ -185,7 +189,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...(request.settings === undefined ? paths.slice(0, 1).map(reportUnread) : []),
   ];
   const grown = settleCapacities(withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? [])));
-  // A value that could not be read would seem to be missing.
+  // An invalid value is absent from its layer, so the later steps could wrongly report it as missing.
   return {
     written: grown.layers,
     spoken,
@@ -195,7 +199,10 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   };
 }
 
-/** Naming the broker must not hide the client that the files show. */
+/**
+ * If the layer's source is a broker (Kafka) and the configuration files use one of its clients (KafkaJS), makes that
+ * client the source, so that the client's defaults still apply.
+ */
 function nameClient(layer: Layer, settings: Layer | undefined): Layer {
   const [stated, found] = [layer.get('source.system'), settings?.get('source.system')];
   const source = stated && found && selectSource(stated, [found], ({ written }) => written);
@@ -204,7 +211,10 @@ function nameClient(layer: Layer, settings: Layer | undefined): Layer {
     : layer;
 }
 
-/** A profile that was written earlier must not hide a setting that the files have gained since. */
+/**
+ * `practices.unread` lists the settings that could not be read from the configuration files. A saved profile has an
+ * older copy of that list, which would override the current one, so this merges the two.
+ */
 function addUnread(layer: Layer, settings: Layer | undefined): Layer {
   const path = 'practices.unread';
   const [stated, found] = [layer.get(path), settings?.get(path)];
@@ -219,25 +229,26 @@ function omitInputs(layers: readonly Layer[], paths: readonly string[]): readonl
   return layers.map((layer) => new Map([...layer].filter(([path]) => !paths.includes(path))));
 }
 
-/** Whether a text says anything that a profile can say, so that other configuration in YAML is told apart. */
+/** Whether a YAML or JSON file is a profile, as opposed to the configuration of another tool. */
 export function isProfile(text: ProfileText): boolean {
   const faults = new FaultList();
   const provenance = inFile(text.name);
   const tree = readYaml(text.text, provenance, faults);
   if (tree === undefined) return false;
   const { byPath, headings } = readStatements(tree, '', provenance, faults);
+  // A full path such as `inbox.window` identifies a profile. A short name such as `window` is weaker evidence.
   const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
-  // The configuration of a linter or compiler can extend a list too.
+  // Linters and compilers also have a list under `extends`, so a list identifies a profile only if there are no errors.
   const bases = headings.get('extends') ?? [];
   const isList =
     tree.kind === 'mapping' && tree.entries.some(({ key, value }) => key === 'extends' && value.kind === 'list');
   if (hasPath || (bases.length > 0 && (!isList || faults.inOrder().length === 0))) return true;
-  // Other tools have keys such as `database` and `partitions` too, so those count only as the majority.
+  // Other tools also have keys like `database`, so short names count only if they make up most of the file's keys.
   const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !headings.has(key)) : [];
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 
-/** The `name` of a profile, which need not be valid. */
+/** Reads the `name` key of a profile, even if the rest of the profile is invalid. */
 export function readProfileName({ name, text }: ProfileText): string | undefined {
   const faults = new FaultList();
   const tree = readYaml(text, inFile(name), faults);
@@ -251,7 +262,7 @@ function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): 
   return { byPath: new Map(), headings: new Map(), deprecations: [] };
 }
 
-/** Their paths are relative to a file. A command line has flags for them, and a program has arguments. */
+/** Rejects `extends` and `from` in flags and library values, because their paths are relative to a profile file. */
 function rejectFileKeys({ headings }: Statements): Fault[] {
   return [
     ...(headings.get('extends') ?? []).map(({ place, text }) => ({
@@ -261,7 +272,7 @@ function rejectFileKeys({ headings }: Statements): Fault[] {
       expected: 'a preset',
       example: `--preset ${quoteForShell(text)}`,
     })),
-    // The value is not quoted, because it may be a URL with a password.
+    // The error omits the value, because it may be a URL with a password.
     ...(headings.get('from') ?? []).map(({ place }) => ({
       place,
       message: 'from can only be used in a profile file, so its files cannot be read here',
@@ -270,6 +281,7 @@ function rejectFileKeys({ headings }: Statements): Fault[] {
   ];
 }
 
+/** The error for a profile that lists configuration files under `from` when the caller has not read them. */
 const reportUnread = (heading: ProfileHeading): Fault => ({
   ...whereOf(heading),
   message: 'names configuration files, which cannot be read here',
@@ -277,7 +289,10 @@ const reportUnread = (heading: ProfileHeading): Fault => ({
   example: 'loadProfile({ file, settings: await readSettings([], { profile: file }) })',
 });
 
-/** Only a setting has excerpts. What a reader infers, such as the name of the broker, is not hidden by stating it. */
+/**
+ * The value from the configuration files that a user's value overrides. Only values with `excerpts` qualify, because
+ * those come from an actual setting. An inferred value, such as the name of the broker, has no excerpts.
+ */
 function findHidden(statement: Statement, settings: Layer | undefined): ResolvedInput | undefined {
   const { path, value, written, origin, excerpts } = settings?.get(statement.path) ?? statement;
   return isTyped(statement) && excerpts ? { path, value, written, origin, excerpts } : statement.hides;
@@ -319,19 +334,23 @@ function profileOf(
   };
 }
 
-/** What somebody said in a loaded profile; what followed from that or from nothing is found again. */
+/** The stated inputs of a loaded profile. Defaults and derived values are left out, so that they are computed again. */
 function layerOf(profile: Profile): Layer {
   const said = [...profile.inputs.values()].filter(({ path }) => isExplicit(profile, path));
   return new Map(said.map((input) => [input.path, { ...input, place: input.path }]));
 }
 
-/** No default stands in for what is set somewhere, and nobody knows to what. */
+/**
+ * Removes the defaults of the inputs listed in `practices.unknown`. The service configures these inputs, but their
+ * values could not be read, so a default would be misleading.
+ */
 function withoutUnknown(layer: Layer, said: Layer): Layer {
   const unknown = said.get('practices.unknown')?.value;
   if (!Array.isArray(unknown)) return layer;
   return new Map([...layer].filter(([path]) => !unknown.some((each) => each === path)));
 }
 
+/** Whether the input at `condition.path` has one of the listed values. A database product matches its engine's id. */
 function meets(layer: Layer | undefined, condition: Applicability | undefined): boolean {
   if (condition === undefined) return true;
   const value = layer?.get(condition.path)?.value;

@@ -4,14 +4,21 @@ import type { Statement } from './statement.ts';
 import { whereOf } from './provenance.ts';
 import { nameKey } from './input-names.ts';
 
-/** What one voice says, by path: the flags, a program, a file, a preset, a system, the defaults. */
+/**
+ * The input values of one source, by path. A source is the flags, the library values, a file, a preset, a system's
+ * defaults or the built-in defaults. Lists of layers are ordered by precedence, highest first.
+ */
 export type Layer = ReadonlyMap<string, Statement>;
 
-/** Inputs that set the same thing in different ways. Only the way that the most specific layer uses applies. */
+/**
+ * Inputs that set the same thing in different ways. The highest layer that uses any of them decides which way applies.
+ */
 interface AlternativeInputs {
+  /** The input paths of each alternative. */
   readonly ways: readonly (readonly string[])[];
+  /** The explanation in the error message. */
   readonly why: string;
-  /** Several ways may be said in one breath, and then all of them count. */
+  /** One layer may use several alternatives, and all of them then apply. Otherwise, that is an error. */
   readonly together?: true;
 }
 
@@ -36,7 +43,10 @@ const alternativeInputs: readonly AlternativeInputs[] = [
   },
 ];
 
-/** On RabbitMQ the two timeouts are one setting, so both take the value of the most specific layer that has either. */
+/**
+ * On RabbitMQ, the consumer timeout is also the visibility timeout (`source.lease`). Sets both inputs to the value from
+ * the highest layer that has either.
+ */
 export function unifyTimeouts(merged: Map<string, Statement>, layers: readonly Layer[]): void {
   const paths = ['source.consumerTimeout', 'source.lease'];
   const deciding = statementIn(
@@ -47,7 +57,7 @@ export function unifyTimeouts(merged: Map<string, Statement>, layers: readonly L
   for (const path of paths) merged.set(path, { ...deciding, path });
 }
 
-/** The statement that counts at each path, from layers with the most specific first. */
+/** Takes each input from the highest layer that has it, and drops the alternatives that a higher layer has replaced. */
 export function merge(layers: readonly Layer[]): Map<string, Statement> {
   const unsaid = new Set(alternativeInputs.flatMap((group) => overriddenPaths(group, layers)));
   const merged = new Map<string, Statement>();
@@ -59,7 +69,7 @@ export function merge(layers: readonly Layer[]): Map<string, Statement> {
   return merged;
 }
 
-/** The faults of layers that say one thing in two ways at once, where no more specific layer decides. */
+/** Reports mutually exclusive inputs in the same layer, unless a higher layer overrides them. */
 export function contradictions(layers: readonly Layer[]): Fault[] {
   return alternativeInputs
     .filter(({ together }) => together !== true)
@@ -77,7 +87,7 @@ export function contradictions(layers: readonly Layer[]): Fault[] {
     });
 }
 
-/** The paths of every way but the ones that the most specific layer uses. */
+/** The paths of the alternatives that the deciding layer does not use. */
 function overriddenPaths({ ways }: AlternativeInputs, layers: readonly Layer[]): readonly string[] {
   const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
   return deciding === undefined ? [] : ways.filter((paths) => !isSaid(paths, deciding)).flat();

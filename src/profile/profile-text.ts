@@ -2,19 +2,21 @@ import { stringify } from 'yaml';
 import { assignKeys } from './written-keys.ts';
 import type { Profile } from '../model/inputs.ts';
 
-/** A line of a profile that is to be written. */
+/** One input to print in a generated profile. */
 export interface WrittenInput {
   readonly path: string;
-  /** As a person writes it; a line without a value is written as a comment, with its example. */
+  /** The value in profile syntax, such as `7 d`. Without it, the line is commented out and shows `example`. */
   readonly value?: string;
   readonly example: string;
-  /** Why the value is what it is, or where it is read off. */
+  /** The trailing comment: the reason for the value, or where the user can look it up. */
   readonly comment: string;
 }
 
 /**
- * A profile in YAML with a comment beside each value; what was not given stands there as a comment, ready to be filled in.
- * @param extended the preset or file that it starts from
+ * Prints a profile as YAML, with a comment after each value. Inputs without a value follow as commented-out lines for
+ * the user to fill in.
+ * @param extended the preset or file to name under `extends`
+ * @param profile decides which key each input is written under, such as `window` for `inbox.window`
  */
 export function profileText(
   name: string,
@@ -35,5 +37,5 @@ function inputLine(key: string, { value, example, comment }: WrittenInput): stri
   return value === undefined ? `# ${key}: ${example} # ${comment}` : `${key}: ${scalar(value)} # ${comment}`;
 }
 
-/** A bare number is written as one; YAML would put it in quotes as a text. */
+/** Prints a YAML scalar. Numeric strings bypass `stringify`, which would put them in quotes. */
 const scalar = (text: string): string => (/^\d+(\.\d+)?$/.test(text) ? text : stringify(text).trimEnd());

@@ -5,17 +5,20 @@ import type { SourcePosition } from './tree.ts';
 
 export type Where = InputLocation;
 
-/** These parts of something that has more. */
+/** Copies only the location fields of a larger object. */
 export const whereOf = ({ place, position, path }: Where): Where => ({
   place,
   ...(position && { position }),
   ...(path !== undefined && { path }),
 });
 
-/** Who says something: how a place in it is named, what origin its values get, and how an example is written there. */
+/** Describes one source of input values, such as a file or a flag. `path` is a dotted key such as `inbox.window`. */
 export interface Provenance {
+  /** The location to print in an error message. */
   readonly where: (position: SourcePosition | undefined, path: string) => Where;
+  /** The origin to record with a value. */
   readonly origin: (position: SourcePosition | undefined) => Origin;
+  /** Prints an assignment in the syntax of this source: `window: 7 d` or `--window 7d`. */
   readonly example: (path: string, text: string) => string;
 }
 
@@ -40,7 +43,7 @@ export function inFile(name: string): Provenance {
   };
 }
 
-/** A preset of this package. */
+/** A built-in preset. */
 export function inPreset(preset: string): Provenance {
   return {
     where: (position, path) => ({ place: at(`preset ${preset}`, position, path), path }),
@@ -49,14 +52,14 @@ export function inPreset(preset: string): Provenance {
   };
 }
 
-/** Values that a program passed. */
+/** Values passed to the library. */
 export const inProgram: Provenance = {
   where: (_position, path) => ({ place: `values ${path}`.trim(), path }),
   origin: () => ({ kind: 'program' }),
   example: (path, text) => `${leafOf(path)}: ${JSON.stringify(text)}`,
 };
 
-/** One flag of the command line; `--set` and `--vary` are named together with the key that was typed. */
+/** One command-line flag. Messages name `--set` and `--vary` together with the key as typed: `--set window`. */
 export function inFlag(flag: string, path: string, key: string = path): Provenance {
   const name = flag === '--set' || flag === '--vary' ? `${flag} ${key}` : flag;
   return {
@@ -70,14 +73,19 @@ export function inFlag(flag: string, path: string, key: string = path): Provenan
   };
 }
 
-/** Another value for the flag that gave this one, as it is typed. Undefined if no flag with a single value did. */
+/**
+ * Prints the flag that `origin` refers to with `text` as its new value, ready for a shell. Returns undefined if the
+ * origin is not a flag, or is `--vary`, which takes a range.
+ */
 export function retypeFlag(origin: Origin, text: string): string | undefined {
   if (origin.kind !== 'flag' || origin.flag.startsWith('--vary')) return undefined;
   const [flag, ...key] = origin.flag.split(' ');
   return `${flag} ${key.length === 0 ? '' : `${quoteForShell(key.join(' '))}=`}${quoteForShell(text)}`;
 }
 
-/** A default that a system of the catalogue fills in, and the fact it follows from. */
+/**
+ * A default of a broker or database. `fact` is the id of the catalogue fact behind it, and `source` is its citation.
+ */
 export function inSystem(system: string, fact: string, source: string): Provenance {
   return {
     where: (_position, path) => ({ place: `system ${system} ${path}`, path }),
@@ -86,7 +94,7 @@ export function inSystem(system: string, fact: string, source: string): Provenan
   };
 }
 
-/** A default of the declaration. */
+/** The built-in default of an input. */
 export const byDefault: Provenance = {
   where: (_position, path) => ({ place: `default ${path}`, path }),
   origin: () => ({ kind: 'default' }),

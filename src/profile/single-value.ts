@@ -13,19 +13,21 @@ import {
 import { type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
 import type { ShortNameId } from './short-names.ts';
 
-/** Why a value is not what its declaration asks for; `within` is the part of it, such as `[1].length`. */
+/** A validation error in one value. The caller adds the file or flag and the key. */
 export interface ValueProblem {
+  /** The part of the value that is wrong, as a suffix for its key: `[1].length`. */
   readonly within?: string;
   readonly position?: SourcePosition;
+  /** The offending text. */
   readonly given?: string;
   readonly message: string;
   readonly expected: string;
   readonly suggestion?: string;
-  /** Another input that says what the value meant. */
+  /** The assignment to suggest if the user probably meant another input. */
   readonly instead?: { readonly path: InputPath | ShortNameId; readonly text: string };
 }
 
-/** A value in base units with the text it was written as and its range if it has one, or all that is wrong with it. */
+/** The result of parsing a value: the value in base units with its original text (`written`), or all its errors. */
 export type ValueReading<Value = InputValue> =
   | { readonly ok: true; readonly value: Value; readonly range?: QuantityRange; readonly written: string }
   | { readonly ok: false; readonly problems: readonly ValueProblem[] };
@@ -38,7 +40,7 @@ export function refused(...problems: ValueProblem[]): { readonly ok: false; read
   return { ok: false, problems };
 }
 
-/** Reads a scalar, and refuses nothing, lists and sections in one wording. */
+/** Parses a scalar with `read`. Rejects an empty value, a list or a mapping. */
 export function readSingle<Value>(
   tree: Tree,
   expected: string,
@@ -49,20 +51,20 @@ export function readSingle<Value>(
   return refused({ ...at(tree), message, expected, ...(tree.kind !== 'empty' && { given: written(tree) }) });
 }
 
-/** Where the tree stands, for spreading into a problem. */
+/** The position of a node, for spreading into a `ValueProblem`. */
 export const at = ({ position }: Tree): { position?: SourcePosition } => (position === undefined ? {} : { position });
 
 export const suggest = (suggestion: string | undefined): { suggestion?: string } =>
   suggestion === undefined ? {} : { suggestion: `"${suggestion}"` };
 
-/** What a declaration says of its number. */
+/** The constraints on a numeric input. `positive` excludes zero, and `whole` requires an integer. */
 type NumberRules = Pick<QuantityInput, 'unit'> & {
   readonly example?: string | undefined;
   readonly positive?: boolean | undefined;
   readonly whole?: boolean | undefined;
 };
 
-/** `bareUnit` is the unit that a number without one is taken to have. */
+/** Parses a number with a unit, such as `7 d`. `bareUnit` is the unit to assume for an integer that has none. */
 export function readQuantity(
   { unit, positive, whole, example }: NumberRules,
   given: Scalar,
@@ -101,13 +103,15 @@ export function readQuantity(
   });
 }
 
-/** A bare number in the unit of the example, which is what people mean: 7 for a window is 7 d, and not 7 s. */
+/**
+ * Appends the unit of the input's example to a plain number, so that the suggestion for `window: 7` is 7 d, not 7 s.
+ */
 function likeExample(text: string, example = ''): string | undefined {
   const unit = /^[\d.]+(\s*\D+)$/.exec(example)?.[1];
   return unit !== undefined && /^\s*[\d.]+\s*$/.test(text) ? text.trim() + unit : undefined;
 }
 
-/** A number that a program passed is in base units already. */
+/** Validates a number that was passed to the library, which is already in base units. */
 function checkNumber(value: number, { unit, positive, whole }: NumberRules, given: Scalar): ValueReading<number> {
   const refuse = (message: string): ValueReading<number> =>
     refused({
@@ -161,7 +165,7 @@ export function readText({ pattern }: Pick<TextInput, 'pattern'>, given: Scalar)
     refused({ ...at(given), given: words, message, expected });
   if (words === '') return refuse('is empty', 'a short string');
   if (words.length > LONGEST_WORDS) return refuse('is too long', `at most ${LONGEST_WORDS} characters`);
-  // A report prints these words as they are: they may not move a cursor or reorder a line.
+  // Reports print this text unescaped, so it must not contain terminal controls or bidirectional overrides.
   // oxlint-disable-next-line no-control-regex -- these are what is refused
   if (/[\0-\x08\x0B-\x1F\x7F-\x9F\u202A-\u202E\u2066-\u2069]/.test(words)) {
     return refuse('contains control characters', 'printable characters');
@@ -185,12 +189,12 @@ export function readDate(given: Scalar): ValueReading<string> {
   return refused({ ...at(given), given: reading.value, message, expected: 'a date as YYYY-MM-DD' });
 }
 
-/** The words for a unit come from its parser, so that both say the same. */
+/** Describes a valid quantity in this unit, such as `a duration`, with the same wording as the quantity parser. */
 export const expectedQuantity = (unit: Unit): string => EXPECTATIONS[unit].expected;
 
 /**
- * Reads a quantity, or a range of them: `0.02%..0.2%`, `0.02%..0.05%..0.2%`. The value of a range is its likely one, or
- * else the middle, rounded where only whole numbers make sense; a range of which all ends are equal is that quantity.
+ * Parses a quantity or a range: `low..high` or `low..likely..high`. The value of a range is its likely value, or else
+ * its midpoint, rounded for an integer input. A range with equal bounds becomes a single value.
  */
 export function readRangeOrQuantity(
   declaration: Pick<QuantityInput, 'unit' | 'positive' | 'whole'>,
@@ -242,6 +246,6 @@ function readRange(
   return { ok: true, value, range, written: text };
 }
 
-/** The last number of a range of lengths may go without a unit where a single length may. */
+/** Appends the implied unit to a range that ends in a plain integer: `20..40` becomes `20..40 B`. */
 const withUnit = (text: string, bareUnit: string | undefined): string =>
   bareUnit !== undefined && /\.\.\s*\d+\s*$/.test(text) ? `${text} ${bareUnit}` : text;

@@ -3,15 +3,20 @@ import type { QuantityRange } from '../units/index.ts';
 import type { Where } from './provenance.ts';
 import type { ShortName } from './short-names.ts';
 
-/** One value that was said, in base units, with the words it was said in and where. */
+/** The value of one input as given by one source, such as a flag or a file, with its location. */
 export interface Statement extends Where, Pick<ResolvedInput, 'excerpts' | 'hides'> {
+  /** The dotted path of the input, such as `inbox.window`. */
   readonly path: string;
+  /** In base units, such as seconds or bytes. */
   readonly value: InputValue;
   readonly range?: QuantityRange;
+  /** The original text, such as `7 d`. */
   readonly written: string;
   readonly origin: Origin;
+  /** The product name that the user gave, if `value` is the id of the system that models the product. */
   readonly alias?: string;
+  /** How the value scales with the throughput, as for a drain rate of `3x`. */
   readonly growth?: Growth;
-  /** The short name that it was stated under. */
+  /** Present if the key was a short name, such as `window` for `inbox.window`. */
   readonly short?: ShortName;
 }

@@ -16,19 +16,24 @@ import { readRate } from './peak-rate.ts';
 import { readMultiple } from './preset-capacities.ts';
 import type { Statement } from './statement.ts';
 
-/** A heading of a profile (name, description, extends, from), or one item of it, as it was written. */
+/** The value of a metadata key (`name`, `description`, `extends` or `from`), or one item if the value is a list. */
 export interface ProfileHeading extends Where {
   readonly text: string;
 }
 
-/** All that one text, flag or program says. */
+/** The parsed content of one file, preset, flag or set of library values. */
 export interface Statements {
+  /** The input values, by dotted path. */
   readonly byPath: ReadonlyMap<string, Statement>;
+  /** The metadata, by key. */
   readonly headings: ReadonlyMap<string, readonly ProfileHeading[]>;
   readonly deprecations: readonly Deprecation[];
 }
 
-/** Reads what a tree says at a path, and tells `faults` what is wrong; the whole of a profile is the path ''. */
+/**
+ * Validates a parsed tree, extracts its input values and adds any errors to `faults`. `path` is the key whose value the
+ * tree is, or '' for a whole profile.
+ */
 export function readStatements(tree: Tree, path: string, provenance: Provenance, faults: FaultList): Statements {
   const reader = new StatementReader(provenance, faults);
   reader.read(tree, path);
@@ -45,11 +50,15 @@ const headingForms: Readonly<Record<Heading, { expected: string; example: string
 class StatementReader {
   readonly #provenance: Provenance;
   readonly #byPath = new Map<string, Statement>();
-  /** By the path of their key, which a value such as `source: queue` does not change. */
+  /**
+   * The same values by the path that their key names, to detect repeated keys. That path can differ from the one in
+   * `#byPath`: `source: queue` names `source.system`, but sets `source.kind`.
+   */
   readonly #byKey = new Map<string, Statement>();
   readonly #headings = new Map<string, readonly ProfileHeading[]>();
   readonly #deprecations: Deprecation[] = [];
   readonly #faults: FaultList;
+  /** No top-level key resembles a profile key, so the file is probably not a profile. */
   #knowsNothing = false;
 
   constructor(provenance: Provenance, faults: FaultList) {
@@ -63,7 +72,7 @@ class StatementReader {
 
   read(tree: Tree, path: string, keyPosition: SourcePosition | undefined = tree.position): void {
     const declaration = inputAt(migratePath(path));
-    // `source`, `effect` and `cost` are also sections.
+    // `source`, `effect` and `cost` are short names if their value is a scalar, and sections otherwise.
     const short =
       sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
     if (short !== undefined) this.#short(tree, path, short);
@@ -76,7 +85,7 @@ class StatementReader {
 
   #section(tree: Tree, path: string): void {
     if (path === '') this.#knowsNothing = knowsNothingOf(tree);
-    // One key may be a mistake in a profile that has just been begun, and is named.
+    // A single unknown key may be a typo in a new profile, so it gets an error of its own instead of "no profile keys".
     const isForeign = path === '' && this.#knowsNothing && tree.kind === 'mapping' && tree.entries.length > 1;
     if (tree.kind === 'mapping' && !isForeign) {
       for (const entry of tree.entries) this.#entry(entry, path);
@@ -86,7 +95,7 @@ class StatementReader {
     const where = this.#provenance.where(tree.position, path);
     this.#faults.add(tree.position, () => ({
       ...where,
-      // A file that is no profile was named by mistake, and may hold what nobody should see in a log.
+      // Do not echo a whole file. It was probably passed by mistake, and may contain secrets.
       ...(tree.kind !== 'empty' && path !== '' && { given: written(tree) }),
       message: path === '' ? notAProfile(tree) : `must be a mapping, but found ${shapeName(tree)}`,
       expected: `a mapping with the keys ${keys.join(', ')}`,
@@ -95,7 +104,7 @@ class StatementReader {
     }));
   }
 
-  /** Another file in YAML is most likely the configuration of the service, named where a profile belongs. */
+  /** Suggests `--from` for a YAML file that is not a profile, since it is most likely the service's configuration. */
   #asConfiguration({ position }: Where): Pick<Fault, 'suggestion'> {
     return this.#knowsNothing && position !== undefined
       ? { suggestion: `--from ${quoteForShell(position.file)}, which reads the configuration of a service` }
@@ -121,7 +130,10 @@ class StatementReader {
     }));
   }
 
-  /** In the configuration of another tool, a URL or a mapping under such a key can hold a password, so neither is quoted. */
+  /**
+   * Reads the value of a short name, such as `database`. The error for a URL, list or mapping omits the value, because
+   * the file may be another tool's configuration and contain a password.
+   */
   #short(tree: Tree, key: string, short: ShortName): void {
     const declaration = inputs[short.path];
     const isUrl = written(tree).includes('://');
@@ -138,15 +150,18 @@ class StatementReader {
   #value(given: Tree, path: string, declared: InputDeclaration, short?: ShortName): void {
     const { current, tree, alias } = resolveNames(path, given);
     const declaration = inputAt(current) ?? declared;
-    // `settleShortNames` converts a peak rate, and moves a value that waits under its short name.
+    // Some values depend on other inputs, and are resolved after all sources are read. A peak given as a rate gets the
+    // placeholder 1 until the throughput is known. A short name with `onLog` means one input on a log and another on a
+    // queue, so it is stored under the name itself until the kind of source is known.
     const isPeakRate = short?.name === 'peak' && readRate(written(tree)) !== undefined;
     const target = short?.onLog === undefined ? current : short.name;
-    // `settleCapacities` converts a multiple.
+    // A multiple of the throughput, such as `3x`, is also converted to a rate later.
     const factor = readMultiple(current, written(tree));
     const reading = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
     if (reading.ok) {
       const { value, range } = reading;
-      // In a profile of 0.4.0, at-least-once can stand for a provider's key. Its synonyms never do.
+      // In profiles saved by version 0.4.0, `at-least-once` can mean that calls carry an idempotency key. Its synonyms
+      // always mean no dedup, so their text is recorded as `none` to keep the two apart.
       const isNone = current === 'design' && value === 'at-least-once' && written(given).trim() !== value;
       const text = isNone ? 'none' : reading.written;
       const origin = this.#provenance.origin(tree.position);
@@ -175,7 +190,10 @@ class StatementReader {
     }
   }
 
-  /** Released profiles may repeat a value under its old key, or as `source.system: queue`. Any other repeat is an error. */
+  /**
+   * Stores a value, or reports that its input is set twice. For compatibility, an equal value may be repeated under a
+   * deprecated path, or as `source.system: queue` next to `source.kind: queue`.
+   */
   #store(statement: Statement, key: string, position: SourcePosition | undefined): void {
     const { path, value, range, short } = statement;
     const earlier = this.#byKey.get(key) ?? this.#byPath.get(path);
@@ -195,7 +213,7 @@ class StatementReader {
         path === 'from' && item.kind === 'empty' ? ". A value that starts with # needs quotes: '#staging'" : '';
       for (const found of reading.problems) {
         const problem = { ...found, message: found.message + hint };
-        // A URL under `from` can hold a password.
+        // Omit a URL from the error, because it can contain a password.
         const { given = '', ...unquoted } = problem;
         this.#faults.add(item.position, () =>
           this.#fault(path, given.includes('://') ? unquoted : problem, item, example),
@@ -240,7 +258,7 @@ class StatementReader {
       const meant = near.toSorted(
         (left, right) => Number(acceptsValue(right, value)) - Number(acceptsValue(left, value)),
       );
-      // A mistake within a section of a file is corrected in that section.
+      // For a typo inside a section of a file, suggest the path in that section instead of a top-level short name.
       const staysNested = section !== '' && this.#provenance.origin(undefined).kind !== 'flag';
       const name = (each: string): string =>
         staysNested && firstWord(each) === firstWord(section) ? each : nameKey(each);
@@ -269,12 +287,13 @@ function resolveNames(
   return { current: path, tree: { ...tree, value: text }, ...named };
 }
 
+/** `ties` lists groups of correlated inputs by path. A leading `-` marks an inverse correlation. */
 function findDeprecatedTies(tree: Tree): Deprecation[] {
   if (tree.kind === 'list') return tree.items.flatMap(findDeprecatedTies);
   return findDeprecations(written(tree).trim().replace(/^-\s*/, ''));
 }
 
-/** Whether a text has nothing of a profile: another shape, or keys of which none is known or nearly so. */
+/** Whether a document is clearly not a profile: it is not a mapping, or none of its keys resembles a profile key. */
 function knowsNothingOf(tree: Tree): boolean {
   if (tree.kind !== 'mapping') return tree.kind !== 'empty';
   const known = keysOf('');
@@ -310,12 +329,12 @@ function exampleIn(section: string, keys: readonly string[], provenance: Provena
   return writeAssignment('throughput', '2000 msg/s', provenance);
 }
 
-/** Sets another input than the one at this place, in the syntax of the place. */
+/** Prints an example that sets the input at `path`: as a flag if the error is in a flag, and otherwise as YAML. */
 function writeAssignment(path: string, text: string, provenance: Provenance): string {
   return provenance.origin(undefined).kind === 'flag' ? writeArguments(resolveKey(path), text) : nested(path, text);
 }
 
-/** A value under its sections, in one line: `workload: {throughput: 2000 msg/s}`. */
+/** Prints a value as nested YAML on one line: `workload: {throughput: 2000 msg/s}`. */
 function nested(path: string, text: string): string {
   const words = path.split('.');
   return `${words.join(': {')}: ${text}${'}'.repeat(words.length - 1)}`;

@@ -21,13 +21,20 @@ import { describeUnlistedSystem } from './unlisted-system.ts';
 import { readValue } from './value.ts';
 import { printExact } from '../units/index.ts';
 
-/** What the systems of a profile fill in, one layer a role, and a fault for each name that is not in the catalogue. */
+/**
+ * The input defaults of the systems that a profile names. A system is a broker, client or database in the built-in
+ * catalogue, and is named in one of three roles: producer, source or effect.
+ */
 export interface SystemDefaults {
+  /** Each system's defaults by input path, highest precedence first. */
   readonly layers: readonly ReadonlyMap<string, Statement>[];
+  /** An error for each system that is unknown or cannot have the role that it was given. */
   readonly faults: readonly Fault[];
-  /** The entries of the catalogue, by role. */
+  /** The catalogue entries of the named systems, by role. */
   readonly named: NamedSystems;
+  /** The consumer framework, such as Celery or Lambda. */
   readonly framework: NamedSystem | undefined;
+  /** The catalogue entry for a generic queue, if the source is a polled queue whose broker is not named. */
   readonly unnamedQueue: NamedSystem | undefined;
 }
 
@@ -41,7 +48,7 @@ function listImplied(source: Statement | undefined): ReadonlyMap<string, Stateme
   );
 }
 
-/** `stated` gives the statement of `producer.system`, `source.system` and `effect.system` that counts, if there is one. */
+/** Collects the defaults of the named systems. `stated` looks up the stated value of an input by its path. */
 export function systemDefaults(stated: (path: string) => Statement | undefined): SystemDefaults {
   const implied = listImplied(stated('source.system'));
   const named = (path: string): Statement | undefined => stated(path) ?? implied.get(path);
@@ -60,6 +67,7 @@ export function systemDefaults(stated: (path: string) => Statement | undefined):
     const system = isQueued ? queueSender(record, named) : record;
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
     layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, named));
+    // The inputs that decide which defaults apply. They must not be reported as unused.
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless, retryWaits }) =>
       [onlyWhen?.path ?? [], onlyWith, unless ?? [], retryWaits ? retryLimits : []].flat(),
     );
@@ -88,6 +96,7 @@ export function systemDefaults(stated: (path: string) => Statement | undefined):
   return { layers, faults, named: found, framework, unnamedQueue: isUnnamed ? findSystem('generic-queue') : undefined };
 }
 
+/** The defaults that apply only if another input has a certain value, so that a fix to that input can swap them. */
 export function listVariants(named: NamedSystems): Pick<Profile, 'variants'> {
   const variants = systemRoles.flatMap((role) => {
     const system = findSystem(named[role]?.id ?? '');
@@ -106,7 +115,7 @@ function publishingDefaults(
   named: (path: string) => Statement | undefined,
 ): ReadonlyMap<string, Statement> {
   const producer = findSystem(named('producer.system')?.written ?? '');
-  // Another broker, or another mode of this one, has limits of its own.
+  // If the producer is itself a broker, its own defaults already include its limits.
   if (producer?.roles.includes('source') === true) return new Map();
   const defaults = defaultsOf(findSystem(source.id), 'producer', named);
   const reliesOnBroker = (named('design') ?? named('practices.reliesOn'))?.value === 'broker-dedup';
@@ -114,9 +123,12 @@ function publishingDefaults(
   return new Map([...defaults].filter(([path]) => publishLimits.has(path)));
 }
 
+/** The broker's maximum publish rates. */
 const publishLimits = new Set(['producer.ceiling', 'producer.batchedCeiling', 'producer.byteCeiling']);
 
-/** Reads a default as a record writes it. Undefined if the path is not an input. */
+/**
+ * Parses a default from the catalogue, which uses the syntax of a flag value. Undefined if the path is not an input.
+ */
 export function readDefault(path: string, value: string): ValueReading | undefined {
   const declaration = inputAt(path);
   const tree = flagTree(value, declaration, byDefault, new FaultList());
@@ -138,25 +150,32 @@ function stateDefault(
   return { path, value: reading.value, written: reading.written, origin, ...provenance.where(undefined, path) };
 }
 
+/** Whether the system is a sender: one that pushes messages to the consumer, as a webhook provider does. */
 const isSender = ({ defaults }: System, role: Role): boolean =>
   defaults[role]?.some(({ path }) => path === 'source.pushes') === true;
 
+/**
+ * Whether the profile states that the consumer polls, which means that a queue or log sits between it and the sender.
+ */
 const hasQueueBehind = (named: (path: string) => Statement | undefined): boolean =>
   named('source.pushes')?.value === false || named('source.kind')?.value === 'log';
 
-/** The defaults by which a sender is modelled as a queue. */
+/** The defaults that model a sender's own retries as the redeliveries of a queue. */
 const asQueue = /^(?:source\.(?:pushes|lease|deliveries|retryDelays|lateAcknowledgement)|horizons\.deadLetter)$/;
 
 const sumSeconds = (durations: Statement | undefined): number =>
   [durations?.value ?? 0].flat().reduce((sum: number, each) => sum + Number(each), 0);
 
-/** A real queue replaces those defaults. The sender's retries become resends, so that its delivery limit cannot cut them short. */
+/**
+ * Adapts a sender whose messages reach the consumer through a real queue. Drops the defaults that describe redelivery,
+ * and models the sender's retries as upstream resends, which the queue's delivery limit does not shorten.
+ */
 function queueSender(system: System, named: (path: string) => Statement | undefined): System {
   const { source = [] } = system.defaults;
   const resends = source
     .filter(({ path }) => path === 'source.retryDelays' || path === 'horizons.redelivery')
     .map((retries): DefaultValue => {
-      // A stated schedule can be that of the sender or of the queue.
+      // A stated retry schedule may describe either the sender or the queue, so use the longer of it and the default.
       const seconds = Math.max(sumSeconds(stateDefault(system, retries)), sumSeconds(named(retries.path)));
       return { path: 'producer.upstreamHorizon', value: printExact(seconds, 's'), fact: retries.fact };
     });
@@ -164,7 +183,7 @@ function queueSender(system: System, named: (path: string) => Statement | undefi
   return { ...system, defaults: { ...system.defaults, source: [...kept, ...resends] } };
 }
 
-/** A sender's default number of deliveries belongs to its default schedule, and must not cut a stated one short. */
+/** Raises a sender's default delivery limit so that it covers every retry of a stated schedule. */
 function countDeliveries(usual: string, named: (path: string) => Statement | undefined): string {
   const schedule = named('source.retryDelays')?.value;
   return String(Math.max(Number(usual), Array.isArray(schedule) ? schedule.length + 1 : 0));
@@ -172,10 +191,13 @@ function countDeliveries(usual: string, named: (path: string) => Statement | und
 
 const retryLimits = ['consumer.retryLimit', 'source.deliveries'];
 
-/** With a growing wait, this many retries outlast any service. */
+/** Caps the sum of retry waits. With increasing backoff, this many retries take longer than any service lives. */
 const mostRetries = 100;
 
-/** The seconds until the last stated retry, up to a whole minute or day. Undefined if the profile states no limit. */
+/**
+ * The seconds until the last retry, rounded up to whole minutes, or to whole days if above one day. The wait before
+ * retry n is a polynomial in n with these coefficients. Undefined if the profile states no retry limit.
+ */
 function sumRetryWaits(
   coefficients: readonly number[],
   named: (path: string) => Statement | undefined,

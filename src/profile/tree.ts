@@ -1,14 +1,14 @@
-/** A place in a text, both from 1. */
+/** The position of a node in a file. Lines and columns start at 1. */
 export interface SourcePosition {
   readonly line: number;
   readonly column: number;
-  /** Where a value was counted, when `observe` wrote it with that comment. */
+  /** The comment that the `observe` command wrote next to the value, which describes the event log that it analysed. */
   readonly counted?: string;
   /** The comment that `measure` wrote next to the value: `measured 2026-06-01 on PostgreSQL 15.20: …`. */
   readonly measured?: string;
 }
 
-/** A word or number. Texts keep it as it was written; only a program gives numbers and booleans. */
+/** A single value. Files and flags always give the original string; only library callers pass numbers and booleans. */
 export interface Scalar {
   readonly kind: 'scalar';
   readonly value: string | number | boolean;
@@ -39,10 +39,10 @@ export interface Mapping {
   readonly position?: SourcePosition;
 }
 
-/** What YAML, JSON, a flag and a program have in common: the shape of what was said, not yet its meaning. */
+/** An unvalidated syntax tree. YAML, JSON, flags and library values are all converted to it before they are checked. */
 export type Tree = Scalar | Empty | List | Mapping;
 
-/** The tree in one line, as YAML would write it in flow form. */
+/** Prints the tree on one line, in YAML flow style. */
 export function written(tree: Tree): string {
   switch (tree.kind) {
     case 'scalar':
@@ -56,15 +56,14 @@ export function written(tree: Tree): string {
   }
 }
 
-/** What the tree is, for a message: `a list`. */
+/** The kind of node in words, for an error message: `a list`. */
 export function shapeName(tree: Tree): string {
   return { scalar: 'a single value', empty: 'nothing', list: 'a list', mapping: 'a mapping' }[tree.kind];
 }
 
-/** A scalar with an optional position, without an undefined in it. */
 export function scalar(value: string | number | boolean, position?: SourcePosition): Scalar {
   return { kind: 'scalar', value, ...(position && { position }) };
 }
 
-/** How the comments of `observe` begin, by which a profile knows that a value was counted. */
+/** The prefix of the comment that the `observe` command writes next to each value that it puts in a profile. */
 export const countedComment = 'observe, ';

@@ -39,7 +39,7 @@ import {
 import { resolveKey } from './short-names.ts';
 import { listSystemsNamed } from './system-names.ts';
 
-/** Reads what was said at a key by what the key declares. Never throws. */
+/** Parses and validates a value according to the declaration of its input. Returns problems instead of throwing. */
 export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueReading {
   switch (declaration.kind) {
     case 'quantity':
@@ -73,13 +73,16 @@ export function acceptsValue(key: string, tree: Tree): boolean {
   return declaration !== undefined && readValue(path, declaration, tree).ok;
 }
 
-/** What clients call an acknowledgement mode says when a message is acknowledged, which is another input. */
+/**
+ * Client libraries' names for acknowledgement modes, each with the equivalent value of `practices.progress`. Users are
+ * likely to give them for `consumer.acknowledge` by mistake.
+ */
 const acknowledgementTimes: readonly (readonly [words: RegExp, choice: string])[] = [
   [/^(?:auto(?:matic|.?ack)?|none|no.?ack|on-receipt)$/i, 'on-receipt'],
   [/^(?:manual|explicit|client|after-effect)$/i, 'after-effect'],
 ];
 
-/** A word that belongs to another input than this one. */
+/** Recognises a value that belongs to another input, and returns the error message and the assignment to suggest. */
 export function findMisplacedChoice(
   path: string,
   word: string,
@@ -130,7 +133,7 @@ function readNumber(path: string, declaration: QuantityInput, given: Scalar): Va
   return rate.ok ? { ...rate, written: text } : reading;
 }
 
-/** What belongs at a key, for a message: `a duration above zero`, `one of log, queue`. */
+/** Describes the valid values of an input, for an error message: `a duration above zero`, `one of log, queue`. */
 export function expectedOf(declaration: InputDeclaration): string {
   switch (declaration.kind) {
     case 'quantity': {
@@ -157,7 +160,7 @@ export function expectedOf(declaration: InputDeclaration): string {
   }
 }
 
-/** A correct text for a key, as a person would write it. */
+/** An example of a valid value, in profile syntax. */
 export function exampleOf(declaration: InputDeclaration): string {
   switch (declaration.kind) {
     case 'choice':
@@ -171,7 +174,7 @@ export function exampleOf(declaration: InputDeclaration): string {
 
 const DATES: ReadonlySet<string> = new Set(['inbox.measured.at']);
 
-/** Durations for which another input says that there is no limit. */
+/** Durations that do not accept `forever`, each with the assignment that expresses "no limit" instead. */
 const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
   ['inbox.window', { path: 'window', text: 'forever' }],
   ['inbox.shortWindow.length', { path: 'window', text: 'forever' }],
@@ -179,20 +182,20 @@ const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
   ['outbox.rowRetention', { path: 'outbox.retention.kind', text: 'none' }],
 ]);
 
-/** Keys whose number everybody writes without a unit, as column types do: `length: 30`. */
+/** The implied unit of inputs that are usually written without one, as in SQL types: `length: 30` means 30 bytes. */
 const BARE: ReadonlyMap<string, string> = new Map([
   ['inbox.key.length', 'B'],
   ['outbox.key.length', 'B'],
 ]);
 
-/** Whether a number without a unit can be understood at this key. */
+/** Whether the input accepts a number without a unit. */
 export function mayBeBare(path: string, unit: Unit): boolean {
   return BARE.has(path) || parseQuantity('1', unit).ok;
 }
 
 /**
- * The words that an input knows: of its list, the stores that have a model, or the systems that can stand there. Further
- * words are allowed where the list is not closed.
+ * The known values of an input, for completion and suggestions: its choices, or the names of libraries, stores or
+ * systems. Some inputs, such as the store, also accept names that are not listed.
  */
 export function knownWords(path: string): readonly string[] {
   const declaration = inputAt(path);

@@ -6,21 +6,21 @@ import { firstWord, sections } from './keys.ts';
 import { resolveAssignment } from './short-values.ts';
 import { findSystem } from '../systems/index.ts';
 
-/** A value on its way into a profile. */
+/** A value to write into an existing profile file. */
 export interface WrittenValue {
-  /** Such as `inbox.rowSize`. */
+  /** The dotted path of the input, such as `inbox.rowSize`. */
   readonly path: string;
   readonly value: string;
-  /** Where the number comes from; JSON and mappings on one line have no place for it. */
+  /** A trailing comment that says where the value comes from. It is omitted in JSON and in `{...}` mappings. */
   readonly comment: string;
-  /** How comments of the same kind begin: these are replaced, and those of the user kept. */
+  /** The prefix of the comments that this command writes. An old comment with it is replaced, and any other is kept. */
   readonly kind: string;
 }
 
 /**
- * A profile with one value set and a comment beside it. Only that place of the text changes: the parsed document says
- * where it is, and everything else stays as it was written.
- * @throws InputError when the text is no profile.
+ * Returns the profile text with one value and its comment set. The text is edited in place instead of being serialized
+ * again, so all other formatting and comments are preserved.
+ * @throws InputError if the text is not a valid YAML or JSON mapping.
  */
 export function writeValue(file: string, text: string, written: WrittenValue, kind?: SourceKind): string {
   return findPlaces(parseDocument(text), written, kind).reduce(
@@ -29,7 +29,11 @@ export function writeValue(file: string, text: string, written: WrittenValue, ki
   );
 }
 
-/** Every key under which the profile has this input, because a second one would make it invalid, or else a new key in its style. */
+/**
+ * The keys to write, each as a list of nested key names. An input can be set by short name, dotted path or nested keys,
+ * and two conflicting keys are an error, so every existing one is updated. If there is none, returns a new key in the
+ * style of the file.
+ */
 function findPlaces(
   document: Document,
   { path, value }: WrittenValue,
@@ -42,7 +46,8 @@ function findPlaces(
       text: isScalar(pair.value) && pair.value.value !== null ? String(pair.value) : '',
     }))
     .filter(({ path: key, text }) => resolveKey(key).includes('.') && !(sections.has(key) && text === ''));
-  // `source: queue` and `window: forever` set other inputs than their names do.
+  // A key may already imply the value: `source: queue` sets `source.kind`, and `window: forever` sets
+  // `practices.expiry`.
   const implied = flat.map(resolveAssignment).some((each) => each.path === path && each.text === value);
   const stated = [
     ...flat.filter((each) => resolveKey(each.path, kind) === path).map((each) => [each.path]),
@@ -51,14 +56,14 @@ function findPlaces(
       .map((each) => each.split('.'))
       .filter((words) => document.hasIn(words)),
   ];
-  // The name of a product or a client says more than its system does.
+  // Keep a product or client name, such as `kafkajs`, instead of overwriting it with its system, such as `kafka`.
   const namesProduct = (words: readonly string[]): boolean => {
     const { text, alias } = resolveAssignment({ path, text: String(document.getIn(words)) });
     return (alias !== undefined && text === value) || findSystem(text)?.clientOf === value;
   };
   if (stated.length > 0 || implied) return stated.filter((words) => !namesProduct(words));
   if (flat.length === 0 || isMap(document.get(firstWord(path)))) return [path.split('.')];
-  // `window` can set a second input.
+  // Avoid the short name `window`, because it can also set the dedup table's window.
   return [[path === 'inbox.window' ? path : (findShortNameOf(path, kind)?.name ?? path)]];
 }
 
@@ -95,7 +100,7 @@ function writeAt(file: string, text: string, words: readonly string[], written: 
       belowHeading = text.indexOf('\n', isScalar(key) && key.range ? key.range[1] : 0) + 1;
       continue;
     }
-    // A key with nothing behind it.
+    // The key exists, but has no value.
     const at = isScalar(key) && key.range ? text.indexOf(':', key.range[0]) + 1 : text.length;
     const indent = isScalar(key) && key.range ? indentAt(text, key.range[0]) + 2 : 2;
     const below = rest.length === 1 ? ` ${lineOf(written)}` : `\n${linesOf(rest.slice(1), written, indent)}`;
@@ -112,7 +117,7 @@ function writeAt(file: string, text: string, words: readonly string[], written: 
 
 const lineOf = ({ value, comment }: WrittenValue): string => `${value} # ${comment}`;
 
-/** The words below each other, the last one with the value. */
+/** Prints nested keys on successively indented lines, with the value after the last key. */
 function linesOf(words: readonly string[], written: WrittenValue, indent: number): string {
   return words
     .map((word, depth) => {
@@ -135,7 +140,7 @@ function inserted(
 ): string {
   const [start = 0] = map.range ?? [];
   if (map.flow === true) {
-    // What is written with quotes around its keys is JSON.
+    // A file with quoted keys is JSON, so the new key and value need quotes too.
     const quote = /^\{\s*(?:"|\})/.test(text.slice(start)) && text.trimStart().startsWith('{') ? '"' : '';
     const entry = words.reduceRight(
       (inner, word, depth) => `${quote}${word}${quote}: ${depth === words.length - 1 ? inner : `{${inner}}`}`,
@@ -144,11 +149,14 @@ function inserted(
     return `${text.slice(0, start + 1)}${entry}${map.items.length > 0 ? ', ' : ''}${text.slice(start + 1)}`;
   }
   const indent = start - (text.lastIndexOf('\n', start) + 1);
-  // Directly below the heading of the section: comments above its first key belong to that key.
+  // Insert directly below the section's own key, so that the first entry is not separated from its comment.
   return `${text.slice(0, belowHeading)}${linesOf(words, written, indent)}\n${text.slice(belowHeading)}`;
 }
 
-/** The value replaced, and the comment after it when it is of the same kind; another one goes above. */
+/**
+ * Replaces the value between the offsets `from` and `to`, and its trailing comment. A comment that the user wrote is
+ * moved to the line above.
+ */
 function replaced(text: string, from: number, to: number, map: YAMLMap, written: WrittenValue): string {
   if (map.flow === true) {
     const quote = text[from] === '"' ? '"' : '';

@@ -22,16 +22,19 @@ import { findMistake } from './yaml-mistakes.ts';
 import { findShortName } from './short-names.ts';
 import { sections } from './keys.ts';
 
-/** Deeper than any profile; each level of indentation, each bracket and each indicator on a line counts as one. */
+/**
+ * The nesting limit, well above any valid profile. Each indentation level, bracket and token on a line counts as one.
+ */
 const DEEPEST = 32;
 
+// Marker tokens that the `yaml` lexer emits. They are not part of the source text.
 const DOCUMENT_START = '\u0002';
 const FLOW_END = '\u0018';
 const SCALAR_FOLLOWS = '\u001f';
 
 /**
- * Where a text nests deeper than any profile does, or undefined. The YAML parser recurses, and a text of nothing but
- * brackets takes the whole process down with it (not only the stack), so depth is counted on tokens, before parsing.
+ * The position at which the text exceeds the nesting limit, if it does. The YAML parser is recursive, and a long run of
+ * brackets can crash the process, so the depth is counted on the lexer's tokens before parsing.
  */
 function tooDeep(text: string): SourcePosition | undefined {
   const indents: number[] = [];
@@ -69,7 +72,7 @@ const LONGEST_COMMENT = 120;
 const LONGEST_TEXT = 256 * 1024;
 export const TOO_LONG: string = `is longer than ${LONGEST_TEXT / 1024} KiB`;
 
-/** What a syntax error says that the text should have been. */
+/** The description and example of valid content that accompany a syntax error. */
 export type Expectation = Required<Pick<Fault, 'expected' | 'example'>>;
 
 const PROFILE: Expectation = {
@@ -78,9 +81,9 @@ const PROFILE: Expectation = {
 };
 
 /**
- * Reads one YAML or JSON document into a tree. Refuses, with a place and in bounded time, what a profile has no use
- * for: more than 256 KiB, deep nesting, several documents, anchors, aliases, tags, repeated keys, control characters.
- * Without a tree, `faults` has been told why.
+ * Parses one YAML or JSON document into a tree, in bounded time. Rejects what a profile does not need: more than 256
+ * KiB, deep nesting, several documents, anchors, aliases, tags, duplicate keys and control characters. Errors are added
+ * to `faults`. Returns undefined if the text cannot be parsed at all.
  */
 export function readYaml(
   given: string,
@@ -96,7 +99,7 @@ export function readYaml(
   if (refused !== undefined) return refuse(refused.position, refused.message);
 
   const lineCounter = new LineCounter();
-  // Repeated keys are found below: the parser compares every key with every other, which a long text makes very slow.
+  // Duplicate keys are detected while building the tree, because the parser's own check takes quadratic time.
   const document = parseDocument(text, { lineCounter, prettyErrors: false, uniqueKeys: false });
   const positionAt = (offset: number): SourcePosition => {
     const { line, col } = lineCounter.linePos(offset);
@@ -104,7 +107,8 @@ export function readYaml(
   };
   for (const { code, message, pos } of document.errors.slice(0, MOST_KEPT + 1)) {
     const position = positionAt(pos[0]);
-    // Below a list item, the parser takes a tab for white space and reports what follows it. JSON allows tabs.
+    // Below a list item, the parser reports the token after a tab instead of the tab itself. Report the tab, unless the
+    // text is JSON, which allows tabs.
     const followsTab = text[pos[0] - position.column + 1] === '\t' && !/^\s*[[{]/.test(text);
     refuse(position, sentenceOf(followsTab ? 'TAB_AS_INDENT' : code, message));
   }
@@ -117,7 +121,7 @@ interface LocatedEntry extends Entry {
   readonly keyPosition: SourcePosition;
 }
 
-/** Turns the parser's nodes into a tree; recursion is safe because the depth of the text is bounded before. */
+/** Converts the parser's nodes to a tree. Recursion is safe, because the nesting depth has already been checked. */
 class TreeMaker {
   readonly #positionAt: (offset: number) => SourcePosition;
   readonly #refuse: (position: SourcePosition, message: string) => void;
@@ -184,7 +188,10 @@ class TreeMaker {
   }
 }
 
-/** A comment of `observe` or `measure` next to a value is its origin; those of people stay comments. */
+/**
+ * The `observe` and `measure` commands write a comment next to each value that they put in a profile. Returns it as
+ * `counted` or `measured`, so that reports can show where the value came from. Other comments are ignored.
+ */
 function readOriginComment({ comment }: Node): Pick<SourcePosition, 'counted' | 'measured'> {
   const text = comment?.trim() ?? '';
   if (/^measured \d{4}-\d{2}-\d{2} on /.test(text)) return { measured: text.slice(0, LONGEST_COMMENT) };
@@ -213,7 +220,7 @@ function positionIn(text: string, offset: number): SourcePosition {
   return { line: before.split('\n').length, column: offset - before.lastIndexOf('\n') };
 }
 
-/** Plain words as they stand in the text: `1e3`, `007` and `24` mean what the unit's parser says, not what YAML does. */
+/** The source text of an unquoted scalar, so that the quantity parser interprets `1e3` or `007` instead of YAML. */
 function asWritten(node: YamlScalar): string {
   return node.type === 'PLAIN' && node.source !== undefined ? node.source : String(node.value);
 }
