@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { described, type DocumentOf, documentSchema, flag, level, memoryWindow, text, texts } from './document.ts';
 
-/** The rules behind the findings of a plan. */
+/** The JSON output of the `rules` command. */
 export const rulesSchema = documentSchema(
   'rules/v1',
   { title: 'Rules', description: 'The rules that produce findings, or the requested rule.' },
@@ -19,10 +19,11 @@ export const rulesSchema = documentSchema(
 
 export type RulesDocument = DocumentOf<typeof rulesSchema>;
 
+/** What a system does about the duplicates of one stage. `left` means that it does not remove them. */
 const coverage = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
 const fact = described(text, 'The id of the supporting fact.');
 
-/** What one system is asked about says all; a list of them says what each does about duplicates. */
+/** The fields that are present only when a single system is requested. */
 const details = {
   boundary: described(text, 'The limit of the dedup guarantee.'),
   defaults: described(
@@ -36,6 +37,7 @@ const details = {
   ),
   unsettled: described(v.array(v.object({ path: text, values: texts, fact })), 'Published defaults that disagree.'),
   limits: v.array(v.object({ name: text, value: text, fact })),
+  /** The published overhead of a design on this system, as a range. */
   costs: v.array(v.object({ what: text, low: text, high: text, fact, design: text })),
   window: memoryWindow,
   designs: texts,
@@ -52,7 +54,11 @@ const details = {
     ),
     'What a team must do on this system. An entry without designs concerns all of them.',
   ),
+  /** The client's ways of committing offsets. `onRevoke` says whether it commits before it gives up a partition. */
   commits: v.record(text, v.object({ onRevoke: flag, fact })),
+  /**
+   * The claims that the other fields cite. `grade` is the strength of the evidence, such as `official` or `measured`.
+   */
   facts: v.array(v.object({ id: text, text, grade: text, source: text, url: v.exactOptional(text) })),
   settings: described(
     v.array(
@@ -63,6 +69,7 @@ const details = {
           v.object({
             names: texts,
             inputs: texts,
+            // `of` names the client or version to which a default applies.
             defaults: v.array(v.object({ value: text, source: text, grade: text, of: v.exactOptional(text) })),
           }),
         ),
@@ -72,7 +79,7 @@ const details = {
   ),
 } as const;
 
-/** The systems that a profile can name. */
+/** The JSON output of the `systems` command: the brokers, clients and databases that a profile can name. */
 export const systemsSchema = documentSchema(
   'systems/v1',
   {
@@ -87,6 +94,7 @@ export const systemsSchema = documentSchema(
         summary: text,
         roles: texts,
         names: v.exactOptional(texts),
+        // hop1 is the producer side, hop2 the consumer side, and hop3 the effect.
         hops: v.object({ hop1: coverage, hop2: coverage, hop3: coverage }),
         ...v.partial(v.object(details)).entries,
       }),

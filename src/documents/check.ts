@@ -20,6 +20,7 @@ import {
 } from './document.ts';
 import { summary } from './summary.ts';
 
+/** The metrics that are reported per profile and in the totals, by id. */
 const figures = v.object({
   'duplicates.total': v.exactOptional(number),
   'inbox.rows': v.exactOptional(number),
@@ -44,7 +45,7 @@ const units = v.object({
   'provision.writesPerSecond': v.exactOptional(v.literal(fleetFigures['provision.writesPerSecond'])),
 });
 
-/** What is found in one profile, with the line that it is about. */
+/** The fields that findings and budget results share: their location in the profile, and whether they fail the run. */
 const remark = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
 
 const headlineCost = v.exactOptional(
@@ -54,6 +55,7 @@ const headlineCost = v.exactOptional(
   ),
 );
 
+/** Totals over all profiles. `recommended` sums the storage and writes of their recommended designs. */
 const totals = v.object({
   profiles: count,
   passing: count,
@@ -114,6 +116,7 @@ const profile = v.object({
 
 const budgetVersion = v.exactOptional(v.pick(budget, ['expression', 'level']));
 
+/** An edited budget. `base` is its version in the baseline, and `head` its current version. */
 const budgetChange = v.object({
   file: text,
   kind: described(
@@ -124,7 +127,7 @@ const budgetChange = v.object({
   head: budgetVersion,
 });
 
-/** Many profiles planned at once. */
+/** The JSON output of the `check` command, which plans many profiles at once. */
 export const checkSchema = documentSchema(
   'check/v1',
   {

@@ -17,6 +17,7 @@ import {
   unit,
 } from './document.ts';
 
+/** One of the two compared plans: `base` is the old plan, and `head` the new one. */
 const side = v.object({
   name: described(text, 'The command-line argument for this side.'),
   savedBy: v.exactOptional(described(text, 'The version that saved the plan; absent if it was computed in this run.')),
@@ -24,6 +25,7 @@ const side = v.object({
   protection: v.exactOptional(protection),
 });
 
+/** Why the recommendation changed. */
 const cause = v.object({
   kind: described(
     v.picklist(['alone', 'needed', 'together', 'tool']),
@@ -33,8 +35,10 @@ const cause = v.object({
   inputs: texts,
 });
 
+/** `value` is in base units, and `written` is the original text, such as `7 d`. */
 const input = v.object({ value: inputValue, written: text, origin });
 
+/** A metric in both plans. */
 const figure = v.object({
   id: text,
   label: text,
@@ -53,7 +57,7 @@ export const changedInputs = v.array(
   v.object({ path: text, unit: v.exactOptional(unit), base: v.exactOptional(input), head: v.exactOptional(input) }),
 );
 
-/** What changed from one plan to another. */
+/** The JSON output of the `diff` command: the changes from one plan to another. */
 export const diffSchema = documentSchema(
   'diff/v1',
   {
@@ -66,6 +70,7 @@ export const diffSchema = documentSchema(
     recommendation: v.object({ changed: flag, cause: v.exactOptional(cause), text }),
     inputs: changedInputs,
     figures: v.array(figure),
+    // The findings that are new, those that are resolved, and the number that both plans have.
     findings: v.object({ came: changedFindings, went: changedFindings, stayed: count }),
     accepted: v.exactOptional(described(v.array(acceptance), 'The entries under accept in the head.')),
     ignoredQueues,

@@ -4,16 +4,17 @@ import { count, described, flag, number, text, texts } from '../model/shapes.ts'
 
 export { count, described, flag, number, type Shape as DocumentOf, text, texts } from '../model/shapes.ts';
 
-/** What a JSON Schema says about a document as a whole. */
+/** The title and description in the JSON Schema of a document. */
 export interface About {
   readonly title: string;
   readonly description: string;
 }
 
 /**
- * The schema of a JSON document: its type, its JSON Schema and its reader all come from here. Further keys are allowed,
- * since a later release may add some to the same form; a key that changes its meaning needs a form with the next number.
- * @param form such as `plan/v1`: the document says so itself, in its key `schema`
+ * Defines one of the tool's JSON output formats. Its TypeScript type, JSON Schema and validation all derive from the
+ * result. Unknown keys are allowed, so that a later release can add fields. Changing the meaning of a field requires a
+ * new format version.
+ * @param form the format's name and version, such as `plan/v1`, which each document states in its `schema` field
  */
 export function documentSchema<const Form extends string, Entries extends v.ObjectEntries>(
   form: Form,
@@ -42,12 +43,15 @@ type TitledSchema<Schema extends v.GenericSchema> = v.SchemaWithPipe<
 >;
 
 export const level = v.picklist(levels);
-/** A later version may have units that this one does not know. */
+/** A string instead of an enum, so that documents from later versions with new units remain valid. */
 export const unit = described(text, 'Such as msg/day, s, B, row/s, share or 1.');
 
 export const designKey = v.exactOptional(described(text, 'Identifies the design. Its metrics are design.KEY.*.'));
 
-/** A design and what stands beside it; a later version may have designs that this one does not know. */
+/**
+ * The fields that identify a design. `design` is its family, and `parts` lists its options and added mechanisms, such
+ * as `ttl` or `outbox`. Both are plain strings, so that documents from later versions with new designs remain valid.
+ */
 export const namedDesign = { key: designKey, design: text, parts: texts, name: text };
 
 /** Where a value came from. */
@@ -74,7 +78,7 @@ export const origin = v.variant('kind', [
   v.object({ kind: v.literal('default') }),
 ]);
 
-/** A column of a key or a row. */
+/** A column of a dedup key or of a table. `length` is in bytes. */
 export const column = v.strictObject({
   type: v.picklist(columnTypes),
   length: v.exactOptional(number),
@@ -86,7 +90,7 @@ export const inputValue = described(
   'A number in the base unit, a string, a boolean or a list.',
 );
 
-/** The spread of a figure over samples. */
+/** The distribution of a metric when inputs with ranges are sampled. */
 export const spread = described(
   v.object({ low: v.exactOptional(number), likely: v.exactOptional(number), high: v.exactOptional(number) }),
   'The 5th, 50th and 95th percentiles. An unbounded percentile is absent.',
@@ -123,7 +127,7 @@ export const acceptance = v.object({
 
 const measured = v.object({ value: number, unit: v.exactOptional(unit) });
 
-/** A budget that a plan was held against. */
+/** A budget and the result of checking a plan against it. `figures` lists the ids of the metrics that it uses. */
 export const budget = v.object({
   expression: text,
   level: v.picklist(['warning', 'failure']),
@@ -144,7 +148,11 @@ export const budget = v.object({
   origin,
 });
 
-/** How long a system recognises a repeated message. */
+/**
+ * A system's built-in dedup window. `scope` is where ids are compared, such as a queue or a producer session. A
+ * `sliding` window restarts on new traffic. `countLimit` bounds the window by a number of `countOf`, such as ids or
+ * batches.
+ */
 export const memoryWindow = v.object({
   kind: text,
   scope: text,

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { described, type DocumentOf, documentSchema, number, text, texts, unit } from './document.ts';
 import { figure, input } from './plan.ts';
 
-/** Where one number comes from, or without a name all numbers that there are. */
+/** The JSON output of the `explain` command: how one metric is computed, or all metrics if none is named. */
 export const explainSchema = documentSchema(
   'explanation/v1',
   {

@@ -6,7 +6,10 @@ export interface JsonSchema {
   readonly [keyword: string]: unknown;
 }
 
-/** The JSON Schema (draft 2020-12) of a document. Import this module only where a schema is asked for. */
+/**
+ * The JSON Schema (draft 2020-12) of a JSON output format. Import this module only where a schema is needed, because it
+ * loads an additional library.
+ */
 export function jsonSchemaOf(document: GenericSchema): JsonSchema {
   const { $schema, title, description, ...rest } = toJsonSchema(document, {
     target: 'draft-2020-12',

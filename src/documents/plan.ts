@@ -37,6 +37,7 @@ import {
 import { cost, provisioning } from './cost.ts';
 import { planSummary } from './summary.ts';
 
+/** An input of the profile. `written` is its original text, such as `7 d`. */
 export const input = v.object({
   value: inputValue,
   unit: v.exactOptional(unit),
@@ -60,6 +61,7 @@ const profileInput = v.object({
   ),
 });
 
+/** A metric with its formula. */
 export const figure = v.object({
   value: number,
   unit,
@@ -79,17 +81,22 @@ export const figure = v.object({
   range: v.exactOptional(spread),
 });
 
+/** What a system does about the duplicates of one stage. `left` means that it does not remove them. */
 const hop = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
 
+/** A system that the profile names as its producer, source or effect (`role`). */
 const system = v.object({
   role: text,
   id: text,
   name: text,
+  // hop1 is the producer side, hop2 the consumer side, and hop3 the effect.
   hops: v.object({ hop1: hop, hop2: hop, hop3: hop }),
+  // Where the system's dedup guarantee ends.
   boundary: text,
   window: v.exactOptional(described(memoryWindow, "The system's own dedup window.")),
 });
 
+/** A precondition of a design. */
 const condition = v.object({
   id: text,
   text,
@@ -107,7 +114,10 @@ const rejection = v.object({
   limit: v.exactOptional(number),
 });
 
-/** Optional, because plans saved by earlier releases lack these fields. */
+/**
+ * Whether a design fits the capacity limits. The fields are optional, because plans saved by earlier releases lack
+ * them.
+ */
 const feasibility = {
   feasible: v.exactOptional(described(v.nullable(flag), 'Whether the design keeps up and fits; null if unknown.')),
   limits: v.exactOptional(described(v.array(v.object({ rule: text, text })), 'The limits that are exceeded.')),
@@ -142,6 +152,7 @@ const feasibility = {
   ),
 };
 
+/** A design's place in the plan. `reviewed` is the design that the profile names. */
 const role = v.picklist(['recommended', 'reviewed', 'alternative']);
 
 const review = described(
@@ -171,6 +182,7 @@ const window = described(
     ...namedDesign,
     role,
     covered: v.exactOptional(flag),
+    // A clause that completes "covered only if", for example when the store may evict keys early.
     proviso: v.exactOptional(text),
     unknownDelays: v.exactOptional(
       described(v.array(unknownDelay), 'Causes of late duplicates whose maximum delay is not set.'),
@@ -184,6 +196,7 @@ const onQueue = described(
   'The recommendation if the source were a queue. Present for a log whose broker is not named.',
 );
 
+/** A candidate design. `id` is its family, and `parts` lists its options and added mechanisms, such as `ttl`. */
 const design = v.object({
   rank: described(v.pipe(v.number(), v.integer(), v.minValue(1)), '1 is the recommended one.'),
   key: designKey,
@@ -217,6 +230,7 @@ const design = v.object({
   ),
   covers: described(text, 'The effects it protects.'),
   uncovered: described(text, 'What it does not protect.'),
+  // Published overheads, as ranges. `grade` is the strength of the evidence, such as `official` or `measured`.
   costs: v.array(v.object({ what: text, low: text, high: text, system: text, source: text, grade: text })),
   conditions: v.array(condition),
   possible: described(flag, 'False if a failed condition rules the design out.'),
@@ -225,6 +239,7 @@ const design = v.object({
   guarantee: v.exactOptional(guarantee),
 });
 
+/** A threshold: the plan changes when `input` moves above or below `value`. */
 const flipPoint = v.object({
   input: text,
   value: number,
@@ -303,13 +318,14 @@ const uncertainty = described(
       v.array(texts),
       'The inputs that vary, grouped by tie. A leading - marks one that moves in the opposite direction.',
     ),
+    // `share` is the fraction of the evaluated samples in which the design is recommended or the finding occurs.
     designs: v.array(v.object({ ...namedDesign, share: number })),
     findings: v.array(v.object({ rule: text, level, share: number })),
   }),
   'Only when inputs have ranges.',
 );
 
-/** A plan as other programs read it. */
+/** The JSON output of the `plan` command. */
 export const planSchema = documentSchema(
   'plan/v1',
   {
@@ -365,8 +381,8 @@ export type PlanDocument = DocumentOf<typeof planSchema>;
 const { schema, version, profile, figures, accepted } = planSchema.entries;
 
 /**
- * The parts of a saved plan that a comparison reads. The others are not validated, because releases up to 0.6.0 wrote
- * null there for a number that was unlimited or unknown.
+ * The parts of a saved plan that a comparison needs. The other parts are not validated, because releases up to 0.6.0
+ * wrote null in them for unlimited or unknown numbers, which the full schema rejects.
  */
 export const savedPlanSchema = v.object({
   schema,

@@ -5,17 +5,17 @@ export type SavedReading<Document> =
   | { readonly ok: true; readonly document: Document }
   | { readonly ok: false; readonly message: string; readonly expected: string };
 
-/** A schema of `documentSchema`, with the form that its documents name. */
+/** The schema of a JSON output format, whose `schema` field has a fixed value such as `dedup-planner/plan/v1`. */
 export type SavedSchema<Document> = v.GenericSchema<unknown, Document> & {
   readonly entries: { readonly schema: { readonly literal: string } };
 };
 
 /**
- * Reads a document that was saved as JSON.
- * @returns undefined when the text is no document of this tool, so that it may be something else
+ * Parses and validates a JSON document that this tool has saved.
+ * @returns undefined if the text is not such a document, so that the caller can try to read it as a profile
  */
 export function readSaved<Document>(text: string, schema: SavedSchema<Document>): SavedReading<Document> | undefined {
-  // A byte order mark is white space to this, and none to JSON.
+  // trimStart also removes a byte order mark, which JSON.parse would reject.
   const written = text.trimStart();
   if (!written.startsWith('{')) return undefined;
   const wanted = partsOf(schema.entries.schema.literal);
@@ -23,7 +23,8 @@ export function readSaved<Document>(text: string, schema: SavedSchema<Document>)
   try {
     document = JSON.parse(written);
   } catch {
-    // Profiles may be written as flow YAML, which begins like JSON.
+    // A profile in YAML flow style also starts with `{`, so report an error only if the text starts like a saved
+    // document.
     if (!ourBeginning.test(written)) return undefined;
     return { ok: false, message: 'invalid JSON; the file may be truncated', expected: wanted.expected };
   }
@@ -41,9 +42,11 @@ export function readSaved<Document>(text: string, schema: SavedSchema<Document>)
 /** How every document of this tool begins. */
 const ourBeginning = /^\{\s*"schema":\s*"dedup-planner\//;
 
+/** A format id split into its parts: `dedup-planner/plan/v1` has the name `plan` and the version 1. */
 interface Form {
   readonly name: string;
   readonly number: number;
+  /** The "expected" line of an error message. */
   readonly expected: string;
 }
 

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import { described, type DocumentOf, documentSchema, flag, number, text, unit } from './document.ts';
 
+/** A value of the input, and the value that the metric has there. */
 const point = v.object({ value: number, figure: number });
 
-/** The values of one input for which a condition holds. */
+/** The JSON output of the `solve` command: the values of one input that satisfy a condition. */
 export const solveSchema = documentSchema(
   'solution/v1',
   {
@@ -16,6 +17,7 @@ export const solveSchema = documentSchema(
     figureUnit: unit,
     unit: v.exactOptional(unit),
     input: text,
+    // The profile's current input value, the resulting metric, and whether it satisfies the condition.
     now: v.object({ value: v.exactOptional(number), figure: v.exactOptional(number), holds: v.exactOptional(flag) }),
     intervals: described(
       v.array(v.object({ from: v.exactOptional(point), to: v.exactOptional(point) })),

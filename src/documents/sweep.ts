@@ -17,12 +17,13 @@ const profile = v.object({ name: v.exactOptional(text) });
 const answer = v.object(namedDesign);
 const finding = v.object({ rule: text, level });
 
+/** A new recommended design, or a finding that appears or disappears. */
 const change = v.variant('kind', [
   v.object({ kind: v.literal('recommendation'), from: answer, to: answer }),
   v.object({ kind: v.literal('finding'), finding, appears: flag }),
 ]);
 
-/** Figures and answers while one or two inputs vary. */
+/** The JSON output of the `sweep` command: metrics and recommendations while one or two inputs vary. */
 export const sweepSchema = documentSchema(
   'sweep/v1',
   {
@@ -35,7 +36,9 @@ export const sweepSchema = documentSchema(
       v.object({ path: text, unit, scale: v.picklist(['log', 'linear', 'list']), values: v.array(number) }),
     ),
     figures: v.record(text, v.object({ unit, label: text })),
+    // Each distinct combination of a recommended design and findings.
     verdicts: v.array(v.object({ ...namedDesign, findings: v.array(finding) })),
+    // One entry per combination of input values.
     cells: v.array(
       v.object({
         inputs: v.record(text, number),
@@ -49,12 +52,14 @@ export const sweepSchema = documentSchema(
 
 export type SweepDocument = DocumentOf<typeof sweepSchema>;
 
+/** The 5th, 50th and 95th percentiles of a metric. */
 const range = v.object({
   low: v.exactOptional(number),
   likely: v.exactOptional(number),
   high: v.exactOptional(number),
 });
 
+/** How much an input affects a metric. `atLow` and `atHigh` are the metric at the two ends of the input's range. */
 const influence = v.object({
   paths: described(
     texts,
@@ -66,7 +71,7 @@ const influence = v.object({
   atHigh: v.exactOptional(number),
 });
 
-/** Which input the spread of a figure comes from. */
+/** The JSON output of a sensitivity analysis: how much of each metric's variance each input causes. */
 export const sensitivitySchema = documentSchema(
   'sensitivity/v1',
   {
