@@ -19,7 +19,8 @@ const events = Number(positionals[0] ?? 100_000_000);
 const folder = mkdtempSync(join(tmpdir(), 'bench-observe-'));
 
 /**
- * Runs in a child process, so that each measurement has its own peak memory.
+ * Runs Node.js with these arguments and returns its CPU time and peak memory. A new process for each measurement keeps
+ * the peaks separate.
  * @param {string[]} args
  * @returns {{ seconds: number, megabytes: number, stdout: string }}
  */
@@ -52,7 +53,8 @@ const inDuckDB = (sql, memory = '1GB') =>
   ]);
 
 /**
- * A week of keys with 36 characters; one event in 279 has the key of one of the 100,000 before it.
+ * Writes a Parquet log of `count` events over one week, with a 36-character key `k` and a timestamp `t`. One event in
+ * 279 repeats the key of one of the previous 100,000 events.
  * @param {number} count
  */
 function generated(count) {
@@ -80,7 +82,8 @@ function measureSpeed() {
   const all = report('observe', measured([cli, ...args]));
   /** @type {{ duplicates: { share: { likely: number } } } & Record<string, unknown>} */
   const result = JSON.parse(all.stdout);
-  // An event that refers to another duplicate gets a key that never occurred.
+  // The expected fraction of duplicates is below 1/279. The first 100,000 events have none, and an event that copies
+  // the index of another duplicate gets a key that has not occurred before.
   const repeated = (1 / 279) * (278 / 279) * (1 - 100_000 / events);
   console.log(`  duplicate rate ${result.duplicates.share.likely}, expected ${repeated / (1 - repeated)}`);
   if (flags.baseline !== undefined) {
@@ -108,6 +111,8 @@ async function measureAccuracy() {
   });
   /** @type {typeof import('../test/tools/observe/trials.ts')} */
   const { ours, naive, qualityOf, rarelySeen, shapes } = await import(pathToFileURL(bundle).href);
+  // `ours` is the estimator of `observe`, and `naive` simply counts the late duplicates in the log. Coverage is the
+  // fraction of 200 generated logs in which the confidence interval contains the true value.
   const percent = (/** @type {number} */ value) => `${(100 * value).toFixed(1)}%`;
   console.log('\nlog                    window      bias    ±  coverage   naive bias  coverage');
   for (const [name, { shape, windows }] of Object.entries({ ...shapes, 'rare late duplicates': rarelySeen })) {

@@ -1,6 +1,6 @@
-// Compares the planned throughput relative to no dedup with PostgreSQL. Run `npm run build` first.
-//   npm run bench:overhead -- --url postgres://postgres@127.0.0.1:5432/postgres [--rounds 200]
-// It works in a schema of its own and drops it at the end.
+// Measures each design's throughput relative to no dedup on PostgreSQL, and compares it with the planner's estimate.
+// Run `npm run build` first. The script creates a temporary schema and drops it at the end.
+// Usage: npm run bench:overhead -- --url postgres://postgres@127.0.0.1:5432/postgres [--rounds 200]
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -18,7 +18,10 @@ if (url === undefined || !Number.isInteger(rounds) || rounds < 1) {
   process.exit(2);
 }
 
-/** @typedef {{ batch: number, pauseMs: number }} Workload */
+/**
+ * `batch` is the number of messages per transaction, and `pauseMs` simulates processing time before the commit.
+ * @typedef {{ batch: number, pauseMs: number }} Workload
+ */
 
 /** @type {readonly Workload[]} */
 const workloads = [
@@ -72,7 +75,8 @@ async function timeTransaction(design, { batch, pauseMs }) {
 }
 
 /**
- * The median transaction time of each design. They take turns, so other load on the machine affects all alike.
+ * The median transaction time of each design, in milliseconds. The designs alternate, so that other load on the machine
+ * affects them equally.
  * @param {Workload} workload
  */
 async function measure(workload) {

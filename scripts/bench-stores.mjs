@@ -28,15 +28,19 @@ const redis = ['redis', 'redis8', 'valkey'];
 const relational = ['pglite', 'postgres', ...innodb, 'sqlite'];
 const postgres = ['pglite', 'postgres'];
 const text = ['--key-type', 'text', '--key-length', '30'];
+/** Simulates ongoing cleanup: inserts and deletes keys for three dedup windows, deleting 1/24 of the rows at a time. */
 const churned = ['--churn', '3', '--delete-batch', '1 in 24'];
 /** @param {string[]} values */
 const set = (...values) => values.flatMap((value) => ['--set', value]);
+// A user-defined inbox table instead of the generated one.
 const declared = set(
   'inbox.table.columns=[{name: id, type: bigserial}, {name: message_id, type: uuid}, {name: status, type: text}, {name: created_at, type: timestamp}]',
   'inbox.table.indexes=[{columns: id, kind: primary}, {columns: message_id, kind: unique}, {columns: "status, created_at"}]',
 );
 
 /** @type {readonly (readonly [shape: string, flags: readonly string[], stores: readonly string[]])[]} */
+// Each case has a label, the flags of `measure`, and the stores to run it on. "text 30" is a 30-byte text key.
+// "Streams" are interleaved ascending key sequences, and "jitter" is how many positions a key can arrive out of order.
 const shapes = [
   ['text 30, ascending', [...text, '--order', 'ascending'], relational],
   ['text 30, random', [...text, '--order', 'random'], [...relational, ...redis]],
@@ -108,7 +112,10 @@ const shapes = [
   ],
 ];
 
-/** @typedef {{ part: string, modelledBytesPerRow?: number, measuredBytesPerRow: number, error?: number }} Part */
+/**
+ * The estimated and measured size of one part of a table, such as its heap or an index. `error` is a fraction.
+ * @typedef {{ part: string, modelledBytesPerRow?: number, measuredBytesPerRow: number, error?: number }} Part
+ */
 /** @typedef {{ server: string, rows: number, parts: readonly Part[], total: Part }} Measured */
 
 /**
@@ -118,7 +125,7 @@ const shapes = [
  */
 function measured(store, flags) {
   const address = findAddress(store);
-  // Churn is slow, but InnoDB needs a larger table because it allocates whole extents.
+  // Runs with --churn are slow, so they use fewer rows. InnoDB needs more, because it allocates whole extents.
   const churnedRows = innodb.includes(store) ? '200k' : '100k';
   const fewer = flags.includes('--churn') ? churnedRows : (freshRows[store] ?? '200k');
   const count = ['--rows', options.rows ?? fewer];
@@ -165,7 +172,7 @@ for (const [shape, flags, on] of shapes) {
   }
 }
 
-// `measure` has no MongoDB driver, and these runs change server parameters.
+// MongoDB has its own scripts, because `measure` has no driver for it and the runs change server parameters.
 const mongodb = options.only ?? 'mongodb';
 if (mongodb === 'mongodb' || mongodb === 'mongodb-live') {
   findAddress('mongodb');

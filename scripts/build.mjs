@@ -17,7 +17,8 @@ const { peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 const shared = { bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' };
 
 /**
- * The programs include their dependencies, because loading them file by file would dominate the start-up time.
+ * Options for the executables. They bundle their dependencies, because loading those file by file would dominate the
+ * start-up time.
  * @satisfies {import('esbuild').BuildOptions}
  */
 const program = {
@@ -28,25 +29,31 @@ const program = {
   legalComments: 'linked',
   // The UMD entry of jsonc-parser cannot be bundled.
   mainFields: ['module', 'main'],
-  // The newer copies under yargs build an emoji pattern and an Intl.Segmenter on import, in a tenth of a plan's time.
-  // yargs measures only the help text, for which the copy that cli-table3 uses gives the same widths.
+  // The version of string-width that yargs depends on builds an emoji pattern and an Intl.Segmenter on import, which
+  // takes a tenth of a plan's run time. Use the older version from cli-table3, which gives the same widths for the
+  // help.
   alias: { 'string-width': createRequire(import.meta.resolve('cli-table3')).resolve('string-width') },
-  // Drivers are optional, and the two parsers load WebAssembly files from their own packages.
+  // Database and broker drivers are optional peers. The two parsers load WebAssembly files from their own packages.
   external: [...Object.keys(peerDependencies), 'web-tree-sitter', 'libpg-query'],
-  // CommonJS dependencies call require() for Node's built-in modules. yargs imports createRequire under its own name.
+  // Bundled CommonJS dependencies need require() for Node's built-in modules. The namespace import avoids a name clash
+  // with yargs, which also imports createRequire.
   banner: {
     js: "import * as nodeModule from 'node:module'; const require = nodeModule.createRequire(import.meta.url);",
   },
 };
 
-/** @param {string} asset @returns {string[]} */
+/**
+ * The source files that are compiled into a generated asset. Their packages need license notices too.
+ * @param {string} asset
+ * @returns {string[]}
+ */
 function listEmbeddedFiles(asset) {
   /** @type {{ embedded: string[] }} */
   const { embedded } = JSON.parse(readFileSync(`src/generated/${asset}-files.json`, 'utf8'));
   return embedded;
 }
 
-// npx runs the build again when it first links a clone.
+// The step is skipped if these files are unchanged, which avoids a second build when npx first links a clone.
 await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => {
   rmSync('dist', { recursive: true, force: true });
 
@@ -65,7 +72,7 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
       plugins: [coreChunk('src/cli/run.ts'), onDemand],
     }),
     build({ ...program, ...onDemandBundles }),
-    // Built separately, so that it does not load the planner.
+    // The drill's consumer process is built separately, so that it does not load the planner.
     build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
   ]);
 

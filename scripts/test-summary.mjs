@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /**
- * The files that take over 3% of `npm test`. They only get a note, because times vary with the load of the machine.
- * @param {[file: string, seconds: number][]} quick
+ * Returns a note for each test file that takes over 3% of the time of `npm test`. This does not fail the run, because
+ * times vary with the load of the machine.
+ * @param {[file: string, seconds: number][]} quick the duration of each file that `npm test` runs
  */
 function listOutgrown(quick) {
   const total = quick.reduce((sum, [, seconds]) => sum + seconds, 0);

@@ -9,7 +9,7 @@ import { loadProfile, plan } from '../../src/index.ts';
 import { withUncertainty } from '../../src/model/explore/uncertainty.ts';
 import { buildRevision } from '../release/revision.ts';
 
-/** The last build of 0.6.0. It stays the same after a release, so that slowdowns cannot add up. */
+/** The last commit of 0.6.0. It is not advanced at each release, so that small slowdowns cannot accumulate. */
 const reference = 'd42d6b7';
 
 const [revision = reference] = process.argv.slice(2);
@@ -17,11 +17,11 @@ const starter = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';
 const planning = ['plan', '--preset', preset];
 const rounds = 21;
-/** The most that this checkout may take, relative to the earlier revision. */
+/** The highest allowed ratio of this checkout's CPU time to that of the earlier revision. */
 const mostSlowdown = 1;
 const ranges = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
 
-// Loading extra certificates can triple the time of a bare Node.js, which would flatter every ratio.
+// Loading extra CA certificates can triple the start-up time of Node.js, which would pull every ratio towards 1.
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, LC_ALL: 'C' };
 
 const rows: { what: string; measured: string; target: string; reached: boolean | undefined }[] = [];
@@ -29,7 +29,9 @@ const rows: { what: string; measured: string; target: string; reached: boolean |
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 
-/** The CPU time of a Node.js process. Node.js does not report that of a child, but the shell does. */
+/**
+ * Runs Node.js and returns its CPU time in milliseconds. Uses bash's `time`, as Node.js does not report it for a child.
+ */
 function milliseconds(args: readonly string[]): number {
   const script = 'TIMEFORMAT="%3U %3S"; time "$@" > /dev/null';
   const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], {
@@ -42,7 +44,8 @@ function milliseconds(args: readonly string[]): number {
 }
 
 /**
- * A Node.js process against the cold start of a plan, in pairs.
+ * Records the CPU time of a command as a multiple of a cold start, which is a plain `plan` in a new process. The two
+ * run alternately `pairs` times, and the median ratio must be below `limit`.
  */
 function inColdStarts(what: string, args: readonly string[], limit: number, pairs: number): void {
   const ratios = Array.from({ length: pairs }, () => {
@@ -53,7 +56,7 @@ function inColdStarts(what: string, args: readonly string[], limit: number, pair
   rows.push({ what, measured: `${ratio.toFixed(2)} cold starts`, target: `below ${limit}`, reached: ratio < limit });
 }
 
-/** A repository of 5,000 files, of which 50 hold settings. */
+/** Times the `settings` command on a generated repository of 5,000 files, of which 50 contain consumer settings. */
 function settingsOfRepository() {
   const folder = mkdtempSync(join(tmpdir(), 'bench-settings-'));
   try {
@@ -128,7 +131,7 @@ function compareLibraries(earlier: string): void {
       () => time(earlier, task),
     );
   compareCalls('a plan of a loaded profile, through the library', 7, 'plan');
-  // JSON reads the details that a plan computes on demand.
+  // Printing JSON also triggers the parts of a plan that are computed lazily.
   compareCalls('a profile loaded, planned and printed as JSON', 11, 'json');
 }
 
@@ -143,14 +146,17 @@ function compareWithRevision(): void {
   }
 }
 
-/** Plans 10,000 profiles in batches. The fastest batch of each end counts, because the speed of a shared machine drifts. */
+/**
+ * Checks that planning does not slow down over 10,000 profiles in one process. Compares the fastest batch of the last
+ * quarter with the fastest of the first, because the speed of a shared machine varies.
+ */
 function growth() {
   const [batches, size] = [100, 100];
-  // The first calls of a process are slow whatever their number: the compiler has not seen the code yet.
+  // Warm up the JIT compiler.
   for (let index = 0; index < 500; index++) plan(loadProfile({ preset }));
   const times = Array.from({ length: batches }, (_, batch) => {
     const start = processorSeconds();
-    // Every batch spans all rates, because a high one takes longer: it needs a search for a batch size.
+    // Every batch covers the whole range of throughputs, because a high throughput takes longer to plan.
     for (let index = 1; index <= size; index++)
       plan(loadProfile({ preset, values: { workload: { throughput: index * batches - batch } } }));
     return processorSeconds() - start;
@@ -164,6 +170,7 @@ function growth() {
   });
 }
 
+/** Checks that the time of an uncertainty analysis is linear in the number of samples. */
 function growthOfSamples() {
   const planned = plan(loadProfile({ preset, values: { workload: { throughput: '1000..4000 msg/s' } } }));
   const seconds = (samples: number) => {

@@ -1,11 +1,15 @@
 import { basename, dirname, relative, resolve } from 'node:path';
 
 /**
- * Keeps a module and all its static imports in one chunk.
+ * An esbuild plugin that keeps the module `core` and all its static imports in one chunk.
  *
- * esbuild makes one chunk for each set of lazy modules that share code, which cuts the planner into dozens of files.
- * Here every `import()` goes through a module that also imports the core, so all of them share all of it.
- * @param {string} core Must be loaded before any other lazy module, and these must have only named exports.
+ * esbuild makes one chunk for each set of lazy modules that share code, which would split the planner into dozens of
+ * files. The plugin routes every `import()` through a wrapper that also imports `core`. Every lazy module then depends
+ * on all of `core`, so esbuild has no reason to split it.
+ *
+ * `core` must be loaded before any other lazy module. Lazy modules must have only named exports, because the wrapper's
+ * `export *` omits a default export.
+ * @param {string} core the path of the module
  * @returns {import('esbuild').Plugin}
  */
 export function coreChunk(core) {

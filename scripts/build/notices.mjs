@@ -6,7 +6,7 @@ const licenseFile = /^(?:licen[cs]e|copying)\b/i;
 const noticeFile = /^notice\b/i;
 
 /**
- * The input files of which something is left after tree shaking.
+ * The source files that contribute code to a bundle after tree shaking.
  * @param {import('esbuild').Metafile} metafile
  * @returns {string[]}
  */
@@ -46,8 +46,9 @@ function renderNotice(folder) {
 }
 
 /**
- * The text for a package that has no license file. It is kept per version, because an update can change the license.
- * @param {string} release
+ * Reads the license text that this repository keeps for a package without a license file. There is one text per
+ * version, because an update can change the license.
+ * @param {string} release the package and its version, as `name@version`
  * @returns {string}
  */
 function readSupplement(release) {

@@ -3,14 +3,18 @@ import { createRequire } from 'node:module';
 /** @type {object} */
 const yaml = createRequire(import.meta.url)('yaml');
 
-/** The large modules that many plans do not read, with their exports. None may import a module of the planner. */
+/**
+ * Large modules that many runs do not need, and that the CLI therefore loads on first use. `names` lists their exports.
+ * Each is bundled separately, so it must not import a module of the planner.
+ */
 const modules = [
   { name: 'yaml', entry: 'yaml', filter: /^yaml$/, names: Object.keys(yaml) },
   { name: 'presets', entry: 'src/generated/preset-trees.ts', filter: /\/preset-trees\.ts$/, names: ['presetTrees'] },
 ];
 
 /**
- * Builds each of them as a CommonJS file, because their callers are synchronous and cannot use `import()`.
+ * Options that build each on-demand module as a CommonJS file, because its callers are synchronous and cannot use
+ * `import()`.
  * @satisfies {import('esbuild').BuildOptions}
  */
 export const onDemandBundles = {
@@ -24,7 +28,7 @@ export const onDemandBundles = {
 const namespace = 'on-demand';
 
 /**
- * Replaces each of them with getters, which load its file when an export is first read.
+ * An esbuild plugin that replaces each on-demand module with getters, which load its file when an export is first read.
  * @type {import('esbuild').Plugin}
  */
 export const onDemand = {

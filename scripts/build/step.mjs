@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 
+/** The files that every build step depends on. */
 const common = ['package*.json', 'tsconfig*.json', 'scripts/*.mjs', 'scripts/build', 'scripts/generate'];
 
 /** @param {readonly string[]} patterns @param {readonly string[]} imported */
@@ -13,10 +14,11 @@ function computeChecksum(patterns, imported) {
 }
 
 /**
- * Runs a step of the build, unless its files are as it left them the last time.
+ * Runs a build step, unless its files are unchanged since its last successful run.
  * @param {string} name
- * @param {readonly string[]} patterns What it reads and writes, so that an edited or deleted result is built again.
- * @param {() => Promise<readonly string[] | void> | void} run It may return further files that it has imported.
+ * @param {readonly string[]} patterns Globs of the step's inputs and outputs. Outputs are included so that an edited or
+ * deleted one is rebuilt.
+ * @param {() => Promise<readonly string[] | void> | void} run May return further input files to add to the checksum.
  */
 export async function runStep(name, patterns, run) {
   const stamp = `src/generated/.${name}.checksum`;
@@ -24,7 +26,7 @@ export async function runStep(name, patterns, run) {
   if (recorded === computeChecksum(patterns, known)) return;
   mkdirSync('src/generated', { recursive: true });
   rmSync(stamp, { force: true });
-  // The lock file stands for the packages.
+  // Files in node_modules are left out, because the checksum already covers package-lock.json.
   const imported = [...new Set((await run()) ?? [])].filter((file) => !file.includes('node_modules/'));
   writeFileSync(stamp, [computeChecksum(patterns, imported), ...imported].join('\n'));
 }

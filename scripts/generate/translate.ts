@@ -13,7 +13,7 @@ import {
 import { constants } from '../../src/model/formula/constants.ts';
 import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 
-/** Returns the code that refers to an input or figure. */
+/** Returns the JavaScript code for the input or metric with this name. */
 type Reference = (name: string) => string;
 
 const constantValues = new Map(Object.entries(constants).map(([name, { value }]) => [name, value]));
@@ -28,7 +28,7 @@ export function pathOf(node: MathNode): string | undefined {
   return parent === undefined || node.name === '' ? undefined : `${parent}.${node.name}`;
 }
 
-/** The inputs and figures that an expression reads, in order of appearance. */
+/** The inputs and metrics that an expression reads, in order of appearance. */
 export function namesIn(tree: MathNode): readonly string[] {
   const names = new Set<string>();
   const visit = (node: MathNode): void => {
@@ -75,8 +75,9 @@ export function translateValue(node: MathNode, refer: Reference): string {
 }
 
 /**
- * Returns a condition that is true when absent names make the result absent, whatever the other values are.
- * Returns undefined if they never do.
+ * Returns JavaScript code that tests whether the result is certain to be absent (unknown), given only which inputs and
+ * metrics are absent. `isAbsent` gives that test for one name. Returns undefined if absent names alone never make the
+ * result absent.
  */
 export function translateAbsence(node: MathNode, isAbsent: Reference): string | undefined {
   const translate = (child: MathNode): string | undefined => translateAbsence(child, isAbsent);
@@ -90,11 +91,15 @@ export function translateAbsence(node: MathNode, isAbsent: Reference): string | 
     return joinAll([translate(node.falseExpr), joinAny([...operands, node.trueExpr].map(translate))]);
   }
   if (isOperatorNode(node)) return comparisons.has(node.op) ? undefined : joinAny(node.args.map(translate));
-  // Functions ignore absent arguments.
+  // Functions ignore absent arguments, so their result is absent only if all arguments are.
   return isFunctionNode(node) ? joinAll(node.args.map(translate)) : undefined;
 }
 
-/** The structure of an expression, as `readSyntax` reads it. */
+/**
+ * Encodes the structure of an expression in prefix order, so that `readSyntax` can rebuild the tree without mathjs. `_`
+ * is a name or number, `?` a conditional and `~` a negation. A letter is a function call: `a` has one argument, `b`
+ * two, and so on. For example, `x + max(y, 1)` becomes `+_b__`.
+ */
 export function encodeTree(node: MathNode): string {
   if (isParenthesisNode(node)) return encodeTree(node.content);
   if (isConditionalNode(node)) return encodeNode('?', [node.condition, node.trueExpr, node.falseExpr]);

@@ -1,4 +1,4 @@
-// Finds and installs the programs of the integration tier. None of them is a dependency of the package.
+// Finds and installs the external programs that the integration tests need. None is a dependency of the package.
 import { execFileSync } from 'node:child_process';
 import {
   existsSync,
@@ -42,7 +42,10 @@ const unpackedPackages = new Map([
   ['prometheus-sql-exporter', 'prometheus-sql-exporter'],
 ]);
 
-/** Versions are pinned because the store models and the manual name these servers, and a linter gains rules. */
+/**
+ * The conda-forge package of each program. Versions are pinned, because the size models and the documentation refer to
+ * these server versions, and because a newer linter may add rules.
+ */
 const condaPackages = new Map([
   ['actionlint', { name: 'actionlint', version: '1.7', program: 'actionlint' }],
   ['mysql', { name: 'mysql-client', version: '9.6', program: 'mysql' }],
@@ -104,7 +107,7 @@ export function classPath(name) {
 }
 
 /**
- * Installs those of the tools that are missing.
+ * Installs the listed tools that are missing.
  * @param {readonly string[]} tools programs, keys of `mavenArtifacts`, or `chdb`
  */
 export function installTools(tools) {

@@ -42,7 +42,7 @@ const importOrder = [
 /** @param {string} folder */
 const isModel = (folder) => folder.startsWith('model');
 
-/** Every plan loads the model, so it imports no other packages. */
+/** The only npm packages that the model may import, by folder. Every plan loads the model, so it must stay small. */
 const modelPackages = new Map([
   ['model/results', 'valibot'],
   ['model/explore', 'quickselect'],
@@ -106,10 +106,13 @@ function restrictImports(directory, folder) {
   return { files: [posix.join('src', directory, '*')], rules: { 'no-restricted-imports': ['error', { patterns }] } };
 }
 
-/** The linter matches the text of an import, and `../files/` means another folder at each depth. */
+/**
+ * Glob suffixes for each directory depth within a folder. The linter matches the text of an import, and the relative
+ * path to another folder depends on the importer's depth, so each depth needs its own rule.
+ */
 const depths = ['', '*', '*/*', '*/*/*'];
 
-/** The overrides of the linter that enforce the order. */
+/** The linter's `overrides` entries that enforce the import order. */
 export const importOverrides = [
   restrictImports('', 'library'),
   ...importOrder
