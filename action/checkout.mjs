@@ -6,16 +6,16 @@ import { readInput, readVariable, withoutInputs } from './environment.mjs';
 
 export const checkoutDirectory = resolve(readInput('working-directory'));
 
-/** Hidden, so that `check` does not search it for profiles. */
+/** The worktree of the baseline commit. It is hidden, so that the `check` command does not search it for profiles. */
 export const baselineDirectory = '.dedup-planner-base';
 
-/** The caller's repository, in the current directory. */
+/** The git repository of the workflow that runs this action. Commands run in the current directory. */
 export class Checkout {
   #env;
 
   /** @param {[string, string][]} credentials git settings, which are passed in the environment and never stored */
   constructor(credentials = []) {
-    // In a container job, another user owns the checkout.
+    // In a container job, another user owns the checkout, and git would reject it without safe.directory.
     const settings = [['safe.directory', checkoutDirectory], ['core.hooksPath', devNull], ...credentials];
     /** @type {NodeJS.ProcessEnv} */
     const env = { ...withoutInputs, GIT_TERMINAL_PROMPT: '0', GIT_LFS_SKIP_SMUDGE: '1' };
@@ -44,9 +44,9 @@ export class Checkout {
     );
   }
 
-  /** @param {string} branch of origin */
+  /** @param {string} branch the name of a branch on the remote `origin` */
   findMergeBase(branch) {
-    // In part of the history, git can find an older common ancestor, or none.
+    // In a shallow clone, git can find an older common ancestor or none, so fetch the full history.
     this.#fetchFromOrigin(`refs/heads/${branch}`, '--unshallow');
     return this.#git('merge-base', 'HEAD', 'FETCH_HEAD');
   }
@@ -67,9 +67,11 @@ export class Checkout {
   }
 
   /**
-   * Prepares the baseline for paths that it lacks. `check` would not look for their profiles in another directory, and
-   * would reject a baseline that has only unrelated ones.
-   * @param {string} commit @param {string[]} operands
+   * Adds the profile paths that the baseline worktree lacks. A renamed profile is copied to its new path, because the
+   * `check` command pairs profiles by path. For a new path, an empty directory is created, because `check` would
+   * otherwise reject a baseline that contains only unrelated profiles.
+   * @param {string} commit the baseline commit
+   * @param {string[]} operands the files, directories and globs that are passed to `check`
    * @returns {string[]} the paths that are new, rather than moved
    */
   addMissingPaths(commit, operands) {
@@ -85,7 +87,7 @@ export class Checkout {
       copyFileSync(join(baselineDirectory, from), join(baselineDirectory, to));
     }
     const added = missing.filter(isMissing);
-    // `check` recognizes a checkout by the first part of a path.
+    // `check` treats the baseline as a checkout of the repository if it contains the first segment of a profile path.
     for (const [top = ''] of added.map((path) => path.split(sep))) {
       if (isMissing(top)) mkdirSync(join(baselineDirectory, top));
     }
@@ -94,7 +96,7 @@ export class Checkout {
 
   /** @param {string} revision */
   #fetch(revision) {
-    // The local copy of a branch can be out of date.
+    // Only a full commit hash can skip the fetch, because the local copy of a branch can be out of date.
     if (/^[\da-f]{40,}$/.test(revision) && this.#spawn(['cat-file', '-e', revision]).status === 0) return revision;
     this.#fetchFromOrigin(revision, '--depth=1');
     return this.#git('rev-parse', 'FETCH_HEAD^{commit}');
@@ -102,7 +104,7 @@ export class Checkout {
 
   /** @param {string} revision @param {'--depth=1' | '--unshallow'} extent applies only to a shallow clone */
   #fetchFromOrigin(revision, extent) {
-    // A depth would cut the history of a full clone for the caller's later steps.
+    // On a full clone, --depth would truncate the history that later steps of the workflow may need.
     const options = this.#git('rev-parse', '--is-shallow-repository') === 'true' ? [extent] : [];
     this.#git('fetch', '--no-tags', '--no-recurse-submodules', ...options, '--', 'origin', revision);
   }
@@ -121,7 +123,7 @@ export class Checkout {
 }
 
 /**
- * A path itself, or the directory in which a glob starts.
+ * The longest prefix of a path or glob that exists: `services/*.yaml` gives `services`.
  * @param {string} operand
  * @returns {string}
  */

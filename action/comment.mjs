@@ -3,32 +3,34 @@ import { createHash } from 'node:crypto';
 /**
  * The comments of one pull request or merge request.
  * @typedef {object} Thread
- * @property {() => Promise<{ id: number, body: string }[]>} listOwn those written by the token's account
+ * @property {() => Promise<{ id: number, body: string }[]>} listOwn lists the comments written by the token's account
  * @property {(body: string) => Promise<unknown>} create
  * @property {(id: number, body: string) => Promise<unknown>} update
- * @property {string} advice what the token needs
- * @property {string} commit the head of the request when this run started
+ * @property {string} advice the hint about token permissions to log if commenting fails
+ * @property {string} commit the head commit of the pull request when this run started
  * @property {number} run the id of this workflow run or pipeline, which is higher for a later one
- * @property {string} step the place of this gate in its workflow, which stays the same if its inputs are edited
+ * @property {string} step identifies this step in its workflow, and stays the same if the step's inputs are edited
  */
 
-/** GitHub's limit. `check` keeps its report below it, but not its error messages. */
+/** GitHub's limit for a comment. The `check` command keeps its report below it, but error output can exceed it. */
 const mostCharacters = 65_536;
 const cutNote = '\n\nThe rest is in the job log.';
 
 /**
- * The text itself could end the HTML comment.
+ * Markers contain hashes, because the raw text could contain `-->` and end the HTML comment.
  * @param {string} text
  */
 const hash = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
 /**
- * Updates the gate's comment, or creates it if the report is worth a notification.
+ * Updates this step's comment with the report, unless a later run has already done so. If there is no comment yet,
+ * creates one only if `isNews` is set, which means that the change affects a plan or that the check could not run.
+ * `key` distinguishes the comments of several checks on one pull request.
  * @param {Thread} thread @param {{ key: string, report: string, isNews: boolean }} comment
  */
 export async function publishComment(thread, { key, report, isNews }) {
   const head = `<!-- dedup-planner ${hash(key)} -->\n<!-- step ${hash(thread.step)} run ${thread.run} -->\n\n`;
-  // If a later run cannot update the comment, the reader can still tell that it is old.
+  // Name the commit, so that readers can tell that the comment is stale if a later run fails to update it.
   const foot = `\n\n<sub>Checked commit ${thread.commit}</sub>`;
   const room = mostCharacters - head.length - foot.length;
   const body =
@@ -40,18 +42,20 @@ export async function publishComment(thread, { key, report, isNews }) {
 }
 
 /**
- * All workflows post as one bot, and anyone can copy a marker, so both must match.
+ * Finds this step's earlier comment by its author and its hidden marker. Neither is enough alone: all workflows post as
+ * the same bot, and any user can copy a marker.
  * @param {Thread} thread @param {string} key
  */
 async function findComment(thread, key) {
   const comments = (await thread.listOwn()).map(({ id, body }) => {
-    // A comment of 0.4.0 has only the first marker.
+    // Comments written by version 0.4.0 have only the first marker.
     const marker = /^<!-- dedup-planner (\w+) -->(?:\s+<!-- step (\w+) run (\d+) -->)?/.exec(body);
     return { id, body, key: marker?.[1], step: marker?.[2], run: Number(marker?.[3] ?? 0) };
   });
   return (
     comments.find((comment) => comment.key === hash(key)) ??
-    // The inputs were edited. Within one run, it would be another call of a reusable workflow.
+    // The key changes when the step's inputs are edited, so fall back to the step id. Skip comments from this run: they
+    // belong to another call of the same reusable workflow.
     comments.find(({ step, run }) => step === hash(thread.step) && run !== thread.run)
   );
 }

@@ -3,7 +3,10 @@ const prefix = 'DEDUP_PLANNER_';
 /** @param {string} name */
 export const readVariable = (name) => process.env[name]?.trim() ?? '';
 
-/** @param {string} name as in action.yml */
+/**
+ * Reads an input of the action: `fetch-token` is in the variable DEDUP_PLANNER_FETCH_TOKEN.
+ * @param {string} name the name of the input in action.yml
+ */
 export const readInput = (name) => readVariable(prefix + name.toUpperCase().replaceAll('-', '_'));
 
 /** @param {string} name */
@@ -13,13 +16,14 @@ export const readLines = (name) =>
     .map((line) => line.trim())
     .filter((line) => line !== '');
 
-/** For child processes, which have no use for the tokens among the inputs. */
+/** The environment for child processes. It omits the action's inputs, because they include access tokens. */
 export const withoutInputs = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !name.startsWith(prefix)),
 );
 
 /**
- * Hides the tokens, because fetch quotes a header that it rejects.
+ * Returns the message of an error and its causes, with access tokens masked. `fetch` includes the value of an invalid
+ * header in its error message, which could leak a token.
  * @param {unknown} error
  * @returns {string}
  */
