@@ -1,13 +1,16 @@
 /**
- * A finite number >= 0 as decimal digits: the first digit stands before the point, and `exponent` is its power of ten.
- * Working on digits instead of dividing by powers of ten keeps 145.152 GB from becoming 145.15200000000002 GB.
+ * A finite number >= 0 in scientific notation: 145.152 is `{ digits: '145152', exponent: 2 }`. Working on digits
+ * instead of dividing by powers of ten keeps 145.152 GB from becoming 145.15200000000002 GB.
  */
 export interface Decimal {
   readonly digits: string;
   readonly exponent: number;
 }
 
-/** `value` (finite, >= 0) rounded to `significant` digits (1 to 17), or its shortest exact digits without it. */
+/**
+ * Converts `value` (finite, >= 0), rounded to `significant` digits (1 to 17). By default, uses the fewest digits that
+ * identify the value exactly.
+ */
 export function toDecimal(value: number, significant?: number): Decimal {
   const text = significant === undefined ? value.toExponential() : value.toExponential(significant - 1);
   const [mantissa = '0', exponent = '0'] = text.split('e');
@@ -15,15 +18,12 @@ export function toDecimal(value: number, significant?: number): Decimal {
   return digits === '' ? { digits: '0', exponent: 0 } : { digits, exponent: Number(exponent) };
 }
 
-/** The decimal times 10^tens. */
+/** Multiplies the decimal by 10^places, without rounding. */
 export function shiftDecimal(decimal: Decimal, tens: number): Decimal {
   return decimal.digits === '0' ? decimal : { digits: decimal.digits, exponent: decimal.exponent + tens };
 }
 
-/**
- * The decimal as text: thousands grouped by commas, a point before the fraction, and scientific only above 1e15 or
- * below 1e-6.
- */
+/** Prints the decimal as in `1,234.5`. Uses scientific notation only above 1e15 or below 1e-6. */
 export function printDecimal({ digits, exponent }: Decimal): string {
   const above1e15 = exponent > 15 || (exponent === 15 && digits !== '1');
   if (above1e15 || exponent < -6) {

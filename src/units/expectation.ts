@@ -1,20 +1,24 @@
+// What the quantity parser accepts for each unit, and the "did you mean" search for misspelled words.
 import damerauLevenshtein from 'damerau-levenshtein';
 import { type Kind, SECONDS, type Unit } from './unit.ts';
 
-/** What a text must say to be a quantity of a unit. */
+/**
+ * What the parser accepts as a quantity of one unit. "Top" is the unit's numerator and "bottom" its denominator: for
+ * `msg/s`, messages and seconds.
+ */
 export interface Expectation {
-  /** For messages, with its article: `a duration`. */
+  /** A description for error messages, with its article: `a duration`. */
   readonly expected: string;
-  /** A text that parses. */
+  /** A valid value, for error messages. */
   readonly example: string;
-  /** What may be counted, and what it may be counted per; `none` where the text may leave it out. */
+  /** The kinds of unit word allowed in the numerator and in the denominator. `none` makes the word optional. */
   readonly tops: readonly Kind[];
   readonly bottoms: readonly Kind[];
-  /** Seconds in the unit's own time, 1 where it has none. */
+  /** The length of a rate's period in seconds: 86,400 for `msg/day`. It is 1 for a unit that is not a rate. */
   readonly seconds: number;
-  /** The greatest value that is taken for meant, in the unit. */
+  /** The largest accepted value, in this unit. */
   readonly limit: number;
-  /** What completes a bare number, split where a text may have left out only one half. */
+  /** What a suggestion appends if the numerator's unit (` B`) or the denominator's unit (`/s`) is missing. */
   readonly topSuffix: string;
   readonly bottomSuffix: string;
 }
@@ -23,6 +27,7 @@ const PLAIN = { bottoms: ['none'], seconds: 1, topSuffix: '', bottomSuffix: '' }
 const PER_SECOND = { bottoms: ['second'], seconds: 1, topSuffix: '', bottomSuffix: '/s' } as const;
 const PER_DAY = { bottoms: ['second'], seconds: SECONDS.day, topSuffix: '', bottomSuffix: '/day' } as const;
 
+// Upper limits for rates, counts, ratios such as rows per page, and durations in seconds.
 const MOST_A_SECOND = 1e12;
 const MOST_THINGS = 1e18;
 const MOST_THINGS_EACH = 1e12;
@@ -171,11 +176,14 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
 };
 
 /**
- * The candidate a person most likely meant by `text`, or undefined when none is near. Upper and lower case count as
- * equal. A candidate is near when it differs by at most a third of the letters of the longer of the two (so words of
- * one or two letters have no neighbours); of two equally near ones the closer in length wins, then the first given.
- * Where none is near, the first that has the text as its end or its beginning is meant: `inbox.bytes` by `bytes`,
- * `rabbitmq-to-postgres` by `rabbitmq`.
+ * Returns the candidate that the user most likely meant by `text`, or undefined if none is similar.
+ *
+ * A candidate is similar if its edit distance, ignoring case, is at most a third of the longer string's length. Words
+ * of one or two letters therefore tolerate no typo. The smallest distance wins, then the closest length, then the first
+ * candidate.
+ *
+ * If none is similar, returns the first candidate that ends in `.text` or starts with `text-`: `inbox.bytes` for
+ * `bytes`, or `rabbitmq-to-postgres` for `rabbitmq`.
  */
 export function nearest(text: string, candidates: Iterable<string>): string | undefined {
   let longer: string | undefined;
@@ -184,7 +192,7 @@ export function nearest(text: string, candidates: Iterable<string>): string | un
     if (text !== '' && (candidate.endsWith(`.${text}`) || candidate.startsWith(`${text}-`))) longer ??= candidate;
     const limit = Math.floor(Math.max(text.length, candidate.length) / 3);
     const lengthGap = Math.abs(text.length - candidate.length);
-    // The length gap is a lower bound of the distance, so a hostile long text costs nothing against short candidates.
+    // The distance is at least the difference in length, so a very long text is ruled out without computing it.
     if (lengthGap > limit || text.length > longestCompared) continue;
     const distance = editDistance(text.toLowerCase(), candidate.toLowerCase());
     if (distance > limit) continue;
@@ -195,7 +203,7 @@ export function nearest(text: string, candidates: Iterable<string>): string | un
   return best?.candidate ?? longer;
 }
 
-/** The distance needs memory quadratic in the length, and candidates can come from a file. */
+/** Longer texts are not compared: the edit distance needs quadratic memory, and candidates can come from a file. */
 const longestCompared = 1000;
 
 /**

@@ -1,39 +1,49 @@
 import type { QuantityFault } from './unit.ts';
 
 /**
- * A number as written: plain digits with a point, and a power of ten. It stays text so that a suffix such as `M`, `GB`
- * or `%` moves the point instead of multiplying, which would round (`24.8 GB` is exactly 24,800,000,000 bytes).
+ * A number as `mantissa` × 10^`exponent`, where the mantissa has only digits and a decimal point. The mantissa stays a
+ * string, so that a suffix such as `M`, `GB` or `%` changes the exponent. A floating-point multiplication would round,
+ * and `24.8 GB` must be exactly 24,800,000,000 bytes.
  */
 export interface Numeral {
   readonly mantissa: string;
   readonly exponent: number;
 }
 
-/** A number whose separators leave open where the fraction begins, with both ways of reading it as plain digits. */
+/** The two interpretations of a number with ambiguous separators, such as `1234,567`. */
 export interface TwoReadings {
+  /** The number if every separator groups digits: `1234567`. */
   readonly grouped: string;
+  /** The number if the last separator is the decimal mark: `1234.567`. */
   readonly fractional: string;
+  /** The more probable of the two, if there is one. */
   readonly likely?: string;
 }
 
-/** One number with its inner separators: dots, commas, underscores, apostrophes, spaces before three digits. */
+/**
+ * Matches one number, including its separators: dots, commas, underscores, apostrophes, and spaces before three digits.
+ */
 export const NUMBER_RUN = /(?:\d|\.(?=\d))(?:\d|[.,_'’](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?/y;
 
+/** Digits with an optional decimal point, as in `1,234.5`. Captures the integer part and the fraction. */
 const DOT_FRACTION =
   /^(\d+(?:_\d+)*|\d{1,3}(?: \d{3})+|[1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?:['’]\d{3})+|)(?:\.(\d+(?:_\d+)*))?$/;
+/** Digits with a decimal comma, as in `1.234,5`. Captures the integer part and the fraction. */
 const COMMA_FRACTION = /^(\d+(?:_\d+)*|\d{1,3}(?: \d{3})+|[1-9]\d{0,2}(?:\.\d{3})+),(\d+)$/;
-/** One dot may begin a fraction; two cannot. */
+/** Two or more dots, as in `1.234.567`, must be thousands separators. A single dot can be a decimal point. */
 const GROUPED_BY_DOTS = /^[1-9]\d{0,2}(?:\.\d{3}){2,}$/;
 const GREATEST_EXPONENT = 9999;
 
 /**
- * Reads a text matched by NUMBER_RUN. A comma before exactly three digits groups thousands and before any other number
- * of digits is a decimal comma; spaces and apostrophes group in threes; underscores group anyhow; a dot begins the
- * fraction, unless a comma or another dot shows that it groups.
+ * Parses a number that the tokenizer has matched.
+ * - A comma separates thousands before exactly three digits, and is a decimal comma otherwise.
+ * - Spaces and apostrophes separate groups of three digits. Underscores separate groups of any size.
+ * - A dot is the decimal point, unless a decimal comma or another dot shows that it separates thousands.
  */
 export function readNumeral(run: string): Numeral | TwoReadings {
   const [written = '', power = '0'] = run.split(/[eE]/);
-  // An exponent beyond any number's reach is kept within reach of plain digits; the number is infinite or zero anyway.
+  // Clamp the exponent, so that it never prints in scientific notation itself. Beyond the limit, the number is infinite
+  // or zero anyway.
   const exponent = Math.max(-GREATEST_EXPONENT, Math.min(GREATEST_EXPONENT, Number(power)));
   const dotted = DOT_FRACTION.exec(written);
   if (dotted !== null) return { mantissa: plain(dotted[1], dotted[2]), exponent };
@@ -48,6 +58,10 @@ function plain(whole = '', fraction = ''): string {
   return fraction === '' ? digits : `${digits}.${fraction.replace(/\D/g, '')}`;
 }
 
+/**
+ * Builds both interpretations. The last separator probably groups digits if it cannot be a decimal mark, or if it is
+ * the only kind of separator and occurs repeatedly. A dot or comma that occurs once is probably the decimal mark.
+ */
 function twoReadings(written: string, power: string): TwoReadings {
   const separators = written.replace(/\d/g, '');
   const last = separators.slice(-1);
@@ -61,8 +75,8 @@ function twoReadings(written: string, power: string): TwoReadings {
 }
 
 /**
- * The product of the numerals times 10^tens. Infinite when it is beyond the largest number; a fault when a number that
- * is not zero is too small to be told from zero.
+ * Multiplies the numerals with each other and by 10^powerOfTen. Returns Infinity on overflow, and an error if a
+ * non-zero product underflows to zero.
  */
 export function amountOf(numerals: readonly Numeral[], tens: number): number | QuantityFault {
   let product = 1;
@@ -72,7 +86,7 @@ export function amountOf(numerals: readonly Numeral[], tens: number): number | Q
     shift = 0;
   }
   const vanished = product === 0 && numerals.every(({ mantissa }) => /[1-9]/.test(mantissa));
-  // A zero times an infinity is how `0*1e999` would come to be no number at all.
+  // The product is NaN for input such as `0*1e999`, which is zero times infinity.
   if (Number.isNaN(product)) return { fault: 'multiplies zero by a number that is too large' };
   return vanished ? { fault: 'is too small to represent' } : product;
 }

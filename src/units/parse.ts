@@ -1,3 +1,6 @@
+// Parses a quantity such as `2k msg/s` and checks it against the expected unit. In this file, "top" is a unit's
+// numerator (messages), "bottom" is its denominator (seconds), and the kind `none` means that the text omits that part.
+// The unit `share` is a fraction of 1, usually written as a percentage.
 import { type Expectation, EXPECTATIONS } from './expectation.ts';
 import { readPhrase } from './phrase.ts';
 import { printQuantity } from './print.ts';
@@ -16,16 +19,17 @@ import {
 export const LONGEST_TEXT = 200;
 
 /**
- * Half of the world writes a thousand as `1.000`, and hardly anybody ends a fraction with a zero in the third place. With
- * another digit there it is a fraction, which this tool prints itself.
+ * Matches a number such as `1.000` or `2.500`, which is rejected as ambiguous: many locales separate thousands with a
+ * dot, and a fraction rarely has a zero as its third and last decimal. A number such as `145.152` is accepted as a
+ * fraction, because this tool prints such numbers itself.
  */
 const THOUSANDS_OR_FRACTION = /^(?<whole>[1-9]\d{0,2})\.(?<rest>\d\d0)(?![\d.,eE_'’]| \d)/u;
 
 /**
- * The number a text says, in `unit`: `2k msg/s`, `7 d`, `21 GB`, `0.05%`. A text that can be read in two ways, is
- * negative or not finite, lacks its unit (zero needs none), or is of another dimension is a problem and never a guess.
- * A year is 365 days. A month is a twelfth of that in a rate, and is refused as a duration. Never throws; takes a
- * bounded time on any text.
+ * Parses a quantity such as `2k msg/s`, `7 d`, `21 GB` or `0.05%`, and returns its value in `unit`. Rejects text that
+ * is ambiguous, negative or not finite, has another dimension, or lacks its unit (zero needs none). A year is 365 days.
+ * A month is a twelfth of a year in a rate, and is rejected as a duration. Never throws, and takes bounded time on any
+ * input.
  */
 export function parseQuantity(text: string, unit: Unit): QuantityResult {
   const outcome = attempt(text, unit);
@@ -50,7 +54,10 @@ function attempt(text: string, unit: Unit): number | QuantityFault {
   return 'fault' in reading ? reading : valueIn(unit, expectation, written, reading);
 }
 
-/** Growth is always per year and cost per month, so the period is optional. `$500` is `500 USD`. */
+/**
+ * Removes the optional period from a growth rate (always per year) or a cost (always per month). Also rewrites `$500`
+ * as `500 USD`.
+ */
 function withoutImpliedPeriod(text: string, unit: Unit): string {
   if (unit === 'share/year') return text.replace(/(?<=\S) ?(?:\/ ?|per |a )(?:year|yr|y)$/i, '');
   return unit === 'USD'
@@ -58,6 +65,7 @@ function withoutImpliedPeriod(text: string, unit: Unit): string {
     : text;
 }
 
+/** Converts a parsed quantity to `unit`, after checking its dimension. Also enforces the unit's upper limit. */
 function valueIn(unit: Unit, expectation: Expectation, text: string, reading: QuantityReading): number | QuantityFault {
   const bare = reading.top.includes('none') && reading.bottom.includes('none');
   if (bare && reading.amount === 0) return 0;
@@ -68,6 +76,7 @@ function valueIn(unit: Unit, expectation: Expectation, text: string, reading: Qu
   const fits = bareShare || (overlap(reading.top, expectation.tops) && overlap(reading.bottom, expectation.bottoms));
   if (!fits) return mismatch(expectation, text, reading);
   const value = valueOf(reading, expectation.seconds);
+  // `1.000` is ambiguous only if the larger interpretation is within the limit too.
   const thousands = value * 1000 <= expectation.limit ? THOUSANDS_OR_FRACTION.exec(text)?.groups : undefined;
   if (thousands !== undefined) {
     const { whole = '', rest = '' } = thousands;
@@ -82,7 +91,9 @@ function overlap(found: readonly Kind[], wanted: readonly Kind[]): boolean {
   return found.some((kind) => wanted.includes(kind));
 }
 
-/** Why a reading is not of the unit asked for: something left out, or another dimension. */
+/**
+ * Explains why a quantity does not match the expected unit: part of its unit is missing, or it has another dimension.
+ */
 function mismatch(expectation: Expectation, text: string, reading: QuantityReading): QuantityFault {
   const topFits = overlap(reading.top, expectation.tops);
   const bottomFits = overlap(reading.bottom, expectation.bottoms);
@@ -108,7 +119,10 @@ function mismatch(expectation: Expectation, text: string, reading: QuantityReadi
   return { fault, suggestion: splice(text, reading.topWord.start, reading.topWord.end, magnitude) };
 }
 
-/** `8G` as a size and `5M` as a duration: a single letter that would otherwise pass for a magnitude. */
+/**
+ * Returns the error for a one-letter multiplier that was probably meant as a unit: `8G` as a size, or `5M` as a
+ * duration.
+ */
 function prefixFault(
   expectation: Expectation,
   text: string,
@@ -125,7 +139,9 @@ function prefixFault(
   return { fault: 'has an ambiguous "M": million, minute or month', suggestion };
 }
 
-/** The million or billion that someone may have meant by a minute or a byte. */
+/**
+ * Suggests the multiplier that the user may have meant by a unit: million for `m` (minutes), billion for `B` (bytes).
+ */
 function meantAsMagnitude(word: string | undefined): string | undefined {
   if (word === 'm') return 'M';
   return word === 'B' ? ' billion' : undefined;

@@ -1,3 +1,7 @@
+// Parses quantities that are written as `number [unit] [per unit]`, such as `12 million messages per day`. "Top" is the
+// unit's numerator (messages) and "bottom" its denominator (day). A unit word equals `times` × 10^`tens` base units:
+// `min` has `times` 60, and `ms` has `tens` -3. A result with a `fault` is a parse error, whose text continues a
+// sentence that starts with the quoted input.
 import { type Expectation, nearest } from './expectation.ts';
 import { durationReading, monthFault, type QuantityReading, valueOf } from './reading.ts';
 import { readAmount, type WrittenAmount } from './amount.ts';
@@ -17,16 +21,17 @@ import {
   wordsOf,
 } from './unit.ts';
 
-/** What is counted; `bottom` is set when the word already says per what time, as `rps` does. */
+/** The numerator's unit and its token. `bottom` is set if the same word also gives the denominator, as `rps` does. */
 export interface Top extends UnitWord {
   readonly word: Token | undefined;
   readonly bottom: UnitWord | undefined;
 }
 
+/** Represents an omitted unit. */
 const NOTHING: UnitWord = { kinds: ['none'], tens: 0, times: 1 };
 const PER_WORDS = ['per', 'a', 'an', 'each', 'every'];
 
-/** Reads what is counted, the cursor being just after the amount. */
+/** Reads the numerator's unit. The cursor must be just after the amount. */
 function readTop(
   text: string,
   cursor: TokenCursor,
@@ -49,19 +54,20 @@ function readTop(
       typeof months === 'number' ? splice(text, written.start, word.end, `${months * 30} d`) : undefined,
     );
   }
-  // Only a rate is ever given in bits.
+  // Only data rates are given in bits, so in a size, `Gb` and `gb` can safely be read as gigabytes.
   const isSize = expectation.tops.includes('byte') && !expectation.bottoms.includes('second');
   const measure =
     measureOf(isSize ? spellAsBytes(word.text) : word.text) ?? unknownUnit(text, word, topWords(expectation));
   return 'fault' in measure ? wordFault(text, word, measure, written) : { word, bottom: undefined, ...measure };
 }
 
+/** Whether the word joins two parts of the phrase instead of naming a unit: `5 per day`, `1 in 2000`, `5 to 10`. */
 function isNoUnit(word: Token, next: Token | undefined): boolean {
   const text = word.text.toLowerCase();
   return PER_WORDS.includes(text) || ((text === 'to' || text === 'in') && next?.kind === 'number');
 }
 
-/** Reads what it is counted per, the cursor being just after what is counted. */
+/** Reads the denominator: `/s`, `per day` or `in 3 h`. The cursor must be just after the numerator's unit. */
 function readBottom(text: string, cursor: TokenCursor, expectation: Expectation): UnitWord | QuantityFault {
   if (cursor.peek()?.text.toLowerCase() === 'in' && isTime(cursor.peek(2))) return readSpan(text, cursor);
   if ((cursor.takeIf('mark', '/') ?? cursor.takeIf('word', ...PER_WORDS)) === undefined) return NOTHING;
@@ -83,7 +89,7 @@ function isTime(word: Token | undefined): boolean {
   return measure !== undefined && !('fault' in measure) && measure.kinds.includes('second');
 }
 
-/** The time of `4M in 3 h`, the cursor being at `in`. */
+/** Reads the period of a rate such as `4M in 3 h`. The cursor must be at `in`. */
 function readSpan(text: string, cursor: TokenCursor): UnitWord | QuantityFault {
   cursor.take();
   const written = readAmount(text, cursor);
@@ -93,7 +99,7 @@ function readSpan(text: string, cursor: TokenCursor): UnitWord | QuantityFault {
   if (typeof amount !== 'number') return amount;
   if (measure === undefined || 'fault' in measure) return { fault: 'is missing the unit of its time period' };
   const times = amount * measure.times;
-  // Times stay whole so that equal ones cancel exactly.
+  // `times` must be an integer, so that the conversion to another period can cancel common factors exactly.
   return Number.isSafeInteger(times) && times > 0
     ? { ...measure, times }
     : { fault: 'has a fractional time period; use a rate per single unit' };
@@ -106,13 +112,16 @@ function topWords({ tops, bottoms }: Expectation): string[] {
 function unknownUnit(text: string, word: Token, candidates: readonly string[]): QuantityFault {
   const fault = `has the unknown unit ${quote(word.text)}`;
   const [prefix, glued] = [word.text.slice(0, 1), word.text.slice(1)];
-  // A million messages must not become one message because `Mmsg` is near `msg`.
+  // For `Mmsg`, suggest `M msg`. The nearest unit word is `msg`, which would drop the factor of a million.
   const prefixed = /^[kKMGT]$/.test(prefix) && candidates.includes(glued) ? `${prefix} ${glued}` : undefined;
   const meant = prefixed ?? nearest(word.text, candidates);
   return meant === undefined ? { fault } : { fault, suggestion: splice(text, word.start, word.end, meant) };
 }
 
-/** The fault of an ambiguous word, its suggested word put into the text; bits become the same size in bytes. */
+/**
+ * Adds a corrected text to the error for an invalid size unit. An amount in bits is converted: for `80 Mbps`, the
+ * suggestion is `10 MB/s`. Any other error is returned unchanged.
+ */
 function wordFault(text: string, word: Token, fault: QuantityFault, written: WrittenAmount | undefined): QuantityFault {
   const size = sizeWord(word.text);
   if (size === undefined || !('fault' in size) || size.suggestion === undefined) return fault;
@@ -126,8 +135,8 @@ function wordFault(text: string, word: Token, fault: QuantityFault, written: Wri
 }
 
 /**
- * Reads a normalised, non-empty text of the form `number [unit] [per unit]`, or several durations in a row
- * (`1 h 30 min`). The expectation only serves to suggest words; whether the reading meets it is asked elsewhere.
+ * Parses normalised, non-empty text: one quantity, or a sum of durations such as `1 h 30 min`. `expectation` only
+ * guides suggestions and the interpretation of `gb` as bytes. The caller checks that the dimension is right.
  */
 export function readPhrase(text: string, expectation: Expectation): QuantityReading | QuantityFault {
   const cursor = new TokenCursor(tokenize(text));
@@ -145,6 +154,7 @@ export function readPhrase(text: string, expectation: Expectation): QuantityRead
   return first !== undefined && others.length === 0 ? first : sumOfDurations(text, parts);
 }
 
+/** Whether another number follows. Consumes a comma or `and` before it, as in `1 h and 30 min`. */
 function anotherPart(cursor: TokenCursor): boolean {
   if (/^(?:,|and)$/i.test(cursor.peek()?.text ?? '') && cursor.peek(1)?.kind === 'number') cursor.take();
   return cursor.peek()?.kind === 'number';
@@ -196,7 +206,10 @@ function readPart(text: string, cursor: TokenCursor, expectation: Expectation): 
   };
 }
 
-/** `1 in 2000`, `3 out of 10`, `1/2000`: a share; undefined when no second number follows, or it is a time (`4M in 3 h`). */
+/**
+ * Reads a ratio such as `1 in 2000`, `3 out of 10` or `1/2000` as a fraction (the kind `share`). Returns undefined if
+ * no second number follows, or if that number is the period of a rate, as in `4M in 3 h`.
+ */
 function readRatio(
   text: string,
   cursor: TokenCursor,
@@ -214,6 +227,7 @@ function readRatio(
   if (typeof whole !== 'number') return whole;
   if (!Number.isFinite(part) || !Number.isFinite(whole)) return { fault: 'contains a number that is too large' };
   if (whole === 0) return { fault: 'divides by zero' };
+  // A ratio has the same fields as a duration, except for its kind.
   return { ...durationReading(part / whole, second.end), top: ['share'] };
 }
 

@@ -6,9 +6,9 @@ const FEWEST_DIGITS = 6;
 const MOST_DIGITS = 17;
 
 /**
- * A value in `unit` such that parseQuantity gives back that very number, for every finite value >= 0 that parseQuantity
- * accepts: as printQuantity prints it, with more digits where it takes them, or in the plain base unit where that is
- * shorter or nothing else is exact.
+ * Prints a value so that `parseQuantity` returns exactly the same number, for every value that it accepts. Uses the
+ * format of `printQuantity`, with more digits if needed. Falls back to the unscaled unit, such as seconds or bytes, if
+ * extra digits make the text longer than that or never make it exact.
  */
 export const printExact = (value: number, unit: Unit): string => joined(exactParts(value, unit));
 
@@ -32,12 +32,12 @@ export interface Quantity {
 }
 
 /**
- * The texts of quantities that are read side by side, in the order given: each as printQuantity prints it, with more
- * digits (up to printExact) where two different values of one unit would otherwise print alike.
+ * Prints quantities that appear side by side, in the given order. Uses the format of `printQuantity`, but adds digits
+ * if two different values of the same unit would otherwise look equal.
  */
 export const printTogether = (quantities: readonly Quantity[]): string[] => printPartsTogether(quantities).map(joined);
 
-/** The same, each in two parts. */
+/** Like `printTogether`, but returns the number and the unit of each quantity separately. */
 export function printPartsTogether(quantities: readonly Quantity[]): PrintedQuantity[] {
   let printed = quantities.map((quantity) => print(quantity, FEWEST_DIGITS));
   for (;;) {
@@ -47,6 +47,7 @@ export function printPartsTogether(quantities: readonly Quantity[]): PrintedQuan
   }
 }
 
+/** A quantity, and how it prints with `digits` significant digits. */
 interface Printed extends Quantity {
   readonly digits: number;
   readonly parts: PrintedQuantity;
@@ -57,7 +58,10 @@ function print({ value, unit }: Quantity, digits: number): Printed {
   return { value, unit, digits, parts };
 }
 
-/** Texts differ exactly where exact values do, so raising the digits of the clashing ones comes to an end. */
+/**
+ * Finds the texts that more than one distinct value prints as. Distinct values always differ when printed exactly, so
+ * the caller's loop, which adds digits until this set is empty, terminates.
+ */
 function textsOfDifferentValues(printed: readonly Printed[]): Set<string> {
   const firstValues = new Map<string, number>();
   const clashing = new Set<string>();

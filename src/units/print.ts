@@ -15,21 +15,22 @@ const CLOCK_UNITS: readonly ClockUnit[] = [
   SECOND,
 ];
 
-/** Whole seconds below this have at most six digits, and may be printed in two units without pretending to more. */
+/**
+ * Only durations below this many seconds are printed in two units. They have at most six digits, so the result is no
+ * more precise than other printed numbers.
+ */
 const MOST_EXACT_SECONDS = 1e6;
 
 /**
- * A duration (seconds, finite, >= 0) for reading. A whole number of seconds below 1,000,000 that fits one unit, two
- * neighbouring ones, or one and less than a minute is printed in whole units (`7 d`, `1 h 30 min`, `2 h 5 s`); anything
- * else is one decimal number in the largest unit it fills, with days the largest and microseconds the smallest
- * (`2.913 h`, `30 d`, `500 ms`).
+ * Prints a duration (in seconds, finite, >= 0). Uses one or two whole units where they are exact: `7 d`, `1 h 30 min`,
+ * `2 h 5 s`. Otherwise prints a decimal number in one unit, from microseconds to days: `2.913 h`, `500 ms`.
  */
 function printDuration(seconds: number, significant: number): PrintedQuantity {
   const rounded = roundInUnit(seconds, significant);
   return wholeUnits(seconds) ?? wholeUnits(rounded) ?? whole(printInOneUnit(rounded, significant));
 }
 
-/** The duration as one decimal number in the largest unit it fills. */
+/** Prints a duration as a decimal number in the largest unit that does not exceed it. */
 function printInOneUnit(seconds: number, significant: number): string {
   const rounded = roundInUnit(seconds, significant);
   if (rounded > 0 && rounded < 1) {
@@ -41,17 +42,23 @@ function printInOneUnit(seconds: number, significant: number): string {
   return `${printDecimal(toDecimal(rounded / unit.seconds, significant))} ${unit.name}`;
 }
 
-/** Rounding comes before the choice of the unit, so that 59.9999999 s is 1 min and not 60 s. */
+/**
+ * Rounds a duration, and returns seconds. Callers choose the unit afterwards, so 59.9999999 s is `1 min`, not `60 s`.
+ */
 function roundInUnit(seconds: number, significant: number): number {
   const unit = largestFilled(seconds);
   return Number((seconds / unit.seconds).toPrecision(significant)) * unit.seconds;
 }
 
+/** The largest of day, hour, minute and second that does not exceed the duration. Defaults to the second. */
 export function largestFilled(seconds: number): ClockUnit {
   return CLOCK_UNITS.find((unit) => unit.seconds <= seconds) ?? SECOND;
 }
 
-/** A duration in one or two whole units, if that is exact. */
+/**
+ * Prints a duration in one whole unit (`7 d`), two adjacent units (`1 h 30 min`), or one unit and less than a minute
+ * (`2 h 5 s`). Returns undefined if none of these is exact, or if the duration is zero or too long.
+ */
 export function wholeUnits(seconds: number): PrintedQuantity | undefined {
   if (!Number.isInteger(seconds) || seconds === 0 || seconds >= MOST_EXACT_SECONDS) return undefined;
   const index = CLOCK_UNITS.findIndex((unit) => unit.seconds <= seconds);
@@ -68,7 +75,7 @@ export function wholeUnits(seconds: number): PrintedQuantity | undefined {
 const SIGNIFICANT = 6;
 const SIZE_SYMBOLS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
-/** The words after a number, for exactly 1 and for the rest. */
+/** The suffix of each unit, in the singular and the plural. `share` is a fraction of 1, and `1` is a plain factor. */
 const WORDS: Readonly<Record<Unit, readonly [one: string, many: string]>> = {
   msg: [' msg', ' msg'],
   'msg/s': [' msg/s', ' msg/s'],
@@ -97,20 +104,22 @@ const WORDS: Readonly<Record<Unit, readonly [one: string, many: string]>> = {
   '1': ['', ''],
 };
 
-/** A printed quantity in two parts: `2,000` and ` msg/s`. The unit is empty where the number names it: `145.152 GB`. */
+/**
+ * A printed quantity in two parts: `2,000` and ` msg/s`. For sizes and durations, whose unit depends on the value,
+ * `number` has the whole text (`145.152 GB`) and `unit` is empty.
+ */
 export interface PrintedQuantity {
   readonly number: string;
   readonly unit: string;
-  /** It is written in two units (`1 h 30 min`), and needs brackets where it is multiplied. */
+  /** Set for a duration in two units (`1 h 30 min`), which needs parentheses when a formula multiplies it. */
   readonly isSum?: true;
 }
 
-/** Both parts as one text. */
 export const joined = ({ number, unit }: PrintedQuantity): string => number + unit;
 
 /**
- * The unit as the head of a column says it for all its numbers; undefined where each number has to say its own: sizes and
- * times choose theirs by magnitude, and `%` stands close.
+ * The unit to print once in a column header instead of in every cell. Returns undefined if each cell needs its own:
+ * sizes and durations choose their unit by value, and `%` and `/day` attach directly to the number.
  */
 export function unitOfColumn(unit: Unit): string | undefined {
   const [, many] = WORDS[unit];
@@ -118,21 +127,20 @@ export function unitOfColumn(unit: Unit): string | undefined {
 }
 
 /**
- * A value in `unit` for reading, at most six significant digits: `2,000 msg/s`, `7 d`, `145.152 GB`, `0.108%`, and a
- * slow rate per day. Whole
- * counts (messages, rows, partitions) are exact up to 1e15. What is printed parses back to the value within rounding,
- * unless it is negative, not finite, or beyond what parseQuantity accepts. An endless duration is `never`, any other
- * infinity `unbounded`, and NaN `n/a`.
+ * Prints a value with at most six significant digits: `2,000 msg/s`, `7 d`, `145.152 GB`, `0.108%`. A slow rate is
+ * printed per day. Counts of messages, rows, partitions and pages keep all their integer digits up to 1e15. The text
+ * parses back to the value within rounding, unless the value is negative, not finite or above the parser's limit. An
+ * infinite duration is `never`, any other infinity is `unbounded`, and NaN is `n/a`.
  */
 export function printQuantity(value: number, unit: Unit): string {
   return printSignificant(value, unit, SIGNIFICANT);
 }
 
-/** printQuantity with another number of significant digits, 1 to 17. */
+/** Like `printQuantity`, with a given number of significant digits (1 to 17). */
 export const printSignificant = (value: number, unit: Unit, significant: number): string =>
   joined(printInParts(value, unit, significant));
 
-/** The same in two parts. */
+/** Like `printSignificant`, but returns the number and the unit separately. */
 export function printInParts(value: number, unit: Unit, significant: number): PrintedQuantity {
   return withSign(value, unit, (size) => {
     const shown = isSlowRate(size) ? toDaily({ value: size, unit }) : { value: size, unit };
@@ -140,7 +148,10 @@ export function printInParts(value: number, unit: Unit, significant: number): Pr
   });
 }
 
-/** The shortest digits that are exactly the value, in the unit itself (shares in %), however hard to read. */
+/**
+ * Prints the fewest digits that identify the value exactly. Does not choose a more readable unit, except that a
+ * fraction is printed as a percentage.
+ */
 export function printShortest(value: number, unit: Unit): PrintedQuantity {
   return withSign(value, unit, (size) => {
     const decimal = shiftDecimal(toDecimal(size), unit.startsWith('share') ? 2 : 0);
@@ -148,6 +159,7 @@ export function printShortest(value: number, unit: Unit): PrintedQuantity {
   });
 }
 
+/** Handles NaN, infinities and the minus sign, so that `print` receives only finite values >= 0. */
 function withSign(value: number, unit: Unit, print: (size: number) => PrintedQuantity): PrintedQuantity {
   if (Number.isNaN(value)) return whole('n/a');
   if (value === Infinity) return whole(unit === 's' ? 'never' : 'unbounded');
@@ -196,7 +208,7 @@ function printBytes(size: number, significant: number): string {
   return `${printDecimal(shiftDecimal(decimal, -3 * step))} ${SIZE_SYMBOLS[step] ?? 'B'}`;
 }
 
-/** Counts are given to the last one as long as doubles hold every whole number of that many digits. */
+/** The significant digits for a count: all its integer digits, up to 1e15, where a double still holds every integer. */
 function digitsOfCount(size: number, significant: number): number {
   return size > 1e15 ? significant : Math.max(significant, toDecimal(size).exponent + 1);
 }

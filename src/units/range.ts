@@ -3,27 +3,27 @@ import { printQuantity } from './print.ts';
 import { magnitudeOf, type QuantityProblem, quote, type Unit } from './unit.ts';
 import { LONGEST_TEXT, parseQuantity } from './parse.ts';
 
-/** Two ends of a value that nobody knows exactly, with the likely one between them where it was given. */
+/** The bounds of an uncertain value, and its most likely value if the user gave one. */
 export interface QuantityRange {
   readonly low: number;
   readonly likely?: number;
   readonly high: number;
 }
 
-/** A range in the unit asked for, or the reason why the text does not give one. */
+/** A range in the requested unit, or the reason why the text is invalid. */
 export type RangeResult =
   { readonly ok: true; readonly range: QuantityRange } | { readonly ok: false; readonly problem: QuantityProblem };
 
 const DOTS = '..';
 const FORM = 'a range low..high or low..likely..high';
 
-/** Whether a text is meant as a range: no single quantity has two dots in a row. */
+/** Whether the text is meant as a range. A single quantity never contains two consecutive dots. */
 export const isRangeText = (text: string): boolean => text.includes(DOTS);
 
 /**
- * The range a text says, in `unit`: `0.02%..0.2%`, `5..10 s`, `1000..2000..4000 msg/s`. A bare number before the last
- * takes the unit of the last; where that leaves two readings it is a problem and never a guess. Ends in the wrong order
- * and a likely value outside of them are problems. Never throws.
+ * Parses a range such as `0.02%..0.2%`, `5..10 s` or `1000..2000..4000 msg/s`, and returns its values in `unit`. A
+ * number without a unit inherits the unit of the upper bound. Rejects a number that is then ambiguous, bounds in the
+ * wrong order, and a likely value outside the bounds. Never throws.
  */
 export function parseRange(text: string, unit: Unit): RangeResult {
   const written = text.trim();
@@ -64,7 +64,10 @@ export function parseRange(text: string, unit: Unit): RangeResult {
   return { ok: true, range: { low, likely, high: high.value } };
 }
 
-/** The range that a text with another sign between two quantities (`5-10 s`, `5 s to 10 s`) was meant as. */
+/**
+ * Suggests `5..10 s` for a range with the wrong separator, such as `5-10 s` or `5 to 10 s`. Returns undefined if the
+ * result would not be a valid range.
+ */
 export function meantAsRange(text: string, unit: Unit): string | undefined {
   const [, low, high] = /^(.+?)\s*(?:[-–—…~]|\bto\b)\s*(.+)$/iu.exec(text.trim()) ?? [];
   if (low === undefined || high === undefined) return undefined;
@@ -74,10 +77,11 @@ export function meantAsRange(text: string, unit: Unit): string | undefined {
 
 const NUMBER = /^[\d.,_'’ ]*\d(?:[eE][+-]?\d+)?/;
 
+/** The text after the number in a quantity such as `2k msg/s`. */
 interface UnitWords {
-  /** All that follows the number. */
+  /** The whole suffix: `k msg/s`. */
   readonly whole: string;
-  /** The same without a magnitude such as `k`. */
+  /** The suffix without its multiplier: ` msg/s`. */
   readonly plain: string;
 }
 
@@ -89,19 +93,21 @@ function unitWordsOf(text: string): UnitWords {
   return { whole, plain: magnitudeOf(letters) === undefined ? whole : whole.slice(word.length) };
 }
 
-/** A part with the unit of the last one, where it has none of its own. */
+/** Appends the unit of the upper bound (`last`) to a part of the range that has no unit. */
 function completed(part: string, last: string): string {
   const { whole, plain } = unitWordsOf(last);
   if (NUMBER.exec(part)?.[0] === part) return part + whole;
   return isNumber(part) ? part + plain : part;
 }
 
-/** Whether a part is a number without a unit, with a magnitude or without one. */
+/** Whether a part of the range is a number without a unit, such as `5` or `5k`. */
 const isNumber = (part: string): boolean => NUMBER.test(part) && unitWordsOf(part).plain === '';
 
 /**
- * The different values that a part before the last can have. A bare number may stand for itself or take the unit of the
- * last part, with or without its magnitude; of these, values above the end are not what was meant.
+ * Lists the distinct values that the lower bound or the likely value can mean. A number without a unit can be taken as
+ * it is, or inherit the upper bound's unit with or without its multiplier: in `1..2k msg/s`, `1` is 1,000 msg/s or 1
+ * msg/s. Values above the upper bound are dropped. If all are above it, the first is kept so that the caller can report
+ * the wrong order.
  */
 function readingsOf(part: string, last: string, high: number, unit: Unit): readonly number[] {
   const readValues = (text: string): number[] => {
@@ -115,6 +121,7 @@ function readingsOf(part: string, last: string, high: number, unit: Unit): reado
   return possible.length > 0 ? possible : readings.slice(0, 1);
 }
 
+/** Returns the parse error of a text that is known to be invalid. */
 function problemOf(text: string, unit: Unit): QuantityProblem {
   const parsed = parseQuantity(text, unit);
   if (parsed.ok) throw new Error(`${text} is ${unit}`);

@@ -1,19 +1,30 @@
 import type { Token } from './token.ts';
 import { type QuantityFault, type Kind, SECONDS, type Unit } from './unit.ts';
 
-/** What a text says, before it is asked whether that is what was wanted. */
+/**
+ * A parsed quantity, before it is checked against the expected unit. Its value is `amount * times / over` in base
+ * units: items, bytes, seconds or fractions of 1, and per second for a rate.
+ */
 export interface QuantityReading {
-  /** Things, bytes, shares or seconds are `amount * times / over`, `over` being the seconds of a rate's time. */
+  /** The written number, with powers of ten (`k`, `GB`, `%`) already applied. */
   readonly amount: number;
-  /** Kept apart from the amount as whole numbers, so that equal ones cancel exactly: `x/day` is x events a day. */
+  /**
+   * The conversion factor of the numerator's unit (`times`) and of the denominator's unit (`over`): for `5 min/day`, 60
+   * and 86,400. They are separate integers so that they cancel exactly, and `20/day` converts to exactly 20 per day.
+   */
   readonly times: number;
   readonly over: number;
-  /** What is counted and what it is counted per: every kind its word may stand for, `none` without a word. */
+  /**
+   * What the unit in the numerator (`top`) and in the denominator (`bottom`) measures. A word can have several kinds,
+   * as `records` means messages or rows. The kind is `none` if the text has no such unit.
+   */
   readonly top: readonly Kind[];
   readonly bottom: readonly Kind[];
-  /** Where the number ends in the text, and the words after it, for suggestions. */
+  /** The character offset at which the number ends. This and the tokens below are used to build suggestions. */
   readonly amountEnd: number;
+  /** The multiplier after the number, such as `k` or `million`. */
   readonly magnitude: Token | undefined;
+  /** The numerator's unit as written. */
   readonly topWord: Token | undefined;
 }
 
@@ -31,6 +42,7 @@ const TOP_NAMES: Readonly<Record<Kind, string>> = {
   money: 'an amount of money',
 };
 
+/** The noun after "per" in a description, for the kinds whose own name is not suitable. */
 const BOTTOM_NAMES: Readonly<Partial<Record<Kind, string>>> = {
   msg: 'message',
   occurrence: 'event',
@@ -38,7 +50,7 @@ const BOTTOM_NAMES: Readonly<Partial<Record<Kind, string>>> = {
   second: 'time',
 };
 
-/** The reading of a time in seconds written as a whole, such as `1h30m` or `PT10M`. */
+/** Wraps a number of seconds as a parsed quantity, for a duration without a single unit word: `1h30m`, `PT10M`. */
 export function durationReading(seconds: number, amountEnd: number): QuantityReading {
   return {
     amount: seconds,
@@ -52,7 +64,9 @@ export function durationReading(seconds: number, amountEnd: number): QuantityRea
   };
 }
 
-/** The value of a reading, its time counted in units of `seconds`. */
+/**
+ * Computes the value in base units. A rate is converted to a period of `periodSeconds`; pass 1 for other quantities.
+ */
 export function valueOf({ amount, times, over }: QuantityReading, seconds: number): number {
   const divisor = greatestCommonDivisor(times * seconds, over);
   return (amount * ((times * seconds) / divisor)) / (over / divisor);
@@ -62,7 +76,7 @@ function greatestCommonDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }
 
-/** What the reading is, for a message: `a size`, `a rate of messages`, `a size per row`. */
+/** Describes the dimension for an error message: `a size`, `a number of messages per time`, `a size per row`. */
 export function describe({ top, bottom }: QuantityReading): string {
   const [counted = 'none'] = top;
   const [per = 'none'] = bottom;
@@ -71,13 +85,14 @@ export function describe({ top, bottom }: QuantityReading): string {
   return `${TOP_NAMES[counted]} per ${BOTTOM_NAMES[per] ?? per}`;
 }
 
+/** The pattern of an ISO 8601 duration, in which `N` is a placeholder for a number. */
 const ISO =
   /^P(?:(?<years>N)Y)?(?:(?<months>N)M)?(?:(?<weeks>N)W)?(?:(?<days>N)D)?(?:T(?:(?<hours>N)H)?(?:(?<minutes>N)M)?(?:(?<seconds>N)S)?)?$/
     .source;
 const ISO_DURATION = new RegExp(ISO.replaceAll('N', String.raw`\d+(?:[.,]\d+)?`), 'i');
 const TIME_SPAN = /^(?:(\d{1,9})\.)?(\d{1,2}):(\d{2}):(\d{2}(?:\.\d{1,9})?)$/;
 
-/** Seconds of an ISO 8601 duration (`P7D`, `PT10M`), a fault, or undefined when the text is not meant as one. */
+/** Parses an ISO 8601 duration (`P7D`, `PT10M`) to seconds. Returns undefined if the text does not start like one. */
 export function readIsoDuration(text: string): number | QuantityFault | undefined {
   if (!/^P[\dT]/i.test(text)) return undefined;
   const parts = ISO_DURATION.exec(text)?.groups;
@@ -93,15 +108,15 @@ export function readIsoDuration(text: string): number | QuantityFault | undefine
   return days * SECONDS.day + time;
 }
 
-/** The fault of a month, of which the suggestion takes 30 days. */
+/** The error for a duration in months. Callers suggest the equivalent in days, at 30 days per month. */
 export function monthFault(suggestion: string | undefined): QuantityFault {
   const fault = 'uses months, which vary in length; use days';
   return suggestion === undefined ? { fault } : { fault, suggestion };
 }
 
 /**
- * Seconds of a clock form `hh:mm:ss`, with days before a dot and a fraction as .NET's TimeSpan writes it
- * (`7.00:00:00`); a fault for every other text with a colon; undefined for a text without one.
+ * Parses `hh:mm:ss` to seconds, with optional days and fractional seconds as in a .NET TimeSpan (`7.00:00:00`). Returns
+ * an error for any other text with a colon, and undefined for text without a colon.
  */
 export function readClock(text: string, unit: Unit): number | QuantityFault | undefined {
   if (!text.includes(':')) return undefined;
@@ -113,7 +128,7 @@ export function readClock(text: string, unit: Unit): number | QuantityFault | un
   const [hours, minutes, seconds] = [Number(span[2]), Number(span[3]), Number(span[4])];
   if (minutes >= 60 || seconds >= 60) return { fault: 'has a minutes or seconds field above 59' };
   if (hours >= 24) {
-    // .NET itself reads 24:00:00 as 24 days, so whoever wrote this may mean either.
+    // .NET reads 24:00:00 as 24 days, so the user may mean either hours or days.
     const whole = minutes === 0 && seconds === 0 && span[1] === undefined;
     const fault = `has ${hours} in the hours field, which .NET reads as days`;
     return whole ? { fault, suggestion: `${hours} h` } : { fault };
@@ -121,6 +136,7 @@ export function readClock(text: string, unit: Unit): number | QuantityFault | un
   return days * SECONDS.day + hours * SECONDS.hour + minutes * SECONDS.minute + seconds;
 }
 
+/** The error for `a:b`, which is ambiguous both as a ratio (the unit `share`) and as a duration. */
 function pairFault(first: string, second: string, unit: Unit): QuantityFault {
   if (unit === 'share') {
     return {

@@ -1,6 +1,9 @@
 import { NUMBER_RUN } from './numeral.ts';
 
-/** A piece of a quantity's text, and where it stands. A mark is any single character that begins no other piece. */
+/**
+ * A token of a quantity such as `2k msg/s`, with its character offsets (`end` is exclusive). A `mark` is any single
+ * character that starts neither a number nor a word, such as `/`.
+ */
 export interface Token {
   readonly kind: 'number' | 'word' | 'mark';
   readonly text: string;
@@ -13,8 +16,8 @@ const ASCII_WORD = /%|[A-Za-z]+/y;
 const MARK = /[^ ]/uy;
 
 /**
- * The text with one plain space for every blank (no-break and narrow ones included), the hyphen for the minus sign, and
- * one letter for both micro signs, so that nothing after this has to know about them.
+ * Normalises the text before it is tokenized. Each whitespace character becomes a plain space, the Unicode minus
+ * becomes a hyphen, the Greek mu becomes the micro sign, and `per cent` and `per mille` become single words.
  */
 export function normalize(text: string): string {
   return text
@@ -25,10 +28,10 @@ export function normalize(text: string): string {
     .replace(/\bper (cent|mille)\b/gi, 'per$1');
 }
 
-/** The pieces of a normalised text, blanks left out. */
+/** Splits normalised text into tokens, skipping spaces. */
 export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
-  // Most texts are ASCII, and to prepare a pattern with all letters takes longer than to read a profile.
+  // Use the Unicode pattern only if needed, because compiling it takes longer than loading a whole profile.
   const word = ASCII.test(text) ? ASCII_WORD : /[%‰]|\p{L}[\p{L}\p{M}]*/uy;
   let position = 0;
   while (position < text.length) {
@@ -48,7 +51,7 @@ function match(kind: Token['kind'], pattern: RegExp, text: string, position: num
   return found === undefined ? undefined : { kind, text: found, start: position, end: position + found.length };
 }
 
-/** A place in a list of tokens that moves forward. */
+/** A forward-only cursor over a list of tokens. */
 export class TokenCursor {
   readonly #tokens: readonly Token[];
   #index = 0;
@@ -57,18 +60,18 @@ export class TokenCursor {
     this.#tokens = tokens;
   }
 
-  /** The token `ahead` places on, or undefined past the end. */
+  /** Returns the next token, or the one `ahead` positions after it, without consuming it. Undefined past the end. */
   peek(ahead = 0): Token | undefined {
     return this.#tokens[this.#index + ahead];
   }
 
-  /** Takes this many tokens and returns the last of them, if they are all there. */
+  /** Consumes `count` tokens and returns the last one, or undefined if too few were left. */
   take(count = 1): Token | undefined {
     this.#index += count;
     return this.#tokens[this.#index - 1];
   }
 
-  /** Takes the next token if it is of this kind and, when texts are given, one of them in any case. */
+  /** Consumes the next token if it has this kind and, when `texts` are given, its lowercase text is one of them. */
   takeIf(kind: Token['kind'], ...texts: string[]): Token | undefined {
     const token = this.peek();
     if (token?.kind !== kind || (texts.length > 0 && !texts.includes(token.text.toLowerCase()))) return undefined;

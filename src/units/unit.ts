@@ -1,6 +1,7 @@
 /**
- * The units of this tool's numbers. Inside, every number is plain and in one of these; text appears only at the edges.
- * They are written the way mathjs writes units, so that the dimension test can evaluate every formula with them.
+ * The supported units. Internally, every quantity is a plain number in one of these, and only input and output use
+ * text. `share` is a fraction of 1, `1` is a plain factor, and `1/day` is a frequency. The names follow mathjs syntax,
+ * so that a test can check the dimensions of every formula with mathjs.
  */
 export type Unit =
   | 'msg'
@@ -29,34 +30,35 @@ export type Unit =
   | 'USD'
   | '1';
 
-/** Why a text is not a quantity of the unit asked for, in the parts a message to a person needs. */
+/** Why a text is not a valid quantity of the requested unit, as the parts of an error message. */
 export interface QuantityProblem {
-  /** What is wrong with what was given, e.g. `"7 dayz" has the unknown unit "dayz"`. */
+  /** The problem, e.g. `"7 dayz" has the unknown unit "dayz"`. */
   readonly reason: string;
-  /** What belongs here, e.g. `a duration`. */
+  /** A description of the valid values, e.g. `a duration`. */
   readonly expected: string;
-  /** A correct text of the unit asked for, e.g. `7 d`. */
+  /** A valid value in the requested unit, e.g. `7 d`. */
   readonly example: string;
-  /** What was probably meant, when that can be told; it always parses. */
+  /** What the user probably meant. If present, it is a valid value. */
   readonly suggestion?: string;
 }
 
-/** A number in the unit asked for, or the reason why the text does not give one. */
+/** A number in the requested unit, or the reason why the text is invalid. */
 export type QuantityResult =
   { readonly ok: true; readonly value: number } | { readonly ok: false; readonly problem: QuantityProblem };
 
-/** A problem before it is known which unit was asked for; a suggestion here may still turn out not to parse. */
+/** An error inside the parser, which later becomes a `QuantityProblem`. */
 export interface QuantityFault {
+  /** The rest of a sentence that starts with the quoted input: `has no unit`. */
   readonly fault: string;
   readonly suggestion?: string;
 }
 
 const LONGEST_QUOTE = 60;
 
-/** The text in double quotes for a message: shortened, and with what would disturb a terminal made visible. */
+/** Quotes user input for a message. Truncates long text and escapes characters that could disturb a terminal. */
 export function quote(text: string): string {
   const short = text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE - 1)}…` : text;
-  // JSON leaves the bidirectional and other format characters alone, and those can reorder the line they are printed in.
+  // JSON.stringify does not escape bidirectional and other format characters, which can reorder the printed line.
   return JSON.stringify(short).replace(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
     (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`,
@@ -86,7 +88,7 @@ const KB: UnitWord = { kinds: ['byte'], tens: 3, times: 1 };
 
 const SIZES: ReadonlyMap<string, UnitWord> = new Map([...DECIMAL, ...BINARY, ['KB', KB]]);
 
-/** The size words, for near misses. */
+/** The size units, as candidates for spelling suggestions. */
 const SIZE_WORDS: readonly string[] = [...SIZES.keys()];
 
 function namesOf(symbol: string, name: string, measure: UnitWord): [string, UnitWord][] {
@@ -98,9 +100,10 @@ function namesOf(symbol: string, name: string, measure: UnitWord): [string, Unit
 }
 
 /**
- * What a size word measures. Symbols keep their case, because `Mb` is a megabit to some and a megabyte to others; those
- * and bits are faults whose suggestion is the word to put in its place. `KB` is 1000 bytes like `kB`, and 1024 bytes
- * are `KiB`. Undefined when the word has nothing to do with sizes.
+ * Looks up a size unit such as `GB` or `kibibytes`. `KB` and `kB` are 1000 bytes, and `KiB` is 1024. Symbols are
+ * case-sensitive, because `Mb` can mean megabits or megabytes. Returns an error for such an ambiguous symbol, for a
+ * prefix alone (`Gi`) and for a unit of bits, which also sets `bits`. The error's suggestion is the byte symbol alone.
+ * Returns undefined if the word is not a size unit.
  */
 export function sizeWord(word: string): UnitWord | (QuantityFault & { readonly bits?: boolean }) | undefined {
   const measure = SIZES.get(word) ?? (/bytes?$/i.test(word) ? SIZES.get(word.toLowerCase()) : undefined);
@@ -122,7 +125,7 @@ export function sizeWord(word: string): UnitWord | (QuantityFault & { readonly b
 
 const ANY_CASE = /^([kmgtpe]?)(i?)b$/i;
 
-/** `GB` for `gb`. Any other word is unchanged. */
+/** Corrects the case of a byte symbol: `gb` becomes `GB`. Any other word is returned unchanged. */
 export function spellAsBytes(word: string): string {
   const symbol = ANY_CASE.exec(word);
   return symbol === null ? word : exactSymbol(symbol);
@@ -133,13 +136,16 @@ function exactSymbol([, prefix = '', binary = '']: RegExpExecArray): string {
   return `${prefix.toLowerCase() === 'k' ? 'k' : prefix.toUpperCase()}B`;
 }
 
-/** What a unit word counts; `none` is no word at all, `times` is the word of a factor, `occurrence` of a frequency. */
+/**
+ * What a unit word measures. `none` means that there is no unit word, `times` is a factor (`3x`), `occurrence` is an
+ * event such as a restart, and `share` is a fraction (`%`, `ppm`).
+ */
 export type Kind =
   'none' | 'msg' | 'row' | 'partition' | 'page' | 'occurrence' | 'times' | 'byte' | 'second' | 'share' | 'money';
 
 /**
- * One of a unit word is `times` × 10^tens of its kind's base (bytes, seconds, shares of 1, single things). A word such
- * as `records` is of several kinds, because people say it of messages and of rows.
+ * The meaning of a unit word. It equals `times` × 10^`tens` base units (bytes, seconds, fractions of 1 or items): `min`
+ * has `times` 60, and `ms` has `tens` -3. A word can have several kinds: `records` means messages or rows.
  */
 export interface UnitWord {
   readonly kinds: readonly Kind[];
@@ -147,7 +153,7 @@ export interface UnitWord {
   readonly times: number;
 }
 
-/** Seconds in each unit of time. A year is 365 days; a month has no fixed length and is not here. */
+/** Seconds in each unit of time. A year is 365 days. A month is omitted, because it has no fixed length. */
 export const SECONDS = { minute: 60, hour: 3600, day: 86_400, week: 604_800, year: 31_536_000 } as const;
 
 const TIME_WORDS: readonly (readonly [times: number, tens: number, words: string])[] = [
@@ -192,7 +198,7 @@ const MEASURES: ReadonlyMap<string, UnitWord> = new Map<string, UnitWord>([
   ...SHARE_WORDS.flatMap(([tens, words]) => entries<UnitWord>(words, { kinds: ['share'], tens, times: 1 })),
 ]);
 
-/** Words that are a whole rate of messages: the seconds of their time. */
+/** Abbreviations for a message rate, such as `rps` (requests per second), each with its period in seconds. */
 export const RATE_WORDS: ReadonlyMap<string, number> = new Map([
   ['rps', 1],
   ['qps', 1],
@@ -212,24 +218,23 @@ function entries<Value>(words: string, value: Value): [string, Value][] {
   return words.split(' ').map((word) => [word, value]);
 }
 
-/** The power of ten a word multiplies by. `B` is not among them: it is a byte. */
+/** The power of ten of a multiplier word: 3 for `k`, 6 for `million`. `B` means bytes, never billion. */
 export function magnitudeOf(word: string): number | undefined {
-  // Letters keep their case (`m` is a minute, `M` a million); whole words need not.
+  // Single letters are case-sensitive (`m` is a minute, `M` a million). Longer words are not.
   return MAGNITUDES.get(word.length === 1 ? word : word.toLowerCase());
 }
 
-/** What a unit word measures; a fault when it can be taken two ways; undefined when it is not a unit. */
+/** Looks up a unit word. Returns an error if it is ambiguous or unsupported, and undefined if it is unknown. */
 export function measureOf(word: string): UnitWord | QuantityFault | undefined {
   if (word === 'M') return { fault: 'has an ambiguous "M": million, minute or month' };
   return sizeWord(word) ?? MEASURES.get(word.toLowerCase());
 }
 
-/** Whether the word means a month, which is no fixed time. */
 export function isMonth(word: string): boolean {
   return /^(?:mo|mos|mth|months?)$/i.test(word);
 }
 
-/** The unit words of any of these kinds, as candidates for a near miss. */
+/** Lists the unit words of the given kinds, as candidates for spelling suggestions. */
 export function wordsOf(kinds: readonly Kind[]): string[] {
   const words = [...MEASURES].filter(([, measure]) => measure.kinds.some((kind) => kinds.includes(kind)));
   return [...words.map(([word]) => word), ...(kinds.includes('byte') ? SIZE_WORDS : [])];
