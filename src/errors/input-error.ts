@@ -1,6 +1,6 @@
 import type { InputLocation } from './location.ts';
 
-/** One problem in the user's input. */
+/** One error in the user's input. The inherited `place` names the flag, or the file and key, that has the error. */
 export interface Fault extends InputLocation {
   /** The offending text; absent when a value is missing. */
   readonly given?: string;
@@ -8,18 +8,19 @@ export interface Fault extends InputLocation {
   readonly message: string;
   /** Further lines, for a problem that one sentence cannot explain. */
   readonly details?: readonly string[];
-  /** What is valid here: `a message rate`. */
+  /** A description of the valid values: `a message rate`. */
   readonly expected?: string;
-  /** A valid value in the syntax of this place: `throughput: 2000 msg/s`, `--throughput "2000 msg/s"`. */
+  /** A valid value, written as a profile key or as a flag: `throughput: 2000 msg/s`, `--throughput "2000 msg/s"`. */
   readonly example?: string;
-  /** The likely intention. */
+  /** What the user probably meant. Printed as "did you mean ...?". */
   readonly suggestion?: string;
 }
 
 const MOST_PRINTED = 50;
+/** The maximum length of a printed line, in characters. */
 const LONGEST_PART = 400;
 
-/** Invalid input (exit code 2), with every problem found. `message` is bounded and safe to print. */
+/** Invalid input (exit code 2), with every error found. `message` has a bounded length and is safe to print. */
 export class InputError extends Error {
   override readonly name = 'InputError';
   readonly faults: readonly Fault[];
@@ -38,18 +39,21 @@ function printFaults(faults: readonly Fault[]): string {
 
 function printFault({ place, given, message, details = [], expected, example, suggestion }: Fault): string {
   const lines = [`${place}: ${message}`, ...details.map((line) => `  ${line}`)];
-  // Many messages quote what was given; saying it twice helps nobody.
+  // Many messages already quote the offending text, so do not repeat it.
   if (given !== undefined && !message.includes(given)) lines.push(`  given "${given}"`);
   if (expected !== undefined) lines.push(`  expected ${expected}`);
   const hints = [
     ...(example === undefined ? [] : [`  for example: ${example}`]),
     ...(suggestion === undefined ? [] : [`  did you mean ${suggestion}?`]),
   ];
-  // A shortened command would end inside its quotes.
+  // Omit an overlong hint instead of truncating it, because a truncated command could end inside its quotes.
   return [...lines, ...hints.filter(({ length }) => length <= LONGEST_PART)].map(printable).join('\n');
 }
 
-/** File names and keys are as hostile as values: nothing of them may move a cursor, reorder a line or fill a screen. */
+/**
+ * Makes untrusted text, such as a file name, key or value, safe for a terminal. Truncates a long line, and escapes the
+ * control and format characters that could move the cursor or reorder the line.
+ */
 export function printable(line: string): string {
   const short = line.length > LONGEST_PART ? `${line.slice(0, LONGEST_PART - 1)}…` : line;
   return short.replace(

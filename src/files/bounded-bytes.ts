@@ -1,27 +1,28 @@
 import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { hasCode } from './system-error.ts';
 
-/** Why a file is not read although the operating system would let us. */
+/** A file that this tool declines to read, although the operating system permits it. The message is the reason. */
 export class Unreadable extends Error {
   override readonly name = 'Unreadable';
 }
 
 /**
- * The bytes of a file or a pipe, in bounded time and memory.
- * @param most bytes that are read; one more tells that there are more
- * @throws Unreadable for a folder, a device, and a pipe from which nothing comes; else what the operating system says.
+ * Reads a file or a pipe with a size limit and an idle timeout. Returns at most `maxBytes + 1` bytes, so that the
+ * caller can detect input that exceeds the limit.
+ * @throws Unreadable for a directory, a device or a pipe that times out. Operating system errors pass through.
  */
 export function boundedBytes(path: string, most: number): Buffer {
-  // After a non-bigint stat of a pipe, Node.js stops resolving symbolic links in later imports.
+  // Keep `bigint`: after a non-bigint stat of a pipe, Node.js stops resolving symbolic links in later imports.
   const isPipe = statSync(path, { bigint: true }).isFIFO();
-  // A pipe that nobody writes to would hold up the run when it is opened.
+  // Without O_NONBLOCK, opening a pipe blocks until a writer opens it.
   const file = openSync(path, isPipe ? constants.O_RDONLY | constants.O_NONBLOCK : constants.O_RDONLY);
   try {
     const status = fstatSync(file, { bigint: true });
     if (status.isDirectory()) throw new Unreadable('it is a directory');
-    // A terminal or /dev/zero never ends; a pipe (as in `<(…)`) does.
+    // Reject devices, because a terminal or /dev/zero never ends. A pipe, such as the shell's `<(…)`, does end.
     if (status.isCharacterDevice() || status.isBlockDevice()) throw new Unreadable('it is a device');
-    // A pipe has no size; a file's spares a fleet the bound for each profile.
+    // Size the buffer to the file, so that reading many small files does not allocate `maxBytes` for each.
+    // A pipe has no size and needs the full buffer.
     const size = status.isFile() && status.size > 0 ? Math.min(Number(status.size), most) : most;
     const bytes = Buffer.allocUnsafe(size + 1);
     const read = isPipe ? patiently() : readSync;
@@ -36,10 +37,10 @@ export function boundedBytes(path: string, most: number): Buffer {
 
 type Read = (file: number, bytes: Buffer, offset: number, length: number, position: null) => number;
 
-/** Seconds without a byte: a pipe that nobody has opened yet, and one whose writer is slow. */
+/** Idle timeouts in seconds: `unopened` while the pipe has no writer, `silent` while its writer sends nothing. */
 const patience = { unopened: 5, silent: 60 };
 
-/** Reads a pipe that does not block, and gives up when nothing comes. */
+/** Returns a replacement for `readSync` that polls a non-blocking pipe every 20 ms, and throws after a timeout. */
 function patiently(): Read {
   const still = new Int32Array(new SharedArrayBuffer(4));
   let hasBegun = false;
@@ -47,16 +48,18 @@ function patiently(): Read {
     for (let waited = 0; ; waited += 0.02) {
       const taken = available(() => readSync(file, bytes, offset, length, position));
       hasBegun ||= (taken ?? 0) > 0;
+      // A read of 0 bytes means end of file only after some data. Before that, it means that there is no writer yet.
       if (taken !== undefined && (taken > 0 || hasBegun)) return taken;
       if (waited > (taken === 0 ? patience.unopened : patience.silent)) {
         throw new Unreadable('it is a pipe with no data');
       }
+      // A synchronous sleep: nothing ever notifies this cell.
       Atomics.wait(still, 0, 0, 20);
     }
   };
 }
 
-/** Undefined while the writer of a pipe is silent. */
+/** Returns the number of bytes read, or undefined if the pipe has a writer but no data yet. */
 function available(read: () => number): number | undefined {
   try {
     return read();

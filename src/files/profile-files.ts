@@ -9,15 +9,18 @@ import { boundedBytes, Unreadable } from './bounded-bytes.ts';
 import { systemReason } from './system-error.ts';
 import { encodingOf, unicodeText } from './unicode.ts';
 
-/** Above the limit of the YAML reader, because saved plans are read here too. Errors name only that limit. */
+/**
+ * The size limit of a file. It is higher than the YAML parser's limit, because saved JSON plans are read here too. The
+ * error message states only the parser's limit.
+ */
 const mostBytes = 1024 * 1024;
 const tooLong = `it ${TOO_LONG}`;
 const notUtf8 = 'it is not valid UTF-8';
 
-/** Why a file cannot be read, in words. */
+/** The reason why a file cannot be read, for an error message. Rethrows any error that is not about file access. */
 export const reasonOf = (error: unknown): string => (error instanceof Unreadable ? error.message : systemReason(error));
 
-/** The error of a file that cannot be a profile; it names the file and holds nothing of it. */
+/** Builds the error for an unreadable profile. The error names the file but never quotes its contents. */
 function unreadable(name: string, reason: string, line?: number, suggestion?: string): InputError {
   return new InputError([
     {
@@ -32,16 +35,17 @@ function unreadable(name: string, reason: string, line?: number, suggestion?: st
 }
 
 /**
- * The text of a file or a pipe.
- * @param name how messages call it
- * @throws InputError when it is no text in UTF-8 or UTF-16, too long, a folder or a device, or nothing comes from it.
+ * Reads a file or a pipe as text. `name` is how error messages refer to it.
+ * @throws InputError if it is too long, or is neither UTF-8 nor UTF-16.
+ * @throws Unreadable for a directory, a device or a pipe that times out.
  */
 function readText(path: string, name: string): string {
-  // UTF-16 takes two bytes for each character.
+  // Allow twice the limit, because UTF-16 needs two bytes for each ASCII character.
   const bytes = boundedBytes(path, 2 * mostBytes);
   if (bytes.length > (encodingOf(bytes) === 'utf-8' ? 1 : 2) * mostBytes) throw unreadable(name, tooLong);
   const text = unicodeText(bytes);
   if (text !== undefined) return text;
+  // Find the first line that is not valid UTF-8, to report its number. Byte 10 is the line feed.
   let start = 0;
   for (let line = 1; ; line++) {
     const end = bytes.indexOf(10, start);
@@ -50,12 +54,13 @@ function readText(path: string, name: string): string {
   }
 }
 
-/** The name that messages give to what comes from standard input. */
+/** The file name that messages use for standard input. */
 const standardInput = 'standard input';
 
 /**
- * The presets of this package and the files of this machine; relative names start from `cwd`.
- * @param read takes the real path of every file that is read
+ * Gives the profile loader access to the built-in presets and to local files. A relative path is resolved from the
+ * directory of the profile that refers to it, or from `cwd` if that profile came from standard input.
+ * @param filesRead Collects the real path of every file that is read.
  */
 export function profileSources(cwd: string, read?: Set<string>): ProfileSources {
   return {
@@ -67,13 +72,14 @@ export function profileSources(cwd: string, read?: Set<string>): ProfileSources 
 }
 
 /**
- * The text of a profile file, under its shortest name: relative to `cwd` when it lies below it.
- * @param read takes the real path of the file
- * @param naming what stands before the name of a preset where this file is named
- * @throws InputError when there is no such file, or it cannot be a profile.
+ * Reads a profile file. The returned name is relative to `cwd` if the file is inside that directory.
+ * @param filesRead Collects the real path of the file.
+ * @param presetPrefix How the calling command selects a preset, such as `--preset ` or `preset:`. It is used to suggest
+ * a preset whose name resembles that of a missing file.
+ * @throws InputError if the file is missing or cannot be read as text.
  */
 export function readProfile(path: string, cwd: string, read?: Set<string>, naming = '--preset '): ProfileText {
-  // Reporting a URL as a missing file would print its password.
+  // Reject a URL separately, because a "missing file" error would print any password in it.
   if (/^[a-z][\w+:]+:\/\//i.test(path)) {
     throw new InputError([{ place: 'PROFILE', message: 'is a URL. To read a database, use --from URL.' }]);
   }
@@ -90,13 +96,13 @@ export function readProfile(path: string, cwd: string, read?: Set<string>, namin
   }
 }
 
-/** Notes that a file is about to be read, where it can be. */
+/** Adds the real path of a file to `filesRead`, if the file exists. The CLI never overwrites a file in that set. */
 export function noteRead(path: string, cwd: string, read: Set<string>): void {
   const absolute = resolve(cwd, path);
   if (existsSync(absolute)) read.add(realpathSync(absolute));
 }
 
-/** What comes from standard input, and no more than a little above `most` characters of it. */
+/** Concatenates a text stream, and stops after the chunk that takes it beyond `maxLength` characters. */
 export async function boundedText(pieces: AsyncIterable<string>, most: number): Promise<string> {
   let text = '';
   for await (const piece of pieces) {
@@ -107,28 +113,31 @@ export async function boundedText(pieces: AsyncIterable<string>, most: number): 
 }
 
 /**
- * The profile that comes from standard input.
- * @throws InputError when it is longer than a profile can be.
+ * Reads a profile from standard input.
+ * @throws InputError if it is too long or is not valid UTF-8.
  */
 export async function readStandardInput(pieces: AsyncIterable<string>): Promise<ProfileText> {
   const text = await boundedText(pieces, mostBytes);
   if (text.length > mostBytes) throw unreadable(standardInput, tooLong);
-  // What stands for bytes that no encoder of UTF-8 writes; nobody types it into a profile.
+  // The stream's decoder replaces invalid bytes with U+FFFD, a character that a real profile does not contain.
   if (text.includes('\uFFFD')) throw unreadable(standardInput, notUtf8);
   return { name: standardInput, text };
 }
 
-/** A path as the user knows it: relative when it lies below the current folder, and with slashes wherever it runs. */
+/** Formats a path for messages: relative if it is inside `cwd`, and with forward slashes on every platform. */
 export function displayName(path: string, cwd: string): string {
   const below = relative(cwd, path);
   const isOutside = below === '' || below === '..' || below.startsWith(`..${sep}`) || isAbsolute(below);
   return (isOutside ? path : below).split(sep).join('/');
 }
 
-/** More base files than a fleet has; beyond it they are read again. */
+/** The cache limit, chosen to exceed the number of shared files in a repository. Further files are read each time. */
 const mostRemembered = 200;
 
-/** The sources of profiles, each preset and base file read once: a fleet extends a few of them thousands of times. */
+/**
+ * Like `profileSources`, but caches the files that profiles refer to. When a command reads thousands of profiles, most
+ * of them extend the same few base files.
+ */
 export function remembering(cwd: string, read?: Set<string>): ProfileSources {
   const sources = profileSources(cwd, read);
   const texts = new Map<string, ProfileText>();

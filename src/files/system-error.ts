@@ -17,8 +17,8 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /**
- * What the operating system refused, in words.
- * @throws the error itself when it is no refusal of the operating system.
+ * Describes an operating system error for a message: `permission denied`. An unlisted code is returned as it is.
+ * @throws the error itself if it is not an operating system error.
  */
 export function systemReason(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : undefined;
@@ -26,6 +26,6 @@ export function systemReason(error: unknown): string {
   return reasons[code] ?? code;
 }
 
-/** Whether the operating system refused for this reason. */
+/** Whether `error` is a Node.js system error with this code, such as `ENOENT`. */
 export const hasCode = (error: unknown, code: string): boolean =>
   error instanceof Error && 'code' in error && error.code === code;
