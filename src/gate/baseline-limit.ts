@@ -1,24 +1,28 @@
+// Budgets that limit how far a metric may change from the baseline, the earlier plan that a change is compared with.
+// "Base units" are the metric's own units, except that rates per day are converted to rates per second.
 import { parseQuantity, type Unit } from '../units/index.ts';
 import { toBase } from './dimension.ts';
 import { refuse } from './problem.ts';
 
-/** How far a number may move from its value in the baseline plan; `both` ways where no direction is excused. */
+/** How far a metric may move from its value in the baseline plan. */
 export interface BaselineLimit {
-  /** As it was written, its sign first. */
+  /** The limit as the user wrote it, starting with its sign: `+10%`. */
   readonly written: string;
+  /** The direction in which change is limited. With `up`, any decrease passes, and with `down`, any increase. */
   readonly direction: 'up' | 'down' | 'both';
-  /** `relative`: a share of the baseline's value; `absolute`: base quantities. */
+  /** With `relative`, `amount` is a fraction of the baseline value. With `absolute`, it is in base units. */
   readonly kind: 'relative' | 'absolute';
   readonly amount: number;
-  /** A change that passes however large it is as a percentage, in base quantities. */
+  /** A change up to this size, in base units, always passes, however large it is as a percentage. */
   readonly floor?: number;
 }
 
 const directions: Readonly<Record<string, BaselineLimit['direction']>> = { '+': 'up', '-': 'down', '±': 'both' };
 
 /**
- * Reads a limit against a baseline: `+10%` (at most a tenth above it), `-0.5` (at most so far below), `±5 GB`. A
- * percentage is always of the baseline's value, also where the number itself is a share.
+ * Parses a limit such as `+10%` (at most 10% above the baseline), `-0.5` (at most 0.5 below it) or `±5 GB`. A
+ * percentage is always relative to the baseline value, even if the metric is itself a percentage. `unit` is the
+ * metric's unit, and is undefined for an expression such as bytes × rows.
  */
 export function readBaselineLimit(text: string, unit: Unit | undefined): BaselineLimit {
   const written = text
@@ -47,7 +51,10 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
   return { written, direction, kind: 'absolute', amount: toBase(reading.value, unit) };
 }
 
-/** Reads the `floor` of a budget. It has no direction of its own, but people write `+1 GB` next to `+10%`. */
+/**
+ * Parses a budget's `floor` to base units. A floor has no direction, but a leading `+` or `±` is accepted because users
+ * write `+1 GB` next to `+10%`.
+ */
 export function readFloor(text: string, unit: Unit | undefined): number {
   const parts = { expected: 'the change that always passes, in the unit of the metric', example: 'floor: 1 GB' };
   if (unit === undefined) return refuse('this expression has no standard unit, so it cannot have a floor', parts);
@@ -55,7 +62,7 @@ export function readFloor(text: string, unit: Unit | undefined): number {
   return reading.ok ? toBase(reading.value, unit) : refuse(`invalid floor: ${reading.problem.reason}`, parts);
 }
 
-/** The bounds that a baseline's value sets, both in base quantities. */
+/** The lowest and highest value that the limit allows, given the baseline value. All are in base units. */
 export function boundsOf(
   limit: BaselineLimit,
   baseline: number,

@@ -1,3 +1,6 @@
+// Keeps a change from passing the baseline comparison merely by weakening the assumptions in its profile. `base` is the
+// service before the change and `head` the service after it. A `Protection` is the assessment of a profile with one
+// design, which `key` identifies: its guarantee and its remaining risks.
 import {
   assessDesignIn,
   designOf,
@@ -15,18 +18,26 @@ import { inputChanges, swapped } from './input-changes.ts';
 /** From the lowest impact to the highest. */
 const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
 
+/** The rank of the profile's impact (`effect.harm`) in `impacts`. 0 is `none`. */
 const rateImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
 
+/** The name of the design that the profile states, if any. One name can cover several variants of a design. */
 const nameDesign = ({ profile: { inputs } }: Protection): unknown =>
   (inputs.get('design') ?? inputs.get('practices.reliesOn'))?.value;
 
-/** A counter is not idempotent, whatever its design is called. */
+/**
+ * Whether the design's guarantee depends on an idempotent effect, although the profile declares a non-idempotent update
+ * (`relative`), such as incrementing a counter.
+ */
 const claimsUpsert = (protection: Protection): boolean =>
   protection.guarantee === 'full' &&
   designOf(protection).hasIdempotentEffect === true &&
   protection.profile.inputs.get('effect.kind')?.value === 'relative';
 
-/** Clauses for the edits that declare a safeguard unnecessary. Nothing would be checked after them, so they need a reason. */
+/**
+ * Describes each edit that declares a safeguard unnecessary, as a clause for a finding. Such an edit turns off the
+ * checks that would object to it, so it is itself reported as a regression, which the user must accept with a reason.
+ */
 export const listWaivers = (base: Protection, head: Protection): readonly string[] => [
   ...(rateImpact(head) === 0 && rateImpact(base) > 0
     ? ['effect.harm is now none, so losses and duplicates are no longer checked']
@@ -34,7 +45,8 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
   ...(claimsUpsert(head) && designOf(base).tables.length > 0
     ? ['the design relies on an upsert, but effect.kind is still relative']
     : []),
-  // A profile of 0.4.0 can have a key under this name, but an edit to it drops the key.
+  // In a profile saved by version 0.4.0, `at-least-once` can mean a design that sends an idempotency key, so the
+  // planner may still assess that design. But a user who edits the design to this name is removing the key.
   ...(nameDesign(head) === 'at-least-once' &&
   (nameDesign(base) ?? 'at-least-once') !== 'at-least-once' &&
   designOf(head).tables.length > 0
@@ -42,7 +54,7 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     : []),
 ];
 
-/** An edit of one of these says that something else was built. */
+/** An edit to one of these inputs means that the user has really changed the implementation. */
 const partInputs = [
   'source.system',
   'effect.system',
@@ -54,7 +66,11 @@ const partInputs = [
   'practices.callResults',
 ] as const;
 
-/** The changed service with the parts of its baseline, if the same name now stands for parts that no edit states. */
+/**
+ * Assesses the changed profile with the baseline's design, which is presumably still the deployed one. This applies if
+ * both profiles state the same design name, the planner resolves it to different variants, and no edit says that the
+ * implementation changed. Otherwise returns undefined.
+ */
 export function holdParts(base: Protection, head: Protection): Protection | undefined {
   if (base.key === head.key || nameDesign(head) === undefined || nameDesign(head) !== nameDesign(base))
     return undefined;
@@ -65,9 +81,13 @@ export function holdParts(base: Protection, head: Protection): Protection | unde
   return isRebuilt || statesTable ? undefined : assessDesignIn(head.profile, base.key);
 }
 
-/** The inputs whose deletion shortens a delay of the baseline, unless the change states that delay in another way. */
+/**
+ * Lists the inputs that the change deleted and whose deletion shortens a maximum delay. Skips a delay that the change
+ * states through another input.
+ */
 export function listDeletedDelays({ profile: base }: Protection, { profile: head }: Protection): readonly string[] {
-  // Without its setting, a service runs with the default. One that can no longer be read has its own rule.
+  // A setting that disappears from the configuration files (`evidence` shows that they were read) does not count as
+  // deleted, because the service then really runs with the default. A separate rule reports unreadable settings.
   const isDeleted = (path: string): boolean =>
     isStated(base, path) &&
     !isStated(head, path) &&
@@ -75,7 +95,7 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
   const deleted = inputDelays.flatMap((delay) => {
     const { id, input, alternatives = [] } = delay;
     const gone = listDelayInputs(delay).filter(isDeleted);
-    // A new timeout or retention says nothing against a delay that the baseline stated.
+    // Only the delay's own inputs restate it. A newly stated timeout or retention does not disprove the old delay.
     const isRestated = [input, ...alternatives].some((path) => isStated(head, path) && !isStated(base, path));
     if (gone.length === 0 || isRestated) return [];
     const measure = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
@@ -84,7 +104,10 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
   return [...new Set(deleted)];
 }
 
-/** The changed design under the impact and the stated delays of its baseline, so that no edit of those excuses it. */
+/**
+ * Assesses the changed design with the baseline's impact, if that was higher, and with the deleted delay inputs
+ * restored. Lowering the impact or deleting a delay therefore cannot hide a regression.
+ */
 export function assessAsBaseline(base: Protection, stated: Protection, deleted: readonly string[]): Protection {
   const head =
     rateImpact(stated) < rateImpact(base)
@@ -92,10 +115,12 @@ export function assessAsBaseline(base: Protection, stated: Protection, deleted: 
       : stated;
   if (deleted.length === 0) return head;
   const restored = assessDesignIn(swapped(pinWindows(head.profile), base.profile, deleted), head.key);
-  // The default that replaces a timeout or a retention has risks of its own, which the restored value must not hide.
+  // Keep the risks of both assessments. A deleted timeout or retention falls back to a default that can have its own
+  // risks, and restoring the old value must not hide them.
   return { ...restored, risks: keepLargest([...restored.risks, ...head.risks]) };
 }
 
+/** Keeps one risk per id: the one that affects the most messages. */
 function keepLargest(risks: readonly Risk[]): readonly Risk[] {
   const largest = new Map<string, Risk>();
   for (const risk of risks) {

@@ -8,17 +8,17 @@ import { type Expectation, readYaml } from '../profile/yaml-tree.ts';
 import { type Budget, budgetReader, type BudgetStatement } from './budget.ts';
 import type { BudgetProblem } from './problem.ts';
 
-/** A budget as it was written, and how a message names its place. */
+/** An unparsed budget, with the location to show in an error message. */
 interface PlacedStatement extends BudgetStatement, Where {}
 
-/** Reads budgets of flags, of a file of budgets and of profiles, each text once. */
+/** Parses the budgets from flags, budget files and profiles. Caches the results, so equal budgets are parsed once. */
 export class BudgetBook {
   readonly #read = budgetReader();
 
   /**
-   * The budgets that stand in a profile, each where the list begins.
-   * @param text The profile's own text, for the lines of faults.
-   * @throws InputError with the faults of all of them.
+   * Parses a profile's budgets. Each gets the position of the whole `budgets` list as its origin.
+   * @param text The profile's source, which is parsed again only to find the line of an invalid budget.
+   * @throws InputError listing every invalid budget.
    */
   ofProfile(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     try {
@@ -29,7 +29,7 @@ export class BudgetBook {
     }
   }
 
-  /** The same, each on its own line, which costs another reading of the text. */
+  /** Like `ofProfile`, but gives each budget its own line as its origin, at the cost of parsing the YAML again. */
   ofProfileByLine(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     const input = profile.inputs.get('budgets');
     const origin = input?.origin;
@@ -37,7 +37,10 @@ export class BudgetBook {
     return this.ofStatements(profileStatements(input, isOwn && text !== undefined ? positionsIn(text) : []));
   }
 
-  /** The inherited budgets that the profile replaced. They are not enforced, so an invalid one is no error. */
+  /**
+   * Parses the inherited budgets that the profile's own list replaced. They are not enforced, so invalid ones are
+   * skipped.
+   */
   listReplaced({ replacedBudgets = [] }: Profile): readonly Budget[] {
     return replacedBudgets
       .flatMap((input) => profileStatements(input, []))
@@ -45,6 +48,7 @@ export class BudgetBook {
       .flatMap((reading) => (reading.ok ? reading.budgets : []));
   }
 
+  /** @throws InputError listing every invalid budget. */
   ofStatements(statements: readonly PlacedStatement[]): readonly Budget[] {
     const faults: Fault[] = [];
     const budgets = statements.flatMap((written) => {
@@ -91,7 +95,10 @@ function statement(record: object, origin: Origin): BudgetStatement {
   };
 }
 
-/** A file of budgets is a list of them, or a mapping with a key `budgets`, which a profile is as well. */
+/**
+ * Extracts the unparsed budgets from a budget file. The file is either a YAML list of budgets or a mapping with the key
+ * `budgets`, so a profile is valid too.
+ */
 export function fileStatements(text: ProfileText): PlacedStatement[] {
   const provenance = inFile(text.name);
   const faults = new FaultList();
@@ -110,7 +117,10 @@ export function fileStatements(text: ProfileText): PlacedStatement[] {
   });
 }
 
-/** A list of something else, or no list at all: named by mistake, it may hold what nobody should see in a log. */
+/**
+ * Whether the YAML is clearly not a budget file: a scalar, or a list in which nothing resembles a budget. Such a file
+ * was probably passed by mistake and may hold secrets, so its contents must not be quoted in errors.
+ */
 const isForeign = (tree: Tree): boolean =>
   tree.kind === 'list' ? tree.items.length > 0 && !tree.items.some(isBudget) : tree.kind !== 'mapping';
 
@@ -129,7 +139,9 @@ const noBudgets = (name: string): Fault => ({ place: name, message: 'has no budg
 const budgetList = (tree: Tree): Tree | undefined =>
   tree.kind === 'mapping' ? tree.entries.find(({ key }) => key === 'budgets')?.value : tree;
 
-/** Where each budget of a profile stands; nothing when the text does not read, which is reported elsewhere. */
+/**
+ * The position of each budget in a profile's source. Empty if the YAML is invalid, which the profile loader reports.
+ */
 function positionsIn({ name, text }: ProfileText): (SourcePosition | undefined)[] {
   const tree = readYaml(text, inFile(name), new FaultList());
   const list = tree && budgetList(tree);
@@ -140,6 +152,7 @@ function atPosition(origin: Origin, position: SourcePosition | undefined): Origi
   return origin.kind === 'file' && position !== undefined ? { ...origin, ...position } : origin;
 }
 
+/** The location of one of `count` budgets, for an error message. List items are numbered from 1. */
 function whereIs(origin: Origin, index: number, count: number): Where {
   const item = count === 1 ? 'budgets' : `budgets[${index + 1}]`;
   switch (origin.kind) {

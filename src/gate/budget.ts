@@ -1,3 +1,6 @@
+// Parses budgets such as `inbox.bytes <= 50 GB`. Before mathjs parses one, each metric ("figure") and each literal
+// quantity in it is replaced with a generated symbol, such as `operand0`. Values are computed in base units: the
+// metric's own unit, except that rates per day are converted to rates per second.
 import { isOperatorNode, type MathNode } from 'mathjs/number';
 import type { BudgetLevel } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
@@ -15,66 +18,71 @@ import { type BaselineLimit, readBaselineLimit, readFloor } from './baseline-lim
 import { type BudgetProblem, BudgetRefusal, refuse } from './problem.ts';
 import { rejectNegativeLimit } from './sign.ts';
 
-/** A budget as it was written. */
+/** A budget as the user wrote it, before parsing. */
 export interface BudgetStatement {
   readonly expression: string;
+  /** `warning` or `failure` (the default). */
   readonly level?: string;
   readonly message?: string;
-  /** How far the number may move from the baseline plan, such as `+10%`. */
+  /** How far the value may move from its value in the baseline plan, such as `+10%`. */
   readonly baseline?: string;
   /** A change from the baseline that always passes, such as `1 GB`. */
   readonly floor?: string;
   readonly origin: Origin;
 }
 
-/** One side of a budget: how to compute it, and the unit it is printed in. */
+/** The left or right side of a comparison, compiled for evaluation. */
 export interface Side {
   readonly text: string;
+  /** The unit for printing the value. Undefined if no supported unit has its dimension. */
   readonly unit: Unit | undefined;
-  /** In base quantities, from the figures' values in base quantities by symbol. */
+  /** Computes the value from the value of each symbol, all in base units. */
   readonly evaluate: (scope: ReadonlyMap<string, number>) => unknown;
 }
 
-/** An inequality between metrics and a constant, which is in base quantities. */
+/** An inequality with one constant side. In `size <= 50 GB`, the subject is `size` and `value` is an upper bound. */
 interface FixedBound {
   readonly subject: string;
+  /** The constant, in base units. */
   readonly value: number;
   readonly isUpper: boolean;
   readonly isInclusive: boolean;
 }
 
-/** A budget that was read and whose dimensions come out: ready to be held against any plan. */
+/** A parsed budget with consistent dimensions, which can be evaluated against any plan. */
 export interface Budget {
   readonly expression: string;
   readonly level: BudgetLevel;
   readonly message?: string;
   readonly origin: Origin;
-  /** The figures it reads, by the symbol that stands for them. */
+  /** The metrics in the expression, by symbol. */
   readonly figures: ReadonlyMap<string, { readonly id: string; readonly unit: Unit }>;
-  /** The values of the quantities in it, in base quantities by symbol. */
+  /** The literal quantities in the expression, such as `50 GB`, in base units and by symbol. */
   readonly quantities: ReadonlyMap<string, number>;
+  /** The value that is limited: the left side of a comparison, or the whole expression if it has no comparison. */
   readonly measured: Side;
   readonly rule:
     | {
         readonly kind: 'comparison';
         readonly limit: Side;
+        /** Evaluates the whole comparison to a boolean. */
         readonly holds: Side['evaluate'];
         readonly bound: FixedBound | undefined;
       }
     | { readonly kind: 'baseline'; readonly limit: BaselineLimit };
 }
 
-/** Budgets, or what is wrong with the statement. */
+/** The result of parsing one statement: its budgets, or an error. */
 export type BudgetReading =
   { readonly ok: true; readonly budgets: readonly Budget[] } | { readonly ok: false; readonly problem: BudgetProblem };
 
-/** The words for how much a budget matters. */
+/** The severities that a budget can have. */
 const budgetLevels: readonly BudgetLevel[] = ['warning', 'failure'];
 
 /**
- * Reads a budget: an expression such as `inbox.bytes <= 50 GB`, evaluated by mathjs and never turned into code. Names,
- * quantities and dimensions are checked here, before any plan is made. A comparison with a baseline besides is two
- * budgets. Never throws; takes a bounded time on any text.
+ * Parses a budget. mathjs evaluates the expression, which is never turned into JavaScript. Metric names, quantities and
+ * dimensions are checked here, before any plan is computed. A statement with both a comparison and a `baseline` limit
+ * yields two budgets. Never throws, and takes bounded time on any input.
  */
 export function readBudget(statement: BudgetStatement): BudgetReading {
   try {
@@ -89,16 +97,17 @@ export function readBudget(statement: BudgetStatement): BudgetReading {
   }
 }
 
-/** A reader that reads each text once: many profiles often have the same budgets. */
+/** Returns a caching version of `readBudget`, because many profiles often have the same budgets. */
 export function budgetReader(): (statement: BudgetStatement) => BudgetReading {
   const readings = new Map<string, BudgetReading>();
   return (statement) => {
     const { expression, level, baseline, floor, message, origin } = statement;
     const key = JSON.stringify([expression, level, baseline, floor]);
     const known = readings.get(key) ?? readBudget(statement);
-    // A fleet in which every profile has budgets of its own must not keep them all.
+    // Limit the cache, because each of thousands of profiles could have different budgets.
     if (readings.size < mostRemembered) readings.set(key, known);
     if (!known.ok) return known;
+    // The cache key omits the message and the origin, so replace the cached ones with this statement's.
     const own = { ...(message === undefined ? {} : { message }), origin };
     return { ok: true, budgets: known.budgets.map(({ message: _, ...budget }) => ({ ...budget, ...own })) };
   };
@@ -140,6 +149,7 @@ function budgetsOf(
   return [againstBaseline(tree, { baseline: baseline ?? '', floor }, measured, shared, operands)];
 }
 
+/** Returns the constant bound of an inequality. Undefined for `==` and `!=`, or if both sides contain metrics. */
 function findBound(
   { op, args }: { readonly op: string; readonly args: readonly MathNode[] },
   operands: ParsedExpression['operands'],
@@ -182,21 +192,21 @@ function levelOf(written: string | undefined): BudgetLevel {
   });
 }
 
-/** A side of a comparison, ready to be computed. */
+/** Compiles one side of a comparison. */
 export function sideOf(node: MathNode, { unit }: Typed, operands: ParsedExpression['operands']): Side {
   return { text: textOf(node, operands), unit, evaluate: evaluator(node) };
 }
 
 function evaluator(node: MathNode): Side['evaluate'] {
   const compiled = node.compile();
-  // mathjs takes a Map for its scope and writes to it only in assignments, which no budget has.
+  // mathjs needs a mutable Map as its scope, although it writes to it only for assignments, which budgets cannot have.
   return (scope) => {
     const result: unknown = compiled.evaluate(new Map(scope));
     return result;
   };
 }
 
-/** The figures of a part, by the symbol that stands for them. */
+/** Collects the metrics in a subexpression, by symbol. */
 export function figuresIn(node: MathNode, operands: ParsedExpression['operands']): Budget['figures'] {
   const figures = new Map<string, { id: string; unit: Unit }>();
   node.traverse((part) => {

@@ -9,7 +9,7 @@ import { Typing } from './typed-expression.ts';
 import { rejectNegativeLimit } from './sign.ts';
 import { resolveKey, type SourceKind } from '../profile/short-names.ts';
 
-/** A constraint, or what is wrong with its text. */
+/** A parsed constraint, or the error in its text. */
 export type ConstraintReading =
   { readonly ok: true; readonly constraint: Constraint } | { readonly ok: false; readonly problem: BudgetProblem };
 
@@ -18,8 +18,10 @@ type Relation = (typeof relations)[number];
 const mirrored = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '==', '!=': '!=' } as const;
 
 /**
- * Reads what `solve` has to make true, in the language of budgets with inputs besides: `inbox.bytes * 2 <= 50 GB`,
- * `window.required <= inbox.window`. Never throws; takes a bounded time on any text.
+ * Parses the condition that the `solve` command must satisfy, such as `inbox.bytes * 2 <= 50 GB` or
+ * `window.required <= inbox.window`. The syntax is that of a budget, but inputs are allowed as well as metrics. Never
+ * throws, and takes bounded time on any input.
+ * @param kind Whether the source is a log or a queue, which decides what some short input names refer to.
  */
 export function readConstraint(text: string, kind?: SourceKind): ConstraintReading {
   try {
@@ -43,12 +45,14 @@ function constraintOf(text: string, { tree, operands }: ParsedExpression): Const
   const typing = new Typing(operands);
   const type = typing.typeOf(tree);
   rejectNegativeLimit({ tree, operands }, typing.quantities);
+  // If the left side is constant, swap the sides: `50 GB >= size` becomes `size <= 50 GB`.
   const swapped = figuresIn(first, operands).size === 0;
   const [left, right] = swapped ? [second, first] : [first, second];
   const relation = swapped ? mirrored[written] : written;
   const [measured, limit] = [sideOf(left, type, operands), sideOf(right, type, operands)];
   const names = figuresIn(tree, operands);
   if (names.size === 0) return refuse('the expression contains no metric', { expected: form });
+  // Evaluates one side in base units, in which rates are per second. `read` returns a metric or input by id.
   const number = (side: typeof measured, read: FigureReader): number => {
     const scope = new Map(typing.quantities);
     for (const [symbol, { id, unit }] of names) scope.set(symbol, toBase(read(id), unit));
@@ -62,6 +66,8 @@ function constraintOf(text: string, { tree, operands }: ParsedExpression): Const
     figure: measured.text,
     ...(unit && { unit }),
     reads: [...names.values()].map(({ id }) => id),
+    // For `==` and `!=`, the solver searches for the point where `isLess` changes, because the sides may be equal
+    // there. For an inequality, `wantsLess` tells it whether a smaller value is closer to a solution.
     ...(isExact
       ? { isLess: (read) => number(measured, read) < number(limit, read) }
       : { wantsLess: relation === '<' || relation === '<=' }),
@@ -72,9 +78,10 @@ function constraintOf(text: string, { tree, operands }: ParsedExpression): Const
 
 const form = 'a comparison (<= >= < > == !=) of metrics, inputs and quantities';
 
-/** By which share two numbers may differ that are the same but for rounding; that of the library for budgets. */
+/** The relative tolerance of `==` and `!=`, which absorbs rounding errors. mathjs uses the same one for budgets. */
 const rounding = 1e-12;
 
+/** Applies the comparison. Returns undefined if either value is unknown (NaN). */
 function compared(left: number, relation: Relation, right: number): boolean | undefined {
   if (Number.isNaN(left) || Number.isNaN(right)) return undefined;
   const isSame = left === right || Math.abs(left - right) <= rounding * Math.max(Math.abs(left), Math.abs(right));

@@ -1,3 +1,4 @@
+// Compares two plans. `base` is the plan before a change, `head` is the plan after it, and "figures" are metrics.
 import type {
   FigureChange,
   InputChange,
@@ -11,12 +12,16 @@ import { applies, type Profile } from '../model/inputs.ts';
 import { inputChanges, swapped } from './input-changes.ts';
 import { judgeSnapshot } from './judge-change.ts';
 
-/** The design that is recommended for a profile, with its parts, as one word. */
+/** Plans a profile and returns the `designKey` of its recommended design. */
 export type Recommend = (profile: Profile) => string;
 
 /**
- * Which of the changed inputs changed the recommendation, found by planning again with some of them swapped: one after
- * the other into the base, then out of the head, then as few as possible together.
+ * Finds which of the changed inputs changed the recommendation, by planning again with some of them exchanged. Returns
+ * the first kind of cause that applies:
+ * - `tool`: this version recommends the same for both profiles, so the difference comes from the planner's version.
+ * - `alone`: applying any one of these inputs to `base` gives the new recommendation.
+ * - `needed`: reverting any one of these inputs in `head` loses the new recommendation.
+ * - `together`: a set of inputs that gives the new recommendation, found by dropping unnecessary ones in turn.
  */
 function causeOf(base: Profile, head: Profile, changed: readonly string[], recommend: Recommend): RecommendationCause {
   const answer = recommend(head);
@@ -33,15 +38,18 @@ function causeOf(base: Profile, head: Profile, changed: readonly string[], recom
   return { kind: 'together', inputs: together };
 }
 
-/** A saved plan names its service but has no price list, so it is planned again with that of the other side. */
+/**
+ * A saved plan names its cloud service but has no price list. To plan its profile again, borrow the prices of the other
+ * profile, if that uses the same service.
+ */
 function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
   const isSameService = profile.inputs.get('cost.service')?.value === inputs.get('cost.service')?.value;
   return pricing !== undefined && isSameService ? { pricing, ...profile } : profile;
 }
 
 /**
- * What changed from one plan to another.
- * @param recommend Plans a profile, to find the input that changed the recommendation.
+ * Lists what changed from one plan to another. The changed plan first gains any findings about regressions.
+ * @param recommend Used to find the inputs that changed the recommendation.
  */
 export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: Recommend): PlanDiff {
   const head = judgeSnapshot(base, planned);
@@ -66,16 +74,19 @@ export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: 
   };
 }
 
-/** What the choices of the head make moot did not change the answer; those choices did. */
+/**
+ * The changed inputs that still apply in `head`. If a choice, such as the source kind, makes an input irrelevant, then
+ * that choice is the cause of a new recommendation, and the irrelevant input is not.
+ */
 function countingPaths(changes: readonly InputChange[], head: Profile): string[] {
   return changes.filter(({ path }) => applies(head, path)).map(({ path }) => path);
 }
 
-/** A design with its parts, as one word. */
+/** A string that identifies a recommended design and its components, for equality tests. */
 export const designKey = ({ name, design, parts }: SnapshotRecommendation): string =>
   JSON.stringify([name, design, ...parts]);
 
-/** Two numbers that differ by less than this share of the larger one differ by rounding. */
+/** A relative difference up to this size is a rounding error, not a change. */
 const rounding = 1e-12;
 
 function figureChanges(base: PlanSnapshot, head: PlanSnapshot): FigureChange[] {
@@ -99,7 +110,10 @@ function figureChanges(base: PlanSnapshot, head: PlanSnapshot): FigureChange[] {
 
 type Judged = Pick<PlanSnapshot, 'findings' | 'accepted'>;
 
-/** A rule that speaks at another level is another finding. */
+/**
+ * Lists the findings that are new (`came`) or resolved (`went`), and counts the unchanged ones (`stayed`). A finding
+ * whose severity changed is both resolved and new. A finding that the profile accepts is not counted as resolved.
+ */
 export function findingChanges(
   { findings: base }: Judged,
   { findings: head, accepted = [] }: Judged,

@@ -1,23 +1,23 @@
+// Dimensional analysis for budget expressions. The unit `share` is a fraction of 1, and `1` is a plain factor.
 import { EXPECTATIONS } from '../units/expectation.ts';
 import type { Unit } from '../units/index.ts';
 
-/** Powers of the base quantities (`msg`, `row`, `B`, `s` and so on), none of them 0. A share and a factor have none. */
+/** The non-zero exponent of each base unit: `msg/s` is `{ msg: 1, s: -1 }`. Empty for a fraction or a factor. */
 export type Dimension = ReadonlyMap<string, number>;
 
 const secondsPerDay = 86_400;
 
-/** Whether a text is one of our units. */
 export const isUnit = (text: string): text is Unit => Object.hasOwn(EXPECTATIONS, text);
 
-/** Quantities are read in the first of these that they fit: without any context, `2` is a factor and `5 min` a time. */
+/** The units to try first for a quantity without context, so that `2` is a factor and `5 min` a duration. */
 const mostLikely: readonly Unit[] = ['1', 'share', 's', 'B', 'msg', 'row', 'msg/s', 'row/s', 'B/s', '1/day'];
 
-/** Every unit, those first that a quantity without any context is most likely meant in. */
+/** All units, in the order in which they are tried for a quantity without context. */
 export const unitsByLikelihood: readonly Unit[] = [...new Set([...mostLikely, ...Object.keys(EXPECTATIONS)])].filter(
   isUnit,
 );
 
-/** What a unit measures: `msg/day` is messages per time. */
+/** The dimension of a unit. `msg/day` and `msg/s` have the same one. */
 export function dimensionOf(unit: Unit): Dimension {
   const [top = '1', bottom = '1'] = unit.split('/');
   return product(powersOf(top), powersOf(bottom), -1);
@@ -30,10 +30,10 @@ function powersOf(word: string): Dimension {
 
 const divisorOf = (unit: Unit): number => (unit.endsWith('/day') ? secondsPerDay : 1);
 
-/** A value in a unit as a number of base quantities: rates per second, shares of 1. */
+/** Converts a value to base units. Only rates per day change: they become rates per second. */
 export const toBase = (value: number, unit: Unit): number => value / divisorOf(unit);
 
-/** A number of base quantities as a value in a unit. */
+/** Converts a value in base units to `unit`. */
 export const fromBase = (value: number, unit: Unit): number => value * divisorOf(unit);
 
 /** Whether two quantities can be compared or added. */
@@ -48,13 +48,13 @@ export function product(one: Dimension, other: Dimension, power: 1 | -1): Dimens
   return new Map([...powers].filter(([, exponent]) => exponent !== 0));
 }
 
-/** The unit that a value of this dimension is printed in, the preferred one when it fits. */
+/** Chooses the unit for printing a value of this dimension: `preferred` if it matches, or else the likeliest match. */
 export function unitOf(dimension: Dimension, preferred: Unit | undefined): Unit | undefined {
   if (preferred !== undefined && sameDimension(dimension, dimensionOf(preferred))) return preferred;
   return unitsByLikelihood.find((unit) => sameDimension(dimension, dimensionOf(unit)));
 }
 
-/** What a dimension is, for a message: `a size, B`, or its powers where no unit of ours has it. */
+/** Describes a dimension for an error message: `a size, B`. If no unit has it, lists its base units: `B · row`. */
 export function describeDimension(dimension: Dimension, preferred: Unit | undefined): string {
   const unit = unitOf(dimension, preferred);
   if (unit === '1') return 'a plain number';

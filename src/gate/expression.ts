@@ -8,24 +8,30 @@ import { type ExpressionPiece, piecesOf } from './tokens.ts';
 import { expectedMetric, suggestMetric } from '../profile/metric-suggestions.ts';
 import { resolveKey } from '../profile/short-names.ts';
 
-/** What a symbol of the parsed tree stands for. */
+/**
+ * An operand of an expression. A `figure` is a metric or an input, and `text` is its id. A `quantity` is a literal such
+ * as `50 GB`.
+ */
 export type Operand =
   | { readonly kind: 'figure'; readonly text: string; readonly unit: Unit }
   | { readonly kind: 'quantity'; readonly text: string };
 
-/** Finds the path of an input by its key. A budget has none, because a saved plan has only figures. */
+/**
+ * Maps an input's short name to its full path. Only the conditions of the `solve` command have a resolver. A budget
+ * cannot refer to inputs, because it must also be evaluated on the metrics of a saved plan.
+ */
 export type InputResolver = (key: string) => string;
 
-/** An expression parsed by mathjs: every operand is one of our own symbols, whatever stood in the text. */
+/** An expression parsed by mathjs. In the tree, each operand is a generated symbol, such as `operand0`. */
 export interface ParsedExpression {
   readonly tree: MathNode;
-  /** By symbol. */
+  /** The operand that each symbol replaces. */
   readonly operands: ReadonlyMap<string, Operand>;
 }
 
 /**
- * Parses the expression of a budget or a condition. Only symbols that are made here and the signs of arithmetic and comparison reach
- * the parser, and of the tree only operators, brackets and symbols are accepted: nothing can be called or assigned.
+ * Parses a budget or a `solve` condition. The text is untrusted, so mathjs receives only generated symbols, operators
+ * and parentheses, and any other node in its tree is rejected. An expression therefore cannot call or assign anything.
  */
 export function parseExpression(expression: string, resolve?: InputResolver): ParsedExpression {
   const operands = new Map<string, Operand>();
@@ -48,8 +54,9 @@ export function parseExpression(expression: string, resolve?: InputResolver): Pa
 }
 
 /**
- * Compiles an expression, falling back to the units of earlier releases: `escape.redelivery <= 100 msg` was valid before
- * that metric became a daily rate, and now limits the count per day.
+ * Compiles an expression, and on an error retries with the units that its metrics had in earlier releases. For example,
+ * `escape.redelivery` is a daily rate that was once a count, so `escape.redelivery <= 100 msg` is still accepted and
+ * limits the count per day.
  */
 export function compileWithFormerUnits<Result>(
   expression: ParsedExpression,
@@ -67,7 +74,7 @@ export function compileWithFormerUnits<Result>(
     try {
       return compile({ ...expression, operands });
     } catch {
-      // Report the problem in today's units.
+      // The retry failed too, so report the first error, which refers to the current units.
       throw error;
     }
   }
@@ -75,12 +82,12 @@ export function compileWithFormerUnits<Result>(
 
 const comparisons = new Set(['<', '<=', '>', '>=', '==', '!=']);
 
-/** Whether the tree compares its two sides. */
+/** Whether the node is a comparison operator. */
 export const isComparison = (node: MathNode): boolean => isOperatorNode(node) && comparisons.has(node.op);
 
 const withoutBrackets = (node: MathNode): MathNode => (isParenthesisNode(node) ? withoutBrackets(node.content) : node);
 
-/** A part of the tree in the words of the author. */
+/** Prints a subexpression with the original operands in place of the generated symbols. */
 export function textOf(node: MathNode, operands: ParsedExpression['operands']): string {
   return node.toString().replaceAll(/operand\d+/g, (symbol) => operands.get(symbol)?.text ?? symbol);
 }
@@ -108,6 +115,7 @@ function operandOf(
     });
   }
   if (next?.text === '(') refuse(`function calls are not supported ("${text}")`);
+  // A headline id is the short name of a metric in the plan's summary, such as `size` or `cost`.
   if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
   const declaration = listKnownFigures().get(text);
   const path = resolve?.(text) ?? '';

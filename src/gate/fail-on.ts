@@ -1,19 +1,22 @@
 import type { BudgetLevel, Level } from '../model/index.ts';
 
-/** The values of `--fail-on` for a command without budgets: the mildest finding that makes a run exit with 1. */
+/**
+ * The values of `--fail-on` for a command without budgets: the lowest severity of a finding that causes exit code 1.
+ */
 export const findingThresholds = ['warning', 'failure', 'never'] as const;
 
 /** The values of `--fail-on`, from strict to lenient. */
 export const failOnLevels = ['warning', 'failure', 'budget', 'never'] as const;
 
-/** One of the values of `--fail-on`. */
 export type FailOn = (typeof failOnLevels)[number];
 
-/** What makes a run fail. */
+/** Which results make the command exit with code 1. */
 export interface FailurePolicy {
+  /** The severities at which a finding fails the run. */
   readonly findings: readonly Level[];
+  /** The severities at which a budget that does not pass fails the run. */
   readonly budgets: readonly BudgetLevel[];
-  /** Whether a change that is less safe than its baseline does. */
+  /** Whether a regression, which is a change that is less safe than the baseline plan, fails the run. */
   readonly regressions: boolean;
 }
 
@@ -24,6 +27,9 @@ const policies: Readonly<Record<FailOn, FailurePolicy>> = {
   never: { findings: [], budgets: [], regressions: false },
 };
 
-/** Without `--fail-on`, a budget or a baseline is enforced because the user asked for it. */
+/**
+ * Returns the policy for a `--fail-on` value. Without the flag, ordinary findings do not fail the run. Budgets and
+ * regressions do, because the user opted in by setting a budget or passing a baseline.
+ */
 export const choosePolicy = (failOn: FailOn | undefined): FailurePolicy =>
   failOn === undefined ? { ...policies.budget, regressions: true } : policies[failOn];

@@ -1,3 +1,5 @@
+// Builds the results of the `check` command. A "fleet" is the set of profiles that one run checks, and a "row" is the
+// result for one profile. "Figures" are metrics. A finding or budget is `refused` if it fails the run.
 import {
   type Acceptance,
   assessProtection,
@@ -32,14 +34,14 @@ import { holds } from './judge.ts';
 import { listRefusals } from './refusals.ts';
 import { placeOfFigures, placeOfBudget } from './source-lines.ts';
 
-/** What the caller decides about a row. */
 export interface FleetRowOptions {
+  /** Which findings and budgets fail the run, according to `--fail-on`. */
   readonly policy: FailurePolicy;
-  /** Fills the numbers of a plan into a text. */
+  /** Replaces the placeholders in a message template with the plan's values. */
   readonly fill: (template: string, plan: Plan) => string;
 }
 
-/** The row of a profile that could be planned. */
+/** Builds the row of a valid profile. `profile` is its file name, and `gate` has the results of its budgets. */
 export function fleetRow(
   profile: string,
   plan: Plan,
@@ -68,6 +70,7 @@ export function fleetRow(
       refused: !holds(verdict.outcome) && policy.budgets.includes(verdict.level),
     };
   });
+  // The highest severity, as an index into `levels`, among the findings and the budgets that do not pass.
   const worst = Math.max(
     ...findings.map(({ level }) => levels.indexOf(level)),
     ...budgets.map(({ outcome, level }) => (holds(outcome) ? 0 : levels.indexOf(level))),
@@ -76,8 +79,10 @@ export function fleetRow(
   const { name, ignoredQueues } = plan.profile;
   const { assessment } = plan;
   const unpinned = listUnpinned(plan);
+  // The monthly cost that reports show first.
   const headlineCost = plan.figures.get(headlineMetric(plan))?.value;
   const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
+  // The metrics whose value is only a lower bound.
   const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
@@ -105,6 +110,11 @@ export function fleetRow(
   };
 }
 
+/**
+ * Lists which of the design, dedup window, batch size and shard count the planner chose because the profile does not
+ * state them. `review` exists only for a stated design. `windowDesign` is the design that `window` describes, and
+ * `assessment` is the selected design.
+ */
 function listUnpinned({ profile, decisions, review, assessment, windowDesign, window }: Plan): readonly string[] {
   const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
   return [
@@ -116,6 +126,7 @@ function listUnpinned({ profile, decisions, review, assessment, windowDesign, wi
   ];
 }
 
+/** Converts an entry of the profile's `accept` list, which exempts a finding, and adds the list's position. */
 function fleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }: FleetRowOptions): FleetAcceptance {
   const place = placeOfFigures(plan, ['accept']);
   return {
@@ -125,7 +136,10 @@ function fleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }
   };
 }
 
-/** The row of settings that nobody gave a throughput to plan with: what is wrong with them stands alone. */
+/**
+ * Builds the row of a service whose configuration files were read, but which cannot be planned because no throughput is
+ * set. The row has only the findings about its settings.
+ */
 export function findingsRow(profile: string, findings: readonly FleetFinding[]): FleetRow {
   return {
     profile,
@@ -157,6 +171,7 @@ function figuresOf(plan: Plan): FleetRow['figures'] {
 
 function recommendationOf({ recommendation, designs, figures }: Plan): FleetRecommendation {
   const { design, parts, name } = recommendation;
+  // The recommended design is the one that was not rejected. Its `figures` hold the ids of its metrics.
   const chosen = designs.find(({ rejected }) => rejected === undefined);
   const number = (part: 'rows' | 'bytes' | 'writesPerSecond'): number | undefined =>
     figures.get(chosen?.figures[part] ?? '')?.value;
@@ -171,15 +186,16 @@ function recommendationOf({ recommendation, designs, figures }: Plan): FleetReco
   };
 }
 
-/** What is wrong with a profile, in the words of the one who read it. */
+/** An error in a profile, as the profile loader reports it. */
 interface SpokenFault {
+  /** The location as text: `orders.yaml:2:15 workload.throughput`. */
   readonly place: string;
   readonly position?: FilePlace;
   readonly message: string;
   readonly suggestion?: string;
 }
 
-/** The row of a profile that cannot be planned. */
+/** Builds the row of an invalid profile. */
 export function faultyRow(profile: string, faults: readonly SpokenFault[]): FleetRow {
   return {
     profile,
@@ -193,7 +209,7 @@ export function faultyRow(profile: string, faults: readonly SpokenFault[]): Flee
   };
 }
 
-/** A fault without a place in a file is of the whole profile. */
+/** An error without a position in a file is attributed to the profile as a whole. */
 function fleetFault(
   profile: string,
   { place, position = { file: profile }, message, suggestion }: SpokenFault,
@@ -203,13 +219,13 @@ function fleetFault(
   return { at, message: `${message}${meant}`, place: position };
 }
 
-/** Rows with their sums. */
+/** Combines the rows and computes their totals. */
 export function fleetOf(rows: readonly FleetRow[]): Fleet {
   const figures: Partial<Record<FleetFigure, number>> = {};
   for (const id of summedFigures) figures[id] = sum(rows, (row) => row.figures[id]);
   const priced = rows.filter((row) => row.figures['cost.monthly'] !== undefined);
   if (priced.length > 0) figures['cost.monthly'] = sum(priced, (row) => row.figures['cost.monthly']);
-  // An unknown number of duplicates is not zero.
+  // If no profile has a known duplicate rate, omit the total instead of reporting zero.
   if (rows.every((row) => row.figures['duplicates.total'] === undefined)) delete figures['duplicates.total'];
   const statuses = counter(rows, (row): FleetStatus[] => [row.status]);
   const findings = counter(rows, (row): Level[] => row.findings.map(({ level }) => level));
@@ -240,7 +256,7 @@ export function fleetOf(rows: readonly FleetRow[]): Fleet {
   return { rows, totals };
 }
 
-/** How often each word is found in the rows. */
+/** Counts the values that `listValues` returns for all rows. Returns a function that looks up the count of a value. */
 function counter<Word extends string>(
   rows: readonly FleetRow[],
   found: (row: FleetRow) => readonly Word[],

@@ -1,3 +1,4 @@
+// Compares the inputs of two profiles. `base` is the profile before a change, and `head` the profile after it.
 import type { InputChange } from '../model/index.ts';
 import {
   applies,
@@ -11,28 +12,39 @@ import {
   roles,
 } from '../model/inputs.ts';
 
+/**
+ * Lists the inputs whose effective value differs. `isEdit` is true if someone edited the input, and false if it changed
+ * only as a consequence of another edit, as a default does.
+ */
 export function inputChanges(base: Profile, head: Profile): InputChange[] {
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
   return [...paths].flatMap((path): InputChange[] => {
     const [before, after] = [counting(base, path), counting(head, path)];
     if (isSame(before, after)) return [];
-    // An input that another edit makes moot is still written on both sides.
+    // Compare the raw inputs here: one that merely stopped applying because of another edit was not itself edited.
     const [was, is] = [base.inputs.get(path), head.inputs.get(path)];
     const isEdit = !isSame(was, is) && (isWritten(was) || isWritten(is)) && !hasGrown(was, is);
     return [{ path, ...(before && { base: before }), ...(after && { head: after }), isEdit }];
   });
 }
 
-/** Whether only the throughput has changed a capacity. */
+/**
+ * Whether the input is a capacity that is the same multiple of the throughput in both profiles, such as a drain rate of
+ * `3x`. Its value then changed only because the throughput did.
+ */
 const hasGrown = (was: ResolvedInput | undefined, is: ResolvedInput | undefined): boolean =>
   is?.growth !== undefined && is.growth.factor === was?.growth?.factor;
 
+/** Returns the input, unless it does not apply to this profile or is an unstated copy of `inbox.window`. */
 function counting(profile: Profile, path: string): ResolvedInput | undefined {
   const input = profile.inputs.get(path);
   return applies(profile, path) && !input?.followsWindow ? input : undefined;
 }
 
-/** Records from configuration files include their lines, which move when another service's part of the file is edited. */
+/**
+ * Serialises an input's value for comparison. Lists that were read from configuration files contain source locations
+ * (`at`, or `(file:line)` in a string). These are omitted, because an unrelated edit to the file shifts its lines.
+ */
 const describeValue = (input: ResolvedInput | undefined): string =>
   JSON.stringify([input?.value, input?.range], Array.isArray(input?.value) ? omitPlaces : undefined);
 
@@ -42,6 +54,10 @@ const omitPlaces = (key: string, value: unknown): unknown =>
 const isSame = (one: ResolvedInput | undefined, other: ResolvedInput | undefined): boolean =>
   describeValue(one) === describeValue(other);
 
+/**
+ * Whether someone set the input explicitly. The origin `setting` is a configuration file, and `system` is the default
+ * of a broker or database. Bookkeeping inputs only record what the configuration reader found or missed.
+ */
 function isWritten(input: ResolvedInput | undefined): boolean {
   if (input === undefined) return false;
   const { origin } = input;
@@ -49,7 +65,10 @@ function isWritten(input: ResolvedInput | undefined): boolean {
   return origin.kind !== 'default' && origin.kind !== 'system';
 }
 
-/** The profile with the values at these paths taken from another one; a value that the other lacks is taken away. */
+/**
+ * Returns `profile` with the inputs at `paths` copied from `source`. An input that `source` lacks is removed. Data that
+ * derives from those inputs, such as the system descriptions and the prices, is copied with them.
+ */
 export function swapped(profile: Profile, from: Profile, paths: readonly string[]): Profile {
   const inputs = new Map(profile.inputs);
   for (const path of paths) {
@@ -57,6 +76,7 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
     if (input === undefined) inputs.delete(path);
     else inputs.set(path, input);
   }
+  // A drain rate that is a multiple of the throughput must be recomputed for the resulting throughput.
   const [drain, throughput] = [inputs.get(drainInput), inputs.get('workload.throughput')?.value];
   if (drain !== undefined && typeof throughput === 'number') inputs.set(drainInput, growTo(drain, throughput));
   const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
@@ -69,18 +89,23 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
   const { pricing: own, ...rest } = profile;
   const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
   const { library } = paths.includes('library') ? from : profile;
+  // `evidence` is what the configuration files showed, including the unreadable settings in `practices.unread`.
   const { evidence } = paths.includes('practices.unread') ? from : profile;
   return { ...rest, inputs, systems, library, evidence, ...(pricing && { pricing }) };
 }
 
+/** Whether a profile file or a flag sets the input, before or after the change. */
 export const isByAuthor = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
-/** Whether the change is one of the configuration files, and not of what the user states. */
+/** Whether the change comes from the service's configuration files, and not from a profile file or a flag. */
 export const isConfigured = (change: InputChange): boolean =>
   !isByAuthor(change) && [change.base, change.head].some((input) => input?.origin.kind === 'setting');
 
-/** The edit that brought this one about: `window` also sets the dedup table's window, and a design or system overrides a preset. */
+/**
+ * Finds the edit that caused `edit` as a side effect, if there is one. Setting `window` also sets the dedup table's
+ * window (`inbox.shortWindow.length`), and choosing a design or a system overrides related values of a preset.
+ */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')

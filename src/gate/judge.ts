@@ -1,3 +1,6 @@
+// Evaluates budgets against the metrics ("figures") of a plan. Headline figures are those of the plan's summary, such
+// as `size` and `cost`. A scope maps each symbol of a budget's expression to its value in base units, in which rates
+// are per second.
 import {
   type BudgetOutcome,
   type BudgetVerdict,
@@ -14,33 +17,38 @@ import { fromBase, toBase } from './dimension.ts';
 import { type Figures, requirements, withResults } from './results.ts';
 import { nameFlagOrKey } from '../profile/input-names.ts';
 
-/** The plan to compare with, or why there is none; `outcome` then says whether budgets against it let a build pass. */
+/**
+ * The earlier plan that limits such as `+10%` are compared with, or the reason why it is missing. If it is missing,
+ * those budgets get `outcome`: `new` (as for a newly added profile) passes, and `unknown` does not. `results` holds the
+ * baseline's headline figures.
+ */
 export type Baseline =
   | { readonly kind: 'plan'; readonly figures: Figures; readonly results?: HeadlineFigures }
   | { readonly kind: 'missing'; readonly outcome: 'unknown' | 'new'; readonly reason: string };
 
-/** Nobody named a baseline: a budget against it must not pass because an argument was forgotten. */
+/** Used if no baseline was given. Budgets that need one do not pass, so a forgotten flag cannot disable them. */
 export const noBaseline: Extract<Baseline, { kind: 'missing' }> = {
   kind: 'missing',
   outcome: 'unknown',
   reason: 'no baseline to compare with; pass --baseline',
 };
 
-/** Holds budgets against a plan. A budget whose figures do not apply, or whose numbers do not come out, does not hold. */
+/** Evaluates the budgets. A budget does not pass if one of its metrics is missing or its value is not finite. */
 export function judgeBudgets(budgets: readonly Budget[], figures: Figures, baseline: Baseline): Gate {
   return summarizeBudgets(budgets.map((budget) => judge(budget, figures, baseline)));
 }
 
+/** Adds `worst`, the highest severity among the budgets that do not pass. */
 export function summarizeBudgets(verdicts: readonly BudgetVerdict[]): Gate {
   const levels = verdicts.flatMap(({ outcome, level }) => (holds(outcome) ? [] : [level]));
   const worst = levels.includes('failure') ? 'failure' : levels[0];
   return { budgets: verdicts, ...(worst === undefined ? {} : { worst }) };
 }
 
-/** Whether an outcome lets a build pass. */
+/** Whether a budget with this outcome passes. `new` means that the baseline has no value to compare with yet. */
 export const holds = (outcome: BudgetOutcome): boolean => outcome === 'met' || outcome === 'new';
 
-/** A smaller change does not show on a bill, however large it is as a percentage. */
+/** In USD. A cost change below one cent passes any percentage limit, because it would not show on a bill. */
 const cent = 0.01;
 
 function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
@@ -64,6 +72,7 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
     const isMet = compare(now.scope) === true;
     const parts = { ...known, limit: printable(bound.value, limit) };
     const open = openFigures(budget, figures);
+    // A metric that grows without limit breaks the budget if the comparison fails for a very large value.
     const growing = open.filter(({ id }) => figures.get(id)?.grows === true).slice(0, mostOpen);
     if (
       growing[0] &&
@@ -76,6 +85,7 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
         reason: `${growing[0].id} has no bound, because the table is never cleaned`,
       });
     }
+    // The budget is met only if it also holds at the extremes of the metrics that are known only as bounds.
     if (isMet && (open.length > mostOpen || otherEnds(now.scope, open).some((scope) => compare(scope) !== true))) {
       return verdict('unknown', { ...parts, reason: undecidable(open) });
     }
@@ -83,7 +93,8 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
   }
   if (baseline.kind === 'missing') return verdict(baseline.outcome, { ...known, reason: baseline.reason });
   const earlier = withResults(baseline.figures, baseline.results);
-  // Otherwise the change that first sets a price or adds a table could never pass.
+  // A cost or headline figure that the baseline lacks passes as `new`. Otherwise, the change that first enables pricing
+  // or adds a table could never pass.
   const added = [...budget.figures.values()].find(
     ({ id }) => (id.startsWith('cost.') || isHeadlineId(id)) && earlier.get(id) === undefined,
   );
@@ -93,7 +104,7 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
   const before = compute(budget, earlier, measured, 'the baseline plan');
   if ('reason' in before) return verdict('unknown', { ...known, ...before });
   const { lowest, highest } = boundsOf(budget.rule.limit, before.value);
-  // Rounding of one part in a million million is no change; comparisons of mathjs allow for it as well.
+  // Ignore floating-point rounding, with the same relative tolerance that mathjs uses for comparisons.
   const tolerance = 1e-12 * Math.max(Math.abs(now.value), Math.abs(before.value));
   const isBelowCent =
     measured.unit === 'USD' && budget.rule.limit.kind === 'relative' && Math.abs(now.value - before.value) < cent;
@@ -106,13 +117,14 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
   });
 }
 
+/** A metric whose value is only a lower or upper bound. `without` lists the unknown metrics that it omits. */
 interface OpenFigure extends Pick<Figure, 'bound' | 'without'> {
   readonly symbol: string;
   readonly id: string;
   readonly unit: Unit;
 }
 
-/** The figures of a budget that are an end of what is possible, because a cause is unknown. */
+/** Lists the budget's metrics for which the plan has only a bound, for example because a duplicate rate is not set. */
 function openFigures(budget: Budget, figures: Figures): readonly OpenFigure[] {
   return [...budget.figures].flatMap(([symbol, { id, unit }]) => {
     const { bound, without } = figures.get(id) ?? {};
@@ -120,10 +132,14 @@ function openFigures(budget: Budget, figures: Figures): readonly OpenFigure[] {
   });
 }
 
-/** More than any plan has, and few enough zeros to be counted with. */
+/** A substitute for infinity: larger than any real metric, but finite, so that arithmetic with it still works. */
 const farAbove = 1e24;
 
-/** Every way in which some of the open figures lie at their other end. */
+/**
+ * Returns one scope for each combination of the metrics being at their known bound or at the opposite extreme. That
+ * extreme is 0 for an upper bound. For a lower bound, it is 100% for a fraction (`share`), and very large otherwise.
+ * The first scope is the unchanged one.
+ */
 function otherEnds(
   scope: ReadonlyMap<string, number>,
   open: readonly OpenFigure[],
@@ -137,7 +153,7 @@ function otherEnds(
   );
 }
 
-/** Each open figure doubles the combinations to try. A budget with more of them is undecided. */
+/** Each metric that is only a bound doubles the combinations to try. A budget with more than this cannot pass. */
 const mostOpen = 12;
 
 function undecidable(open: readonly OpenFigure[]): string {
@@ -148,6 +164,7 @@ function undecidable(open: readonly OpenFigure[]): string {
 
 type Computed = { readonly value: number; readonly scope: ReadonlyMap<string, number> } | { readonly reason: string };
 
+/** Evaluates one side of a budget, or explains why it has no value. `planName` names the plan in that explanation. */
 function compute(budget: Budget, figures: Figures, side: Side, plan: string): Computed {
   const scope = new Map(budget.quantities);
   for (const [symbol, { id, unit }] of budget.figures) {
@@ -166,6 +183,7 @@ function compute(budget: Budget, figures: Figures, side: Side, plan: string): Co
   return { reason: `${side.text} has no value in ${plan}: it divides by zero or is unbounded` };
 }
 
+/** Converts a value from base units to the unit in which reports show it. */
 function printable(base: number, { unit }: Side): Measured {
   return unit === undefined ? { value: base } : { value: fromBase(base, unit), unit };
 }

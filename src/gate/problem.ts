@@ -1,13 +1,13 @@
-/** What is wrong with a budget as it was written, in the parts from which a message to its author is made. */
+/** An error in the text of a budget, as the parts of an error message. */
 export interface BudgetProblem {
-  /** A clause about the text: `"inbox.byts" is not a figure`. */
+  /** The problem: `unknown metric "inbox.byts"`. */
   readonly message: string;
   readonly expected: string;
   readonly example: string;
   readonly suggestion?: string;
 }
 
-/** Thrown inside this folder only; `readBudget` turns it into a value. */
+/** Aborts the parsing of an expression. `readBudget` and `readConstraint` catch it and return its `problem`. */
 export class BudgetRefusal extends Error {
   override readonly name = 'BudgetRefusal';
   readonly problem: BudgetProblem;
@@ -21,7 +21,7 @@ export class BudgetRefusal extends Error {
 const form = 'a comparison of metrics and quantities';
 const example = 'size <= 50 GB';
 
-/** Refuses an expression; what is expected and an example are those of any budget unless they are given. */
+/** Rejects an expression by throwing. `expected` and `example` default to a general description of a budget. */
 export function refuse(message: string, parts: Partial<Omit<BudgetProblem, 'message'>> = {}): never {
   throw new BudgetRefusal({ message, expected: form, example, ...parts });
 }

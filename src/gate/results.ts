@@ -1,3 +1,5 @@
+// Gives budgets access to a plan's metrics ("figures"). A headline figure is a metric of the plan's summary with a
+// short id, such as `size` or `cost`. Each is derived from one or more ordinary metrics.
 import {
   type Figure,
   type HeadlineFigures,
@@ -8,10 +10,13 @@ import {
 } from '../model/index.ts';
 import { measuresOwnKeys } from './figure-scope.ts';
 
-/** What a budget looks at: the figures of a plan, by id. */
+/**
+ * Looks up a metric by id. `bound` is set if the value is only a lower or upper bound, and `without` then lists the
+ * unknown metrics that it omits. `grows` is set if the value increases without limit.
+ */
 export type Figures = Pick<ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without' | 'grows'>>, 'get'>;
 
-/** Adds the figures of the summary under their short names. */
+/** Extends a lookup with the headline figures in `results`. */
 export function withResults(figures: Figures, results: HeadlineFigures = {}): Figures {
   return {
     get: (id) => {
@@ -23,7 +28,11 @@ export function withResults(figures: Figures, results: HeadlineFigures = {}): Fi
   };
 }
 
-/** Keys in the user's own rows are meant to stay, so a budget takes their size and price as they are, and not as a lower bound. */
+/**
+ * Returns the lookup for a plan. Some designs store the dedup key in the application's own rows, which are not meant to
+ * be cleaned up. For the size and cost of such keys, `bound` and `grows` are dropped, so that a budget compares the
+ * plain value instead of failing because the value grows.
+ */
 export function readFigures(plan: Plan): Figures {
   const figures = withResults(plan.figures, readResults(plan));
   return {
@@ -34,14 +43,14 @@ export function readFigures(plan: Plan): Figures {
   };
 }
 
-/** The metrics behind these ids. */
+/** Replaces each headline id with the ids of the metrics that it is derived from. Keeps other ids. */
 export const listMetrics = (plan: Plan, ids: readonly string[]): readonly string[] =>
   ids.flatMap((id) => (isHeadlineId(id) ? (readResults(plan)[id]?.metrics ?? []) : id));
 
 const needsTable = 'it needs a throughput and a design with a dedup table';
 const needsLoad = `${needsTable}, in a database whose load is estimated`;
 
-/** Why a plan can lack a figure of the summary. */
+/** For each headline figure, the explanation to print if a plan has no value for it. */
 export const requirements: Readonly<Record<HeadlineId, string>> = {
   duplicates: 'no cause has a known rate',
   window: 'it needs a design that keeps keys for a known time',

@@ -1,3 +1,5 @@
+// Loads a plan that was saved as JSON, possibly by an earlier version, as the baseline for a comparison. "Figures" are
+// metrics, `assessment` is the selected design, and `head` is the changed profile that is compared with it.
 import { type SavedPlanDocument, savedPlanSchema } from '../documents/plan.ts';
 import { readSaved, type SavedReading } from '../documents/saved.ts';
 import { InputError } from '../errors/input-error.ts';
@@ -36,13 +38,15 @@ import { version as currentVersion } from '../version.ts';
 import { isUnit } from './dimension.ts';
 import { findInvalidValue } from './saved-values.ts';
 
-/** A plan that was saved as JSON: its numbers as they were, and its profile to plan again with. */
+/** A saved plan: its metrics as they were saved, and its profile, from which it can be planned again. */
 export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
-  /** The version of the tool that made it. */
+  /** The version of dedup-planner that saved it. */
   readonly version: string;
 }
 
-/** Reads a saved plan; undefined when the text is no document of this tool, so that it may be a profile. */
+/**
+ * Parses a saved plan. Returns undefined if the text is not one of this tool's JSON documents, and so may be a profile.
+ */
 export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined {
   const reading = readSaved(text, savedPlanSchema);
   if (reading === undefined) return undefined;
@@ -53,14 +57,14 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
   const profile = profileOf(reading.document);
   const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
-  // The nodes of the service decide which of the saved prices leads.
+  // Keep the cloud service's pricing, because its instance types decide which saved cost metric is reported as `cost`.
   const pricing = again?.profile.pricing;
   const saved = {
     profile:
       again === undefined ? profile : { ...withDeclaredDefaults(profile, again.profile), ...(pricing && { pricing }) },
     figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
   };
-  // A design that was only renamed has not changed.
+  // Use the current names of the designs, so that a design that a release renamed does not appear as a change.
   const selected = findDesign(assessment ?? recommendation);
   return {
     ok: true,
@@ -70,7 +74,7 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
       recommendation: { ...recommendation, name: (findDesign(recommendation) ?? recommendation).name },
       selected: (selected ?? assessment ?? recommendation).name,
       ...(selected && { headline: measureHeadline(saved, selected), results: measureResults(saved, selected) }),
-      // What it says about its own baseline does not concern the next comparison.
+      // Drop the findings from the saved plan's comparison with its own baseline. They do not apply to this comparison.
       findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
       ...(accepted && { accepted: accepted.filter(({ rule }) => !isBaselineRule(rule)) }),
       ...(again && { protection: assessProtection(again) }),
@@ -78,7 +82,9 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
   };
 }
 
-/** The first release saved no key. */
+/**
+ * Finds a saved design among the current ones. Plans from the first release have no `key`, so match their id and parts.
+ */
 const findDesign = ({
   key,
   design,
@@ -88,10 +94,15 @@ const findDesign = ({
     key === undefined ? each.id === design && each.parts.join() === parts.join() : each.key === key,
   );
 
-/** A saved plan has no price list, and its service may come from one. */
+/** The inputs to unset if a saved plan cannot be planned without its price file, which may also define its service. */
 const priceInputs = ['cost.prices', 'cost.service'];
 
-/** Plans the saved inputs with this version, so that what a release lacked or judged differently is no regression. */
+/**
+ * Plans the saved inputs with this version, so that differences between releases do not appear as regressions. Returns
+ * undefined if this version rejects the inputs.
+ * @param unset The inputs to remove first.
+ * @param unused Whether to search for stated inputs that the plan does not use.
+ */
 function planAgain(base: Profile, unset: readonly string[], unused = false): Plan | undefined {
   try {
     return plan(loadProfile({ base, unset }, noSources), { comparison: false, unused });
@@ -104,8 +115,9 @@ function planAgain(base: Profile, unset: readonly string[], unused = false): Pla
 /**
  * Plans the stated inputs of a saved plan for a comparison with `head`. Undefined if this version cannot plan them.
  *
- * A saved plan names its price file but does not contain it. One from another version gets the copy that `head` uses.
- * One from this version is not planned again, so that an edit of that file still shows as a change in cost.
+ * A saved plan names its price file but does not contain it. If another version saved the plan, it borrows the price
+ * file of `head`. If this version saved it, it does not, so planning fails and the caller keeps the saved costs. An
+ * edit to the price file then still shows as a change in cost.
  */
 export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile): Plan | undefined {
   const { priceFile } = head;
@@ -118,13 +130,19 @@ function figureOf({ value, unit, label, bound, grows }: SavedPlanDocument['figur
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 
-/** The input has only the id of the system. The product that was named, which can decide a price, shows in its name. */
+/**
+ * Recovers the alias under which the user named the effect's database, because the product can decide the price. The
+ * saved input has only the system's id, so the product is looked up by the display name in `systems`.
+ */
 function findProduct({ systems = [] }: SavedPlanDocument): string | undefined {
   const saved = systems.find(({ role }) => role === 'effect');
   return saved && systemNames.find(({ name, system }) => name === saved.name && system === saved.id)?.words[0];
 }
 
-/** A saved plan has only the value that a capacity had grown to. */
+/**
+ * Recovers how a capacity, such as the drain rate, scales with the throughput. A saved plan has only the scaled value,
+ * so the rule is taken from the preset that set the input, or from a multiple that the user wrote, such as `3x`.
+ */
 function findGrowth(path: string, { written, origin }: Pick<ResolvedInput, 'written' | 'origin'>): Growth | undefined {
   if (origin.kind === 'preset' && presetSources.preset(origin.preset) !== undefined)
     return loadPreset(origin.preset).inputs.get(path)?.growth;
@@ -132,6 +150,7 @@ function findGrowth(path: string, { written, origin }: Pick<ResolvedInput, 'writ
   return factor === undefined ? undefined : { factor, least: 0 };
 }
 
+/** Rebuilds the profile from the saved inputs, and migrates old input names and values to the current ones. */
 function profileOf(document: SavedPlanDocument): Profile {
   const { name, description, inputs } = document.profile;
   const resolved = new Map<string, ResolvedInput>();
@@ -161,11 +180,12 @@ function profileOf(document: SavedPlanDocument): Profile {
 
 function migrateSavedValue(path: string, value: InputValue): InputValue {
   if (typeof value === 'string') return migrateValue(path, value);
+  // `ties` holds groups of input names (ranges that vary together), and those names need migrating too.
   if (path !== 'ties' || typeof value !== 'object') return value;
   return value.map((tie) => (Array.isArray(tie) ? tie.map(String).map(migrateTie) : []));
 }
 
-/** The systems that the profile names, as far as the catalogue of today knows them. */
+/** Looks up the broker and the databases that the profile names. Omits a system that this version does not know. */
 function systemsIn(inputs: ReadonlyMap<string, ResolvedInput>): NamedSystems {
   const systems: Partial<Record<Role, NamedSystem>> = {};
   for (const role of roles) {

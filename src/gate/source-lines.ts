@@ -1,8 +1,9 @@
+// Finds the file and line at which to report a finding or a budget, for example in a CI annotation.
 import type { BudgetVerdict, FilePlace, Plan } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
 import { listMetrics } from './results.ts';
 
-/** The line of a file, where an origin is one. */
+/** The file position of a value that came from a YAML file (`file`) or a service's configuration file (`setting`). */
 function placeOf(origin: Origin | undefined): FilePlace | undefined {
   if (origin?.kind === 'setting') return { file: origin.file, line: origin.line };
   if (origin?.kind !== 'file') return undefined;
@@ -11,8 +12,8 @@ function placeOf(origin: Origin | undefined): FilePlace | undefined {
 }
 
 /**
- * The line of the input that decides these figures and inputs: the first one given in a file, of those that they read
- * directly, else of those that these read, and so on.
+ * Returns the position of the input that most directly determines the given metrics ("figures") or inputs. Searches
+ * breadth-first through the values that their formulas read, and stops at the first input that a file sets.
  */
 export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[]): FilePlace | undefined {
   const visited = new Set<string>();
@@ -28,7 +29,10 @@ export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[
   return undefined;
 }
 
-/** The line of a budget that stands in the profile itself; else of the input that decides what it measures. */
+/**
+ * Returns the budget's own position if it is in the file `profile`. For a budget from elsewhere, such as a shared file,
+ * prefers the position of the input that determines its metrics.
+ */
 export function placeOfBudget(plan: Plan, profile: string, { origin, figures }: BudgetVerdict): FilePlace | undefined {
   const own = placeOf(origin);
   return own?.file === profile ? own : (placeOfFigures(plan, listMetrics(plan, figures)) ?? own);

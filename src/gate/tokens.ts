@@ -1,8 +1,9 @@
+// The tokenizer for budget expressions, such as `inbox.bytes * 2 <= 50 GB`.
 import { refuse } from './problem.ts';
 import { headlineIds, spellFigure } from '../model/index.ts';
 import { listSpellings, shortNames } from '../profile/short-names.ts';
 
-/** A piece of an expression. */
+/** A token. A `name` refers to a metric or an input, and a `quantity` is a literal with its unit, such as `50 GB`. */
 export interface ExpressionPiece {
   readonly kind: 'name' | 'quantity' | 'operator';
   readonly text: string;
@@ -14,9 +15,11 @@ const deepest = 20;
 const inputNames = shortNames.flatMap(listSpellings);
 
 const number = String.raw`(?:\d|\.(?=\d))(?:\d|[.,_'’:](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?`;
-// A unit word is no word of logic, no part of a figure's id (`/ window.coverage`) and no function (`5 min(`).
+// Matches a unit word. Excludes logical operators, the start of a metric id (`/ window.coverage`) and function calls
+// (`5 min(`).
 const word = String.raw`(?:[%‰×]|(?!(?:and|or|xor|not|mod)\b)\p{L}[\p{L}\p{M}]*(?![\p{L}\p{M}_]|\.\p{L}|\s*\())`;
-// After a slash, a short name is a divisor, as in `50 GB / size`. Released budgets have `rows` and `partitions` as units there.
+// The short names of metrics and inputs. After a slash, they are divisors and not units, as in `50 GB / size`. `rows`
+// and `partitions` remain units there, for compatibility with existing budgets.
 const divisors = [...headlineIds, ...inputNames].filter((each) => each !== 'rows' && each !== 'partitions').join('|');
 const quantity = new RegExp(
   String.raw`[$]?${number}(?:\s*(?:\/\s*(?!(?:${divisors})\b))?${word}(?:\s*${number})?)*`,
@@ -24,6 +27,7 @@ const quantity = new RegExp(
 );
 const isoDuration = /P(?:T?\d)[\dA-Z.]*(?![\p{L}_])/uy;
 const name = /[\p{L}_][\p{L}\p{M}\p{N}_]*(?:\.[\p{L}\p{N}_]+)*/uy;
+/** Matches an input name with a hyphen, such as `row-size`, which would otherwise be read as a subtraction. */
 const hyphenatedName = new RegExp(
   String.raw`(?:${inputNames.filter((each) => each.includes('-')).join('|')})(?![\w.])`,
   'iy',
@@ -34,8 +38,8 @@ const blank = /\s+/uy;
 const asTyped: Readonly<Record<string, string>> = { '≤': '<=', '≥': '>=', '≠': '!=', '−': '-' };
 
 /**
- * Cuts an expression into names, quantities as people write them (`50 GB`, `10k rows/s`, `1 in 2000`, `1h30m`) and
- * operators, and refuses everything else, so that nothing else of a stranger's text reaches the parser behind it.
+ * Splits an expression into names, quantities (`50 GB`, `10k rows/s`, `1 in 2000`, `1h30m`) and operators. Rejects
+ * everything else, so that no other untrusted text reaches the mathjs parser.
  */
 export function piecesOf(expression: string): readonly ExpressionPiece[] {
   if (expression.length > longest) {
@@ -72,6 +76,7 @@ function pieceAt(text: string, position: number): ExpressionPiece | undefined {
   ];
   for (const [kind, pattern] of kinds) {
     const found = match(pattern, text, position);
+    // The short names of summary metrics are case-insensitive: `IOPS` becomes `iops`.
     if (found !== undefined) return { kind, text: kind === 'name' ? spellFigure(found) : found };
   }
   return undefined;

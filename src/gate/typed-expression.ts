@@ -1,3 +1,5 @@
+// Checks the dimensions of a budget expression. In its tree, each operand is a generated symbol that represents either
+// a metric (`figure`) or a literal such as `50 GB` (`quantity`).
 import { isOperatorNode, isParenthesisNode, isSymbolNode, type MathNode } from 'mathjs/number';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import { isComparison, type Operand, type ParsedExpression, textOf } from './expression.ts';
@@ -13,19 +15,19 @@ import {
 } from './dimension.ts';
 import { refuse } from './problem.ts';
 
-/** What a part of an expression measures. */
+/** The type of a subexpression: its dimension, such as bytes per second, and its unit. */
 export interface Typed {
   readonly dimension: Dimension;
-  /** The unit it is printed in. */
+  /** The unit for printing the value. Undefined if no supported unit has this dimension. */
   readonly unit: Unit | undefined;
 }
 
 /**
- * Finds what every part of an expression measures, before anything is computed, and reads the quantities on the way:
- * a quantity that is compared with or added to something is read in the unit of that (`1000` beside rows is rows).
+ * Infers the dimension of each subexpression without evaluating it, and rejects incompatible ones. It also parses the
+ * literals, because their unit depends on the context: in `inbox.rows < 1000`, the literal is a number of rows.
  */
 export class Typing {
-  /** The values of the quantities in base quantities, by symbol. */
+  /** The value of each literal by symbol, in base units (rates are per second). `typeOf` fills this map. */
   readonly quantities = new Map<string, number>();
   readonly #operands: ParsedExpression['operands'];
 
@@ -33,7 +35,7 @@ export class Typing {
     this.#operands = operands;
   }
 
-  /** @param expected The unit of what the part is compared with or added to. */
+  /** @param expected The unit of the value that this node is compared with or added to. */
   typeOf(node: MathNode, expected?: Unit): Typed {
     if (isParenthesisNode(node)) return this.typeOf(node.content, expected);
     if (isSymbolNode(node)) return this.#operand(node.name, expected);
@@ -54,6 +56,7 @@ export class Typing {
     return { dimension: dimensionOf(unit), unit };
   }
 
+  /** Infers the type of a product (`power` 1) or a quotient (`power` -1). */
   #product(left: MathNode, right: MathNode, power: 1 | -1): Typed {
     const [first, second] = [this.typeOf(left), this.typeOf(right)];
     const dimension = product(first.dimension, second.dimension, power);
@@ -61,7 +64,10 @@ export class Typing {
     return { dimension, unit: unitOf(dimension, isFactor ? first.unit : second.unit) };
   }
 
-  /** Two parts that must measure the same; the one that names a figure says in which unit the other is read. */
+  /**
+   * Infers the type of a sum, difference or comparison, whose operands must have the same dimension. The operand that
+   * contains a metric goes first, because it gives the unit of the other. `verb` is for the error message.
+   */
   #alike(left: MathNode, right: MathNode, verb: string, expected: Unit | undefined): Typed {
     const leftFirst = this.#namesFigure(left) || !this.#namesFigure(right);
     const first = this.typeOf(leftFirst ? left : right, expected);
@@ -84,13 +90,16 @@ export class Typing {
   }
 }
 
-/** Reads a quantity in the unit expected, else in one of its dimension, else in the one it most likely has. */
+/**
+ * Parses a literal. Tries the expected unit, then other units of that dimension, and then all units, so that a mismatch
+ * can be reported with both dimensions.
+ */
 function readQuantity(operand: Operand, expected: Unit | undefined): { readonly value: number; readonly unit: Unit } {
-  // A limit may be written as the summary prints its figure.
+  // Accept the units that the plan's summary prints: `3000 IOPS`, `2 vCPUs`, `4000 writes/s`.
   const text = operand.text.replace(/ ?(?:iops|vcpus?)$/i, '').replace(/\bwrites\b/, 'rows');
   const wanted = dimensionOf(expected ?? '1');
   const alike = unitsByLikelihood.filter((unit) => sameDimension(dimensionOf(unit), wanted));
-  // A plain number beside bytes or a time lacks its unit; it is no number of rows, whatever else would read it.
+  // Try no other dimension for a plain number. In `size < 50`, the error is a missing unit, not a wrong dimension.
   const others = parseQuantity(text, '1').ok ? [] : unitsByLikelihood;
   for (const unit of new Set([...(expected === undefined ? [] : [expected]), ...alike, ...others])) {
     const reading = parseQuantity(text, unit);
