@@ -1,12 +1,12 @@
-/** The part of jstat that is used; it comes without types. */
+/** Types for the functions of jstat that this project uses. The package has no types of its own. */
 declare module 'jstat' {
   const jstat: {
     readonly gamma: {
-      /** The quantile `share` of a gamma distribution. */
+      /** The quantile function (inverse CDF) of a gamma distribution. */
       inv(share: number, shape: number, scale: number): number;
     };
     readonly studentt: {
-      /** The quantile `share` of Student's t distribution. */
+      /** The quantile function (inverse CDF) of Student's t distribution. */
       inv(share: number, freedom: number): number;
     };
   };

@@ -1,30 +1,30 @@
 import jstat from 'jstat';
 
-/** A number with the ends of its interval. */
+/** An estimate (`likely`) with the bounds of its 95% confidence interval. */
 export interface Band {
   readonly low: number;
   readonly likely: number;
   readonly high: number;
 }
 
-/** The truth lies below `low` in one log of forty, and above `high` in another. */
+/** The probability in each tail of a two-sided 95% confidence interval. */
 const tail = 0.025;
 
-/** The same for a normal distribution, in its deviations. */
+/** The z-score of a two-sided 95% confidence interval. */
 const deviations = 1.959964;
 
-/** With none in m tries the rate is below this / m, in 95 of 100 cases: 1 − 0.95 = e^−3. */
+/** The rule of three: if n trials show no event, the rate is below 3 / n with 95% confidence, as e^−3 ≈ 0.05. */
 const noneSeen = 3;
 
-/** Fewer blocks than these say nothing about how much they differ. */
+/** A variance is estimated only from at least this many blocks of time. */
 const fewestBlocks = 8;
 
 /**
- * The variance of a sum over time whose parts come in bursts: from how much neighbouring blocks differ, so that slow
- * changes of traffic do not count (von Neumann's estimator); the length of block that tells of most counts, since a burst
- * may last longer than an hour.
- * @param sums what came in equal spans, one after another
- * @param traffic messages in the same spans: copies that follow them are no burst
+ * Estimates the variance of a total of duplicates that arrive in bursts. It uses the differences between adjacent
+ * blocks of time (von Neumann's estimator), so that slow changes in traffic do not count. A burst can span several
+ * intervals, so the block length is doubled repeatedly and the largest variance is returned.
+ * @param sums the duplicates in each of a series of equal time intervals
+ * @param traffic the messages in the same intervals. Duplicates that are proportional to traffic add no variance.
  */
 export function varianceOf(sums: readonly number[], traffic: readonly number[]): number {
   const total = sumOf(sums);
@@ -41,13 +41,14 @@ export function varianceOf(sums: readonly number[], traffic: readonly number[]):
   return most;
 }
 
-/** Independent bursts of the same size that would scatter as much. */
+/** The effective number of bursts: how many independent bursts of equal size would give this total and variance. */
 export const burstsOf = (likely: number, variance: number): number => (variance > 0 ? likely ** 2 / variance : 0);
 
 /**
- * The interval of a sum that came in bursts: a gamma interval (Fay and Feuer, 1997), which is the exact one of a Poisson
- * count where all bursts have the same size. It holds 95% also where one for independent copies would hold a fifth.
- * @param next what the next burst may add: the upper end allows for one that just did not happen
+ * The 95% confidence interval of a duplicate rate, given that duplicates arrive in bursts. It is a gamma interval (Fay
+ * and Feuer, 1997), which equals the exact Poisson interval if all bursts have the same size. It keeps its coverage on
+ * logs where an interval that assumes independent duplicates would contain the true rate only one time in five.
+ * @param next how much one more burst would add to the rate. The upper bound allows for one that the log did not show.
  */
 export function bandOf(likely: number, variance: number, next: number): Band {
   if (likely <= 0) return { low: 0, likely: 0, high: Math.min(1, noneSeen * next) };
@@ -60,10 +61,13 @@ export function bandOf(likely: number, variance: number, next: number): Band {
   };
 }
 
-/** From here on the approximation is right to four digits, and the exact way would take as many steps as there are bursts. */
+/**
+ * From this shape parameter up, the approximate gamma quantile is accurate to four digits. The exact one would be slow,
+ * because its number of steps grows with the shape.
+ */
 const manyBursts = 100;
 
-/** Where a gamma distribution is as unlikely as a normal one so many deviations away (Wilson and Hilferty). */
+/** The 2.5% (negative z-score) or 97.5% quantile of a gamma distribution. Large shapes use Wilson–Hilferty. */
 const gammaQuantile = (normal: number, shape: number): number =>
   shape < manyBursts
     ? jstat.gamma.inv(normal < 0 ? tail : 1 - tail, shape, 1)

@@ -1,4 +1,7 @@
-/** The parts of the summary query that differ between engines. */
+/**
+ * The parts of the query of `observe` that differ between SQL engines. Unless noted otherwise, each function takes SQL
+ * expressions and returns one.
+ */
 export interface QueryDialect {
   readonly name: string;
   /** The identifier quote character. */
@@ -7,30 +10,38 @@ export interface QueryDialect {
   readonly escapes?: true;
   /** Names that were created without quotes are stored in capitals. */
   readonly folds?: 'upper';
-  /** Writes a string literal, in engines where a backslash can be an escape character. */
+  /** Quotes a plain string as a literal, in engines where a backslash can be an escape character. */
   readonly literal?: (text: string) => string;
+  /** The name of the double-precision type. */
   readonly double: string;
+  /** Casts a value to text. */
   readonly text: (expression: string) => string;
   /** The 64-bit integer type, if it is not BIGINT. */
   readonly bigint?: string;
   /** Converts numeric text to a double, if CAST cannot be used. */
   readonly number?: (text: string) => string;
-  /** Overrides how a column is selected. */
+  /** The expression for a column name, if it is not simply the quoted name. */
   readonly column?: (name: string) => string;
   /**
-   * Epoch milliseconds of a timestamp. The column type is unknown when a query is printed, so the expression must also
-   * compile for a numeric column. Most engines allow that only through the value's text.
+   * Epoch milliseconds of a timestamp column, which is passed both cast to `text` and as its raw `value`. The column
+   * type is unknown when a query is printed, so the expression must also compile for a numeric column. Most engines
+   * allow that only with `text`.
    */
   readonly milliseconds: (text: string, value: string) => string;
   /** The ASCII unit separator, which joins a composite key, if it is not CHR(31). */
   readonly separator?: string;
+  /** The length of a text in bytes. */
   readonly bytes: (text: string) => string;
+  /** Tests a text against a regular expression, which is passed unquoted. */
   readonly matches: (text: string, pattern: string) => string;
   /** A non-negative integer hash, used to sample keys. */
   readonly hash: (text: string) => string;
-  /** Replaces LAG and LEAD over the timestamps of one key. */
+  /**
+   * Replaces LAG (negative `distance`) and LEAD over the event time `t`, partitioned by the key `k`. `sorted` is the
+   * ORDER BY list.
+   */
   readonly neighbour?: (distance: number, sorted: string) => string;
-  /** Compares texts by their bytes. */
+  /** Makes a text sort by its bytes, in engines whose default collation may not. */
   readonly byBytes?: (text: string) => string;
   /** Clauses appended to the query. */
   readonly settings?: readonly string[];
@@ -45,7 +56,7 @@ export const literal = (text: string): string => `'${text.replaceAll("'", "''")}
 
 const backslashLiteral = (text: string): string => `'${text.replaceAll(/['\\]/g, String.raw`\$&`)}'`;
 
-/** A timestamp that does not match is read as UTC rather than in the session's time zone. */
+/** Matches a timestamp with a time zone or UTC offset. Any other is read as UTC, not in the session's time zone. */
 const withZone = '^.*:[0-9.]+ ?[A-Z+-].*$';
 
 /** Every engine whose query can be printed, by the name that `--sql` takes. */
@@ -55,7 +66,8 @@ export const dialects = {
     quote: '"',
     double: 'DOUBLE',
     text: cast('VARCHAR'),
-    // A double holds a time of today to a quarter of a microsecond; without the half it could fall below its millisecond.
+    // Epoch seconds in a double are accurate to a quarter of a microsecond. Adding half a microsecond keeps FLOOR from
+    // returning the previous millisecond.
     milliseconds: (text) =>
       `FLOOR(TO_UNIXTIME(COALESCE(TRY_CAST(${text} AS TIMESTAMP(6) WITH TIME ZONE), TRY(FROM_ISO8601_TIMESTAMP(${text})))) * 1000 + 0.0005)`,
     bytes: (text) => `LENGTH(TO_UTF8(${text}))`,
@@ -148,10 +160,9 @@ export const dialects = {
   },
 } as const satisfies Record<string, QueryDialect>;
 
-/** Names of engines, in the order of help. */
+/** The values of `--sql`, in the order in which the help lists them. */
 export const dialectNames = Object.keys(dialects);
 
-/** An engine by its name. */
 export const dialectNamed = (name: string): QueryDialect | undefined =>
   Object.entries(dialects).find(([known]) => known === name)?.[1];
 

@@ -1,7 +1,11 @@
 import * as v from 'valibot';
 import { count, described, type DocumentOf, documentSchema, level, number, text } from '../../documents/document.ts';
 
-/** Why input was not counted. `no-key-or-time` comes from summaries that do not distinguish the two. */
+/**
+ * Why a line or record was not counted as an event. `preamble` is text above a CSV header, `no-zone` is a timestamp
+ * without a UTC offset among others that have one, and `filtered` is a record that `--where` excludes. `no-key-or-time`
+ * comes from saved query results that do not distinguish `no-key` from `no-time`.
+ */
 export const skipReasons = [
   'preamble',
   'malformed',
@@ -14,7 +18,14 @@ export const skipReasons = [
 ] as const;
 export type SkipReason = (typeof skipReasons)[number];
 
-/** Why the duplicate rate leaves something out. */
+/**
+ * Why something is "set aside", that is, excluded from the duplicate rate. In addition to the skip reasons:
+ * - whole-days: a key occurs twice, a whole number of days apart, as if a scheduled job reused it.
+ * - scheduled: a key recurs at regular intervals of whole hours or days.
+ * - stray-repeat, stray-time: a repeat of a key, or its first event, is far in time from the rest of the log.
+ * - unsampled: the event's key is outside the sample.
+ * - file-copy, file-extension: a file is a copy of another, or has an unsupported extension.
+ */
 const setAsideReasons = [
   'whole-days',
   'scheduled',
@@ -27,6 +38,7 @@ const setAsideReasons = [
 ] as const;
 export type SetAsideReason = (typeof setAsideReasons)[number];
 
+/** An estimate (`likely`) with the bounds of its 95% confidence interval. */
 const band = v.object({ low: number, likely: number, high: number });
 const seconds = described(number, 'In seconds.');
 
@@ -133,12 +145,15 @@ export const observeSchema = documentSchema(
   },
 );
 
-/** The optional fields are absent only from the documents of earlier releases. */
+/**
+ * The result of `observe`. The schema makes `setAside` and `findings` optional only because documents from earlier
+ * releases lack them.
+ */
 export type ObserveDocument = DocumentOf<typeof observeSchema> & {
   readonly setAside: readonly SetAside[];
   readonly findings: readonly ObserveFinding[];
 };
 export type SetAside = NonNullable<DocumentOf<typeof observeSchema>['setAside']>[number];
 export type ObserveFinding = NonNullable<DocumentOf<typeof observeSchema>['findings']>[number];
-/** A window with what it catches and what escapes it. */
+/** A dedup window with the rates of duplicates that it catches and misses. */
 export type ObservedWindow = ObserveDocument['windows'][number];

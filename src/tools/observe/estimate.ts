@@ -10,28 +10,34 @@ import { countEvents, type Minute, type Summary, type UnreadFiles, usualWindows 
 
 const day = 86_400;
 
-/** The shares of the seen duplicates for which the smallest window is told. */
+/** For each of these fractions of the observed duplicates, the report gives the shortest window that catches it. */
 const aims = [0.99, 0.999, 0.9999];
 
-/** More entries than these are no longer read hour by hour. */
+/** For a log of more hours than this, each entry of the timeline (`hours`) covers several hours. */
 const mostHours = 1000;
 
 export interface EstimateOptions {
   readonly version: string;
-  /** A window to look at beside the usual ones, in seconds. */
+  /** A dedup window to report in addition to the standard ones, in seconds. */
   readonly window?: number | undefined;
-  /** What reading the log had to correct. */
+  /** Notes from reading the log, such as corrections to its input. They precede the notes of the estimate. */
   readonly notes?: readonly string[];
   readonly unreadFiles?: UnreadFiles | undefined;
-  /** Counts every repeat of a key as a duplicate. */
+  /** Counts every repeat of a key as a duplicate, even one that looks like a scheduled job or a wrong clock. */
   readonly countsRepeats?: boolean | undefined;
 }
 
-/** The window that the query was generated for. A standard window cannot be told from the others. */
+/**
+ * The `--window` that the summary's query was generated with. Undefined if there was none or if it was one of the
+ * standard windows, which every query includes.
+ */
 export const findQueryWindow = ({ windows }: Summary): number | undefined =>
   windows.find((counted) => !usualWindows.includes(counted));
 
-/** What a summary says about duplicates; the same from every engine, to the last digit. */
+/**
+ * Estimates duplicate rates, delays and traffic from the aggregated counts of an event log. The result is the same to
+ * the last digit, whichever SQL engine produced the counts.
+ */
 export function observationOf(summary: Summary, options: EstimateOptions): ObserveDocument {
   const { version, notes = [], countsRepeats = false } = options;
   const window = options.window ?? findQueryWindow(summary);
@@ -49,7 +55,7 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
   const reused = countEvents(repeats.setAside.filter(({ isStray }) => !isStray));
   const { messages } = curve.exposure;
   const events = sumOf(summary.traffic.map((minute) => minute.events)) || summary.events;
-  // A sample can suggest more messages than the log has events.
+  // Scaling up a sample can give more messages than the log has events, so the event count is the limit.
   const mean = Math.min(summary.sample * messages, events) / seconds;
   const peakMinute = Math.max(busiestMinute(summary, minutes) / 60, mean);
   const { bursts, ...share } = curve.all();
@@ -111,7 +117,10 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
 
 const iso = (seconds: number): string => new Date(Math.round(seconds * 1000)).toISOString();
 
-/** Messages of the busiest minute; a sample of keys would exaggerate it, so all events are counted beside one. */
+/**
+ * The number of messages in the busiest minute. Scaling up a sample of keys would overstate the peak, so a sampled log
+ * uses `traffic`, the event counts before sampling, times the sample's ratio of messages to events.
+ */
 function busiestMinute({ events, traffic }: Summary, minutes: readonly Minute[]): number {
   const messages = sumOf(minutes.map((minute) => minute.messages));
   const most = (counts: readonly number[]): number => counts.reduce((one, other) => Math.max(one, other), 0);
@@ -120,6 +129,10 @@ function busiestMinute({ events, traffic }: Summary, minutes: readonly Minute[])
     : (most(traffic.map((minute) => minute.events)) * messages) / events;
 }
 
+/**
+ * The rates of duplicates that a window catches and misses (`escaping`). `sliding` is the rate that it would miss if
+ * every event of a key restarted the window.
+ */
 function windowOf(curve: LateCurve, seconds: number): ObservedWindow {
   const { bursts, ...escaping } = curve.escaping(seconds);
   return {
@@ -131,6 +144,7 @@ function windowOf(curve: LateCurve, seconds: number): ObservedWindow {
   };
 }
 
+/** Infers the key's column type from the formats (`shapes`) and lengths of the keys. */
 function keyTypeOf({ keys, shapes }: Summary): ObserveDocument['key']['type'] {
   if (shapes.every((shape) => shape.startsWith('uuid'))) return 'uuid';
   if (shapes.some((shape) => shape !== 'integer')) return 'text';
@@ -145,11 +159,14 @@ function orderOf({
 }: Summary): Pick<ObserveDocument['key'], 'order' | 'streams' | 'jitter'> {
   const found = keyOrderOf(places);
   const isVersion7 = shapes.every((shape) => shape === 'uuid7');
-  // Their last digits are random: what came in order here does so by luck of the clock.
+  // A UUIDv7 ends in random digits, so such keys are only time-ordered, even if the earliest ones happen to ascend.
   const order = isVersion7 && found.order === 'ascending' ? 'time-ordered' : found.order;
   return { ...found, order, jitter: found.jitter * sample };
 }
 
+/**
+ * The timeline: messages and duplicates per hour, without the repeats that are excluded from the rates (`setAside`).
+ */
 function hoursOf({ span: { from, to, minutes }, setAside }: Repeats, sample: number): ObserveDocument['hours'] {
   const length = 60 * Math.max(1, Math.ceil((to - from) / 3600 / mostHours));
   const first = Math.floor(from / 3600) * 60;
@@ -162,12 +179,12 @@ function hoursOf({ span: { from, to, minutes }, setAside }: Repeats, sample: num
   };
   for (const { minute, events, messages } of minutes) add(minute, messages, events - messages);
   for (const { hour, kind, events } of setAside) {
-    // The minutes already count scheduled repeats as messages.
+    // `minutes` counts the repeats of a scheduled job (`reused`) as messages, so they need no subtraction.
     if (kind !== 'reused' && hour * 60 >= first && hour * 60 <= last) add(hour * 60, 0, -events);
   }
   const counts = [...spans.values()].map(({ duplicates }) => duplicates).toSorted((one, other) => one - other);
   const usual = counts[Math.floor(counts.length / 2)] ?? 0;
-  // Five deviations of an independent count above a usual hour.
+  // An hour is a burst if it exceeds the median by more than five standard deviations of a Poisson count.
   const most = usual + 5 * Math.sqrt(usual + 1);
   return [...spans]
     .toSorted(([one], [other]) => one - other)

@@ -1,16 +1,19 @@
 import type { CountedCell, Minute } from './summary.ts';
 
-/** How many messages had how much of the log still ahead of them: only these could show a copy so late. */
+/**
+ * Counts the messages that are "at risk" of a duplicate, as in survival analysis. An event log can show a duplicate
+ * with a delay of d seconds only for messages that arrived at least d seconds before the log ends.
+ */
 export class Exposure {
   readonly #minutes: readonly number[];
-  /** Messages before each minute, and at last all of them. */
+  /** Cumulative counts: the messages before each of `#minutes`, followed by the total. */
   readonly #before: readonly number[];
   readonly #start: number;
   readonly #end: number;
 
   /**
-   * @param minutes ascending
-   * @param log its first and last event, in seconds since 1970
+   * `minutes` has the message count of each minute since 1970, in ascending order. `from` and `to` are the times of the
+   * log's first and last event, in seconds since 1970.
    */
   constructor(
     minutes: readonly Pick<Minute, 'minute' | 'messages'>[],
@@ -28,32 +31,32 @@ export class Exposure {
     return this.#before.at(-1) ?? 0;
   }
 
-  /** Messages that came at least so many seconds before the end. */
+  /** The number of messages that arrived at least `seconds` before the end of the log. */
   withAhead(seconds: number): number {
     return this.until(this.#end - seconds);
   }
 
-  /** Messages that came until a time, in seconds since 1970. */
+  /** The number of messages that arrived up to a time, in seconds since 1970. */
   until(seconds: number): number {
     if (seconds >= this.#end) return this.messages;
     const index = this.#firstAfter(seconds / 60);
     const before = this.#before[index] ?? this.messages;
     const minute = this.#minutes[index - 1];
     if (minute === undefined) return before;
-    // Within a minute they are taken to come evenly, but the first and the last one may be parts of one.
+    // Messages are assumed to arrive evenly within a minute. The log may cover only part of its first and last minute.
     const from = Math.max(minute * 60, this.#start);
     const to = Math.min((minute + 1) * 60, this.#end);
     const own = before - (this.#before[index - 1] ?? 0);
     return before - own * Math.min(1, Math.max(0, (to - seconds) / (to - from)));
   }
 
-  /** The same on average over the delays of a cell (Simpson's rule). */
+  /** The number of messages at risk, averaged over a range of delays in seconds by Simpson's rule. */
   over({ from, to }: CountedCell): number {
     const middle = (from + to) / 2;
     return (this.withAhead(from) + 4 * this.withAhead(middle) + this.withAhead(to)) / 6;
   }
 
-  /** The most messages that came within any span of so many seconds; beyond the log at its mean rate. */
+  /** The peak number of messages in any period of this length. A period longer than the log uses the mean rate. */
   mostWithin(seconds: number): number {
     const first = (this.#minutes[0] ?? 0) * 60;
     const length = this.#end - first;
@@ -64,6 +67,7 @@ export class Exposure {
     );
   }
 
+  /** The index of the first entry of `#minutes` that is at or after `time`, in minutes since 1970. */
   #firstAfter(time: number): number {
     let low = 0;
     let high = this.#minutes.length;

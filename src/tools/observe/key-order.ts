@@ -1,25 +1,30 @@
 import { sumOf } from './bursts.ts';
 
-/** How keys follow each other where they come in. */
+/** The order in which keys arrive. */
 export interface KeyOrder {
+  /** `time-ordered` is ascending with jitter, `interleaved` is several ascending streams, and null is unknown. */
   readonly order: 'ascending' | 'random' | 'interleaved' | 'time-ordered' | null;
+  /** The number of ascending streams; 1 unless the order is `interleaved`. */
   readonly streams: number;
-  /** Rows by which keys come out of their order. */
+  /** How many rows early or late a key arrives compared with sorted order, at the 98th percentile. */
   readonly jitter: number;
 }
 
-/** Fewer keys than these show no order. */
+/** With fewer keys than this, the order is unknown. */
 const fewest = 64;
 
-/** Of sorted keys so many may lie elsewhere: late copies of older messages. */
+/** The fraction of keys that may be far out of order in a sorted stream, such as late duplicates of older messages. */
 const strays = 0.02;
 
-/** Random keys displace each other by a third of the sample; what is sorted up to a delay does so by few rows. */
+/**
+ * A key is roughly in order if its ranks by arrival and by value differ by at most this fraction of the keys. For
+ * random keys they differ by a third on average, and for time-ordered keys by a few rows.
+ */
 const near = 0.1;
 
 /**
- * The order of keys, from their places in sorted order by the order of their coming. Ascending runs are counted in a
- * quarter and in the whole: streams stay as many, random keys make ever more.
+ * Classifies the order in which keys arrive.
+ * @param ranks the rank by value of each key, in order of arrival
  */
 export function keyOrderOf(places: readonly number[]): KeyOrder {
   if (places.length < fewest) return { order: null, streams: 1, jitter: 0 };
@@ -32,6 +37,8 @@ export function keyOrderOf(places: readonly number[]): KeyOrder {
   }
   const streams = countKeyRanges(places);
   if (streams > 1) return { order: 'interleaved', streams, jitter: 0 };
+  // Interleaved streams give about as many ascending runs in the first quarter as in all keys. With random keys, the
+  // number of runs keeps growing.
   const all = runs(places);
   const quarter = runs(places.slice(0, places.length / 4));
   return all <= 1.25 * quarter
@@ -46,9 +53,10 @@ const minStreamKeys = 6;
 const minCoverage = 0.75;
 
 /**
- * Counts streams that each have a key range of their own, such as one prefix per producer; 0 if the keys are not like that.
- * In key order, arrival rises within a stream and falls back where the next one begins. Late duplicates of keys from before
- * the log only add short runs in between, and small steps back are jitter.
+ * Counts streams that each have a key range of their own, such as one prefix per producer. Returns 0 if the keys do not
+ * form such streams. With the keys sorted by value, the rank by arrival rises within a stream and drops where the next
+ * stream begins. Small drops are jitter, and are ignored. So are short runs, which come from late duplicates of keys
+ * from before the log.
  */
 function countKeyRanges(places: readonly number[]): number {
   const arrivals = places
@@ -63,18 +71,18 @@ function countKeyRanges(places: readonly number[]): number {
   return sumOf(lengths) >= minCoverage * places.length ? lengths.length : 0;
 }
 
-/** Places among themselves, from 0. */
+/** Renumbers ranks from 0 without gaps, keeping their order: 7, 2, 9 becomes 1, 0, 2. */
 function ranked(places: readonly number[]): readonly number[] {
   const sorted = new Map(places.toSorted((one, other) => one - other).map((place, rank) => [place, rank]));
   return places.map((place) => sorted.get(place) ?? 0);
 }
 
 /**
- * The fewest ascending runs that the places can be dealt into, each place to the run whose end is closest below it; runs
- * of one or two are strays.
+ * Splits the ranks into the fewest ascending subsequences (runs), by appending each to the run whose end is closest
+ * below it. Returns the number of runs, without those of one or two keys, which are outliers.
  */
 function runs(places: readonly number[]): number {
-  // Ends of runs, descending: the first that is below a place is the closest.
+  // Sorted by `end`, descending, so the first run that ends below a rank is the closest.
   const ends: { end: number; length: number }[] = [];
   for (const place of places) {
     let low = 0;

@@ -3,48 +3,62 @@ import type { Exposure } from './exposure.ts';
 import { type CountedCell, type Minute, usualWindows } from './summary.ts';
 import { type Correction, type Span, type Weighted, weightedCopies } from './weighted-copies.ts';
 
-/** Fewer bursts do not tell how large the next one may be. */
+/** With fewer bursts than this, their mean size does not predict the next one, so the largest size is assumed. */
 const fewBursts = 5;
 
 /**
- * What comes late is mostly sent again by somebody, and hardly ever alone. A log without such a burst cannot tell its
- * size: it is taken for the root of all messages divided by this, which is 28 copies in a week of 0.3 messages a second.
+ * Late duplicates are mostly resent in batches, and a log without such a burst cannot show its size. A burst is
+ * therefore assumed to have at least sqrt(messages) / this divisor duplicates: 28 for a week at 0.3 messages/s.
  */
 const unseenBurst = 15;
 
-/** So few hours do not tell how much copies come in bursts; minutes do. */
+/** A log of fewer hours than this is too short to show burstiness by the hour, so it is also measured by the minute. */
 const fewHours = 16;
 
-/** Copies that came longer after the copy before are no part of its burst. */
+/** A duplicate that arrives this long after the previous event of its key, or later, belongs to a separate burst. */
 const burstSeconds = 3600;
 
 /**
- * Duplicates a message by their delay: the Nelson–Aalen estimate of the mean cumulative function of recurrent events.
- * Each copy counts as 1 / (messages that had at least its delay of log ahead of them), so that the end of the log cuts
- * nothing off. Its delay is that after the copy before: where the first came ahead of the log, the copy before is still
- * the right one, while all later copies would count once more as those of a message that they are not of.
+ * The duplicate rate of an event log as a function of delay. All rates are duplicates per message.
+ *
+ * This is the Nelson–Aalen estimate of the mean cumulative function of recurrent events. A duplicate with delay d has
+ * the weight 1 / (messages that arrived at least d before the end of the log), which makes up for duplicates that
+ * arrive after the log ends.
+ *
+ * A duplicate has two delays: `gap` since the previous event of its key, and `age` since the first. The total rate uses
+ * the weight for `gap`. If the original precedes the log, the gaps are still right, but ages are measured from a
+ * duplicate that is mistaken for the original.
  */
 export class LateCurve {
+  /** Counts the messages for which the log is long enough to show a duplicate with a given delay. */
   readonly exposure: Exposure;
+  /** How much the weights change the rate, compared with a plain count. */
   readonly correction: Correction;
   readonly #maxRate: number;
   readonly #copies: readonly Weighted[];
+  /** The messages in each hour of the log. */
   readonly #traffic: readonly number[];
-  /** How much more than independent copies they scatter from minute to minute; counts where hours are too few. */
+  /** The variance of duplicates per minute relative to a Poisson count. It is 1 for a log that has enough hours. */
   readonly #crowding: number;
-  /** Copies of the largest burst that is reckoned with. */
+  /** The number of duplicates in the largest burst that was observed or that the log could have missed. */
   readonly burst: number;
-  /** How often messages come late that do so at all: these copies are of the same bursts. */
+  /**
+   * The mean number of late duplicates (a gap of an hour or more) per message that has any. The late duplicates of one
+   * message are correlated, which increases the variance.
+   */
   readonly #returns: number;
-  /** The windows that are told, ascending, but for those in which most retries still come: these hide how rare later ones are. */
+  /**
+   * The reported windows of a minute or more, ascending. The upper bound of each one's missed rate also limits longer
+   * windows. Shorter windows are left out: they still miss ordinary retries, which hide how rare late duplicates are.
+   */
   readonly #asked: readonly number[];
-  /** Lengths of windows, ascending, of which each catches at least what the one before does. */
+  /** All windows that are evaluated, ascending. The missed rate of each is limited to that of the one before it. */
   readonly #ladder: readonly number[];
   readonly #total: Band & { readonly bursts: number };
-  /** What is told already, by the length of the window. */
+  /** Caches the missed rate by window length. */
   readonly #escaping = new Map<number, Band & { readonly bursts: number }>();
 
-  /** @param told the windows that are spoken of */
+  /** @param reportedWindows the dedup windows in the report, in seconds, ascending */
   constructor(span: Span, told: readonly number[]) {
     const { from, to, minutes } = span;
     const firstHour = Math.floor(from / 3600);
@@ -67,7 +81,7 @@ export class LateCurve {
     this.burst = counts.reduce(
       (most, count, hour) => {
         const expected = usual * (this.#traffic[hour] ?? 0);
-        // Three deviations are no burst but chance.
+        // An excess of up to three standard deviations is attributed to chance.
         return Math.max(most, count - expected - 3 * Math.sqrt(expected));
       },
       Math.max(1, Math.sqrt(exposure.messages) / unseenBurst),
@@ -76,9 +90,10 @@ export class LateCurve {
   }
 
   /**
-   * Duplicates a message among the copies that a question counts, and how many bursts this rests on.
-   * @param weightOf duplicates a message that one such copy stands for
-   * @param delay the least delay of these copies in seconds: only messages with so much log ahead could show one
+   * The rate of a subset of the duplicates, with its 95% confidence interval and the effective number of independent
+   * bursts behind it.
+   * @param weightOf what one duplicate adds to the rate, or 0 if it is not in the subset
+   * @param delay the shortest delay in the subset, in seconds
    */
   band(weightOf: (copy: Weighted) => number, delay = 0): Band & { readonly bursts: number } {
     const hours = this.#traffic.map(() => 0);
@@ -103,7 +118,7 @@ export class LateCurve {
     return { low: limit(low), likely: limit(likely), high: limit(high), bursts };
   }
 
-  /** Duplicates a message that are at most this late. */
+  /** The rate of duplicates that a dedup window of this length catches. */
   caught(seconds: number): Band {
     const escapes = this.#escapes(seconds);
     const { low, high } = this.band((copy) => copy.byGap - escapes(copy));
@@ -111,12 +126,12 @@ export class LateCurve {
     return { low: Math.min(low, likely), likely, high: Math.max(high, likely) };
   }
 
-  /** Duplicates a message later than a window, and how many bursts that rests on. */
+  /** The rate of duplicates that a dedup window of this length misses, and the number of bursts behind it. */
   escaping(seconds: number): Band & { readonly bursts: number } {
     const known = this.#escaping.get(seconds);
     if (known !== undefined) return known;
     const { low, likely, high, bursts } = this.band(this.#escapes(seconds), seconds);
-    // What escapes a window escapes every shorter one as well.
+    // A duplicate that this window misses is missed by every shorter window too, so their rates limit this one.
     const shorter = this.#ladder.findLast((length) => length < seconds);
     const before = shorter === undefined ? this.#total : this.escaping(shorter);
     const most = Math.min(likely, before.likely);
@@ -127,7 +142,10 @@ export class LateCurve {
     return band;
   }
 
-  /** All duplicates a message; at most no less than what a short window catches and the most that may escape it. */
+  /**
+   * The rate of all duplicates. Its upper bound is at least the rate that a one-minute window catches plus the upper
+   * bound of the rate that this window misses.
+   */
   all(): Band & { readonly bursts: number } {
     const [short = 0] = usualWindows;
     if (this.exposure.withAhead(short) === 0) return this.#total;
@@ -135,9 +153,9 @@ export class LateCurve {
     return { ...this.#total, high: Math.min(Math.max(this.#total.high, most), this.#maxRate) };
   }
 
-  /** Delays up to which the curve rises, ascending, each with the duplicates a message until there. */
+  /** The steps of the curve: each observed delay, ascending, with the rate of duplicates up to that delay (`until`). */
   steps(): readonly { readonly seconds: number; readonly until: number }[] {
-    // Copies of all hours that are equally late count the same.
+    // Duplicates with the same delays have the same weight in every hour, so they are merged.
     const alike = new Map<string, { copy: Weighted; events: number }>();
     for (const copy of this.#copies) {
       const delays = `${copy.gap.to} ${copy.age.to}`;
@@ -157,7 +175,10 @@ export class LateCurve {
       });
   }
 
-  /** What a copy counts among those that escape a window: they are told by the copy before, or else by the first one. */
+  /**
+   * Returns what one duplicate adds to the missed rate of a window: the weight for its gap if the gap alone exceeds the
+   * window, the weight for its age if only the age does, and otherwise 0.
+   */
   #escapes(seconds: number): (copy: Weighted) => number {
     return ({ gap, age, byGap, byAge }) => {
       const beyondGap = laterThan(seconds, gap);
@@ -166,13 +187,19 @@ export class LateCurve {
   }
 }
 
-/** Lengths from about a second on, each twice the one before, as far as the log goes; ends of cells, so counted exactly. */
+/**
+ * Window lengths in seconds that double from 1.023 s up to the length of the log. Each is 2^n − 1 ms, which is a bucket
+ * boundary in the histogram of delays, so its duplicates are counted exactly.
+ */
 export function doublings(seconds: number): readonly number[] {
   const steps = Math.floor(Math.log2(seconds * 1000)) - 9;
   return Array.from({ length: Math.max(steps, 0) }, (_, step) => (2 ** (step + 10) - 1) / 1000);
 }
 
-/** The share of a cell that lies beyond a delay; a whole one wherever the delay was asked of the engine. */
+/**
+ * The fraction of a histogram bucket of delays that is above `seconds`, by linear interpolation. It is exactly 0 or 1
+ * for a window that the log was counted with, because such a window is a bucket boundary.
+ */
 export const laterThan = (seconds: number, { from, to }: CountedCell): number =>
   Math.min(1, Math.max(0, (to - seconds) / Math.max(to - from, 0.001)));
 
@@ -185,7 +212,7 @@ function hourly(minutes: readonly Minute[], first: number, count: number): numbe
   return hours;
 }
 
-/** How much more the copies of minutes scatter than independent ones would. */
+/** The variance of the duplicates per minute relative to that of a Poisson count, and at least 1. */
 function crowdingOf(minutes: readonly Minute[]): number {
   const first = minutes[0]?.minute ?? 0;
   const spans = Array.from({ length: (minutes.at(-1)?.minute ?? 0) - first + 1 }, () => ({ copies: 0, messages: 0 }));

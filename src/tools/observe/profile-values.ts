@@ -6,19 +6,23 @@ import { countedComment } from '../../profile/tree.ts';
 
 const day = 24;
 
-/** What a log says about inputs of a profile, as ranges with their origin; causes that a log cannot tell stay questions. */
+/**
+ * The profile inputs that `observe --write` saves, each with a comment that says which events it was counted from.
+ * Inputs that an event log cannot show, such as the maximum replay delay, are not set.
+ */
 export function profileValues(document: ObserveDocument): readonly WrittenValue[] {
   const { events, from, to, duplicates, throughput, key, longestDelay } = document;
   const comment = `${countedComment}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
   const range = (values: readonly number[], unit: Unit): string => {
     const texts = values.map((value) => printSignificant(value, unit, 3));
-    // Two numbers would be the ends of a range with its middle between them.
+    // `low..likely..high` keeps all three numbers even if two are equal, because `low..high` would imply a likely value
+    // between them.
     return new Set(texts).size === 1 ? (texts[0] ?? '') : texts.join('..');
   };
   const { share, publishedAgain } = duplicates;
-  // Where positions are known, what was delivered again is the consumer's doing and no retry.
+  // If offsets are known, only duplicates at a new offset are producer retries. The others are redeliveries.
   const part = publishedAgain === null || share.likely === 0 ? 1 : publishedAgain / share.likely;
-  // Several copies of each message are more than one retry of every send.
+  // The log can have more than one duplicate per message, but a retry rate cannot exceed 100%.
   const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * part, 1));
   const showsRetries = !hasRepeatedLines(document);
   const order = key.order === 'interleaved' ? 'ascending' : key.order;
@@ -40,13 +44,15 @@ export function profileValues(document: ObserveDocument): readonly WrittenValue[
   );
 }
 
-/** The mean rate, between those of the quietest and the busiest whole day where there are several. */
+/**
+ * Messages per second as [quietest day, mean, busiest day], or only the mean without two whole days of hourly counts.
+ */
 function daily({ hours, throughput }: ObserveDocument): readonly number[] {
   const starts = hours.map((hour) => Date.parse(hour.from));
   const isHourly = starts.every((start, index) => index === 0 || start - (starts[index - 1] ?? 0) === 3_600_000);
   const days = Math.floor((hours.length - 1) / day);
   if (!isHourly || days < 2) return [throughput.mean];
-  // The first hour may be a part of one.
+  // The first hour is skipped, because the log may cover only part of it.
   const rates = Array.from({ length: days }, (_, index) => {
     const own = hours.slice(1 + index * day, 1 + (index + 1) * day);
     return own.reduce((sum, { messages }) => sum + messages, 0) / (day * 3600);

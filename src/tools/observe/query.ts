@@ -1,3 +1,5 @@
+// Generates the SQL that reduces an event log to a small summary. An event is one row of the log: one delivery of a
+// message. A repeat is any event of a key after its first. Times and delays in the SQL are in milliseconds.
 import { cellsPerOctave, mostCopies } from './summary.ts';
 import type { Columns } from './columns.ts';
 import { literal, type QueryDialect, quoted, quotedTable } from './dialects.ts';
@@ -5,7 +7,7 @@ import { convertEpoch, isPlausibleTime, missingValueMarkers, nilIds } from './ev
 import { selectMatches } from './row-filter.ts';
 
 export interface QueryOptions {
-  /** Windows to count exactly, in seconds, ascending. */
+  /** Dedup windows in seconds, ascending. Each is a boundary in the histogram of delays, so its counts are exact. */
   readonly windows: readonly number[];
   /** One in this many keys is kept, with all its events. */
   readonly sample: number;
@@ -35,7 +37,10 @@ function selectTime(names: readonly string[], dialect: QueryDialect): string {
         ELSE ${dialect.milliseconds(text, values.join())} END`;
 }
 
-/** The table's rows as `dp_key` and `dp_time`, which are NULL if missing, with partition and offset if requested. */
+/**
+ * A subquery that gives the table's columns fixed names: `dp_key` and `dp_time` (both NULL if missing), `dp_matches` (1
+ * if the row passes `--where`), and `dp_partition` and `dp_offset`. The last three exist only if requested.
+ */
 function selectRecords(table: string, { key, position, where }: Columns, time: string, dialect: QueryDialect): string {
   const text = (name: string): string => dialect.text(selectColumn(name, dialect));
   const keyParts = key.map(
@@ -58,17 +63,21 @@ function selectRecords(table: string, { key, position, where }: Columns, time: s
 }
 
 /**
- * The query that summarizes a table. The column `part` says what each result row describes:
- * - minute: `events` and distinct `messages` in minute `slot`
- * - late: `events` repeats of a `kind` in hour `slot`, by delay since the previous (`gap`) and first (`age`) occurrence;
- *   `messages` of them have a key that recurs on a schedule
- * - reused: `events` repeats in minute `slot` that follow a schedule, and that its `minute` row counts as messages
- * - copies: `events` keys that occur `slot` times
- * - key: `events` keys of `slot` bytes
- * - log: the first timestamp (`slot`) and the duration (`age`), in milliseconds
- * - order: the key that arrived as number `slot` sorts as number `events` and has the format `kind`
- * - traffic: all events in minute `slot`, when the other rows describe a sample
- * - skipped: `events` rows that were not used, for the reason `kind`
+ * The query that summarizes a table of events. It returns several types of row, which share the columns `part`, `slot`,
+ * `gap`, `age`, `kind`, `events` and `messages`. `part` is the type, and determines what the other columns mean:
+ * - minute: minute `slot` (since 1970) has `events` events, of which `messages` are new messages and not duplicates.
+ * - late: hour `slot` (since 1970) has `events` repeats of the given `kind` and delay. The delay is a histogram bucket
+ *   number: `gap` since the previous event of the key, and `age` since its first. `messages` is how many of these
+ *   repeats have a key that recurs on a schedule. The kinds are listed at the next function.
+ * - reused: minute `slot` has `events` repeats of the kind `reused`. Its `minute` row counts them as new messages.
+ * - copies: `events` keys occur exactly `slot` times each. The highest possible `slot` includes all larger counts.
+ * - key: `events` keys are `slot` bytes long.
+ * - log: the log has `events` events, starts at the time `slot` and lasts for `age` milliseconds.
+ * - order: one of the earliest keys has the rank `slot` by arrival, the rank `events` by value, and the format `kind`.
+ * - traffic: minute `slot` has `events` events before sampling. Present only if keys are sampled.
+ * - skipped: `events` table rows were not used, for the reason `kind`.
+ * - no-offset: `events` events have no offset. Present only if partition and offset columns are given.
+ * - window, sample, position: `slot` is the value of an option of the query.
  * @param time SQL for epoch milliseconds, for callers that know the column type
  */
 export function summaryQuery(
@@ -84,6 +93,7 @@ export function summaryQuery(
   const isEvent = `${where ? 'dp_matches = 1 AND ' : ''}dp_key IS NOT NULL AND ${isPlausibleTime('dp_time')}`;
   const milliseconds = `CAST(COALESCE(dp_time, 0) AS ${dialect.bigint ?? 'BIGINT'})`;
   const parts = [
+    // `n` counts the table's rows by `outcome`, which is 'read' or the reason why a row is skipped.
     `dp_accounting AS (
   SELECT
     CASE ${where ? `WHEN dp_matches = 0 THEN 'filtered' ` : ''}WHEN dp_key IS NULL THEN 'no-key' WHEN dp_time IS NULL THEN 'no-time'
@@ -92,6 +102,7 @@ export function summaryQuery(
   FROM ${records}
   GROUP BY ${isSample ? '1, 2' : '1'}
 )`,
+    // The usable events: key `k`, time `t`, key length `b` in bytes, partition `p` and offset `o`.
     `dp_events AS (
   SELECT dp_key AS k, ${milliseconds} AS t, ${dialect.bytes('dp_key')} AS b${position ? ', dp_partition AS p, dp_offset AS o' : ''}
   FROM ${records}
@@ -117,9 +128,23 @@ export function summaryQuery(
 }
 
 /**
- * CTEs, ending with `classified`, that classify each event by its position among the events of its key. A key that recurs
- * at regular whole hours or days may identify a scheduled job, so its repeats get a kind of their own.
- * @param events a table with the columns k, t and b (bytes of the key), and p and o where positions are known
+ * CTEs that classify each event by comparing it with the other events of its key. The last CTE is `classified`.
+ *
+ * `copy` numbers the events of a key from 1, and `copies` is their count. `gap` is the time since the previous event of
+ * the key, and `gap_before` and `gap_after` are the intervals before and after that one. `sort` is the event's kind:
+ * - first: the first event of its key.
+ * - redelivered: an earlier event of the key has the same partition and offset.
+ * - reused: the key recurs at whole days or at equal whole hours, so it probably names a scheduled job whose runs are
+ *   new messages. `is_scheduled` marks every event of such a key.
+ * - day: the key occurs exactly twice, a whole number of days apart within 5 minutes. It may name a scheduled job.
+ * - beside: the key occurs exactly twice, and misses a whole number of days by 5 to 15 minutes. This control group
+ *   shows how many `day` repeats chance would explain.
+ * - late: any other repeat.
+ *
+ * `classified` has the columns by which the summary is grouped. Each is NULL for events that its group does not count.
+ * For example, `all_copies` is set only on the last event of a key, so that each key is counted once.
+ * @param events a table with key `k`, time `t` and key length `b`, and with partition `p` and offset `o` if
+ * `hasPosition`
  */
 export function copies(
   events: string,
@@ -128,6 +153,7 @@ export function copies(
   dialect: QueryDialect,
 ): string {
   const sorted = hasPosition ? 't, p, o' : 't';
+  // The time of the key's event that is `distance` events later, or earlier if `distance` is negative.
   const neighbour = (distance: number): string =>
     dialect.neighbour?.(distance, sorted) ??
     `${distance < 0 ? 'LAG' : 'LEAD'}(t, ${Math.abs(distance)}) OVER (PARTITION BY k ORDER BY ${sorted})`;
@@ -137,6 +163,7 @@ export function copies(
     `${near('gap', day, 5 * minute)} AND ${near(other, day, 5 * minute)}`,
     `${near('gap', hour, minute)} AND ABS(gap - ${other}) <= ${2 * minute}`,
   ]);
+  // The number of a delay's histogram bucket. Buckets are logarithmic, and each dedup window splits one in two.
   const cell = (delay: string): string =>
     [
       `FLOOR(${cellsPerOctave} * LN(CAST(${delay} AS ${dialect.double}) + 0.5) / LN(2))`,
@@ -216,8 +243,9 @@ GROUP BY GROUPING SETS ((in_minute), (in_hour, gap_cell, age_cell, late_sort), (
 ) AS grouped WHERE slot IS NOT NULL OR part = 'log'`;
 
 /**
- * Prepares the earliest keys for ranking; no key leaves the engine. If all keys end in a counter, it is compared as a
- * number, so that p3-10 follows p3-9.
+ * CTEs, ending with `sortable`, that prepare the earliest keys for ranking. Only ranks and formats (`shape`) are
+ * returned, so no key leaves the database. If all keys end in a counter, it is compared as a number, so that p3-10
+ * follows p3-9: keys sort by `stem` (the key without its counter), then by `digits` (the key's length), then as text.
  */
 export function order(events: string, dialect: QueryDialect): string {
   const byBytes = dialect.byBytes ?? ((text: string) => text);
@@ -249,7 +277,10 @@ sortable AS (
 export const places = `SELECT 'order', ROW_NUMBER() OVER (ORDER BY t, stem, digits, k), NULL, NULL, shape, ROW_NUMBER() OVER (ORDER BY stem, digits, k), NULL
 FROM sortable`;
 
-/** The rows (part and slot) that record the options in a summary. */
+/**
+ * The summary rows that record the query's options, as pairs of `part` and `slot`: each window in milliseconds, the
+ * sampling divisor, and `position`, which is 1 if partition and offset columns were given.
+ */
 export function settings({ windows, sample }: QueryOptions, hasPosition: boolean): (readonly [string, number])[] {
   return [
     ...windows.map((window) => ['window', Math.round(window * 1000)] as const),

@@ -2,12 +2,13 @@ import { CsvError, parse } from 'csv-parse/sync';
 import { InputError } from '../../errors/input-error.ts';
 import { NoSummary, type Summary, summaryColumns, summaryOf, type SummaryRow } from './summary.ts';
 
-/** How clients write a value that is not there. */
+/** How SQL clients print NULL, in lower case. */
 const absent = new Set(['', 'null', '\\n', '<null>', 'none']);
 
 /**
- * Reads what the printed query returned: CSV with any usual separator, with or without a heading, or JSON.
- * @throws InputError when it is something else, or not all of it.
+ * Parses the saved result of the query that `observe --sql` prints. The file is JSON, or CSV with any common separator
+ * and an optional header.
+ * @throws InputError if the file has another format or the result is incomplete.
  */
 export function readSummary(file: string, text: string): Summary {
   try {
@@ -51,7 +52,7 @@ function rowsOf(text: string): readonly SummaryRow[] {
   return records.slice(hasHeading ? 1 : 0).map((record) => rowOf((column) => record[names.indexOf(column)]));
 }
 
-/** A list of rows, one that lies beside what is said about its columns (ClickHouse), or a row on each line. */
+/** Accepts a JSON array of rows, an object with the rows under `data` (ClickHouse), or one JSON row per line. */
 function jsonRows(text: string): readonly SummaryRow[] {
   const [first = ''] = text.trimStart().split('\n', 1);
   const whole: unknown = /^\{.*\}\s*$/.test(first)

@@ -1,15 +1,15 @@
 import { type ObserveDocument, skipReasons } from './document.ts';
 
-/** The windows that every answer has, in seconds: where brokers, caches and inboxes usually end. */
+/** The dedup windows that are counted for every log, in seconds: typical limits of brokers, caches and inboxes. */
 export const usualWindows: readonly number[] = [60, 300, 600, 3600, 21_600, 86_400, 259_200];
 
-/** A span of delays in seconds: from above `from`, up to and including `to`. */
+/** A cell (bucket) of the histogram of delays. It covers delays above `from`, up to and including `to`, in seconds. */
 export interface CountedCell {
   readonly from: number;
   readonly to: number;
 }
 
-/** Cells of an octave: delays of one cell differ by at most 9%. */
+/** Histogram cells per doubling of the delay. The delays in one cell differ by at most 9%. */
 export const cellsPerOctave = 8;
 
 /** The last bucket of the histogram of events per key. */
@@ -22,10 +22,12 @@ const firstCell = -cellsPerOctave;
 const octaves = 43;
 
 /**
- * The cells by which every engine counts delays. A delay of d whole milliseconds lies in the cell with the number
- * floor(8 · log2(d + 0.5)) + how many of the windows it exceeds: half a millisecond keeps whole ones off the edges, so
- * engines that round logarithms differently still agree, and what a window catches is counted exactly.
- * @param windows in seconds, ascending
+ * Maps the cell numbers that the summary query returns to ranges of delays.
+ *
+ * The query puts a delay of d whole milliseconds into cell floor(8 · log2(d + 0.5)) + the number of dedup windows that
+ * d exceeds. The 0.5 keeps whole milliseconds off the cell boundaries, so engines that round logarithms differently
+ * still agree. The second term makes each window a boundary, so the duplicates within a window are counted exactly.
+ * @param windows dedup windows in seconds, ascending
  */
 export class Cells {
   readonly #edges: readonly number[];
@@ -39,7 +41,7 @@ export class Cells {
     this.#edges = [...steps.map((step) => step - 0.5), ...beyond].toSorted((left, right) => left - right);
   }
 
-  /** The delays of a cell. */
+  /** The range of delays in the cell with this number. */
   at(number: number): CountedCell {
     const index = number - firstCell;
     const edge = (at: number): number => Math.floor(Math.max(this.#edges[at] ?? Infinity, 0)) / 1000;
@@ -47,72 +49,96 @@ export class Cells {
   }
 }
 
-/** A row of the summary as an engine returns it: numbers, or texts of them. */
+/** A result row of the summary query. Depending on the engine, numbers arrive as numbers or as strings. */
 export type SummaryRow = Readonly<Partial<Record<(typeof summaryColumns)[number], unknown>>>;
 
-/** The columns of a row, in the order of the query. */
+/**
+ * The result columns of the summary query, in order. `part` is the type of the row, such as `minute` or `key`. `slot`
+ * is the value that this type is grouped by, such as the minute or the key length, and `events` is its count. Rows of
+ * the type `late` count repeats, with the fields of `LateCopies`. `summaryQuery` lists all types.
+ */
 export const summaryColumns = ['part', 'slot', 'gap', 'age', 'kind', 'events', 'messages'] as const;
 
-/** What a copy is: of a message that came again, or (`reused`) a new message under an old key. */
+/**
+ * The kind of a repeat, which is any event of a key after its first:
+ * - redelivered: it has the partition and offset of an earlier event.
+ * - reused: its key recurs on a schedule, so it is probably a new message under an old key.
+ * - day: its key occurs exactly twice, a whole number of days apart within 5 minutes.
+ * - beside: like `day`, but 5 to 15 minutes off. This control group shows how many `day` repeats are due to chance.
+ * - late: any other repeat.
+ */
 export type LateKind = 'late' | 'redelivered' | 'reused' | 'day' | 'beside';
 
-/** Copies that came in one hour, equally late within a cell. */
+/** A group of `events` repeats that have the same hour of arrival, kind and delay cells. */
 export interface LateCopies {
   /** Hours since 1970. */
   readonly hour: number;
-  /** Cells of the delay after the copy before, and after the first copy. */
+  /** The cell number of the delay since the previous event of the key. */
   readonly gap: number;
+  /** The cell number of the delay since the first event of the key. */
   readonly age: number;
   readonly kind: LateKind;
   readonly events: number;
   /** The key recurs on a schedule, although this repeat may not follow it. */
   readonly isScheduled: boolean;
-  /** The repeat or its original lies outside the active span of the log. */
+  /** The repeat or its original is far from the rest of the log in time, as with a wrong clock. */
   readonly isStray?: true;
 }
 
 export const countEvents = (rows: readonly { readonly events: number }[]): number =>
   rows.reduce((sum, { events }) => sum + events, 0);
 
-/** Minutes since 1970 with what came in them. */
+/** The counts of one minute, which is numbered from 1970. `events` includes duplicates, and `messages` does not. */
 export interface Minute {
   readonly minute: number;
   readonly events: number;
   readonly messages: number;
 }
 
-/** All that the estimate needs of a log of any size, the same from every engine. */
+/** The aggregated counts from which duplicates are estimated. Every query engine gives the same summary for a log. */
 export interface Summary {
-  /** Milliseconds since 1970 of the first event, and from it to the last. */
+  /** The time of the first event, in milliseconds since 1970. */
   readonly start: number;
+  /** Milliseconds from the first event to the last. */
   readonly length: number;
   /** Events with a key and a time, in the sample. */
   readonly events: number;
   readonly skipped: NonNullable<ObserveDocument['skipped']>;
+  /** The number of events whose offset is missing. */
   readonly withoutOffset: number;
+  /** One in this many keys was sampled, with all its events. */
   readonly sample: number;
+  /** Whether partition and offset columns were given. */
   readonly hasPosition: boolean;
-  /** In seconds, ascending: delays are counted exactly on either side of them. */
+  /** The dedup windows that are cell boundaries, in seconds, ascending. */
   readonly windows: readonly number[];
   readonly minutes: readonly Minute[];
+  /** The repeats of all kinds. */
   readonly late: readonly LateCopies[];
   /** The repeats of kind `reused` by minute. `minutes` counts them as messages. */
   readonly reused: readonly { readonly minute: number; readonly events: number }[];
-  /** False if an earlier release found scheduled keys: it kept neither `reused` nor their delay since the first occurrence. */
+  /**
+   * False if the summary has scheduled repeats but comes from the query of an earlier release, which recorded neither
+   * `reused` nor the delay of these repeats since the first event of their key.
+   */
   readonly hasScheduleDetail: boolean;
+  /** How many keys occur `copies` times. */
   readonly copies: readonly { readonly copies: number; readonly keys: number }[];
+  /** How many keys are `bytes` long. */
   readonly keys: readonly { readonly bytes: number; readonly keys: number }[];
-  /** Places of the earliest keys in their own order, in the order of their coming, and what the keys look like. */
+  /** The rank by value of each of the earliest keys, in order of arrival. Ascending keys give 1, 2, 3 and so on. */
   readonly order: readonly number[];
+  /** The formats among the earliest keys: `uuid7`, `uuid`, `integer` or `text`. */
   readonly shapes: readonly string[];
-  /** All events by minute, where the rest is of a sample. */
+  /** The events of each minute before sampling. Empty unless keys were sampled. */
   readonly traffic: readonly { readonly minute: number; readonly events: number }[];
 }
 
 /** Files of the input that have content but were not read. */
 export interface UnreadFiles {
+  /** The number of files that are copies of a file that was read. */
   readonly copies: number;
-  /** The names of those that a directory does not contribute. */
+  /** The names of files in an input directory that were skipped because of their extension. */
   readonly otherExtensions: readonly string[];
 }
 
@@ -123,7 +149,7 @@ export interface LogReading {
   readonly unreadFiles?: UnreadFiles | undefined;
 }
 
-/** Why rows are no summary. */
+/** The rows are not a complete result of the summary query. */
 export class NoSummary extends Error {
   override readonly name = 'NoSummary';
 }
@@ -131,8 +157,9 @@ export class NoSummary extends Error {
 const kinds: readonly LateKind[] = ['late', 'redelivered', 'reused', 'day', 'beside'];
 
 /**
- * The summary that rows in any order make; counts of the same thing add up.
- * @throws NoSummary when they are something else, or not all of it.
+ * Builds a summary from the result rows of the summary query, in any order. Rows that count the same thing are added
+ * up.
+ * @throws NoSummary if the rows are malformed or incomplete.
  */
 export function summaryOf(rows: Iterable<SummaryRow>): Summary {
   const parts = new Map<string, SummaryRow[]>();
@@ -158,7 +185,7 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
   const reusedLate = countEvents(late.filter(({ kind }) => kind === 'reused'));
   const hasScheduleDetail = reusedLate === 0 || reused.length > 0 || late.some(({ isScheduled }) => isScheduled);
   const messages = minutes.reduce((sum, minute) => sum + minute.messages, 0);
-  // Engines return rows in any order, so a row limit can cut off any part.
+  // Engines return rows in any order, so a client's row limit can drop rows of any type. The totals reveal that.
   requireAll(countEvents(minutes), events, 'events');
   requireAll(countEvents(late) - reusedLate, events - messages, 'repeats');
   if (hasScheduleDetail) {
@@ -201,13 +228,13 @@ const wholeOrZero = (value: unknown): number => (value === null || value === '' 
 
 const sumEvents = (rows: readonly SummaryRow[]): number => rows.reduce((sum, row) => sum + whole(row.events), 0);
 
-/** Summaries from earlier releases give no reason. */
+/** Counts skipped rows by reason. Summaries from earlier releases give no reason, and count as `no-key-or-time`. */
 const countSkipped = (rows: readonly SummaryRow[]): Summary['skipped'] =>
   skipReasons
     .map((reason) => ({ reason, count: sumEvents(rows.filter(({ kind }) => (kind ?? 'no-key-or-time') === reason)) }))
     .filter(({ count }) => count > 0);
 
-/** Rows with the same slot as one, ascending, without those that come to nothing. */
+/** Adds up the rows that have the same `slot`, sorts the sums by slot, and drops sums without events. */
 function added(rows: readonly SummaryRow[]): readonly { slot: number; events: number; messages: number }[] {
   const sums = new Map<number, { slot: number; events: number; messages: number }>();
   for (const row of rows) {
@@ -220,6 +247,7 @@ function added(rows: readonly SummaryRow[]): readonly { slot: number; events: nu
   return [...sums.values()].filter(({ events }) => events !== 0).toSorted((one, other) => one.slot - other.slot);
 }
 
+/** Splits a `late` row in two. Its `messages` column counts the repeats whose key recurs on a schedule. */
 function lateCopies({ slot, gap, age, kind, events, messages }: SummaryRow): readonly LateCopies[] {
   const known = kinds.find((name) => name === kind);
   if (known === undefined) throw new NoSummary('a "late" row has an unknown kind');
@@ -231,7 +259,7 @@ function lateCopies({ slot, gap, age, kind, events, messages }: SummaryRow): rea
   ].filter((row) => row.events > 0);
 }
 
-/** Sums of rounded numbers depend on their order, and engines return rows in any. */
+/** A fixed order makes results reproducible: floating-point sums depend on order, and engines return rows in any. */
 const byCells = (one: LateCopies, other: LateCopies): number =>
   one.hour - other.hour ||
   one.age - other.age ||

@@ -2,42 +2,51 @@ import { sumOf } from './bursts.ts';
 import { Exposure } from './exposure.ts';
 import { type CountedCell, Cells, type LateCopies, type Minute } from './summary.ts';
 
-/** The part of a log that is looked at. */
+/** The period of an event log from which rates are computed. */
 export interface Span {
   /** Seconds since 1970. */
   readonly from: number;
   readonly to: number;
   readonly minutes: readonly Minute[];
+  /** The duplicates, grouped by hour, kind and delay. Each delay is the number of a histogram bucket. */
   readonly late: readonly LateCopies[];
+  /** The dedup windows that are bucket boundaries in the histogram of delays, in seconds. */
   readonly windows: readonly number[];
   /** The highest duplicate rate that the counts allow: that of the most frequent key. */
   readonly maxRate: number;
 }
 
-/** Copies that are equally late. */
+/** A group of `events` duplicates that arrived in the same hour with about the same delays. */
 interface Placed {
-  /** Hours since the beginning. */
+  /** Hours since the start of the span. */
   readonly hour: number;
+  /** The range of delays since the previous event of the key, in seconds. */
   readonly gap: CountedCell;
+  /** The range of delays since the first event of the key, in seconds. */
   readonly age: CountedCell;
   readonly kind: LateCopies['kind'];
   readonly events: number;
+  /** The duplicate or its original is outside the span. */
   readonly isStray: boolean;
 }
 
-/** What one of these copies counts, in duplicates a message, where its copy before or its first one had to be in the log. */
+/**
+ * A group with what each of its duplicates adds to the rate, in duplicates per message. There is one weight for the
+ * delay `gap` and one for `age`. A weight is 1 / the number of messages "at risk": those that arrived early enough for
+ * the log to show a duplicate with that delay.
+ */
 export interface Weighted extends Placed {
   readonly byGap: number;
   readonly byAge: number;
 }
 
 /**
- * A copy that only a few messages could have shown counts for all messages; beyond this share of them it would count
- * for more than it can tell.
+ * At least this fraction of all messages is treated as at risk. Otherwise a single duplicate with a delay near the
+ * length of the log would dominate the estimate.
  */
 const leastExposed = 0.05;
 
-/** Beyond this factor, most of the estimate would consist of duplicates that are not in the log. */
+/** The limit of the correction factor. Above it, most of the estimate would be duplicates that are not in the log. */
 const maxCorrection = 2;
 
 /** The counts of a log, and how the correction for its start and end changes their rate. */
@@ -53,8 +62,9 @@ export interface Correction {
 }
 
 /**
- * The copies that are duplicates, with what each of them stands for, and the messages of the log. A late copy looks like a
- * first where the copy before came ahead of the log; how many do is read off the delays themselves, twice over.
+ * Weights the duplicates to correct for both ends of the log, and returns them with the counts of messages at risk
+ * (`exposure`). A duplicate whose original precedes the log looks like a new message. The number of these is estimated
+ * from the observed delays and subtracted from the messages. That changes the weights, so it is done twice.
  */
 export function weightedCopies(span: Span): {
   readonly copies: readonly Weighted[];
@@ -105,6 +115,10 @@ function weighed(copies: readonly Placed[], exposure: Exposure): readonly Weight
   return copies.map((copy) => ({ byGap: weight(copy, copy.gap), byAge: weight(copy, copy.age), ...copy }));
 }
 
+/**
+ * Subtracts from each minute's messages the expected number of "false firsts": duplicates that look like the first
+ * event of their key, because the previous event precedes the log.
+ */
 function withoutFalseFirsts(
   minutes: readonly Minute[],
   from: number,

@@ -5,7 +5,7 @@ import { literal } from '../dialects.ts';
 
 export const listLiteral = (texts: readonly string[]): string => `[${texts.map(literal).join(', ')}]`;
 
-/** Each entry can use the columns that the entries before it added. */
+/** Wraps a relation in one subquery per step. A step is a select list, and can use the columns of earlier steps. */
 export const addColumns = (relation: string, steps: readonly string[]): string =>
   steps.reduce((inner, columns) => `(SELECT *, ${columns} FROM ${inner})`, relation);
 
@@ -14,6 +14,7 @@ export interface SessionOptions {
   readonly memory: number;
   /** The only files that DuckDB may read outside `folder`. */
   readonly paths: readonly string[];
+  /** The run's temporary directory, where DuckDB may read, write and spill to disk. */
   readonly folder: string;
   readonly signal: AbortSignal;
 }
@@ -26,14 +27,17 @@ export interface Session {
   readonly close: () => void;
 }
 
-/** The rest is for Node and for allocations that DuckDB's memory limit does not cover. */
+/**
+ * The fraction of the memory target that is DuckDB's limit. The rest is for Node and for allocations that the limit
+ * does not cover.
+ */
 const bufferFraction = 0.4;
 
-/** Each thread needs read and sort buffers of its own. */
+/** Limits the number of threads by memory, because each needs its own read and sort buffers. */
 const bytesPerThread = 250e6;
 
 /**
- * Opens an in-memory DuckDB that can access only the log and the workspace.
+ * Opens an in-memory DuckDB that can access only the event log's files and the temporary directory.
  * @throws StoreError if DuckDB is not installed.
  */
 export async function openSession({ memory, paths, folder, signal }: SessionOptions): Promise<Session> {
@@ -41,7 +45,7 @@ export async function openSession({ memory, paths, folder, signal }: SessionOpti
   const instance = await DuckDBInstance.create(':memory:', {
     memory_limit: `${Math.round((memory * bufferFraction) / 1e6)}MB`,
     temp_directory: join(folder, 'spill'),
-    // Extensions would be downloaded.
+    // Otherwise DuckDB would download extensions on demand.
     autoinstall_known_extensions: 'false',
     autoload_known_extensions: 'false',
     threads: String(Math.min(availableParallelism(), Math.floor(memory / bytesPerThread))),
@@ -58,7 +62,7 @@ export async function openSession({ memory, paths, folder, signal }: SessionOpti
   return {
     query: async (sql, onProgress) => {
       signal.throwIfAborted();
-      // Polled, because an interrupt that arrives before the statement starts is lost.
+      // The abort signal is polled, because DuckDB loses an interrupt that arrives before the statement starts.
       const timer = setInterval(() => {
         if (signal.aborted) connection.interrupt();
         onProgress?.(Math.max(connection.progress.percentage, 0) / 100);

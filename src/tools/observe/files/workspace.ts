@@ -15,11 +15,13 @@ import { codeOf, StoreError } from '../../connections/driver.ts';
 import { mayBeRunning } from '../../connections/run-owner.ts';
 import { isSpaceName, newSpaceName } from '../../connections/scratch-name.ts';
 
+/** The file in a run's directory that records the process id and host of its owner. */
 const marker = 'observe.json';
 
 /** A private temporary directory for one run. */
 export interface Workspace {
   readonly folder: string;
+  /** Returns an unused path in the directory, without creating a file. */
   readonly createPath: () => string;
   /** Writes a new file and returns its path. */
   readonly write: (content: AsyncIterable<string | Uint8Array>) => Promise<string>;
@@ -27,8 +29,8 @@ export interface Workspace {
 }
 
 /**
- * Creates the directory, and removes those left by killed runs.
- * @throws StoreError where nothing can be written.
+ * Creates the run's directory in `parent`, and removes the directories that killed runs left there.
+ * @throws StoreError if `parent` is not writable or its disk is full.
  */
 export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
   const folder = join(parent, newSpaceName());
@@ -59,7 +61,7 @@ export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
   return { folder, createPath, write, remove: () => removeFolder(folder) };
 }
 
-/** What does not fit into memory did not fit onto the disk either. */
+/** The error for a disk that has no room for the temporary files. */
 export const diskFull = (): StoreError =>
   new StoreError(
     'full',
@@ -69,7 +71,10 @@ export const diskFull = (): StoreError =>
 
 const removeFolder = (folder: string): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 
-/** Whether a folder is one of ours whose process is gone; a name alone, or a link, is no proof. */
+/**
+ * Whether a directory belongs to a run of this user whose process has ended. A matching name is not enough: it must be
+ * a real directory, not a symbolic link, and contain the marker file.
+ */
 function isAbandoned(folder: string): boolean {
   try {
     const status = lstatSync(folder);

@@ -4,13 +4,17 @@ import type { ObserveDocument } from '../document.ts';
 import { printSignificant } from '../../../units/index.ts';
 import { type Html, html } from '../../../report/html/markup.ts';
 
-/** A drawing is made for a wide and for a narrow screen, so that its words keep their size; one of them shows. */
+/**
+ * The dimensions of a chart. Each chart is drawn for a wide and for a narrow screen, so that its labels keep their
+ * size, and the style sheet shows one of the two.
+ */
 class Frame {
   readonly name: 'wide' | 'narrow';
   readonly width: number;
   readonly height: number;
-  /** From the left end of an axis to the right, and from its lower end upwards. */
+  /** The SVG coordinates of the left and right end of the x axis. */
   readonly across: [number, number];
+  /** The SVG coordinates of the bottom and top of the y axis. */
   readonly upwards: [number, number];
 
   constructor(name: Frame['name'], width: number, height: number) {
@@ -27,6 +31,7 @@ const frames = [new Frame('wide', 760, 250), new Frame('narrow', 350, 200)];
 const share = (value: number): string => printSignificant(value, 'share', 2);
 
 interface Tick {
+  /** The SVG coordinate along the axis. */
   readonly at: number;
   readonly text: string;
 }
@@ -37,7 +42,7 @@ interface Drawing {
   readonly content: Html;
 }
 
-/** A drawing with its axes and a sentence for who cannot see it. */
+/** Renders a chart with its axes, its caption and a description for screen readers. */
 const drawn = (title: string, described: string, draw: (frame: Frame) => Drawing): Html =>
   html`<figure>
     <figcaption>${title}</figcaption>
@@ -71,7 +76,7 @@ const lengths: readonly (readonly [seconds: number, text: string])[] = [
   [31_536_000, '1 y'],
 ];
 
-/** Words nearer to each other would touch. */
+/** The minimum distance between axis labels, in SVG units, so that they do not overlap. */
 const leastApart = 42;
 
 function lengthTicks(scale: (seconds: number) => number, last: number): readonly Tick[] {
@@ -83,7 +88,10 @@ function lengthTicks(scale: (seconds: number) => number, last: number): readonly
   return ticks;
 }
 
-/** What escapes, by the length of the window, with its band and a marker at today's window. */
+/**
+ * Charts the rate of missed duplicates (`escaping`) by window length, with its 95% confidence interval and a marker at
+ * the user's `--window`.
+ */
 export function windowChartHtml({ curve, window }: ObserveDocument): Html {
   const last = curve.at(-1)?.seconds ?? 1;
   const most = Math.max(...curve.map(({ escaping }) => escaping.high));
@@ -113,7 +121,7 @@ export function windowChartHtml({ curve, window }: ObserveDocument): Html {
   );
 }
 
-/** Its words stand on the side that has room for them. */
+/** A vertical line at the user's window, labelled on the side that has room. */
 function marker(at: number, across: Frame['across'], upwards: Frame['upwards']): Html {
   const isLeft = at > across[1] - 90;
   return html`<line class="marker" x1="${at}" x2="${at}" y1="${upwards[1]}" y2="${upwards[0]}" />
@@ -126,10 +134,14 @@ function marker(at: number, across: Frame['across'], upwards: Frame['upwards']):
     >`;
 }
 
-/** How late duplicates come: a column for each doubling of the delay, and at the ends for all that is shorter and longer. */
+/**
+ * A histogram of duplicate delays, with one bar per doubling. The first bar also includes all shorter delays, and the
+ * last bar all longer ones.
+ */
 export function delayChart({ curve, duplicates: { share: all } }: ObserveDocument): Html {
   const first = curve[0]?.seconds ?? 1;
   const last = curve.at(-1)?.seconds ?? first;
+  // The rate of duplicates that arrive later than each bar boundary. A bar is the difference between two of these.
   const later = [all.likely, ...curve.map(({ escaping }) => escaping.likely), 0];
   const ends = [first / 2, ...curve.map(({ seconds }) => seconds), 2 * last];
   const columns = ends.slice(1).map((to, index) => ({
@@ -167,10 +179,10 @@ const column = (name: string, at: number, width: number, top: number, [floor]: F
         height="${place(floor - top)}"
       />`;
 
-/** A hundredth of a point is nothing that one could see. */
+/** Rounds an SVG coordinate to two decimals. More precision would not be visible. */
 const place = (value: number): number => Math.round(100 * value) / 100;
 
-/** Duplicates per hour, bursts in another colour. */
+/** Charts duplicates per hour, and highlights the hours with bursts. */
 export function hoursChart({ hours, to }: ObserveDocument): Html {
   const most = Math.max(...hours.map(({ duplicates }) => duplicates), 1);
   const bursts = hours.filter(({ isBurst }) => isBurst).length;
@@ -198,7 +210,7 @@ export function hoursChart({ hours, to }: ObserveDocument): Html {
   );
 }
 
-/** The day, and within it the time. */
+/** An axis label: the date at midnight UTC, and otherwise the time of day. */
 const momentOf = (time: Date): string =>
   time.getUTCHours() === 0 && time.getUTCMinutes() === 0
     ? time.toLocaleDateString('en', { month: 'short', day: 'numeric', timeZone: 'UTC' })

@@ -7,11 +7,15 @@ import { type Layout, wrap } from '../../../report/text/wrap.ts';
 import { observeSections, observeTitle } from './review.ts';
 import { printJson } from '../../../report/json.ts';
 
+/** The dimensions of the chart, in terminal lines and columns. */
 const height = 8;
 const indent = 2;
 const widest = 100;
 
-/** The window curve for a terminal: duplicates a message that escape, by the length of the window, with a mark at today's. */
+/**
+ * A terminal chart of missed duplicates per message (`escaping`) by window length, with a marker at the user's
+ * `--window`. Returns no lines if there is nothing to plot.
+ */
 export function windowChart({ curve, window }: ObserveDocument, { width }: Layout): readonly string[] {
   const most = Math.max(...curve.map(({ escaping }) => escaping.likely));
   const [first] = curve;
@@ -20,7 +24,7 @@ export function windowChart({ curve, window }: ObserveDocument, { width }: Layou
   const label = (value: number): string => printSignificant(Math.max(value, 0), 'share', 3);
   const gutter = Math.max(...Array.from({ length: height + 1 }, (_, row) => label((most * row) / height).length));
   const columns = Math.max(20, Math.min(width, widest) - indent - gutter - 3);
-  // Lengths double from point to point, so that the axis is logarithmic.
+  // The window length doubles from each point of `curve` to the next, so even spacing gives a logarithmic axis.
   const points = Array.from({ length: columns }, (_, column) => {
     const place = (column * (curve.length - 1)) / (columns - 1);
     const from = curve[Math.floor(place)]?.escaping.likely ?? 0;
@@ -46,7 +50,7 @@ export function windowChart({ curve, window }: ObserveDocument, { width }: Layou
   ];
 }
 
-/** A pointer upwards with its words on the side that has room. */
+/** An arrow that points up at `column`, labelled on the side that has room. */
 const mark = (words: string, column: number, columns: number): string =>
   column + words.length + 2 > columns ? `${words} ▲`.padStart(column + 1) : `${' '.repeat(column)}▲ ${words}`;
 
@@ -63,6 +67,7 @@ const ticks: readonly (readonly [seconds: number, text: string])[] = [
   [31_536_000, '1 y'],
 ];
 
+/** The labels of the x axis, omitting any that would overlap. The axis starts at 1.023 s, the curve's first window. */
 function scale(columns: number, columnOf: (seconds: number) => number, last: number): string {
   let line = '';
   for (const [seconds, text] of ticks) {
@@ -73,7 +78,7 @@ function scale(columns: number, columnOf: (seconds: number) => number, last: num
   return line;
 }
 
-/** The forms of an observation for a terminal, a program and a pull request; each ends with a line break. */
+/** The renderers of the `observe` report, by output format. Each output ends with a newline. */
 export const observeFormats = {
   text: (document, layout) => {
     const { lead, setAside, window, rest } = observeSections(document);

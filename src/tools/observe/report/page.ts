@@ -6,8 +6,8 @@ import { observeSections, observeTitle } from './review.ts';
 import { pageAsset } from '../../../generated/page-asset.ts';
 
 /**
- * An observation as one HTML file that needs nothing else and asks no address for anything: the curves are drawn already,
- * so that it has no program.
+ * Renders the `observe` report as one self-contained HTML file. The charts are inline SVG, so the page has no scripts
+ * and makes no network requests.
  */
 export function renderObservePage(document: ObserveDocument): string {
   const { styles, stylesHash } = pageAsset;
@@ -57,7 +57,7 @@ function blockHtml(block: Block, title: string): Html {
   throw new Error(`an observation has no ${block.kind}`);
 }
 
-/** An observation has no figures to link to: its numbers are words already. */
+/** Narrows report text to a string. Other reports embed links to metrics in their text, but this one has none. */
 function wordsOf(text: unknown): string {
   if (typeof text !== 'string') throw new Error('an observe report contains only plain text');
   return text;

@@ -6,20 +6,22 @@ import { printQuantity, printSignificant, type Unit } from '../../../units/index
 import type { Block, Cell, TableColumn, Section, Table } from '../../../report/content.ts';
 import { paragraph } from '../../../report/template.ts';
 
-/** What a log was and when, in one line. */
+/** The title of the report: the number of events and their date range. */
 export const observeTitle = ({ events, from, to }: ObserveDocument): string =>
   `${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
 
-/** What an event log says, in the order in which one asks; a form may draw the window between. */
+/** The sections of the `observe` report. They are grouped so that each output format can insert its charts. */
 export interface ObserveSections {
   /** The findings and the duplicate rate. */
   readonly lead: readonly Section[];
+  /** Lists the input that is excluded from the rates. Empty if there is none. */
   readonly setAside: readonly Section[];
+  /** The duplicates that each dedup window catches and misses. */
   readonly window: Section;
+  /** Traffic and keys, bursts, and notes. */
   readonly rest: readonly Section[];
 }
 
-/** The sections of an observation. */
 export function observeSections(document: ObserveDocument): ObserveSections {
   return {
     lead: [...findingSections(document), duplicatesSection(document)],
@@ -38,9 +40,10 @@ const table = (columns: readonly TableColumn[], rows: readonly (readonly Cell[])
   rows,
 });
 
-/** Bands are known to few digits. */
+/** Prints three significant digits, because the estimates are no more precise than that. */
 const few = (value: number, unit: Unit): string => printSignificant(value, unit, 3);
 
+/** The bounds of a 95% confidence interval. */
 interface Band {
   readonly low: number;
   readonly high: number;
@@ -57,6 +60,7 @@ function duplicatesSection({ duplicates, copies, setAside }: ObserveDocument): S
     const text = setAside.length === 0 ? 'No duplicates found.' : `No duplicates counted, but ${what} set aside.`;
     return { title: 'Duplicates', blocks: [paragraph(text)] };
   }
+  // `copies` is an ascending histogram: `keys` keys occur `copies` times each. Its last bucket is 1000 or more.
   const repeated = copies.filter((entry) => entry.copies > 1);
   const rows: Cell[][] = [
     ['duplicate rate', few(share.likely, 'share'), span(share, 'share')],
@@ -169,7 +173,7 @@ function trafficSection({ throughput, key }: ObserveDocument): Section {
   };
 }
 
-/** More bursts are found in the JSON form. */
+/** The report lists at most this many bursts. The JSON output has all of them. */
 const mostBursts = 10;
 
 function burstSections({ hours }: ObserveDocument): readonly Section[] {
