@@ -1,19 +1,25 @@
 import type { Space } from './store.ts';
 
-/** How rows are turned over after the first window is loaded. */
+/**
+ * How `measure` simulates steady state. After the initial load, which represents one dedup window of rows, it keeps
+ * inserting new rows and deleting the oldest.
+ */
 export interface Churn {
-  /** How many times the whole window is replaced. */
+  /** How many times all rows are replaced. */
   readonly windows: number;
-  /** Rows that one clean-up removes, as a share of the window. */
+  /** The fraction of the rows that one cleanup batch deletes. */
   readonly batchShare: number;
-  /** A vacuum after each clean-up, or when dead rows exceed the share at which autovacuum starts. */
+  /** Whether to vacuum after each batch, or only when dead rows exceed the autovacuum threshold. */
   readonly vacuum: 'after-batch' | 'autovacuum';
 }
 
-/** Autovacuum by its defaults: 50 rows and a fifth of the table. Emulated, since its clock would make sizes a matter of luck. */
+/**
+ * PostgreSQL's default autovacuum threshold: 50 dead rows plus 20% of the table. Autovacuum is emulated, because its
+ * real timing would make sizes vary between runs.
+ */
 export const autovacuum = { rows: 50, share: 0.2 };
 
-/** Rows that a run needs in all: the window, and what replaces it. */
+/** The total number of rows that a run inserts: the initial load and all replacements. */
 export const rowsNeeded = (rows: number, churn: Churn | undefined): number =>
   rows + (churn === undefined ? 0 : steps(rows, churn) * batchOf(rows, churn));
 
@@ -22,8 +28,8 @@ const batchOf = (rows: number, { batchShare }: Churn): number => Math.max(1, Mat
 const steps = (rows: number, churn: Churn): number => Math.ceil((churn.windows * rows) / batchOf(rows, churn));
 
 /**
- * Inserts a batch and removes the oldest one, again and again.
- * @param insert inserts the next rows up to this one, in statements of a bearable size
+ * Repeatedly inserts a batch of new rows and deletes the oldest batch, vacuuming as `churn` specifies.
+ * @param insert inserts the rows numbered `from` (inclusive) to `to` (exclusive)
  */
 export async function turnOver(
   space: Space,
@@ -40,7 +46,7 @@ export async function turnOver(
     for (let start = from; start < from + batch; start += removeMost) {
       await space.remove(start, Math.min(start + removeMost, from + batch));
     }
-    // Autovacuum looks around from time to time: it comes one batch after its threshold was passed.
+    // Real autovacuum checks only periodically, so the emulation runs one batch after the threshold is exceeded.
     const due = churn.vacuum === 'after-batch' || dead > autovacuum.rows + autovacuum.share * rows;
     dead += batch;
     if (!due) continue;

@@ -3,25 +3,26 @@ import type { StoreAddress } from '../connections/store-url.ts';
 import { openStore } from './open-store.ts';
 import { createdAt, type SpaceName } from '../connections/scratch-name.ts';
 
-/** What a clean-up did. */
+/** The result of `measure --clean`. */
 export interface Cleaned {
   readonly server: string;
   readonly removed: readonly CleanedSpace[];
-  /** What the store would not let go, with its reason. */
+  /** Scratch spaces that could not be removed, each with the error message. */
   readonly kept: readonly (CleanedSpace & { readonly reason: string })[];
-  /** What runs that are still going own; it stays. */
+  /** Scratch spaces that were left alone because their runs are still active. */
   readonly inUse: readonly CleanedSpace[];
 }
 
-/** Something that a run had left behind. */
+/** A scratch space: the schema, database, directory or keys that one run of `measure` created. */
 export interface CleanedSpace {
   readonly name: SpaceName;
   readonly created: Date;
 }
 
 /**
- * Removes what killed runs left in a store: objects that have both the name and the marker of a run, and no others.
- * @throws StoreError when the store cannot be asked.
+ * Removes the scratch spaces that killed runs left in a store. It touches only objects that have both a generated name
+ * and the ownership marker that `measure` stores with them.
+ * @throws StoreError if connecting to the store or listing its scratch spaces fails.
  */
 export async function clean(address: StoreAddress, limits: Limits): Promise<Cleaned> {
   const store = await openStore(address, limits);

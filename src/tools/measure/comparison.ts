@@ -4,7 +4,10 @@ import type { Measurement } from './measure.ts';
 import type { PartSize } from './store.ts';
 import type { MeasuredTable } from './table.ts';
 
-/** The metrics of a table that add up to each part. */
+/**
+ * For each measured part of a table, the metrics of the size model whose sum estimates it. `keys` is Redis keys with
+ * their values. `indexes` and `all` are for stores that report only a combined size.
+ */
 const metrics: Readonly<Record<PartSize['role'], readonly string[]>> = {
   heap: ['heapBytesPerRow'],
   'unique index': ['uniqueIndexBytesPerRow'],
@@ -15,17 +18,18 @@ const metrics: Readonly<Record<PartSize['role'], readonly string[]>> = {
   all: ['bytesPerRow'],
 };
 
-/** Bytes a row of one part, as the model has them and as they are. */
+/** The estimated and measured bytes per row of one part of a table, such as its heap or an index. */
 export interface ComparedPart {
   readonly part: string;
   readonly modelled: number | undefined;
   readonly measured: number;
-  /** How far the model is off, as a share of what was measured: below zero it promises too little. */
+  /** The relative error, modelled / measured − 1. It is negative if the model underestimates. */
   readonly error: number | undefined;
+  /** The fraction of page space in use, if the store reports it. */
   readonly fill?: number;
 }
 
-/** A measurement held against the model of its store. */
+/** A measurement compared with the size model's estimate. */
 export interface Comparison {
   readonly measurement: Measurement;
   readonly parts: readonly ComparedPart[];
@@ -33,7 +37,7 @@ export interface Comparison {
   readonly total: ComparedPart;
 }
 
-/** Compares what was measured with the model of the same table, store and rows. */
+/** Compares a measurement with the estimate for the same table, store and row count. */
 export function compare(table: MeasuredTable, measurement: Measurement): Comparison {
   const read = estimateLoad(table, measurement);
   const compared = (part: string, role: PartSize['role'], sizes: readonly PartSize[]): ComparedPart => {
@@ -57,4 +61,5 @@ export function compare(table: MeasuredTable, measurement: Measurement): Compari
   return { measurement, parts, total: compared('all', 'all', measurement.parts) };
 }
 
+/** The order of the parts in the report. */
 const roles = ['heap', 'unique index', 'keys', 'secondary indexes', 'cleanup index', 'indexes'] as const;

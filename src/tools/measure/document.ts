@@ -10,6 +10,7 @@ import {
   texts,
 } from '../../documents/document.ts';
 
+/** The size of one part of the table, such as its heap or an index. */
 const part = v.object({
   part: text,
   modelledBytesPerRow: v.exactOptional(number),
@@ -25,7 +26,7 @@ const table = v.object({
   indexes: v.array(v.object({ kind: text, columns: texts })),
 });
 
-/** What rows take in a real store, beside the model of it. */
+/** The JSON output of `measure`: bytes per row in a real store, compared with the estimate. */
 export const measureSchema = documentSchema(
   'measurement/v1',
   { title: 'Measured and estimated row size', description: 'Bytes per row for the table and its indexes.' },
@@ -36,9 +37,12 @@ export const measureSchema = documentSchema(
     allocator: v.exactOptional(text),
     rows: count,
     table: v.exactOptional(described(table, 'The table that was loaded.')),
+    // The keys arrive in `order`, in `streams` interleaved sequences, and up to `jitter` rows out of order.
     key: v.object({ columns: v.array(column), order: text, streams: number, jitter: number }),
     columns: v.array(column),
     indexes: described(v.array(column), 'The first column of each secondary index, except the cleanup index.'),
+    // Present if the rows were replaced `windows` times after the initial load, in batches of the fraction
+    // `batchShare`. `vacuum` is `after-batch` or `autovacuum`.
     churn: v.exactOptional(v.object({ windows: number, batchShare: number, vacuum: text })),
     parts: v.array(part),
     total: part,

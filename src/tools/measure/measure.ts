@@ -19,19 +19,21 @@ import type { Sizes, Store } from './store.ts';
 /** What to load, and where. */
 export interface MeasureRequest {
   readonly address: StoreAddress;
+  /** The columns, indexes and key order of the table. */
   readonly shape: RowShape;
   readonly rows: number;
   readonly churn?: Churn;
   readonly limits: Limits;
-  /** Cancels the run; what it has created is removed before `measure` rejects with `Cancelled`. */
+  /** Cancels the run. Its test data is removed before `measure` rejects with `Cancelled`. */
   readonly signal: AbortSignal;
-  /** How many of the rows (`rowsNeeded`) are loaded. */
+  /** Called with the number of rows inserted so far, out of `rowsNeeded`. */
   readonly onProgress: (done: number) => void;
 }
 
-/** What a store takes for the rows, as it says itself. */
+/** The sizes that a store reported, with a description of the load. */
 export interface Measurement extends Sizes, Pick<Store, 'server' | 'model'> {
   readonly kind: StoreKind;
+  /** The store's address without credentials. */
   readonly store: string;
   readonly shape: RowShape;
   readonly rows: number;
@@ -42,7 +44,8 @@ export interface Measurement extends Sizes, Pick<Store, 'server' | 'model'> {
 const graceMilliseconds = 2000;
 
 /**
- * Loads rows into a space of its own, reads the real sizes, and removes everything that it created, whatever happens.
+ * Loads test rows into a new scratch space (a schema, database, directory or key prefix) and reads their size. The
+ * space is removed afterwards, even after an error or cancellation.
  * @throws StoreError, or Cancelled.
  */
 export async function measure(request: MeasureRequest): Promise<Measurement> {
@@ -72,7 +75,7 @@ async function load(request: MeasureRequest, store: Store, name: SpaceName): Pro
   const space = await store.create(name, rowSource(shape, total));
   const insert = async (from: number, to: number): Promise<void> => {
     for (let start = from; start < to; start += store.batchRows) {
-      // A store in this process never waits: without a turn of the event loop no signal would come through.
+      // An in-process store does no asynchronous I/O, so yield to the event loop to let signal handlers run.
       await setImmediate();
       stopIfCancelled(signal);
       const end = Math.min(start + store.batchRows, to);
@@ -103,7 +106,7 @@ const grants: Readonly<Partial<Record<StoreKind, string>>> = {
   redis: 'measure writes keys and reads server statistics: ACL SETUSER … ~dedup_planner_* ~dp* +@all',
 };
 
-/** Adds the fix that applies to `measure` to an error that has none. */
+/** Adds advice that is specific to `measure` to a StoreError that has none. */
 function addAdvice(error: unknown, store: StoreKind): unknown {
   if (!(error instanceof StoreError) || error.advice !== undefined) return error;
   const advice: Partial<Record<StoreErrorKind, string | undefined>> = {
@@ -114,12 +117,12 @@ function addAdvice(error: unknown, store: StoreKind): unknown {
   return new StoreError(error.kind, error.message, advice[error.kind]);
 }
 
-/** Removes what the run created; over a new connection, when the first one cannot any more. */
+/** Drops the run's scratch space. If that fails on the original connection, it retries on new ones. */
 async function remove({ address, limits, signal }: MeasureRequest, first: Store, name: SpaceName): Promise<void> {
   let problem = await dropping(first, name);
   await first.close();
   if (problem === undefined) return;
-  // Limits that stopped the load must not stop the removal.
+  // A short `--timeout` may have stopped the load, and must not stop the removal too.
   const statementMilliseconds = Math.max(limits.statementMilliseconds, defaultLimits.statementMilliseconds);
   const connectMilliseconds = signal.aborted ? 4000 : defaultLimits.connectMilliseconds;
   const patient: Limits = { connectMilliseconds, statementMilliseconds };
@@ -145,6 +148,7 @@ async function remove({ address, limits, signal }: MeasureRequest, first: Store,
   );
 }
 
+/** Returns the error instead of throwing it, or undefined on success. */
 async function dropping(store: Store, name: SpaceName): Promise<unknown> {
   try {
     await store.drop(name);

@@ -15,7 +15,7 @@ export interface DatedComparison {
   readonly day: string;
 }
 
-/** A measurement for programs: plain numbers, the unit in the key; `error` is a share of what was measured. */
+/** Builds the JSON output. Sizes are plain numbers with the unit in the field name. */
 function comparisonDocument({ comparison, day }: DatedComparison, version: string): MeasureDocument {
   const { measurement, parts, total } = comparison;
   const { store, server, allocator, rows, churn, shape, notes } = measurement;
@@ -54,12 +54,12 @@ const partDocument = ({ part, modelled, measured, error, fill }: ComparedPart): 
   ...(fill !== undefined && { fill }),
 });
 
-/** What was measured, in one line. */
+/** The title of the report: the server, the row count and the table. */
 function measurementTitle({ measurement }: Comparison): string {
   return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, ${shapeWords(measurement.shape)}`;
 }
 
-/** Model beside measured, and what makes the numbers less certain. */
+/** The body of the report: how the rows were loaded, the estimated and measured sizes, and any caveats. */
 function measurementBlocks(comparison: Comparison): readonly Block[] {
   const { churn, notes } = comparison.measurement;
   const state =
@@ -99,14 +99,14 @@ function table({ parts, total }: Comparison): Table {
   };
 }
 
-/** How far the model is off, with its sign. */
+/** Prints the relative error of the estimate as a signed percentage. */
 function printError({ error }: Pick<ComparedPart, 'error'>): string {
   if (error === undefined) return 'n/a';
   const rounded = (100 * error).toFixed(1);
   return `${error > 0 && rounded !== '0.0' ? '+' : ''}${rounded === '-0.0' ? '0.0' : rounded}%`;
 }
 
-/** The forms of a measurement beside its model; each ends with a line break. */
+/** The renderers of the `measure` report, by output format. Each output ends with a newline. */
 export const measurementFormats = {
   text: ({ comparison }, layout) =>
     `${[layout.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), layout)].join('\n')}\n`,

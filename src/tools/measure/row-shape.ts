@@ -2,12 +2,20 @@ import type { TableIndex, ValuePattern } from '../../model/index.ts';
 import type { Column } from '../../model/inputs.ts';
 
 export interface MeasuredColumn extends Column {
-  /** Always generated, so it needs no quoting. */
+  /** The name is always generated, never taken from user input, so it needs no quoting. */
   readonly name: string;
   /** The type in the measured store. */
   readonly sqlType: string;
   /** The fraction of NULLs; undefined for NOT NULL. */
   readonly nulls: number | undefined;
+  /**
+   * How the values are generated. Apart from the patterns that a profile can declare, such as `random`:
+   * - key: identifies the message.
+   * - stream: identifies which of several interleaved key sequences the message belongs to.
+   * - handler: identifies which of several handlers wrote the row.
+   * - partition: the date of the table's only time partition.
+   * - constant: the same in every row.
+   */
   readonly values: ValuePattern | 'key' | 'stream' | 'handler' | 'partition' | 'constant';
   /** No value may repeat. */
   readonly isDistinct?: boolean;
@@ -17,16 +25,21 @@ export interface MeasuredColumn extends Column {
 
 export interface MeasuredIndex extends Pick<TableIndex, 'kind' | 'rows'> {
   readonly name: string;
-  /** The `key` index is the unique index of the PostgreSQL model, or the clustered index. */
+  /**
+   * `key` is the index on the dedup key: a unique index in PostgreSQL, and the clustered index in MySQL and SQLite.
+   * `cleanup` is the index that finds expired rows.
+   */
   readonly use: 'key' | 'cleanup' | 'secondary';
+  /** With `prefix`, only that many leading characters or bytes of the column are indexed. */
   readonly columns: readonly (MeasuredColumn & { readonly prefix?: number })[];
   readonly included: readonly MeasuredColumn[];
 }
 
 export interface KeyOrder {
   readonly order: 'ascending' | 'time-ordered' | 'random';
+  /** The number of interleaved ascending key sequences, such as one per producer. */
   readonly streams: number;
-  /** Rows by which an ascending key may arrive out of order. */
+  /** How many rows out of order an ascending key may arrive. */
   readonly jitter: number;
 }
 
@@ -34,7 +47,7 @@ export interface KeyOrder {
 export interface RowShape extends TableShape, KeyOrder {
   readonly name: string;
   readonly label: string;
-  /** Rows per message. */
+  /** The number of handlers that each write their own row for a message. */
   readonly handlers: number;
   /** Each row is inserted as a claim and then completed. */
   readonly isClaimed: boolean;
@@ -61,7 +74,7 @@ export const printColumn = ({ name, sqlType, nulls }: MeasuredColumn): string =>
 export const listSecondary = ({ indexes }: RowShape): readonly MeasuredIndex[] =>
   indexes.filter(({ use }) => use === 'secondary');
 
-/** The shape in a few words: `inbox table, key text 30, random`. */
+/** A short description of the table, such as `inbox table, key text 30, random`. */
 export function shapeWords(shape: RowShape): string {
   const { label, keyColumns, order, streams, jitter, valueColumns } = shape;
   return [

@@ -14,12 +14,15 @@ import {
 import { type Column, isVariable } from '../../model/inputs.ts';
 import type { MeasuredColumn, RowShape } from './row-shape.ts';
 
-/** The rows of a run by their order of arrival; the same in every run of the same shape. */
+/**
+ * Generates the test rows of `measure`. A row is identified by `arrival`, its position in insert order from 0. The same
+ * table definition (`shape`) always gives the same rows.
+ */
 export interface RowSource {
   readonly shape: RowShape;
   /** How many rows there are. */
   readonly count: number;
-  /** The values of a row as text, in the order of the columns; bytes in hexadecimal. */
+  /** The values of a row as text, in column order. Binary values are in hexadecimal. */
   readonly row: (arrival: number) => readonly Value[];
   /** The values of one column in rows `from` (inclusive) to `to` (exclusive). */
   readonly values: (column: MeasuredColumn, from: number, to: number) => readonly Value[];
@@ -27,10 +30,10 @@ export interface RowSource {
 
 export type Value = string | null;
 
-/** The text of a timestamp column as milliseconds since 1970. */
+/** Parses a generated timestamp into milliseconds since 1970. */
 export const moment = (text: string): number => Date.parse(`${text.replace(' ', 'T')}Z`);
 
-/** Makes the rows of a shape, `count` at most. */
+/** Creates a generator of up to `count` rows. */
 export function rowSource(shape: RowShape, count: number): RowSource {
   const { columns, handlers, order, jitter } = shape;
   const positionOf = arrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
@@ -56,18 +59,18 @@ export function rowSource(shape: RowShape, count: number): RowSource {
 
 interface RowPlace {
   readonly arrival: number;
-  /** The position of its message in key order. The rows of all handlers share it. */
+  /** The rank of the row's message in key order. If several handlers each write a row for a message, they share it. */
   readonly message: number;
-  /** Differs for every row and column. */
+  /** A random seed that differs for every row and column. */
   readonly seed: number;
   readonly count: number;
 }
 
-/** The distinct values of a column such as a status or an event type. */
+/** The number of distinct values in a low-cardinality column, such as a status or an event type. */
 const fewValues = 4;
 
 function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, message, seed, count }: RowPlace): string {
-  // Each store wraps this text in a JSON string.
+  // A JSON value is generated as plain text, which each store's adapter converts.
   const column: Column = declared.type === 'jsonb' ? { ...declared, type: 'text' } : declared;
   const nth = (position: number): string => ascendingKey(column, position, 0, 1);
   const isDistinct = declared.isDistinct === true;
@@ -88,18 +91,23 @@ function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, mes
     case 'random':
       return isDistinct ? randomKey(column, arrival) : furtherValue(column, seed);
     default:
-      // A narrow column repeats each value, so that it still ascends.
+      // If the column has fewer possible values than there are rows, each value repeats, so that the values still
+      // ascend.
       return nth(isDistinct ? arrival : Math.floor(arrival * Math.min(1, countValues(column) / count)));
   }
 }
 
+/** How many distinct values the column can hold. */
 function countValues(column: Column): number {
   if (isVariable(column)) return (column.type === 'bytes' ? 256 : 36) ** lengthOf(column);
   if (column.type === 'boolean') return 2;
   return column.type === 'smallint' ? 2 ** 15 : Infinity;
 }
 
-/** The key names its stream itself unless another column does. */
+/**
+ * The key of a message. Messages are assigned in turn to `streams` ascending sequences, as if from several producers.
+ * The key includes the number of its stream, unless a separate column holds that.
+ */
 function keyValue({ order, streams, columns }: RowShape, column: Column, message: number, isDistinct: boolean): string {
   if (order === 'random') return randomKey(column, message);
   if (order === 'time-ordered' && streams === 1) return timeOrderedKey(column, message);
@@ -109,11 +117,11 @@ function keyValue({ order, streams, columns }: RowShape, column: Column, message
     : ascendingKey(column, position, message % streams, streams);
 }
 
-/** Numbers begin where they need all their bytes: some stores save the leading ones of small numbers. */
+/** Integer keys start high enough to need all their bytes, because some stores use fewer bytes for small integers. */
 const firstBigint = 2n ** 56n;
 const firstInt = 2 ** 24;
 
-/** The value of a key column that ascends with the position, in one of several streams. */
+/** A key that ascends with `position`. With several streams, each has its own range of keys. */
 function ascendingKey(column: Column, position: number, stream: number, streams: number): string {
   const several = streams > 1;
   switch (column.type) {
@@ -144,7 +152,7 @@ function ascendingKey(column: Column, position: number, stream: number, streams:
   }
 }
 
-/** The value of a key column that begins with the time and ends with something random. */
+/** A key that starts with a timestamp, like a ULID, a UUIDv7 or a Snowflake id. */
 function timeOrderedKey(column: Column, position: number): string {
   if (column.type === 'bigint') return String(BigInt(position) << 22n);
   const letters = 9;
@@ -159,6 +167,7 @@ function number36(column: Column, value: number, digits: number): string {
   return value.toString(36).padStart(digits, '0');
 }
 
+/** A pseudorandom value that need not be unique. */
 function furtherValue(column: Column, seed: number): string {
   switch (column.type) {
     case 'text':
@@ -170,7 +179,7 @@ function furtherValue(column: Column, seed: number): string {
   }
 }
 
-/** Which position of the ascending order arrives when: each may be late by up to `jitter` rows. */
+/** Returns a function from arrival order to key order, in which each key arrives up to `jitter` rows late. */
 function arrivalOrder(count: number, jitter: number): (arrival: number) => number {
   if (jitter <= 0) return (arrival) => arrival;
   const next = noise(20_260_101);

@@ -2,18 +2,21 @@ import type { SpaceName } from '../connections/scratch-name.ts';
 import { joinNames, type MeasuredIndex } from './row-shape.ts';
 import type { RowSource } from './row-source.ts';
 
-/** One part of what the rows take: the table itself, or an index. */
+/** The size of one part of a table: its rows or an index. */
 export interface PartSize {
-  /** What the part is to a plan: `indexes` or `all` where a store cannot tell its parts apart. */
+  /**
+   * Selects the estimate to compare with. `keys` is Redis keys with their values. `indexes` and `all` are for stores
+   * that report only a combined size.
+   */
   readonly role: 'heap' | 'unique index' | 'keys' | 'cleanup index' | 'secondary indexes' | 'indexes' | 'all';
-  /** `heap` or `clustered row`, `unique index`, `index on received_at`, `keys`. */
+  /** The label in the report, such as `heap`, `clustered row` or `index on received_at`. */
   readonly part: string;
   readonly bytes: number;
-  /** Share of the pages that holds rows or entries, where it can be told. */
+  /** The fraction of page space that holds rows or index entries, if known. */
   readonly fill?: number;
 }
 
-/** Names an index that is stored apart from the rows. */
+/** The role and label of an index that is stored separately from the rows. */
 export function describeIndex({ use, columns }: MeasuredIndex): Pick<PartSize, 'role' | 'part'> {
   if (use === 'key') return { role: 'unique index', part: 'unique index' };
   if (use === 'cleanup') return { role: 'cleanup index', part: 'cleanup index' };
@@ -21,48 +24,54 @@ export function describeIndex({ use, columns }: MeasuredIndex): Pick<PartSize, '
   return { role: 'secondary indexes', part: `index on ${columns.length > 1 ? `(${names})` : names}` };
 }
 
-/** What a store says its rows take. */
+/** The sizes that a store reports for the test rows. */
 export interface Sizes {
   readonly parts: readonly PartSize[];
-  /** The memory allocator, where it decides sizes. */
+  /** Whether Redis uses its bundled jemalloc or the system's, which round allocations differently. */
   readonly allocator?: 'bundled' | 'system';
   /** `maxmemory` and its policy, which can change the size of a Redis value. */
   readonly memoryLimit?: { readonly memory: number; readonly eviction: string };
-  /** Anything that makes the numbers less certain, in sentences. */
+  /** Caveats about the measurement, as sentences for the report. */
   readonly notes: readonly string[];
 }
 
-/** What one run has created in a store: a table with its indexes, or keys under a prefix. */
+/** The scratch space of one run of `measure`: a table with its indexes, or keys under a prefix. */
 export interface Space {
-  /** Rows `from` (inclusive) to `to` (exclusive) of the source. */
+  /** Inserts the generated rows numbered `from` (inclusive) to `to` (exclusive). */
   readonly insert: (from: number, to: number) => Promise<void>;
-  /** Removes rows of the source that were inserted before; they are the oldest ones. */
+  /** Deletes the rows in this range, which must be the oldest remaining rows. */
   readonly remove: (from: number, to: number) => Promise<void>;
-  /** Gives the space of removed rows back to the store, as its vacuum or purge does. */
+  /** Reclaims the storage of deleted rows, as PostgreSQL's VACUUM or InnoDB's purge does. */
   readonly vacuum: () => Promise<void>;
   readonly sizes: () => Promise<Sizes>;
 }
 
-/** What a clean-up found. */
+/** A scratch space that `measure --clean` found. */
 export interface Leftover {
   readonly name: SpaceName;
-  /** A run that is still going owns it: it stays. */
+  /** The run that owns the space is still active, so the space must not be removed. */
   readonly inUse: boolean;
 }
 
-/** A connection to a store. Its own errors are StoreErrors. */
+/** A connection to a store. Its methods throw driver errors as StoreErrors. */
 export interface Store {
   /** Product and version, such as `PostgreSQL 15.20`. */
   readonly server: string;
-  /** The `inbox` inputs that select this server's size model, where the URL scheme is not enough. */
+  /**
+   * Values for the inputs `inbox.store` and `inbox.storeVersion`, which select the size model for this server. Set only
+   * if the URL scheme does not determine the model, as with Redis and Valkey.
+   */
   readonly model?: { readonly store: string; readonly storeVersion?: string };
   /** How many rows go into one statement. */
   readonly batchRows: number;
-  /** Creates and marks the objects of a run. `leftovers` reports them as in use until the store is closed. */
+  /**
+   * Creates a scratch space, and stores a marker with it that identifies it as test data. `leftovers` reports the space
+   * as in use until this connection is closed.
+   */
   readonly create: (name: SpaceName, source: RowSource) => Promise<Space>;
-  /** What runs left behind: objects whose name and marker are both ours. */
+  /** Lists the scratch spaces of all runs: the objects that have both a generated name and the matching marker. */
   readonly leftovers: () => Promise<readonly Leftover[]>;
-  /** Removes exactly what `create` made under this name; nothing, when there is nothing. */
+  /** Removes only what `create` made under this name. Does nothing if the space does not exist. */
   readonly drop: (name: SpaceName) => Promise<void>;
   readonly close: () => Promise<void>;
 }

@@ -6,22 +6,23 @@ import { estimateRowSize } from './estimate.ts';
 import { shapeWords } from './row-shape.ts';
 import { type MeasuredTable, selectTable } from './table.ts';
 
-/** A measured row size on its way into a profile. */
+/** A row size to write into a profile. */
 export interface RowSizeNote {
   readonly bytesPerRow: number;
-  /** When, on what, with how many rows. */
+  /** The comment to write with the value: the date, server and row count of the measurement. */
   readonly provenance: string;
 }
 
 /**
- * A profile with `inbox.rowSize` set and a comment beside it that says where the number comes from.
- * @throws InputError when the text is no profile.
+ * Returns the profile's text with `inbox.rowSize` set, and with a comment that says how it was measured.
+ * @throws InputError if the text is not a profile.
  */
 export const writeRowSize = (file: string, text: string, { bytesPerRow, provenance }: RowSizeNote): string =>
   writeValue(file, text, {
     path: 'inbox.rowSize',
     value: `${bytesPerRow.toFixed(1)} B`,
     comment: provenance,
+    // An existing comment with this prefix is from an earlier measurement, and is replaced.
     kind: 'measured ',
   });
 
@@ -31,7 +32,10 @@ export interface Calibration extends RowSizeNote {
   readonly warnings: readonly string[];
 }
 
-/** A load has neither the row count nor the cleanup schedule of the plan, so it corrects the planned size by a ratio. */
+/**
+ * The row size to save in the profile. The test load has neither the row count nor the cleanup schedule of the plan, so
+ * the measured size is not used directly. Instead, the planned size is multiplied by measured ÷ estimated.
+ */
 export function calibrateRowSize(table: MeasuredTable, { measurement, total }: Comparison, day: string): Calibration {
   const { server, shape, rows, churn } = measurement;
   const planned = estimateRowSize(table, measurement);

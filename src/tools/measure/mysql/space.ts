@@ -11,7 +11,7 @@ function printIndex({ name, kind, use, columns }: MeasuredIndex): string {
   return `${use === 'key' ? 'PRIMARY KEY' : secondary} (${parts.join(', ')})`;
 }
 
-/** The statement that creates the table of a run. */
+/** The statement that creates the test table in the run's scratch database. */
 export function createTable(database: SpaceName, { shape }: RowSource): string {
   const lines = [...shape.columns.map(printColumn), ...shape.indexes.map(printIndex)];
   return `CREATE TABLE ${database}.inbox (${lines.join(', ')}) ENGINE = InnoDB ROW_FORMAT = DYNAMIC`;
@@ -22,11 +22,12 @@ function toDriverValue({ type, values }: MeasuredColumn, text: Value): Value | B
   if (type === 'uuid' || type === 'bytes') return Buffer.from(text.replaceAll('-', ''), 'hex');
   // A quoted number may be compared as a double, which cannot tell large integers apart.
   if (type === 'bigint') return BigInt(text);
-  // The length of a JSON column is its stored size, which includes the quotes or a header.
+  // The declared length of a JSON column is its stored size, so two characters are dropped to make room for the quotes
+  // or a header.
   return type === 'jsonb' ? `"${text.slice(0, -2)}"` : text;
 }
 
-/** The table of a run in its database. */
+/** Inserts, deletes and measures the rows of the test table in the run's scratch database. */
 export function mysqlSpace(client: SqlConnection, database: SpaceName, source: RowSource): Space {
   const { columns, locator, isClaimed } = source.shape;
   return {
@@ -37,7 +38,8 @@ export function mysqlSpace(client: SqlConnection, database: SpaceName, source: R
       });
       const insert = `INSERT INTO ${database}.inbox VALUES ?`;
       if (!isClaimed) return void (await client.query(insert, [rows]));
-      // The second occurrence of each key updates the row, without a round trip per row.
+      // Each row is sent twice: as a claim with a NULL completion time, and then completed. The second becomes an
+      // update through ON DUPLICATE KEY, which avoids a round trip per row.
       const steps = rows.flatMap((row) => [
         row.with(
           columns.findIndex(({ name }) => name === completion),
@@ -60,7 +62,10 @@ export function mysqlSpace(client: SqlConnection, database: SpaceName, source: R
   };
 }
 
-/** Waits for the purge that removes deleted rows in the background, where the user may see how far it is. */
+/**
+ * Waits up to 15 s for InnoDB's background purge of deleted rows, that is, until the history list is nearly empty.
+ * Returns at once if the user may not read that metric.
+ */
 async function purge(client: SqlConnection): Promise<void> {
   await waitFor(
     async () => {
@@ -73,7 +78,9 @@ async function purge(client: SqlConnection): Promise<void> {
   );
 }
 
-/** The pages that each index has taken, from the statistics that ANALYZE has just written. */
+/**
+ * The size of each index, from the statistics that ANALYZE TABLE has just written. Undefined if they are not readable.
+ */
 async function byIndex(
   client: SqlConnection,
   database: SpaceName,
@@ -97,7 +104,7 @@ async function byIndex(
   return parts.every(({ bytes }) => Number.isFinite(bytes)) ? parts : undefined;
 }
 
-/** The same from the table as a whole, for a user who may not read those statistics. */
+/** The size of the rows and the total size of the indexes, for a user who may not read `mysql.innodb_index_stats`. */
 async function byTable(client: SqlConnection, database: SpaceName): Promise<readonly PartSize[]> {
   const {
     rows: [row],
@@ -113,8 +120,9 @@ async function byTable(client: SqlConnection, database: SpaceName): Promise<read
   ];
 }
 
-/** The tablespace file grows in steps of several extents: more than the rows take, and said beside them. */
+/** A note with the size of the tablespace file, which exceeds the measured size because it grows by several extents. */
 async function fileNotes(client: SqlConnection, database: SpaceName): Promise<readonly string[]> {
+  // MariaDB and MySQL 8 have different names for this table.
   for (const table of ['innodb_sys_tablespaces', 'innodb_tablespaces']) {
     const [row] = await optional(() =>
       client.query(`SELECT file_size AS bytes FROM information_schema.${table} WHERE name = ?`, [`${database}/inbox`]),

@@ -15,7 +15,10 @@ export const runIsolated = <Result>(
     return action(query);
   });
 
-/** An unlogged table has the same pages and is never replicated. Autovacuum is off so that its timing changes no size. */
+/**
+ * The statements that create the test table. It is unlogged, which gives the same size and keeps it out of replication.
+ * Autovacuum is off, so that its timing cannot affect the size.
+ */
 export function createTable(schema: SpaceName, { shape }: RowSource): readonly string[] {
   const table = `${schema}.inbox`;
   return [
@@ -33,27 +36,33 @@ function createIndex(table: string, index: MeasuredIndex, locator: MeasuredColum
     return `ALTER TABLE ${table} ADD CONSTRAINT ${index.name} PRIMARY KEY ${key}`;
   }
   const unique = kind === 'primary' || kind === 'unique' ? 'UNIQUE ' : '';
+  // `rows` is the fraction of the table that the index covers.
   const where = rows < 1 ? ` WHERE ${selectFraction(locator, rows)}` : '';
-  // A hash index has one column, and its size does not depend on the length of the values.
+  // A hash index can have only one column. The first is enough, because its size does not depend on the values' length.
   if (kind === 'hash')
     return `CREATE INDEX ${index.name} ON ${table} USING hash (${joinNames(columns.slice(0, 1))})${where}`;
   return `CREATE ${unique}INDEX ${index.name} ON ${table} USING ${kind === 'brin' ? 'brin' : 'btree'} ${key}${where}`;
 }
 
-/** An index predicate must be immutable, which the text of a timestamp is not. */
+/**
+ * A predicate for a partial index that selects a fraction of the rows by hashing a column. A timestamp is hashed as
+ * epoch seconds, because a predicate must be immutable and casting a timestamp to text is not.
+ */
 function selectFraction({ name, type }: MeasuredColumn, fraction: number): string {
   const value = type === 'timestamp' ? `extract(epoch FROM ${name} AT TIME ZONE 'UTC')` : name;
   return `hashtext(${value}::text) & 65535 < ${Math.round(fraction * 65_536)}`;
 }
 
-/** Reads rows from one text array per column, by default a parameter. */
+/**
+ * A SELECT that builds rows from one text array per column. By default, the arrays are the parameters $1, $2 and so on.
+ */
 function selectRows(
   columns: readonly MeasuredColumn[],
   printArray = (index: number): string => `$${index + 1}`,
 ): string {
   const arrays = columns.map((_, index) => `${printArray(index)}::text[]`).join(', ');
   const values = columns.map(({ name, type, sqlType }) => {
-    // The length of a jsonb column is its stored size, which includes 8 bytes of headers.
+    // The declared length of a jsonb column is its stored size, so 8 characters are dropped to allow for its headers.
     if (type === 'jsonb') return `to_jsonb(left(${name}, -8))`;
     return type === 'bytes' ? `decode(${name}, 'hex')` : `${name}::${sqlType}`;
   });
@@ -61,8 +70,9 @@ function selectRows(
 }
 
 /**
- * Commits the insert and the update of each row separately, as a consumer does: only then is the old version pruned from
- * its page. A block takes no parameters, so the generated values, which contain no quotes, are written into it.
+ * A DO block that inserts each row as a claim and then completes it. The insert and the update commit separately, as in
+ * a real consumer, because only then is the old row version pruned from its page. A DO block takes no parameters, so
+ * the values are inlined, which is safe because generated values contain no quotes.
  */
 function printClaims(
   table: string,
@@ -87,7 +97,7 @@ function printClaims(
 END $$`;
 }
 
-/** The table of a run in its schema. */
+/** Inserts, deletes and measures the rows of the test table in the run's scratch schema. */
 export function postgresSpace(connection: SqlConnection, schema: SpaceName, source: RowSource): Space {
   const run: Query = (sql, values) => runIsolated(connection, (query) => query(sql, values));
   const { columns, indexes, locator, isClaimed } = source.shape;
@@ -127,7 +137,7 @@ export function postgresSpace(connection: SqlConnection, schema: SpaceName, sour
         if (index.use !== 'key' || bytes === 0) return { role, part, bytes };
         const width = index.rows * entryWidth(index);
         const page = Number(relation['page']);
-        // 24 bytes of page header and 16 that a B-tree keeps at the end of a page.
+        // Each page loses 40 bytes: 24 for its header and 16 for the B-tree's special space.
         return { role, part, bytes, fill: (Number(relation['rows']) * width) / ((bytes / page) * (page - 40)) };
       });
       return { parts: parts.filter(({ bytes, part }) => bytes > 0 || part !== 'out-of-line values'), notes: [] };
@@ -135,7 +145,7 @@ export function postgresSpace(connection: SqlConnection, schema: SpaceName, sour
   };
 }
 
-/** Bytes of one index entry: header, key, and the line pointer to it. */
+/** The size of one index entry: an 8-byte header and the columns, aligned to 8 bytes, plus a 4-byte line pointer. */
 function entryWidth({ columns, included }: MeasuredIndex): number {
   const key = columns.map((column) => (column.prefix === undefined ? column : { ...column, length: column.prefix }));
   return Math.ceil((8 + laidOut([...key, ...included])) / 8) * 8 + 4;

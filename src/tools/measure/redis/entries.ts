@@ -8,14 +8,14 @@ import { randomPart, type SpaceName } from '../../connections/scratch-name.ts';
 /** The prefix is short because it counts towards the measured key length. */
 export const keyPrefix = (name: SpaceName): string => `dp${randomPart(name)}:`;
 
-/** The rows of a run as Redis keys and values, by order of arrival. */
+/** The test rows of `measure` as Redis keys and values. `arrival` is a row's position in insert order. */
 export interface Entries {
   readonly prefix: string;
   readonly key: (arrival: number) => string;
   readonly value: (arrival: number) => string;
-  /** The value of a key until its claim is completed. */
+  /** The value that a key has until its claim is completed. Undefined if the design has no claims. */
   readonly claim: string | undefined;
-  /** One sorted set per secondary index, with the fraction of the keys that are members. */
+  /** One sorted set per secondary index. `rows` is the fraction of the keys that are its members. */
   readonly sets: readonly { readonly key: string; readonly rows: number }[];
 }
 
@@ -33,7 +33,7 @@ export function describeEntries(name: SpaceName, source: RowSource): Entries {
       `Use --key-length ${prefix.length + needed} or more.`,
     );
   }
-  // In a hash table the order and the content of keys do not matter, only their length.
+  // Only the length of a key affects the size of Redis's hash table, so keys are simply numbered.
   const key = (arrival: number): string => prefix + arrival.toString(36).padStart(digits, '0');
   const stored = shape.columns.filter((column) => shape.valueColumns.some((each) => each.name === column.name));
   const value = (arrival: number): string => {
@@ -46,7 +46,10 @@ export function describeEntries(name: SpaceName, source: RowSource): Entries {
   return { prefix, key, value, claim: shape.isClaimed ? `claim:${randomUUID()}` : undefined, sets };
 }
 
-/** A column as a client would write it into a value; bytes as half of their hexadecimal digits, which are as many. */
+/**
+ * A column's value as a client would store it. Binary values are generated in hexadecimal, so half of the digits give a
+ * string with the right number of bytes.
+ */
 function valueText(type: Column['type'], text: string): string {
   if (type === 'timestamp') return String(moment(text));
   return type === 'bytes' ? text.slice(0, text.length / 2) : text;

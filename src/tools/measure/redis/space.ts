@@ -11,13 +11,14 @@ export async function unlinkKeys(client: RedisConnection, keys: readonly string[
 const expirySeconds = '86400';
 const sampledKeys = 100;
 
-/** The keys of a run: `SET key value EX`, as a dedup store writes them. */
+/** Inserts, deletes and measures the test keys. They are written with `SET key value EX`, as a consumer would. */
 export async function redisSpace(
   client: RedisConnection,
   { prefix, key, value, claim, sets }: Entries,
 ): Promise<Space> {
-  // Tables that have just been emptied shrink in the background.
+  // The baseline waits for memory to settle, because a recently emptied hash table shrinks in the background.
   const before = await settledMemory(client);
+  // Includes the one marker key that identifies this run, which the note below subtracts.
   const others = Number(await client.command('DBSIZE'));
   let oldest = 0;
   return {
@@ -34,6 +35,7 @@ export async function redisSpace(
         ),
       );
       for (const set of sets) {
+        // `set.rows` is the fraction of the keys that belong to the sorted set.
         const members = range(from, to).filter((arrival) => arrival % 1000 < set.rows * 1000);
         if (members.length === 0) continue;
         await client.pipeline([
@@ -89,13 +91,16 @@ async function measureParts(client: RedisConnection, sets: Entries['sets'], befo
 const range = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from }, (_, index) => from + index);
 
-/** Memory without the buffers of connections, which come and go. */
+/** The server's used memory in bytes, without client buffers, which fluctuate. */
 async function usedMemory(client: RedisConnection): Promise<number> {
   const info = await readRedisInfo(client, 'memory');
   return Number(info.get('used_memory')) - Number(info.get('mem_clients_normal') ?? 0);
 }
 
-/** A hash table that has just grown keeps its old half until the background has moved every entry: waits for that. */
+/**
+ * The used memory once it has stopped falling. After a resize, Redis keeps the old hash table until a background rehash
+ * has moved every entry.
+ */
 async function settledMemory(client: RedisConnection): Promise<number> {
   const quietMilliseconds = 2000;
   const longestMilliseconds = 60_000;
@@ -112,8 +117,8 @@ async function settledMemory(client: RedisConnection): Promise<number> {
 }
 
 /**
- * INFO reports jemalloc for both builds. The bundled one has size classes 8 bytes apart and a system's 16, so the
- * difference shows as a key grows.
+ * Detects whether Redis was built with its bundled jemalloc or the system's, which INFO does not distinguish. The
+ * bundled one has size classes 8 bytes apart and the system's 16, which shows in the sizes of keys of several lengths.
  */
 async function allocatorOf(client: RedisConnection, prefix: string): Promise<'bundled' | 'system'> {
   const usage = async (length: number): Promise<number> => {

@@ -6,10 +6,13 @@ import type { Leftover, Space, Store } from '../store.ts';
 import { describeEntries, type Entries, keyPrefix } from './entries.ts';
 import { redisSpace, unlinkKeys } from './space.ts';
 
-/** Keys of a run expire by themselves after a day, its marker after two. */
+/** The TTL of the marker key. It outlives the test keys, which expire after one day. */
 const markerSeconds = 2 * 86_400;
 
-/** A logical database of Redis, in which a run has a key prefix of its own, and a marker key under its full name. */
+/**
+ * A store on one logical Redis database. Each run of `measure` writes its test keys under its own prefix, and one
+ * marker key under the run's full name, by which `--clean` finds the run.
+ */
 export async function createRedisStore(client: RedisConnection, waitSeconds: number): Promise<Store> {
   const { product, version } = await readRedisServer(client);
   await checkSingleShard(client);
@@ -37,13 +40,13 @@ async function create(
   if (!(await waitFor(() => isFirst(client), { seconds: waitSeconds }))) {
     throw new StoreError('timeout', 'another measurement is still running on this server', 'Run one at a time.');
   }
-  // Before the first write: even the marker could evict a key.
+  // Capacity is checked before the first write, because even the marker key could evict an existing key.
   await checkCapacity(client, source.count, entries);
   await client.command('SET', name, markerText(name), 'NX', 'EX', String(markerSeconds));
   return redisSpace(client, entries);
 }
 
-/** Whether no measurement that connected before this one is still going. */
+/** Whether this run is the earliest one that is still connected to the server. */
 async function isFirst(client: RedisConnection): Promise<boolean> {
   const own = Number(replyText(await client.command('CLIENT', 'ID')));
   const list = replyText(await client.command('CLIENT', 'LIST'));
@@ -53,6 +56,7 @@ async function isFirst(client: RedisConnection): Promise<boolean> {
   });
 }
 
+/** The names of all runs that have a marker key. */
 async function marked(client: RedisConnection): Promise<readonly SpaceName[]> {
   const found: SpaceName[] = [];
   for await (const keys of scan(client, `${spacePrefix}*`)) {
@@ -74,7 +78,7 @@ async function leftovers(client: RedisConnection): Promise<readonly Leftover[]> 
   return found;
 }
 
-/** Removes the keys under the prefix of a run, and its marker last: what is interrupted can be done again. */
+/** Removes the test keys of a run. The marker key goes last, so that an interrupted removal can be repeated. */
 async function drop(client: RedisConnection, name: SpaceName): Promise<void> {
   if (!(await isMarked(client, name))) return;
   if (!(await waitFor(() => isFree(client, name)))) {
@@ -86,7 +90,7 @@ async function drop(client: RedisConnection, name: SpaceName): Promise<void> {
   await client.command('DEL', name);
 }
 
-/** Whether no other connection carries the name. */
+/** Whether no other connection has the run's name, which would mean that the run is still active. */
 async function isFree(client: RedisConnection, name: SpaceName): Promise<boolean> {
   const own = replyText(await client.command('CLIENT', 'ID'));
   const list = replyText(await client.command('CLIENT', 'LIST'));
@@ -115,7 +119,7 @@ async function checkSingleShard(client: RedisConnection): Promise<void> {
   }
 }
 
-/** A conservative bound: about twice the overhead of a key while the hash table is resized. */
+/** A conservative bound on the overhead per key: about twice its real overhead while the hash table is resized. */
 const overheadBytes = 200;
 
 const printMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;

@@ -7,7 +7,10 @@ const problems: readonly (readonly [pattern: RegExp, kind: StoreErrorKind, probl
   [/locked/i, 'in-use', 'is locked'],
 ];
 
-/** Runs an action and turns what SQLite or the file system throws into a StoreError. */
+/**
+ * Given a database's label, returns a function that runs an action and rethrows SQLite and file system errors as
+ * StoreErrors.
+ */
 export const translating = translatingBy((error, label: string) => {
   const words = messageOf(error);
   const known = problems.find(([pattern]) => pattern.test(`${codeOf(error)} ${words}`));

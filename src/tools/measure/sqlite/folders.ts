@@ -13,15 +13,23 @@ import { dirname, join, resolve } from 'node:path';
 import { mayBeRunning, type RunOwner } from '../../connections/run-owner.ts';
 import { isSpaceName, markerText, type SpaceName } from '../../connections/scratch-name.ts';
 
-/** What a run may create in its folder: its marker, the database, and what SQLite puts beside one. */
+/**
+ * The files that a run may create in its directory: the marker that identifies the owning process, the database, and
+ * SQLite's journal files. They are deleted in reverse order, so the marker goes last.
+ */
 const ownFiles = ['marker.json', 'marker.json.draft', 'inbox.db', 'inbox.db-journal', 'inbox.db-wal', 'inbox.db-shm'];
 const lockFolder = 'inbox.db.lock';
 
-/** Folders of runs beside the file that a user names; the file itself is never opened. */
+/**
+ * The scratch directories of `measure`, one per run. They are created next to the file in `--store sqlite:FILE`, which
+ * is itself never opened.
+ */
 export interface Folders {
+  /** The path of the run's database file. */
   readonly database: (name: SpaceName) => string;
   readonly create: (name: SpaceName) => void;
   readonly list: () => readonly SpaceName[];
+  /** Whether the directory belongs to another process that may still be running. */
   readonly isAlive: (name: SpaceName) => boolean;
   readonly remove: (name: SpaceName) => void;
 }
@@ -55,7 +63,7 @@ export function foldersBeside(file: string): Folders {
       const lock = join(folder(name), lockFolder);
       if (existsSync(lock)) rmdirSync(lock);
       for (const own of ownFiles.toReversed()) rmSync(join(folder(name), own), { force: true });
-      // Refused by the system when anything else stands in the folder: that is not ours.
+      // Not recursive, so this fails instead of deleting files that the run did not create.
       rmdirSync(folder(name));
     },
   };
@@ -73,5 +81,5 @@ function readMarker(path: string, name: SpaceName): RunOwner | undefined {
   return { process: Number(content.process), host: String(content.host) };
 }
 
-/** A run that was killed before its marker stood: nothing is in the folder but the draft of it. */
+/** Whether the run was killed before it wrote its marker: the directory is empty or has only the marker's draft. */
 const isUnfinished = (folder: string): boolean => readdirSync(folder).every((entry) => entry === 'marker.json.draft');

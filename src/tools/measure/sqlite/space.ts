@@ -16,18 +16,19 @@ export const sqliteTypes: Readonly<Record<MeasuredColumn['type'], string>> = {
   timestamp: 'INTEGER',
 };
 
-/** The statements that create the table of a run: WITHOUT ROWID, so that the row is stored in its key once. */
+/** The statements that create the test table. WITHOUT ROWID stores each row once, in the primary key's B-tree. */
 export function createTable({ shape: { columns, indexes, locator } }: RowSource): readonly string[] {
   return indexes.map(({ name, use, rows, columns: parts }) => {
     const key = joinNames(parts);
     if (use === 'key')
       return `CREATE TABLE inbox (${columns.map(printColumn).join(', ')}, PRIMARY KEY (${key})) WITHOUT ROWID`;
+    // `rows` is the fraction of the table that the index covers. `locator` is the insert time, in milliseconds.
     const where = rows < 1 ? ` WHERE ${locator.name} % 1000 < ${Math.round(rows * 1000)}` : '';
     return `CREATE INDEX ${name} ON inbox (${key})${where}`;
   });
 }
 
-/** The values of a row as SQLite wants them; a moment is a number of milliseconds. */
+/** Converts a generated row from text to the driver's types. A timestamp becomes milliseconds since 1970. */
 function driverValues(columns: readonly MeasuredColumn[], row: readonly Value[]): (Value | bigint | Uint8Array)[] {
   return columns.map(({ type }, index) => {
     const text = row[index] ?? null;
@@ -51,7 +52,7 @@ function driverValues(columns: readonly MeasuredColumn[], row: readonly Value[])
   });
 }
 
-/** The table of a run in its database file. */
+/** Inserts, deletes and measures the rows of the test table in the run's scratch database. */
 export function sqliteSpace(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
   const { columns, indexes, locator, isClaimed } = source.shape;
   const completedAt = columns.findIndex(({ name }) => name === completion);
@@ -65,6 +66,7 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
           database.exec('BEGIN');
           for (let arrival = from; arrival < to; arrival += 1) {
             const row = driverValues(columns, source.row(arrival));
+            // A claim is first inserted without its completion time. The second insert then updates it.
             if (isClaimed) insert.run(row.with(completedAt, null));
             insert.run(row);
           }
@@ -80,7 +82,7 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
           driverValues([locator], source.values(locator, to, to + 1)),
         );
       }),
-    // Freed pages go to the free list at once and are used again; the file does not shrink.
+    // Nothing to do: SQLite puts freed pages on its free list at once and reuses them. The file does not shrink.
     vacuum: () => Promise.resolve(),
     sizes: () =>
       translate(() => {

@@ -9,10 +9,13 @@ import { translating } from './errors.ts';
 import { type Folders, foldersBeside } from './folders.ts';
 import { createTable, sqliteSpace } from './space.ts';
 
-/** SQLite in this process, with its database in a folder of its own beside the file that the address names. */
+/**
+ * Opens an in-process SQLite store. Each run creates its database in a scratch directory next to the file in `address`,
+ * and never opens that file.
+ */
 export async function openSqlite(address: StoreAddress): Promise<Store> {
   const sqlite = await loadDriver('node-sqlite3-wasm', async () => {
-    // A CommonJS module: its classes are properties of what it exports.
+    // The package is CommonJS, so its classes are properties of the default export.
     const { default: library } = await import('node-sqlite3-wasm');
     return library;
   });
@@ -42,7 +45,7 @@ export async function openSqlite(address: StoreAddress): Promise<Store> {
 }
 
 function prepared(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
-  // What is measured is sizes: waiting for each commit to reach the disk would only take time.
+  // Only sizes are measured, so commits need not wait for the disk.
   database.exec('PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE');
   for (const statement of createTable(source)) database.exec(statement);
   return sqliteSpace(database, source, translate);
