@@ -1,23 +1,30 @@
 import { EnvironmentError } from '../../errors/environment-error.ts';
 
-/** What went wrong with a store; tests and callers tell errors apart by it. */
+/** The category of a StoreError, by which callers and tests distinguish errors. */
 export type StoreErrorKind =
   | 'driver-missing'
+  /** Test rows cannot be generated for the table, for example because its key is too short. */
   | 'shape'
+  /** The server is unreachable, does not accept the connection, or is unsuitable for a test run. */
   | 'refused'
   | 'not-found'
   | 'authentication'
   | 'privilege'
+  /** The disk or memory is full. */
   | 'full'
   | 'timeout'
+  /** The connection was lost. */
   | 'lost'
+  /** The data is locked, or belongs to a run that is still active. */
   | 'in-use'
+  /** The test data could not be removed. */
   | 'left-behind'
+  /** Any other error. */
   | 'failed';
 
 /**
- * A store could not be measured. `message` and `advice` are ready to print: they name the store without credentials,
- * and a driver's words in them went through `redact`.
+ * An error from a database, a broker or its driver. `message` and `advice` are safe to print: they name the server
+ * without credentials, and any text from the driver has been redacted.
  */
 export class StoreError extends EnvironmentError {
   override readonly name = 'StoreError';
@@ -29,24 +36,30 @@ export class StoreError extends EnvironmentError {
   }
 }
 
-/** The run was cancelled by the user; what it had created was removed. */
+/** Thrown when the user cancels a run, after its test data has been removed. */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
 
-/** The code that an error of Node or of a driver carries: `ECONNREFUSED`, `28P01`, `ER_ACCESS_DENIED_ERROR`. */
+/** The `code` of a Node or driver error, such as `ECONNREFUSED` or `28P01`. Empty if it has none. */
 export function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
-/** The message of an error. A failed connection to several addresses has only those of its parts. */
+/**
+ * The message of an error. If a connection fails on every address of a host, Node throws an AggregateError without a
+ * message, so the messages of its inner errors are joined.
+ */
 export function messageOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(messageOf).join('; ');
   // Some drivers throw errors without a message.
   return error instanceof Error ? error.message || error.constructor.name : String(error);
 }
 
-/** Wraps actions so that driver errors become StoreErrors. */
+/**
+ * Given an error converter and then a server address, returns a function that runs an action and rethrows its errors as
+ * StoreErrors.
+ */
 export function translatingBy<Address>(translated: (error: unknown, address: Address) => StoreError) {
   return (address: Address) =>
     async <Result>(action: () => Result | Promise<Result>): Promise<Result> => {
@@ -59,7 +72,7 @@ export function translatingBy<Address>(translated: (error: unknown, address: Add
     };
 }
 
-/** Sets up a new connection, and closes it if that fails: the caller does not have it yet. */
+/** Sets up a new connection. If that fails, the connection is closed here, because the caller never receives it. */
 export async function closeOnError<Connection extends { readonly close: () => Promise<void> }, Result>(
   connection: Connection,
   setUp: (connection: Connection) => Promise<Result>,
@@ -72,7 +85,7 @@ export async function closeOnError<Connection extends { readonly close: () => Pr
   }
 }
 
-/** What a driver gives for a text or a number, as text; empty for anything else. */
+/** Converts a string, number or Buffer from a driver to a string. Any other value gives an empty string. */
 export function replyText(value: unknown): string {
   switch (typeof value) {
     case 'string':
@@ -99,11 +112,10 @@ export async function waitFor(
   }
 }
 
-/** How long a store may keep a run waiting. */
+/** The timeouts for connecting to a server and for each statement. */
 export interface Limits {
   readonly connectMilliseconds: number;
   readonly statementMilliseconds: number;
 }
 
-/** Ten seconds to connect, two minutes for a statement. */
 export const defaultLimits: Limits = { connectMilliseconds: 10_000, statementMilliseconds: 120_000 };

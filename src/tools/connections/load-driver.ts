@@ -1,5 +1,5 @@
-// The package accepts any version of a driver, because npm would otherwise change or reject the one that a service
-// already has. The version is checked here instead, when a command needs the driver.
+// dedup-planner's package.json accepts any version of a driver, because npm would otherwise change or reject the one
+// that the user's service already has. The version is checked here instead, when a command needs the driver.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,18 +24,18 @@ export const drivers = {
 
 export type DriverName = keyof typeof drivers;
 
-/** The version of the package that an import would load. Undefined if it is not installed or does not say. */
+/** The version of the package that an import would load. Undefined if it is not installed or declares no version. */
 function findVersion(name: DriverName): string | undefined {
   try {
     const manifest = listAncestors(dirname(fileURLToPath(import.meta.resolve(name))))
       .map((directory) => join(directory, 'package.json'))
       .filter((file) => existsSync(file))
       .map((file): unknown => JSON.parse(readFileSync(file, 'utf8')))
-      // A package can have further manifests that only set the module type.
+      // A package can contain nested package.json files that only set the module type, and have no version.
       .findLast((each) => each instanceof Object && 'version' in each);
     return manifest instanceof Object && 'version' in manifest ? String(manifest.version) : undefined;
   } catch {
-    // The import reports what is wrong.
+    // Ignored here, because the import that follows reports the problem.
     return undefined;
   }
 }
@@ -43,10 +43,10 @@ function findVersion(name: DriverName): string | undefined {
 const isOlder = (version: string, oldest: string): boolean =>
   version.localeCompare(oldest, 'en', { numeric: true }) < 0;
 
-/** Yarn Plug'n'Play has the code of CommonJS for an import too. */
+/** Yarn Plug'n'Play throws the CommonJS error code, MODULE_NOT_FOUND, even for an ES module import. */
 const isMissing = (error: unknown): boolean => ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(codeOf(error));
 
-/** One way to reach a system: its packages, and a function that imports them. */
+/** A client library for a database or broker: its npm packages, and a function that imports them. */
 export type Client<Loaded> = readonly [packages: readonly DriverName[], load: () => Promise<Loaded>];
 
 async function reportUnusable(packages: readonly DriverName[], problem: string): Promise<StoreError> {
@@ -84,6 +84,6 @@ export async function loadClient<Loaded>(
   throw outdated ?? (await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`));
 }
 
-/** The same for a system with one driver. */
+/** Loads the driver of a system that has only one client library. It throws as `loadClient` does. */
 export const loadDriver = <Loaded>(name: DriverName, load: () => Promise<Loaded>): Promise<Loaded> =>
   loadClient([[[name], load]]);

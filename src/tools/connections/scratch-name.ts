@@ -1,9 +1,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 
 /**
- * The name of what one run creates: `dedup_planner_<second>_<random>_<check>`, in lower case because some servers fold
- * names. The check is computed from the rest, so that an object that merely looks similar is never taken for ours, and
- * a name is a marker already in the moment in which a server has created the object and nothing else yet.
+ * The name of a scratch space: the schema, database, directory or key namespace that holds one run's temporary data.
+ * The format is `dedup_planner_<second>_<random>_<checksum>`, in lower case because some servers fold names. The
+ * checksum keeps a user's object with a similar name from being mistaken for a scratch space. It also identifies a
+ * space that has just been created and has no marker yet.
  */
 export type SpaceName = string & { readonly [brand]: true };
 
@@ -11,10 +12,10 @@ declare const brand: unique symbol;
 
 const pattern = /^dedup_planner_([0-9a-z]{7})_([0-9a-f]{10})_([0-9a-f]{8})$/;
 
-/** What every name begins with, for a server's own search. */
+/** The prefix of every name, for searching a server's catalogue or keys. */
 export const spacePrefix = 'dedup_planner_';
 
-/** A new name, with the present second in it. */
+/** Generates a unique name that contains its creation time, in base-36 seconds since 1970. */
 export function newSpaceName(now: Date = new Date()): SpaceName {
   const second = Math.floor(now.getTime() / 1000)
     .toString(36)
@@ -31,17 +32,20 @@ export function isSpaceName(name: string): name is SpaceName {
   return check !== undefined && check === checkOf(second, random);
 }
 
-/** When a name was made. */
+/** The creation time that a name contains. */
 export function createdAt(name: SpaceName): Date {
   return new Date(Number.parseInt(pattern.exec(name)?.[1] ?? '0', 36) * 1000);
 }
 
-/** The random part alone, for a key prefix that must be short. */
+/** The random part of a name, for a key prefix that must be short. */
 export function randomPart(name: SpaceName): string {
   return pattern.exec(name)?.[2] ?? '';
 }
 
-/** What a store keeps beside the name: the comment or marker that a clean-up asks for as well. */
+/**
+ * The marker that is stored with a scratch space, for example as a schema comment. Cleanup checks it in addition to the
+ * name.
+ */
 export function markerText(name: SpaceName): string {
   return JSON.stringify({ tool: 'dedup-planner', space: name, created: createdAt(name).toISOString() });
 }

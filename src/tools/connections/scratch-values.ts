@@ -1,9 +1,10 @@
+// Deterministic column values for the test rows that `measure` and `drill` write.
 import { type Column, isVariable } from '../../model/inputs.ts';
 import { StoreError } from './driver.ts';
 
 /**
- * A number that looks random for each index, the same in every run, and never the same for two indexes: each step is a
- * permutation of the integers of `bits` bits, so keys made of it are unique however short they are.
+ * Maps an index to a pseudorandom integer of `bits` bits. Each step is a permutation of those integers, so distinct
+ * indexes below 2^bits give distinct results, and even short keys are unique.
  */
 function scatter(index: number, bits: number): bigint {
   const size = BigInt(bits);
@@ -20,7 +21,7 @@ function scatter(index: number, bits: number): bigint {
 /** Odd, hence invertible modulo any power of two (from the finalisers of splitmix64 and MurmurHash3). */
 const multipliers = [0xbf58476d1ce4e5b9n, 0x94d049bb133111ebn, 0xff51afd7ed558ccdn, 0xc4ceb9fe1a85ec53n];
 
-/** A stream of numbers from 0 to 2³² − 1 that a seed decides (mulberry32): filler, where uniqueness does not matter. */
+/** A seeded generator (mulberry32) of integers from 0 to 2³² − 1, for values that need not be unique. */
 export function noise(seed: number): () => number {
   let state = Math.imul(seed + 1, 0x9e3779b1) >>> 0;
   return () => {
@@ -31,19 +32,19 @@ export function noise(seed: number): () => number {
   };
 }
 
-/** Letters in the order in which every collation sorts them. */
+/** Base-32 digits, which sort in this order in every collation. */
 const alphabet = '0123456789abcdefghijklmnopqrstuv';
 const bitsPerLetter = 5;
 
-/** The moment of row 0, in milliseconds; fixed, so that every run loads the same rows. */
+/** The timestamp of row 0, in milliseconds since 1970. It is fixed so that every run loads the same rows. */
 export const firstMoment = Date.UTC(2026, 0, 1);
 
 export const hexDigits = (column: Column): number => 2 * lengthOf(column);
 
-/** Bytes of content of a text or bytes column. */
+/** The length of a text or binary value in bytes, without any header. The default is 30. */
 export const lengthOf = ({ length }: Column): number => Math.max(1, Math.round(length ?? 30));
 
-/** The value of a key column that looks random; unique for each index. */
+/** A pseudorandom key as text. It is unique for each index, except that `smallint` and `boolean` values wrap around. */
 export function randomKey(column: Column, index: number): string {
   switch (column.type) {
     case 'text': {
@@ -72,12 +73,12 @@ export function randomKey(column: Column, index: number): string {
   }
 }
 
-/** A moment as text, `position` milliseconds after the first one. */
+/** The SQL timestamp that is `position` milliseconds after that of row 0. */
 export function timestamp(position: number): string {
   return new Date(firstMoment + position).toISOString().replace('T', ' ').replace('Z', '');
 }
 
-/** Text of a length that does not compress, the same for a seed in every run. */
+/** Pseudorandom text, which a database cannot compress. The same seed always gives the same text. */
 export function filler(seed: number, length: number): string {
   const next = noise(seed);
   let text = '';
@@ -85,7 +86,7 @@ export function filler(seed: number, length: number): string {
   return text.slice(0, Math.max(0, length));
 }
 
-/** Bytes in hexadecimal that do not compress. */
+/** Pseudorandom bytes in hexadecimal, which a database cannot compress. */
 export function hexFiller(seed: number, digits: number): string {
   const next = noise(seed);
   let text = '';
@@ -93,6 +94,7 @@ export function hexFiller(seed: number, digits: number): string {
   return text.slice(0, Math.max(0, digits));
 }
 
+/** Encodes a value in base 32, with a fixed number of digits. */
 export function lettersOf(value: bigint, letters: number): string {
   let text = '';
   for (let letter = letters - 1; letter >= 0; letter -= 1) {
@@ -103,12 +105,13 @@ export function lettersOf(value: bigint, letters: number): string {
 
 const hexOf = (value: bigint, digits: number): string => value.toString(16).padStart(digits, '0');
 
-/** A uuid of a version whose first six bytes are given. */
+/** A UUID of the given version that starts with the 12 hexadecimal digits in `first`. The rest is pseudorandom. */
 export function uuid(first: string, version: string, seed: number): string {
   const rest = hexFiller(seed, 18);
   return `${first.slice(0, 8)}-${first.slice(8)}-${version}${rest.slice(0, 3)}-a${rest.slice(3, 6)}-${rest.slice(6)}`;
 }
 
+/** @throws StoreError unless `value` is below `capacity`, the number of distinct values that the column can hold. */
 export function fitting(column: Column, value: number, capacity: number): void {
   if (value < capacity) return;
   const words = isVariable(column) ? `${column.type} of ${lengthOf(column)} B` : column.type;

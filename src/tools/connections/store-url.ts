@@ -4,14 +4,14 @@ import { parseTls, type TlsSettings } from './tls.ts';
 /** The engines that can be measured. */
 export type StoreKind = 'pglite' | 'postgres' | 'mysql' | 'redis' | 'sqlite';
 
-/** A store as `--store` names it. */
+/** A parsed database address, such as the value of `--store`. */
 export interface StoreAddress {
   readonly kind: StoreKind;
-  /** What the driver gets; may hold credentials and is never printed. */
+  /** The URL or file path to pass to the driver. It may contain credentials, and is never printed. */
   readonly url: string;
-  /** How the store is called in output: scheme, host, port and database, and nothing else of the address. */
+  /** The name to print. Of a URL, it has only the scheme, host, port and database. */
   readonly label: string;
-  /** Texts that must not be printed, longest first. */
+  /** Passwords and tokens to redact from error messages, longest first. */
   readonly secrets: readonly string[];
   readonly tls?: TlsSettings;
 }
@@ -27,13 +27,16 @@ const kinds: Readonly<Record<string, StoreKind>> = {
   'valkeys:': 'redis',
 };
 
-/** Where a store is named, and which of them is of use there. */
+/**
+ * The command-line arguments that take a database address, each with the engines that it accepts and the hint for its
+ * error message. LOG is the positional argument of `observe`.
+ */
 const places = {
   '--store': {
     takes: ['pglite', 'postgres', 'mysql', 'redis', 'sqlite'],
     expected: 'pglite, postgres://user@host/database, mysql://user@host, redis://host or sqlite:FILE',
   },
-  // The effect and the dedup record must share a transaction.
+  // The database of a drill. It must commit the effect and the dedup record in one transaction.
   '--database': {
     takes: ['pglite', 'postgres', 'mysql'],
     expected: 'pglite, postgres://user@host/database or mysql://user@host',
@@ -43,9 +46,9 @@ const places = {
 } as const satisfies Record<string, { readonly takes: readonly StoreKind[]; readonly expected: string }>;
 
 /**
- * Reads the address of a store.
- * @throws InputError for an unknown scheme or an address that is no URL; the message holds no part of the address but
- * its scheme, since anything else may be a password.
+ * Parses a database address.
+ * @throws InputError for an unsupported scheme or an invalid URL. The message quotes only the scheme, because any other
+ * part of the address may be a password.
  */
 export function parseStore(
   text: string,
@@ -71,7 +74,8 @@ export function parseStore(
   } catch {
     throw refused(`invalid URL after "${scheme}"`);
   }
-  // With an @ after the host, or a fragment, the host that was read is the beginning of an unescaped password.
+  // A fragment, or an @ after the host, means that an unescaped character in the password ended the host early. The
+  // parsed host and port would then expose the start of the password, so the URL is rejected.
   if (url.hash !== '' || /@/.test(url.pathname + url.search)) {
     throw refused(`invalid URL after "${scheme}"`);
   }
@@ -129,9 +133,10 @@ function decoded(text: string): string {
   }
 }
 
-/** A text of a driver without credentials and on one line. Shorter secrets than this would blank out ordinary words. */
+/** Shorter secrets are not redacted, because that would also mask parts of ordinary words. */
 const SHORTEST_SECRET = 4;
 
+/** Masks the credentials in a driver's error message, and joins its lines. */
 export function redact(text: string, { secrets }: Pick<StoreAddress, 'secrets'>): string {
   let redacted = text.replaceAll(/:\/\/[^/\s@]*@/g, '://***@').replaceAll(/\s+/g, ' ');
   for (const secret of secrets) {
