@@ -1,3 +1,4 @@
+// Maps Kafka consumer settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
   deadWhile,
   idOf,
@@ -17,7 +18,7 @@ export const java = (value: string): SettingDefault => ({
   source: sources.kafka,
   grade: 'official',
 });
-/** A default of librdkafka and of the clients on top of it. */
+/** A default of librdkafka and of the clients that are built on it. */
 export const librdkafka = (value: string): SettingDefault => ({
   value,
   of: 'librdkafka',
@@ -25,7 +26,7 @@ export const librdkafka = (value: string): SettingDefault => ({
   grade: 'official',
 });
 
-/** One assignor that revokes everything makes the whole group do so. */
+/** The rebalance protocol for a list of assignors. A single eager assignor makes rebalancing eager. */
 const assignment = (value: SettingValue): SettingValue | undefined => {
   const assignors = Array.isArray(value) ? value.map(String) : String(value).split(',');
   if (assignors.every((name) => /cooperative/i.test(name))) return 'cooperative';
@@ -43,7 +44,7 @@ const isolation: Setting = {
         readcommitted: 'read-committed',
         'read-uncommitted': 'read-uncommitted',
         readuncommitted: 'read-uncommitted',
-        // .NET binds the numbers of its enumerations too.
+        // .NET configuration also accepts the numeric values of an enum.
         '0': 'read-uncommitted',
         '1': 'read-committed',
       }),
@@ -79,6 +80,7 @@ const offsetReset: Setting = {
           end: 'latest',
           none: 'none',
           error: 'none',
+          // The numeric values of the .NET enum.
           '0': 'latest',
           '1': 'earliest',
           '2': 'none',
@@ -89,14 +91,17 @@ const offsetReset: Setting = {
   defaults: [java('latest'), librdkafka('largest')],
 };
 
-/** A host name is stable in some deployments only. */
+/**
+ * Classifies a `group.instance.id` by the names of the variables in it. A host name is left unclassified, because it
+ * survives a restart only in some deployments.
+ */
 const memberIdOf = (variables: readonly string[]): SettingValue | undefined => {
   const names = variables.join(' ');
   if (/random|uuid|\bpid\b|time/i.test(names)) return 'random-per-start';
   return /ordinal|index|instance|replica/i.test(names) ? 'stable-per-instance' : undefined;
 };
 
-/** The id by which a member keeps its partitions over a restart. */
+/** The id for static membership, which lets a consumer keep its partitions across a restart. */
 const memberId: Setting = {
   names: ['group.instance.id'],
   measure: 'word',
@@ -111,7 +116,7 @@ const memberId: Setting = {
       : undefined,
 };
 
-/** The settings of a consumer that the Java client and librdkafka share, under the names that both know. */
+/** The consumer settings of the Java client and librdkafka. */
 export const consumerSettings: readonly Setting[] = [
   {
     names: ['enable.auto.commit'],
@@ -165,7 +170,7 @@ export const consumerSettings: readonly Setting[] = [
   { names: ['share.acquire.mode'], measure: 'word' },
 ];
 
-/** Settings of every Kafka client that no plan reads. */
+/** Valid settings of Kafka producers and consumers that the planner does not read. */
 export const shared = [
   'bootstrap.servers client.id client.rack client.dns.lookup connections.max.idle.ms metadata.max.age.ms',
   'receive.buffer.bytes send.buffer.bytes reconnect.backoff.ms reconnect.backoff.max.ms retry.backoff.ms',
@@ -175,6 +180,7 @@ export const shared = [
   'statistics.interval.ms default.api.timeout.ms enable.metrics.push metadata.recovery.strategy log.connection.close',
 ].flatMap((line) => line.split(' '));
 
+/** Valid consumer settings that the planner does not read. */
 const consumerOthers = [
   'group.id group.remote.assignor key.deserializer value.deserializer fetch.min.bytes fetch.max.bytes',
   'fetch.max.wait.ms max.partition.fetch.bytes check.crcs exclude.internal.topics allow.auto.create.topics',
@@ -182,7 +188,7 @@ const consumerOthers = [
   'fetch.error.backoff.ms auto.include.jmx.reporter enable.auto.commit.interval',
 ].flatMap((line) => line.split(' '));
 
-/** What only librdkafka and the clients on top of it understand. */
+/** Keys that only librdkafka and the clients built on it accept, and that therefore identify the client. */
 export const librdkafkaNames: readonly string[] = [
   'metadata.broker.list sasl.mechanisms sasl.username sasl.password enable.auto.offset.store message.timeout.ms',
   'queued.min.messages queue.buffering.max.ms queue.buffering.max.messages queue.buffering.max.kbytes',
@@ -190,7 +196,7 @@ export const librdkafkaNames: readonly string[] = [
   'enable.gapless.guarantee batch.num.messages ssl.ca.location request.required.acks max.in.flight',
 ].flatMap((line) => line.split(' '));
 
-/** Of a SmallRye channel. */
+/** What a SmallRye Reactive Messaging channel does with a record whose processing fails. */
 const failureStrategy: Setting = {
   names: ['failure-strategy'],
   measure: 'word',
@@ -220,13 +226,14 @@ export const kafkaConsumerKind: SettingsKind = {
     'key.deserializer',
     'value.deserializer',
   ],
-  // Databases have an isolation level too.
+  // Databases have an isolation level too, so this key alone identifies a consumer only at the top level of a file or
+  // under a key that mentions Kafka or a consumer.
   commonKeys: ['isolation.level'],
   commonBelow: /^$|kafka|consumer/i,
   below: ['mp.messaging.incoming', 'kafka.consumers'],
   prefixes: ['consumer.', 'main.consumer.', 'consumer.override.', 'kafka.consumer.', 'kafka.'],
   settings: [...consumerSettings, failureStrategy],
-  // Producer keys in a shared file, and the defaults of SmallRye.
+  // Not reported as unread: producer keys in a shared file, and SmallRye's default commit strategy.
   harmless: /^(?:acks|retries)=|producer |strategy=throttled$/,
   others: [...shared, ...consumerOthers],
   fills: ({ client, has }) => {

@@ -1,14 +1,19 @@
+// Maps Kafka producer settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import { java, librdkafka, shared } from './kafka-consumers-settings.ts';
 import { idOf, number, plainly, type Setting, type SettingsKind, type SettingValue, words } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-/** What happens to a transactional id that does not come from one text: the host name of a container is new each time. */
+/**
+ * Classifies a transactional id by the names of the variables in it. A host name counts as random, because a container
+ * gets a new one at each start.
+ */
 export const transactionalIdOf = (variables: readonly string[]): SettingValue | undefined => {
   const names = variables.join(' ');
   if (/random|uuid|rand|host|pid|time|\bts\b/i.test(names)) return 'random-per-start';
   return /ordinal|index|instance|replica|pod/i.test(names) ? 'stable-per-instance' : undefined;
 };
 
+/** Any non-empty transactional id makes the producer transactional. */
 export const isTransactional = {
   input: 'producer.transactional',
   as: (value: SettingValue) => (typeof value === 'string' && value !== '' ? true : undefined),
@@ -92,7 +97,8 @@ export const producerSettings: readonly Setting[] = [
   },
   {
     ...plainly('request.timeout.ms', 'ms', 'producer.requestTimeout'),
-    // The Java client refuses a delivery that ends before one request.
+    // The Java client rejects a delivery timeout that is shorter than the request timeout. To detect that, assume the
+    // default of 30 s if the delivery timeout is below it.
     absent: (view) =>
       view.client !== 'librdkafka' && (number(view.value('delivery.timeout.ms')) ?? 30) < 30 ? 30 : undefined,
     defaults: [java('30000'), librdkafka('30000')],
@@ -105,6 +111,7 @@ export const producerSettings: readonly Setting[] = [
   {
     ...plainly('transaction.timeout.ms', 'ms', 'producer.transactionTimeout'),
     asks: (value) =>
+      // 900 s is the broker's default for transaction.max.timeout.ms.
       (number(value) ?? 0) > 900
         ? {
             input: 'source.transactionMaximum',
@@ -119,6 +126,7 @@ export const producerSettings: readonly Setting[] = [
 const wordOf = (value: SettingValue | undefined): string | undefined =>
   value === undefined ? undefined : String(value).toLowerCase();
 
+/** Valid producer settings that the planner does not read. */
 const producerOthers = [
   'key.serializer value.serializer batch.size buffer.memory compression.type compression.codec max.block.ms max.request.size',
   'partitioner.class partitioner.ignore.keys partitioner.adaptive.partitioning.enable metadata.max.idle.ms',
@@ -147,7 +155,7 @@ export const kafkaProducerKind: SettingsKind = {
   below: ['mp.messaging.outgoing', 'kafka.producers'],
   prefixes: ['producer.', 'producer.override.', 'kafka.producer.', 'debezium.sink.kafka.producer.', 'kafka.'],
   settings: producerSettings,
-  // Consumer keys in a shared file.
+  // Not reported as unread: consumer keys in a shared file.
   harmless: /consumer /,
   others: [...shared, ...producerOthers],
   fills: ({ client }) => ({ 'producer.system': client === 'librdkafka' ? 'librdkafka' : 'kafka' }),

@@ -1,3 +1,5 @@
+// Maps the settings of Kafka Connect, Kafka Streams and Flink to profile inputs. The fields of these tables are
+// documented in `setting.ts`.
 import { consumerSettings, shared } from './kafka-consumers-settings.ts';
 import { number, plainly, type Setting, type SettingsKind, type SectionView, words } from './setting.ts';
 import { sources } from '../generated/sources.ts';
@@ -28,7 +30,7 @@ const exactlyOnceSupport: Setting = {
 /** Debezium Server has no separate worker, so worker settings apply to its connector. */
 const isEmbedded = (view: SectionView): boolean => view.prefix !== undefined || view.has('offset.storage');
 
-/** Settings of a Connect worker that people write into a connector, where they do nothing. */
+/** A Connect worker setting that is often put in a connector's configuration by mistake, where it has no effect. */
 const ofTheWorker: Setting = {
   names: ['offset.flush.interval.ms'],
   measure: 'ms',
@@ -48,7 +50,8 @@ export const connectorKind: SettingsKind = {
   identifyingKeys: ['connector.class'],
   prefixes: ['debezium.source.', 'DEBEZIUM_SOURCE_'],
   groups: ['config', 'spec.config', 'connector_configuration', 'config_nonsensitive'],
-  // These concern the snapshot, the slot and the topics that a connector creates.
+  // Not reported as unread: keys for the snapshot, the replication slot, transforms, and the connector's own topics and
+  // Kafka clients.
   harmless: /snapshot|slot |topic creation|schema history|^transforms|^(?:producer|consumer) /,
   settings: [
     { names: ['connector.class', 'class'], measure: 'word' },
@@ -137,7 +140,7 @@ export const connectWorkerKind: SettingsKind = {
   ],
 };
 
-/** Kafka Streams passes these to its consumer, and has its own defaults for them. */
+/** Kafka Streams passes these settings to its consumer. Their defaults are dropped, because Streams has its own. */
 const streamsConsumerSettings = consumerSettings
   .filter(({ names }) => names.some((name) => /^(?:auto\.offset\.reset|max\.poll\.)/.test(name)))
   .map(({ defaults: _defaults, ...setting }): Setting => ({
@@ -149,7 +152,7 @@ export const kafkaStreamsKind: SettingsKind = {
   id: 'kafka-streams',
   name: 'Kafka Streams application',
   system: 'kafka-streams',
-  // These concern local state.
+  // Not reported as unread: keys that affect only the local state stores.
   harmless: /state cleanup|windowstore/,
   part: 'consumer',
   identifyingKeys: ['processing.guarantee', 'application.id', 'num.stream.threads', 'state.dir'],
@@ -168,6 +171,7 @@ export const kafkaStreamsKind: SettingsKind = {
           input: 'practices.streamsGuarantee',
           as: words({
             'exactly-once-v2': 'exactly-once',
+            // `removed` marks a value that newer versions of Kafka Streams no longer support.
             'exactly-once': 'removed',
             'exactly-once-beta': 'removed',
             'at-least-once': 'at-least-once',
@@ -185,7 +189,8 @@ export const kafkaStreamsKind: SettingsKind = {
     },
     {
       ...plainly(['producer.transaction.timeout.ms', 'transaction.timeout.ms'], 'ms', 'producer.transactionTimeout'),
-      // Ten seconds with exactly_once_v2, and a longer commit interval is refused.
+      // With exactly_once_v2 the default is 10 s, and Kafka Streams rejects a longer commit interval. To detect that,
+      // assume the default if the commit interval exceeds it.
       absent: (view) =>
         view.value('processing.guarantee') === 'exactly_once_v2' && (number(view.value('commit.interval.ms')) ?? 0) > 10
           ? 10
@@ -199,12 +204,13 @@ export const kafkaStreamsKind: SettingsKind = {
   fills: () => ({ 'source.system': 'kafka-streams', 'source.kind': 'log' }),
 };
 
-/** Flink keeps the positions of its sources in its checkpoints. */
+/** Flink stores source offsets in its checkpoints, so the checkpoint interval is read as the commit interval. */
 export const flinkKind: SettingsKind = {
   id: 'flink',
   name: 'Flink job',
   system: 'flink-kafka-sink',
-  // Of the timers of a cluster, only restarts, checkpoints and state expiry affect a replay.
+  // Only unknown keys for restarts, the checkpoint timeout and state expiry are reported as unread. Flink's other
+  // timeouts do not affect a replay.
   harmless: /^(?!restart strategy|execution checkpointing timeout|table exec state ttl)/,
   part: 'consumer',
   resources: ['flink.apache.org/FlinkDeployment'],

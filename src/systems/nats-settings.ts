@@ -1,3 +1,4 @@
+// Maps NATS JetStream settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
   citeDefaults,
   deadBeside,
@@ -13,7 +14,10 @@ import { sources } from '../generated/sources.ts';
 
 const byDefault = citeDefaults(sources.nats);
 
-/** `time` is the unit of a bare number: the server counts in nanoseconds, tools for it in seconds. */
+/**
+ * Declares the stream settings for one configuration format. `durationUnit` is the unit of a bare number: nanoseconds
+ * for the server, and seconds for the Terraform provider.
+ */
 const streamKind = (
   time: SettingUnit,
   about: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys' | 'commonKeys'>,
@@ -22,7 +26,7 @@ const streamKind = (
   name: 'JetStream stream',
   system: 'jetstream',
   part: 'source',
-  // No retention policy keeps a message beyond max_age.
+  // Not reported as unread, because none of these keys can keep a message beyond max_age.
   harmless: /^retention=|marker ttl|allow msg ttl=false/,
   groups: ['config'],
   settings: [
@@ -50,10 +54,14 @@ const streamKind = (
   fills: () => ({ 'source.system': 'jetstream', 'producer.system': 'jetstream', 'source.kind': 'queue' }),
 });
 
-/** With the policy none a message counts as acknowledged once it is delivered, and never comes again. */
+/**
+ * With `ack_policy: none`, a message counts as acknowledged on delivery and is never redelivered. Returns `ack_policy`
+ * in that case, as the setting that disables the redelivery settings.
+ */
 const settledByDelivery = (view: SectionView): string | undefined =>
   String(view.value('ack_policy')).toLowerCase() === 'none' ? 'ack_policy' : undefined;
 
+/** Declares the consumer settings for one configuration format, with the units of its bare numbers. */
 const consumerKind = (
   time: SettingUnit,
   times: SettingUnit,
@@ -63,7 +71,7 @@ const consumerKind = (
   name: 'JetStream consumer',
   system: 'jetstream',
   part: 'consumer',
-  // The lifetime of a pull request, and the state in a consumer report.
+  // Not reported as unread: the expiry of a fetch request, and the state fields in the output of `consumer info`.
   harmless: /max (?:request )?expires|^ack floor|^num /,
   groups: ['config'],
   settings: [
@@ -93,7 +101,7 @@ const consumerKind = (
     {
       names: ['max_ack_pending'],
       measure: 'count',
-      // Without this limit, the client's own buffer still applies.
+      // A negative value removes the server's limit. The client's buffer still applies, so the prefetch stays unset.
       reads: [{ input: 'consumer.prefetch', as: (value) => (Number(value) < 0 ? undefined : value) }],
       zero: 'default',
       dead: settledByDelivery,
@@ -104,7 +112,8 @@ const consumerKind = (
       ignores: /^(?:explicit|all)$/i,
       measure: 'word',
       reads: [{ input: 'practices.progress', as: words({ none: 'on-receipt' }) }],
-      // Clients, and tools that manage consumers, may say explicit where nobody does; the server does not.
+      // The server's default is `none`, so assume it for raw configuration, which is the kind with identifying keys.
+      // Assume nothing for Terraform and Kubernetes resources, whose tools may default to `explicit`.
       absent: () => (about.identifyingKeys === undefined ? undefined : 'none'),
       defaults: [byDefault('none in raw JSON, explicit in most clients')],
     },

@@ -1,3 +1,5 @@
+// Maps the settings of MassTransit, NServiceBus and Celery to profile inputs. The fields of these tables are documented
+// in `setting.ts`.
 import { instant, number, plainly, type SettingsKind, timeSpan } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
@@ -78,9 +80,13 @@ export const nServiceBusKind: SettingsKind = {
   ],
 };
 
+/** Each name, and the same name with the prefix `CELERY_`. */
 const celery = (...names: readonly string[]): readonly string[] => names.flatMap((name) => [name, `CELERY_${name}`]);
 
-/** In Python, the URL is in quotes, and can be the default of a variable. */
+/**
+ * The source system for each scheme of `broker_url`; `celery` is Celery on Redis. The patterns are not anchored,
+ * because in Python source the URL is quoted or is the default of an environment variable.
+ */
 const celeryTransports: readonly (readonly [scheme: RegExp, source: string])[] = [
   [/\b(?:rediss?|redis\+socket|sentinel):\/\//, 'celery'],
   [/\bsqs:\/\//, 'celery-sqs'],
@@ -89,12 +95,13 @@ const celeryTransports: readonly (readonly [scheme: RegExp, source: string])[] =
   [/\bazureservicebus:\/\//, 'service-bus'],
 ];
 
-/** Celery, in its own names and under the CELERY_ of an environment or of Django. */
+/** Celery's settings, also with the `CELERY_` prefix that Django settings and environment variables use. */
 export const celeryKind: SettingsKind = {
   id: 'celery',
   name: 'Celery worker',
   system: 'celery',
-  // Results are not messages, and the hard time limit is the one that ends a task.
+  // Not reported as unread: result backend keys, which do not affect messages, and soft time limits, because only the
+  // hard limit kills a task.
   harmless: /result|soft time limit/,
   part: 'consumer',
   identifyingKeys: [
@@ -168,7 +175,7 @@ export const celeryKind: SettingsKind = {
     {
       names: [...celery('task_acks_on_failure_or_timeout'), 'CELERY_ACKS_ON_FAILURE_OR_TIMEOUT'],
       measure: 'switch',
-      // With the default, each task can still have its own soft limit.
+      // `true`, the default, leaves the input unset, because each task can still have its own soft time limit.
       reads: [{ input: 'consumer.onTimeLimit', as: (value) => (value === false ? 'requeue' : undefined) }],
     },
     {

@@ -1,9 +1,10 @@
+// Maps Pulsar broker settings to profile inputs. The fields of this table are documented in `setting.ts`.
 import { citeDefaults, deadWhile, plainly, type SettingsKind } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const byDefault = citeDefaults(sources.pulsar);
 
-/** `broker.conf` and `standalone.conf`. */
+/** The settings in `broker.conf` or `standalone.conf`. */
 export const pulsarBrokerKind: SettingsKind = {
   id: 'pulsar-broker',
   name: 'Pulsar broker',
@@ -15,7 +16,7 @@ export const pulsarBrokerKind: SettingsKind = {
     'managedLedgerDefaultAckQuorum',
   ],
   prefixes: ['PULSAR_PREFIX_'],
-  // Both are off at 0.
+  // Not reported as unread: a retention or expiration time of 0, which disables the feature.
   harmless: /(?:retention|expiration) time.*=0$/,
   settings: [
     {

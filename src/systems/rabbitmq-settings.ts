@@ -1,3 +1,4 @@
+// Maps RabbitMQ and Spring AMQP settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
   deadWhile,
   deliveriesUnlimited,
@@ -31,10 +32,13 @@ const queueType: Omit<Setting, 'names'> = {
   defaults: [{ value: 'classic', source: sources.rabbitmq, grade: 'official' }],
 };
 
-/** A longer schedule is replaced by its longest delay. */
+/** A retry schedule with more delays than this is replaced by its longest delay. */
 const mostSteps = 100;
 
-/** From RabbitMQ 4.3, a retry waits for the minimum times the delivery count, up to the maximum. */
+/**
+ * The delay before each retry, in seconds. From RabbitMQ 4.3, it is `x-delayed-retry-min` times the delivery count, up
+ * to `x-delayed-retry-max`. The list ends at that maximum or at the delivery limit, which defaults to 20.
+ */
 function listRetryDelays(value: SettingValue, view: SectionView): readonly number[] | undefined {
   const first = Number(value);
   if (first <= 0) return undefined;
@@ -44,12 +48,13 @@ function listRetryDelays(value: SettingValue, view: SectionView): readonly numbe
   return length > mostSteps ? [longest] : Array.from({ length }, (_, index) => Math.min(first * (index + 1), longest));
 }
 
+/** The delay settings have no effect unless `x-delayed-retry-type` is enabled. Returns that key if it is not. */
 const findRetrySwitch = (view: SectionView): string | undefined =>
   view.has('x-delayed-retry-type') && view.value('x-delayed-retry-type') !== 'disabled'
     ? undefined
     : 'x-delayed-retry-type';
 
-/** Settings of a queue, as arguments (`x-…`) and as keys of a policy; of both the smaller limit holds. */
+/** Queue settings, as arguments (`x-…`) or as policy keys. If both set the same limit, the smaller one applies. */
 export const queueKind: SettingsKind = {
   id: 'rabbitmq-queue',
   name: 'RabbitMQ queue',
@@ -71,9 +76,11 @@ export const queueKind: SettingsKind = {
       measure: 'count',
       combine: least,
       reads: [
+        // The limit counts redeliveries, so add the first delivery.
         { input: 'source.deliveries', as: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
         forEver,
         {
+          // A missing dead-letter exchange is conclusive only in a definitions export, which includes the policies.
           input: 'source.deadLetters',
           as: (value, view) =>
             Number(value) >= 0 && view.client === 'definitions' && !view.has('x-dead-letter-exchange')
@@ -82,7 +89,7 @@ export const queueKind: SettingsKind = {
         },
       ],
       dead: deadWhile('x-queue-type', 'classic'),
-      // Before 4.0 a quorum queue had no limit unless it was given one.
+      // Before RabbitMQ 4.0, a quorum queue had no delivery limit by default.
       absent: (view) =>
         view.value('x-queue-type') === 'quorum' && String(view.value('rabbit_version')).startsWith('3.')
           ? -1
@@ -192,7 +199,10 @@ export const rabbitmqServerKind: SettingsKind = {
 
 const progressOf = words({ auto: 'after-effect', none: 'on-receipt' });
 
-/** One container of Spring AMQP: its settings do nothing while the other type is chosen. */
+/**
+ * The settings of one type of Spring AMQP listener container. They have no effect if the other type is selected. The
+ * last two arguments name the settings for the initial and the maximum number of consumers.
+ */
 function container(type: 'simple' | 'direct', consumers: string, most: string): readonly Setting[] {
   const dead = (view: SectionView): string | undefined =>
     String(view.value('type') ?? 'simple').toLowerCase() === type ? undefined : 'type';
@@ -227,7 +237,7 @@ function container(type: 'simple' | 'direct', consumers: string, most: string): 
           },
         },
       ],
-      // Prefetch limits unacknowledged messages, and without acknowledgements there are none.
+      // Prefetch limits unacknowledged messages, so it has no effect with `acknowledge-mode: none`.
       dead: (view) =>
         dead(view) ?? (/^none$/i.test(String(view.value(at('acknowledge-mode')))) ? at('acknowledge-mode') : undefined),
       defaults: [{ value: '250', source: sources.springBoot, grade: 'memory' }],

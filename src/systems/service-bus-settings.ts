@@ -1,9 +1,10 @@
+// Maps Azure Service Bus settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import { citeDefaults, plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const byDefault = citeDefaults(sources.serviceBusTerraform);
 
-/** The longest time that the broker can write means that messages do not expire. */
+/** Service Bus writes "never expires" as the largest TimeSpan, so a TTL above 1e9 s (about 32 years) is dropped. */
 const expiring = (value: SettingValue): SettingValue | undefined => (Number(value) > 1e9 ? undefined : value);
 
 const windowName = 'duplicate_detection_history_time_window';
@@ -20,7 +21,8 @@ export const serviceBusKind: SettingsKind = {
     'Microsoft.ServiceBus/namespaces/topics/subscriptions',
   ],
   groups: ['properties'],
-  // The plan already leaves the age of a redriven dead letter open.
+  // Not reported as unread: the `dead_lettering_on_*` switches. The plan already treats the age of a redriven dead
+  // letter as unknown.
   harmless: /^dead lettering on/,
   settings: [
     {
@@ -73,7 +75,7 @@ export const serviceBusKind: SettingsKind = {
   fills: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
 };
 
-/** A topic detects duplicates for its subscriptions. */
+/** Duplicate detection is configured on the topic, and applies to the subscriptions that refer to it. */
 export const serviceBusTopicKind: SettingsKind = {
   ...serviceBusKind,
   id: 'service-bus-topic',
@@ -100,7 +102,7 @@ export const serviceBusNamespaceKind: SettingsKind = {
   ],
 };
 
-/** The processor of the client: in `host.json` of Azure Functions, and wherever its options are bound. */
+/** The options of the client's message processor, in the `host.json` of Azure Functions or in application settings. */
 export const serviceBusProcessorKind: SettingsKind = {
   id: 'service-bus-processor',
   name: 'Service Bus processor',
@@ -113,16 +115,17 @@ export const serviceBusProcessorKind: SettingsKind = {
     'autoCompleteMessages',
     'messageHandlerOptions',
   ],
-  // Bulkheads have this option too.
+  // The bulkheads of resilience libraries have this option too, so it alone identifies a processor only at the top
+  // level of a file or under a key that suggests messaging.
   commonKeys: ['maxConcurrentCalls'],
   commonBelow: /^$|bus|queue|topic|subscription|processor|messag|consumer/i,
-  // The first is from before version 5 of the extension of Azure Functions.
+  // `messageHandlerOptions` is used by the Azure Functions extension before version 5.
   groups: [
     'messageHandlerOptions',
     'spring.cloud.azure.servicebus.processor',
     'spring.cloud.azure.servicebus.consumer',
   ],
-  // In Spring, these are the retries of one request to the broker.
+  // Not reported as unread: Spring's `retry.*` keys, which retry one request to the broker, not a message.
   harmless: /^retry (?:mode|fixed|exponential)/,
   settings: [
     plainly('maxConcurrentCalls', 'count', 'consumer.concurrency'),
@@ -144,7 +147,10 @@ export const serviceBusProcessorKind: SettingsKind = {
   fills: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
 };
 
-/** The processor of Azure Functions. It is not registered, because only `host.json` has this timeout. */
+/**
+ * The processor with the `functionTimeout` of Azure Functions. This kind is left out of the registry, so that the
+ * timeout is read only from `host.json`.
+ */
 export const functionsHostKind: SettingsKind = {
   ...serviceBusProcessorKind,
   settings: [

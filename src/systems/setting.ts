@@ -1,11 +1,13 @@
+// Types and helpers for the tables in `*-settings.ts`, which map the settings in configuration files to profile inputs.
+// A section is the part of a file that configures one thing, such as a queue, a client or a server.
 import type { Grade, InputPath } from '../model/inputs.ts';
 
-/** A value in base units: seconds, bytes, messages, shares of 1, a word, yes or no. */
+/** A parsed value. Durations are in seconds, sizes in bytes and fractions between 0 and 1. */
 export type SettingValue = string | number | boolean | readonly number[] | readonly string[];
 
 /**
- * How a setting's text is a value. A time or a size names the unit of a bare number; texts with a unit of their own
- * (`15min`, `PT30S`, `00:00:15`, `4gb`) say it themselves.
+ * How the text of a setting is parsed. For a duration or size, this is the unit of a bare number. A text with its own
+ * unit (`15min`, `PT30S`, `00:00:15`, `4gb`) is read in that unit.
  */
 export type SettingUnit =
   | 'ns'
@@ -17,56 +19,64 @@ export type SettingUnit =
   | 'B'
   | 'kB'
   | 'MB'
-  /** Sizes of Redis: `4g` is decimal, `4gb` is not. */
+  /** A size in Redis syntax: `4g` is 4 × 1000³ bytes, and `4gb` is 4 × 1024³ bytes. */
   | 'redis bytes'
   | 'count'
+  /** A fraction, such as `0.2`. */
   | 'share'
+  /** A boolean, such as `true`, `on` or `1`. */
   | 'switch'
+  /** Any string. */
   | 'word'
+  /** A list of strings, or a comma-separated string. */
   | 'words'
-  /** A list of times in seconds, or in the unit after it. */
+  /** Lists of durations, in which a bare number is in nanoseconds or in seconds. */
   | 'times ns'
   | 'times s';
 
-/** Read access to the section that contains a setting. Names are spelled as in the settings table. */
+/** Read access to the section that contains a setting. A `name` argument is any of the setting's `names`. */
 export interface SectionView {
-  /** The value of another setting of the same section, in base units; undefined where it is absent or unknown. */
+  /** The parsed value of a setting in this section. Undefined if it is not set, unresolved or invalid. */
   readonly value: (name: string) => SettingValue | undefined;
-  /** Whether the section says it at all, resolved or not. */
+  /** Whether the setting is set in this section, even to a value that cannot be resolved. */
   readonly has: (name: string) => boolean;
-  /** Whether any key with a value matches, even one that is no known setting, as in a dynamic block. */
+  /** Whether any non-empty key matches, including unknown keys such as those in a Terraform `dynamic` block. */
   readonly hasKey: (pattern: RegExp) => boolean;
-  /** The section that a setting of this one refers to: `queue`, `function`, `dead letter`, `worker`. */
+  /**
+   * The section that this one refers to, by a relation such as `queue`, `function` or `dead letter`. The suffix ` of`
+   * reverses a relation: `dead letter of` returns a queue that sends its dead letters to this one.
+   */
   readonly linked: (relation: string) => SectionView | undefined;
-  /** What that setting names, as the file writes it, also where it is in no file: `aws_sqs_queue.orders`. */
+  /** The target of a relation as it is written, such as `aws_sqs_queue.orders`, even if no file declares it. */
   readonly refersTo: (relation: string) => string | undefined;
-  /** What the section belongs to, as far as it shows: `java`, `librdkafka`, `spring`; or the kind's own name. */
+  /** The program that reads the section, such as `java`, `librdkafka` or `spring`, or else the id of its kind. */
   readonly client: string | undefined;
-  /** The prefix of its keys in the file, such as `debezium.source.`. */
+  /** The prefix of the section's keys in the file, such as `debezium.source.`. */
   readonly prefix?: string | undefined;
-  /** What people call the section. */
+  /** The section's name in reports, such as the name of the queue or consumer group. */
   readonly name: string | undefined;
 }
 
-/** Inputs of the outbox and of memories that settings fill. */
+/** The path of a profile input that a setting can set. */
 export type SettingInput =
   InputPath | 'outbox.slotCap' | 'outbox.flushInterval' | 'outbox.exactlyOnce' | 'outbox.snapshot' | 'inbox.eviction';
 
-/** One input that a setting fills. */
+/** Maps a setting to one profile input. */
 export interface Reads {
   readonly input: SettingInput;
-  /** Without it the value itself; undefined says nothing. */
+  /** Converts the setting's value, or returns undefined to leave the input unset. By default, the value is copied. */
   readonly as?: (value: SettingValue, view: SectionView) => SettingValue | undefined;
-  /** Which value applies if a topic and its subscription both have one. */
+  /** Whether the smaller or the larger value applies if a topic and its subscription both set the input. */
   readonly prevails?: 'least' | 'most';
 }
 
-/** A default that the client or broker has where nobody sets it. */
+/** The documented default of a setting in a client or broker. */
 export interface SettingDefault {
   readonly value: string;
-  /** Which clients or versions have it, where not all do. */
+  /** The clients or versions that have this default, if it does not apply to all. */
   readonly of?: string;
   readonly source: string;
+  /** The strength of the evidence for the default. `memory` means unverified. */
   readonly grade: Grade;
 }
 
@@ -75,130 +85,140 @@ export const citeDefaults =
   (source: string) =>
   (value: string, of?: string): SettingDefault => ({ value, ...(of && { of }), source, grade: 'official' });
 
-/** What the file cannot say. */
+/** An input that the files leave undetermined, so that the user has to set it. `why` is shown in reports. */
 export interface SettingQuestion {
   readonly input: SettingInput;
   readonly why: string;
 }
 
-/** One setting of a configuration file. */
+/** One setting of a client or broker, and how it affects the inputs of a plan. */
 export interface Setting {
-  /** The first is the one that a table or a message uses; case, dots, dashes and underscores do not matter. */
+  /** The name that reports use, followed by its aliases. Matching ignores case, dots, dashes and underscores. */
   readonly names: readonly string[];
   readonly measure: SettingUnit;
   readonly reads?: readonly Reads[];
-  /** An input that it changes through another setting. It is open if this value is unknown. */
+  /** An input that this setting affects through another setting. It is reported as unknown if this value is unknown. */
   readonly modifies?: SettingInput;
-  /** Valid words that set no input. Any other unrecognized word is reported. */
+  /** Valid values that set no input. Any other string that sets no input is reported as invalid. */
   readonly ignores?: RegExp;
   /** Parsed as a .NET TimeSpan, where a leading number can mean days. */
   readonly isTimeSpan?: true;
   /** Numbers that mean "no limit". */
   readonly none?: readonly number[];
-  /** What 0 stands for, if its input cannot take it: the same as leaving the setting out, or another number. */
+  /** Replaces 0 if the input does not accept it. `default` treats the setting as not set. */
   readonly zero?: 'default' | number;
-  /** Which other setting takes its effect away; undefined where none does. */
+  /** If this setting has no effect, returns the name of the setting that disables it, or else a reason in words. */
   readonly dead?: (view: SectionView) => string | undefined;
-  /** What the names of variables say where no file gives their values: `HOSTNAME`, `random.uuid`. */
+  /** Infers a value from the names of the unresolved variables that it contains, such as `HOSTNAME`. */
   readonly fromVariables?: (variables: readonly string[]) => SettingValue | undefined;
-  /** What the id of a resource says, if the value refers to one. */
+  /** Derives a value from the id of the resource that the setting refers to. */
   readonly fromResource?: (id: string) => SettingValue | undefined;
-  /** What stays open although it is set. */
+  /** Returns an input that remains undetermined although the setting is set. */
   readonly asks?: (value: SettingValue, view: SectionView) => SettingQuestion | undefined;
   readonly defaults?: readonly SettingDefault[];
-  /** An input that has no number because of this value, or because it is left out: no default stands in for it. */
+  /** Returns the input that is unlimited with this value, or with the setting not set. No default applies to it. */
   readonly unlimited?: (value: SettingValue | undefined, view: SectionView) => SettingInput | undefined;
-  /** What counts where the section leaves it out, and only where that decides. */
+  /** The value to assume if the setting is not set. Returns undefined unless the omission itself affects the plan. */
   readonly absent?: (view: SectionView) => SettingValue | undefined;
-  /** What stays open because the section leaves it out, and another file or the code decides. */
+  /** Returns an input that is undetermined if the setting is not set, because another file or the code decides it. */
   readonly asksWhenAbsent?: (view: SectionView) => SettingQuestion | undefined;
-  /** Where several places set it, which one counts: the smallest, otherwise the last. */
+  /** With `least`, the smallest value applies if the section sets this several times. By default, the last applies. */
   readonly combine?: 'least';
-  /** The relation in which the section stands to what this setting names. */
+  /** Marks the value as a reference to another section, and names the relation for `SectionView.linked`. */
   readonly refers?: string;
-  /** The input that is unknown if what it names is not among the files. */
+  /** Returns the input that is unknown if no file declares the section that this setting refers to. */
   readonly ifMissing?: (view: SectionView) => SettingInput | undefined;
 }
 
-/** What a section of this kind is in a plan. A plan has one of each. */
+/**
+ * The role of a section in a plan. A `worker` is a Kafka Connect worker, and a `function` is a Lambda function. A
+ * `link` is a supporting resource that is connected to others by references, such as an event source mapping.
+ */
 export type Part = 'producer' | 'source' | 'consumer' | 'outbox' | 'store' | 'broker' | 'worker' | 'function' | 'link';
 
 /** A kind of section in configuration files: a queue, a client, a server. */
 export interface SettingsKind {
   readonly id: string;
   readonly name: string;
-  /** What stays open because a resource that the section refers to is declared elsewhere. */
+  /** Returns the inputs that are undetermined because the section refers to a resource outside the files. */
   readonly asks?: (view: SectionView) => readonly SettingQuestion[];
-  /** The entry of the catalogue that it configures. */
+  /** The id of the built-in system that the section configures. */
   readonly system: string;
   readonly part: Part;
-  /** The word of inbox.store for a store: its settings count in a plan only where the keys are in it. */
+  /** For a database, its value of `inbox.store`. Its settings then apply only to plans with that dedup store. */
   readonly store?: string;
-  /** Names of resource types, of any tool that manages such things. */
+  /** The resource types that declare such a section, in Terraform, CloudFormation, ARM or Kubernetes. */
   readonly resources?: readonly string[];
   /** Keys that identify such a section if it has no resource type. One is enough. */
   readonly identifyingKeys?: readonly string[];
-  /** What stands before its settings in a file that holds other things too: `KAFKA_`, `consumer.`. */
+  /** Prefixes of the section's keys in a file that also configures other things: `KAFKA_`, `consumer.`. */
   readonly prefixes?: readonly string[];
-  /** Keys below which frameworks name each such section: `mp.messaging.incoming`. */
+  /** Keys under which a framework lists such sections by name, as in `mp.messaging.incoming.NAME`. */
   readonly below?: readonly string[];
-  /** Groups within the section whose settings count as its own: `config`, `spec.config`. */
+  /** Nested blocks whose keys are read as if they were directly in the section: `config`, `spec.config`. */
   readonly groups?: readonly string[];
   readonly settings: readonly Setting[];
-  /** Names that count at their own place only; all others have to stand below `properties`. */
+  /** Keys that Spring Boot accepts directly. Other Kafka client settings take effect only under `properties`. */
   readonly direct?: readonly string[];
   /** Identifying keys that other programs use too. They count only with another setting of this kind. */
   readonly commonKeys?: readonly string[];
-  /** The keys above a common key that make it count on its own, joined with dots. */
+  /** If the dotted path of the parent keys matches, one of `commonKeys` is enough to identify the section. */
   readonly commonBelow?: RegExp;
-  /** Other settings that the program knows, so that none of them passes for a misspelling. */
+  /** Valid keys that the planner does not read. They are listed so that they are not reported as misspelled. */
   readonly others?: readonly string[];
-  /** Keys that sound as if they affect delivery, but do not. It is tested on `lower case words=value`. */
+  /**
+   * Matches unknown keys that sound as if they affect delivery but do not, so that they are not reported. The key is
+   * split into lower-case words first: `maxAttempts: 1` is tested as `max attempts=1`.
+   */
   readonly harmless?: RegExp;
-  /** What follows from the kind alone. */
+  /** Returns the inputs that the existence of the section implies, such as `source.system`. */
   readonly fills?: (view: SectionView) => Readonly<Partial<Record<InputPath, string>>>;
 }
 
-/** The words of a setting as the words of an input; any other word says nothing. */
+/**
+ * Returns a converter that looks a value up in `table`, whose keys are in kebab-case. Unknown values give undefined.
+ */
 export const words =
   (table: Readonly<Record<string, SettingValue>>) =>
   (value: SettingValue, _view?: SectionView): SettingValue | undefined =>
     table[String(value).toLowerCase().replaceAll(/[_\s]/g, '-')];
 
-/** For a timeout or a window of 0. Formulas divide by these, so the shortest usual time stands in. */
+/** 1 ms, in seconds. It replaces a timeout or window of 0, because formulas divide by those durations. */
 export const instant = 0.001;
 
-/** A limit of deliveries below 0 is none, and a message that fails comes again for ever. */
+/** Marks `source.deliveries` as unlimited if the delivery limit is negative. */
 export const deliveriesUnlimited = (value: SettingValue | undefined): SettingInput | undefined =>
   Number(value) < 0 ? 'source.deliveries' : undefined;
 
+/** With a negative delivery limit, the broker redelivers a failing message forever. */
 export const forEver: Reads = {
   input: 'source.redeliversForever',
   as: (value) => (Number(value) < 0 ? true : undefined),
 };
 
-/** Whether a queue or topic keeps what failed, as people name such things. */
+/** Whether the name of a queue or topic suggests that it holds dead letters. */
 export const isForFailures = (name: string | undefined): boolean =>
   /dlq|dlx|dead.?letter|(?:^|[-_.])(?:dead|failed|failures?|poison|parking)/i.test(name ?? '');
 
 const idWords = ['random-per-start', 'stable-per-instance'];
 
 /**
- * What an id says of the instances that carry it: the word that its variables gave, or what the variables in its text
- * give. One text says nothing.
+ * Returns a converter that classifies an instance id as `random-per-start` or `stable-per-instance`. It keeps a value
+ * that is already classified, and otherwise judges by the placeholders in the id, such as `<random.uuid>`. An id
+ * without placeholders gives undefined.
  */
 export const idOf =
   (ofVariables: (variables: readonly string[]) => SettingValue | undefined) =>
   (value: SettingValue): SettingValue | undefined =>
     idWords.find((word) => word === value) ?? ofVariables(String(value).match(/<[^>]*>/g) ?? []);
 
-/** Dead while a switch of the same section is off. */
+/** For a setting that has no effect while the setting `name` has this value. */
 export const deadWhile =
   (name: string, value: SettingValue) =>
   (view: SectionView): string | undefined =>
     view.value(name) === value ? name : undefined;
 
-/** Dead as soon as another setting of the section is there. */
+/** For a setting that has no effect if any of these settings is set. */
 export const deadBeside =
   (...names: readonly string[]) =>
   (view: SectionView): string | undefined =>
@@ -207,13 +227,14 @@ export const deadBeside =
 export const number = (value: SettingValue | undefined): number | undefined =>
   typeof value === 'number' ? value : undefined;
 
-/** A setting that is read as it is written. */
+/** Declares a setting whose parsed value is copied to one input. */
 export const plainly = (name: string | readonly string[], measure: SettingUnit, input: SettingInput): Setting => ({
   names: typeof name === 'string' ? [name] : name,
   measure,
   reads: [{ input }],
 });
 
+/** Declares a setting in the format of a .NET TimeSpan, where a bare number means days. */
 export const timeSpan = (name: string | readonly string[], input: SettingInput): Setting => ({
   ...plainly(name, 'd', input),
   isTimeSpan: true,

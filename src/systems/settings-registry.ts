@@ -33,7 +33,10 @@ import {
   sqsRedriveKind,
 } from './sqs-settings.ts';
 
-/** Every kind of section that settings files hold. A new one is an entry beside its system and a line here. */
+/**
+ * Every kind of section that the planner recognizes in configuration files. A section configures one thing, such as a
+ * queue, a client or a server. To add a kind, declare it in the system's `*-settings.ts` file and list it here.
+ */
 export const settingsKinds: readonly SettingsKind[] = [
   kafkaConsumerKind,
   kafkaProducerKind,
@@ -76,7 +79,10 @@ export const settingsKinds: readonly SettingsKind[] = [
   celeryKind,
 ];
 
-/** What configuration files say about a system; its clients, brokers and queues go together, each told once. */
+/**
+ * The section kinds of a system and of the related systems in its family, such as all Kafka clients and brokers. Of
+ * several kinds with the same display name, only the first is returned.
+ */
 export function settingsOf(system: string): readonly SettingsKind[] {
   const own = settingsKinds.filter(
     (kind) => kind.settings.length > 0 && findFamily(kind.system) === findFamily(system),

@@ -1,3 +1,5 @@
+// Maps the settings of Spring Kafka and Spring Cloud Stream to profile inputs. The fields of these tables are
+// documented in `setting.ts`.
 import { consumerSettings } from './kafka-consumers-settings.ts';
 import { isTransactional, producerSettings, transactionalIdOf } from './kafka-producers-settings.ts';
 import {
@@ -13,12 +15,14 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
+/** Adds Spring Boot's property names as aliases of the Kafka client's settings. */
 const springNamed = (settings: readonly Setting[], renamed: Readonly<Record<string, string>>): readonly Setting[] =>
   settings.map((setting) => {
     const alias = setting.names.flatMap((name) => renamed[name] ?? []);
     return alias.length === 0 ? setting : { ...setting, names: [...setting.names, ...alias] };
   });
 
+/** Maps a listener's `ack-mode` to what triggers an offset commit. `fetch` is one commit for each polled batch. */
 const ackModes = words({
   record: 'each',
   batch: 'fetch',
@@ -39,6 +43,7 @@ const springAutoCommit: Setting = {
   ],
 };
 
+/** Whether an acknowledgement mode is one of `modes`. A mode that is not set counts as `batch`, the default. */
 const modeIs = (modes: readonly string[], mode: SettingValue | undefined): boolean =>
   modes.includes(
     String(mode ?? 'batch')
@@ -143,11 +148,13 @@ export const springKafkaProducerKind: SettingsKind = {
 
 const stream = 'spring.cloud.stream';
 
-/** Bindings of Spring Cloud Stream: their own settings, those of their binder, and what it hands on to the Kafka client. */
+/**
+ * A Spring Cloud Stream input binding: its own settings, its binder's, and those that it passes to the Kafka client.
+ */
 export const springCloudStreamKind: SettingsKind = {
   id: 'spring-cloud-stream',
   name: 'Spring Cloud Stream binding',
-  // One attempt is no retry, and a binder also configures producers.
+  // Not reported as unread: `max-attempts=1`, which disables retries, and the binder's producer settings.
   harmless: /max attempts=1$|required acks|producer properties|^(?:acks|retries)=/,
   system: 'spring-kafka',
   part: 'consumer',
@@ -193,7 +200,7 @@ export const springCloudStreamKind: SettingsKind = {
     },
     { names: ['maxConcurrency'], measure: 'count' },
     {
-      // The older name of acknowledging by hand.
+      // `autoCommitOffset=false` is the older way to select manual acknowledgement.
       names: ['autoCommitOffset'],
       measure: 'switch',
       asks: (value) =>
@@ -213,6 +220,7 @@ export const springCloudStreamKind: SettingsKind = {
       names: ['quorum.deliveryLimit'],
       measure: 'count',
       reads: [
+        // The limit counts redeliveries, so add the first delivery.
         { input: 'source.deliveries', as: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
         forEver,
       ],

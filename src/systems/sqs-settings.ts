@@ -1,3 +1,7 @@
+// Maps the settings of SQS, Lambda, Kinesis and SNS to profile inputs. The fields of these tables are documented in
+// `setting.ts`.
+// `view.linked(relation)` follows a reference to another resource, and the suffix ` of` follows it backwards. So `dead
+// letter of` exists for a dead-letter queue, and `queue of` for a queue that an event source mapping reads.
 import {
   citeDefaults,
   deliveriesUnlimited,
@@ -14,6 +18,7 @@ import { sources } from '../generated/sources.ts';
 
 const byDefault = citeDefaults(sources.awsApi);
 
+/** The default message retention of SQS, in seconds. */
 const fourDays = 345_600;
 
 const isFifo = (view: SectionView): boolean => view.value('fifo_queue') === true;
@@ -23,7 +28,7 @@ const redriveNames = ['redrive_policy', 'redrive_policy.maxReceiveCount', 'redri
 const createsDeadLetterQueue = (view: SectionView): boolean =>
   view.has('create_dlq') && view.value('create_dlq') !== false;
 
-/** Whether anything limits the deliveries of a queue, or the queue itself is for what failed. */
+/** Whether the queue has a redrive policy, inline or as a separate resource, or is itself a dead-letter queue. */
 const hasRedrive = (view: SectionView): boolean =>
   [...redriveNames, 'redrive_allow_policy'].some((name) => view.has(name)) ||
   createsDeadLetterQueue(view) ||
@@ -37,7 +42,8 @@ export const sqsQueueKind: SettingsKind = {
   system: 'sqs-standard',
   part: 'source',
   resources: ['aws_sqs_queue', 'AWS::SQS::Queue', 'terraform-aws-modules/sqs/aws'],
-  // A delivery delay postpones only the first delivery, and counts towards the retention.
+  // Not reported as unread: access policies, the visibility timeout of the dead-letter queue, and the delivery delay,
+  // which postpones only the first delivery and counts towards the retention.
   harmless: /delay seconds=|redrive allow policy|^dlq visibility|^(?:dlq )?(?:queue )?policy /,
   settings: [
     {
@@ -56,7 +62,8 @@ export const sqsQueueKind: SettingsKind = {
           as: (value, view) => (view.linked('dead letter of') ? value : undefined),
         },
         {
-          // A standard queue goes on counting from the first enqueueing; what a FIFO queue adds, the plan works out.
+          // A standard dead-letter queue counts a message's age from the original send, so its retention is the maximum
+          // delay of a redrive. A FIFO queue resets the age, so the planner computes that delay instead.
           input: 'horizons.deadLetter',
           as: (value, view) => (view.linked('dead letter of') && !isFifo(view) ? value : undefined),
         },
@@ -83,12 +90,13 @@ export const sqsQueueKind: SettingsKind = {
       measure: 'word',
       reads: [forEver],
       ignores: /./,
+      // Without a redrive policy, deliveries are unlimited (-1).
       absent: (view) => (hasRedrive(view) ? undefined : -1),
       unlimited: deliveriesUnlimited,
     },
-    // Only a queue for what failed says who may send there.
+    // Only a dead-letter queue has a redrive allow policy, so these keys identify one.
     { names: ['redrive_allow_policy', 'redrive_allow_policy.redrivePermission'], measure: 'word' },
-    // The community module of Terraform makes a queue for what failed, and its policy.
+    // With this argument, the module terraform-aws-modules/sqs creates a dead-letter queue and the redrive policy.
     { names: ['create_dlq'], measure: 'switch' },
     {
       ...plainly('dlq_message_retention_seconds', 's', 'source.deadLetterRetention'),
@@ -120,7 +128,7 @@ export const sqsQueueKind: SettingsKind = {
   }),
 };
 
-/** A redrive policy that stands apart from its queue. */
+/** A redrive policy that is declared as a resource separate from its queue. */
 export const sqsRedriveKind: SettingsKind = {
   id: 'sqs-redrive-policy',
   name: 'SQS redrive policy',
@@ -139,6 +147,10 @@ export const sqsRedriveKind: SettingsKind = {
   ],
 };
 
+/**
+ * Whether an event source mapping reads from SQS. `view.client` is the id of the section's kind, or for an event that
+ * is declared inside a function, the type of its source: `sqs`, `stream`, `mq`, or `log` for Kafka.
+ */
 const readsQueue = (view: SectionView): boolean =>
   view.linked('queue')?.client === 'sqs-queue' ||
   view.client === 'sqs' ||
@@ -153,12 +165,15 @@ const hasNoStartingPosition = (view: SectionView): boolean =>
   !readsStream(view) &&
   !(view.refersTo('queue') ?? '').startsWith('arn:');
 
-/** Streams of Kinesis and DynamoDB; for a log of Kafka the limit is another one. */
+/**
+ * Whether an event source mapping reads a Kinesis or DynamoDB stream. Kafka is excluded, as its retry limit differs.
+ */
 const readsStream = (view: SectionView): boolean =>
   view.linked('queue')?.client === 'kinesis-stream' ||
   view.client === 'stream' ||
   /kinesis|dynamodb/i.test(view.refersTo('queue') ?? '') ||
-  // The ARN can be a variable. Kafka needs topics, and DocumentDB a database.
+  // If the ARN is a variable, a starting position shows a stream, unless the mapping has the topics of Kafka or the
+  // configuration of DocumentDB.
   (view.client === 'lambda-event-source' &&
     view.has('starting_position') &&
     !view.hasKey(/^(?:topics|document_?db)/i) &&
@@ -171,7 +186,7 @@ const limitsRetries = (view: SectionView): boolean =>
 const reportsItems = (value: SettingValue): boolean =>
   [value].flat().some((word) => String(word).toLowerCase() === 'reportbatchitemfailures');
 
-/** An event source mapping of AWS Lambda, as a resource of its own or below its function. */
+/** A Lambda event source mapping, declared as a separate resource or as an event inside its function. */
 export const lambdaMappingKind: SettingsKind = {
   id: 'lambda-event-source',
   name: 'Lambda event source',
@@ -183,7 +198,8 @@ export const lambdaMappingKind: SettingsKind = {
       names: ['event_source_arn', 'EventSourceArn', 'Queue', 'Stream', 'arn'],
       measure: 'word',
       refers: 'queue',
-      // A missing SQS queue has its own finding, and the retention of a DynamoDB stream is fixed.
+      // Only a missing Kinesis stream or Kafka topic makes the retention unknown. A missing SQS queue has its own
+      // finding, and the retention of a DynamoDB stream is fixed.
       ifMissing: (view) =>
         view.client === 'log' || /kinesis|kafka|msk/i.test(view.refersTo('queue') ?? '')
           ? 'source.retention'
@@ -269,7 +285,7 @@ export const lambdaMappingKind: SettingsKind = {
       ],
       measure: 'word',
       fromResource: (id) => id,
-      // Another destination than S3 receives no records, so it leaves the requirement open.
+      // Only an S3 destination receives the failed records themselves. With any other, the input stays unset.
       reads: [
         {
           input: 'source.deadLetters',
@@ -296,7 +312,7 @@ export const lambdaMappingKind: SettingsKind = {
         ]
       : [],
   fills: (view) => {
-    // A declared queue identifies its own system.
+    // If the queue is declared in the files, its own section sets the source system.
     if (view.linked('queue')?.client === 'sqs-queue') return {};
     if (readsQueue(view)) {
       const system = view.refersTo('queue')?.endsWith('.fifo') === true ? 'sqs-fifo' : 'sqs-standard';

@@ -1,3 +1,4 @@
+// The types of the built-in catalogue of systems: brokers, clients, databases and APIs.
 import type {
   Applicability,
   ClientCommit,
@@ -19,42 +20,43 @@ import type { Setting } from './setting.ts';
 
 export type { Cost, DedupWindow, DesignId, Fact, Hops, Role } from '../model/inputs.ts';
 
-/** What a system fills in where it stands in a role and the profile does not say. */
+/** A default that a system supplies for an input that the profile does not set. */
 export interface DefaultValue {
   readonly path: InputPath;
-  /** As a person would write it in a profile: `2 min`, `log`, `true`, `[0 s, 1 min]`. */
+  /** In the syntax of a profile: `2 min`, `log`, `true`, `[0 s, 1 min]`. */
   readonly value: string;
-  /** Id of the fact it follows from. */
+  /** The id of the entry in the system's `facts` that supports this value. */
   readonly fact: string;
-  /** For a default of one variant of the system: what the profile has to state. It replaces an earlier default of its input. */
+  /** Applies only if the profile meets this condition. It then replaces an earlier default for the same input. */
   readonly onlyWhen?: Applicability;
   /** Applies only if the profile states one of these inputs, with any value. */
   readonly onlyWith?: readonly InputPath[];
-  /** An input that sets the same thing in another way, and so replaces the default. A switch must be on. */
+  /** The default does not apply if the profile sets this input to anything but `false`. */
   readonly unless?: InputPath;
   /** If the profile states this duration, the default is half of it. */
   readonly halfOf?: InputPath;
   /**
-   * If the profile limits the retries, the default is the sum of their waits. These are the coefficients of the wait
-   * before retry n, in seconds, for n⁰, n¹ and so on. The first retry has n = 0.
+   * If the profile limits the retries, the default is the sum of their delays. The delay before retry n is a polynomial
+   * in n, in seconds, and these are its coefficients for n⁰, n¹ and so on. The first retry has n = 0.
    */
   readonly retryWaits?: readonly number[];
 }
 
-/** A value whose published defaults disagree: nothing is filled in, and the profile has to state it. */
+/** An input whose published defaults disagree. No default is supplied, so the profile has to state a value. */
 export interface UnsettledDefault {
   readonly path: InputPath;
   readonly values: readonly string[];
   readonly fact: string;
 }
 
-/** A published bound: a window's default, minimum or maximum, a quota, a cap. */
+/** A published limit, such as a quota or the default, minimum or maximum of a dedup window. */
 export interface Limit {
   readonly name: string;
   readonly value: string;
   readonly fact: string;
 }
 
+/** A catalogue entry. The fields that it takes from `NamedSystem` are documented there. */
 export interface System extends Pick<
   NamedSystem,
   'clientOf' | 'shardQuota' | 'substitutes' | 'rowId' | 'unchecked' | 'reading'
@@ -62,43 +64,53 @@ export interface System extends Pick<
   /** Stable and in kebab-case. */
   readonly id: string;
   readonly name: string;
-  /** One sentence: what it does about duplicates. */
+  /** One sentence on how the system handles duplicates. */
   readonly summary: string;
+  /** The places that the system can take in a pipeline: producer, source or target of the effect. */
   readonly roles: readonly Role[];
+  /** Whether the system removes duplicates on the producer side, on the consumer side and in the effect. */
   readonly hops: Hops;
-  /** Where the guarantee ends. */
+  /** Describes what the system's deduplication guarantee does not cover. */
   readonly boundary: string;
   readonly defaults: Readonly<Partial<Record<Role, readonly DefaultValue[]>>>;
   readonly unsettled?: readonly UnsettledDefault[];
   readonly limits: readonly Limit[];
+  /** Published overheads, such as the throughput that transactions cost. */
   readonly costs: readonly Cost[];
   readonly window?: DedupWindow;
+  /** The dedup designs that the system supports. */
   readonly designs: readonly DesignId[];
-  /** At most three that every summary prints, the most important first. */
+  /**
+   * The conditions for using the system safely, most important first. At most three may be sentences that every plan
+   * summary prints; the others name a setting or apply only to some profiles.
+   */
   readonly requires?: readonly SystemRequirement[];
-  /** Of a client that reads a log: the commit rules that it has. */
+  /** For a log client, the triggers on which it can commit offsets, such as a timer or each record. */
   readonly commits?: Readonly<Partial<Record<CommitRule, ClientCommit>>>;
-  /** The client has no heartbeat thread, so its session timeout spans the handler. */
+  /** The client has no heartbeat thread, so a handler must finish within the session timeout. */
   readonly heartbeatsBetweenMessages?: true;
+  /** The inputs whose defaults are our assumptions, because the vendor publishes no value. */
   readonly guesses?: NonNullable<NamedSystem['guesses']>;
-  /** Of an effect that appends: how to write by key instead, as a sentence. */
+  /** For a system whose writes append by default, a sentence on how to write by key instead. */
   readonly upsert?: string;
+  /** Which of a source's message ids is a usable dedup key, and which only looks like one. */
   readonly ids?: MessageIds;
-  /** Only the model reads them. They are in no report. */
+  /** Flags that the planner tests instead of system ids, such as `kafka-protocol`. Reports do not print them. */
   readonly traits?: readonly Trait[];
+  /** Statements about the system with their sources. Defaults, limits and costs cite them by id. */
   readonly facts: readonly Fact[];
 }
 
-/** Facts of one grade and one source. */
+/** Facts that share a source and an evidence grade, such as `official` or `measured`. */
 export interface FactGroup extends Omit<Fact, 'id' | 'text'> {
-  /** By the id of the fact. */
+  /** The text of each fact, by its id. */
   readonly texts: Readonly<Record<string, string>>;
 }
 
 export const listFacts = (groups: readonly FactGroup[]): readonly Fact[] =>
   groups.flatMap(({ texts, ...evidence }) => Object.entries(texts).map(([id, text]) => ({ id, text, ...evidence })));
 
-/** The options whose values need a conversion, which is in options.ts. */
+/** The ids of the `--set` options whose values must be converted. `options.ts` has the conversions. */
 export const convertedOptions = [
   'auto-ack',
   'delivery-attempts',
@@ -110,22 +122,29 @@ export const convertedOptions = [
 
 export type ConvertedOption = (typeof convertedOptions)[number];
 
+/** A system's own setting that `--set` accepts: the id of a conversion, or a direct mapping to an input. */
 export type Option = ConvertedOption | (Pick<Setting, 'names' | 'measure' | 'zero'> & { readonly input: InputPath });
 
-/** A system as a file in `data` declares it. */
+/** A system as it is declared in a YAML file in `data`. */
 export interface SystemRecord extends Omit<System, 'facts'> {
   readonly facts: readonly FactGroup[];
-  /** The systems of a family list each other's settings tables. The default is the id. */
+  /** Groups related systems, such as the Kafka clients, whose settings are listed together. Default: the id. */
   readonly family?: string;
-  /** The broker that it runs on, if that is neither its `clientOf` nor its family. */
+  /** The broker that the system runs on, if that is neither its `clientOf` nor its family. */
   readonly broker?: string;
-  /** The other brokers that its messages can pass through, whose settings then apply. `queue` or `log` is any of that kind. */
+  /**
+   * Other brokers that the system can deliver into, whose settings then apply. The values `queue` and `log` match any
+   * broker of that kind.
+   */
   readonly deliversTo?: readonly string[];
-  /** The names that advice uses for inputs. `--set` accepts them too. */
+  /** The system's own setting name for each input. Advice uses these names, and `--set` accepts them. */
   readonly settingNames?: Readonly<Partial<Record<InputPath, NativeSetting>>>;
-  /** Other names for `--set`: they need a conversion, or advice describes them in words because clients differ. */
+  /**
+   * Further settings that `--set` accepts. They are not in `settingNames` because their values need a conversion, or
+   * because their names differ between clients.
+   */
   readonly options?: readonly Option[];
-  /** Replaces the description where the system is the source, if it is another product in that role. */
+  /** Replaces these fields if the system is the source. For example, `stripe` then means its webhooks, not its API. */
   readonly asSource?: Pick<
     System,
     'name' | 'summary' | 'boundary' | 'hops' | 'limits' | 'costs' | 'window' | 'designs' | 'ids'
