@@ -3,47 +3,64 @@ import type { Row } from '../connections/sql-connection.ts';
 import type { SpaceName } from '../connections/scratch-name.ts';
 import type { Database } from './databases/database.ts';
 
-/** Why a delivery was not applied. These are keys of the JSON report. */
+/**
+ * Why a delivery was not applied. These strings are keys in the JSON report.
+ * - marker stands: the dedup key already exists.
+ * - position passed: the message's offset has already been applied.
+ * - no partition: the time-partitioned inbox has no partition for the message.
+ * - another owner: the stored offset is not the expected one, as when another consumer has advanced it.
+ * - transaction ended: the transaction was aborted by a transient error.
+ * - failed: the handler failed.
+ */
 export type SkipReason =
   'marker stands' | 'position passed' | 'no partition' | 'another owner' | 'transaction ended' | 'failed';
 
-/** What happened to one attempt under a claim. */
+/** What happened to a worker that processed a message under a claim. */
 export type ClaimEvent =
-  /** It had to wait for the claim of another worker. */
+  /** The worker had to wait for another worker's claim. */
   | 'waited'
+  /** The worker took over another worker's expired claim. */
   | 'taken over'
-  /** By its own clock, it held the claim for longer than the expiry. */
+  /** By its own clock, the worker held the claim past its expiry. */
   | 'overran'
-  /** After a takeover, it tried to complete and release the claim, which changed nothing. */
+  /** The worker lost its claim in a takeover, and its attempts to complete and release the claim changed nothing. */
   | 'fenced'
-  /** The same, but it changed the claim. */
+  /** The worker lost its claim in a takeover, but was still able to complete or release it. */
   | 'unfenced';
 
+/** How often each `ClaimEvent` occurred. */
 export interface ClaimCount {
   readonly waited: number;
   readonly takenOver: number;
   readonly overran: number;
   readonly fenced: number;
   readonly unfenced: number;
-  /** Applications beyond the first, as far as each has its own takeover. */
+  /** Repeated effects that takeovers explain: at most one for each takeover of the message. */
   readonly repeated: number;
 }
 
-/** The lanes of one scenario. Lanes and messages are numbered consecutively across a drill. */
+/**
+ * The lanes of one fault scenario. A lane is a queue or topic with its own messages, and gives one sample of the fault.
+ * Lanes and messages are numbered consecutively across a drill.
+ */
 export interface Lanes {
+  /** The number of the first lane. */
   readonly first: number;
+  /** The queue or topic of each lane. */
   readonly queues: readonly string[];
   readonly firstMessage: number;
   readonly messagesPerLane: number;
 }
 
+/** The results of one lane, summed over its messages. */
 export interface LaneCount {
-  /** Deliveries beyond the first. */
+  /** Deliveries of a message after its first. */
   readonly redelivered: number;
-  /** Applications beyond the first. */
+  /** Effects of a message after its first. */
   readonly appliedTwice: number;
+  /** Deliveries that were not applied, by `SkipReason`. */
   readonly skipped: Readonly<Record<string, number>>;
-  /** Published, but neither applied nor dead-lettered. */
+  /** Messages that were published, but neither applied nor dead-lettered. */
   readonly missing: number;
   readonly deadLettered: number;
   readonly claims: ClaimCount;
@@ -72,7 +89,11 @@ function countClaims(events: readonly Row[], accounts: readonly Row[]): ClaimCou
   };
 }
 
-/** The tables in which a drill counts. Each message adds 1 to its own account: 2 is a duplicate, and 0 a loss. */
+/**
+ * The tables in which a drill records its results. Each message has a row in `account`, and its effect adds 1 to that
+ * balance, so a balance of 2 is a duplicate and 0 is a loss. Consumers log deliveries in `drill_delivery`, skipped
+ * deliveries in `drill_refusal`, and claim events in `drill_claim`.
+ */
 export class Ledger {
   readonly #database: Database;
   readonly #schema: SpaceName;
@@ -95,7 +116,7 @@ export class Ledger {
     }
   }
 
-  /** Opens the accounts, and records the queues so that `--clean` finds them. */
+  /** Creates an account for each message, and records the queue names so that `--clean` can find the queues. */
   async addLanes({ first, queues, firstMessage, messagesPerLane }: Lanes): Promise<void> {
     const total = queues.length * messagesPerLane;
     const writeAccount = (index: number): string =>
@@ -119,7 +140,7 @@ export class Ledger {
     return (await this.#read(`SELECT name FROM ${this.#schema}.drill_queue`)).map((row) => replyText(row['name']));
   }
 
-  /** Distinct messages that have reached a consumer. */
+  /** The number of distinct messages that have reached a consumer. */
   async countReceived(lanes: Lanes): Promise<number> {
     const [row] = await this.#read(
       `SELECT count(DISTINCT message) AS received FROM ${this.#schema}.drill_delivery WHERE ${inLanes(lanes)}`,
@@ -127,10 +148,14 @@ export class Ledger {
     return Number(row?.['received']);
   }
 
-  /** @param published messages per lane */
+  /**
+   * @param published the number of messages that were published to each lane
+   * @param deadLetters the numbers of the messages that the broker dead-lettered
+   */
   async countLanes(lanes: Lanes, published: number, deadLetters: ReadonlySet<number>): Promise<readonly LaneCount[]> {
     const { first, queues, firstMessage, messagesPerLane } = lanes;
-    // The broker's flag also counts a first delivery that a killed or paused consumer never recorded.
+    // Counting rows misses a first delivery that a killed or paused consumer never recorded. The broker's `redelivered`
+    // flag reveals it, so the larger count is used.
     const repeats = 'greatest(sum(redelivered), count(*) - 1)';
     const deliveries = await this.#read(
       `SELECT lane, ${repeats} AS repeats FROM ${this.#schema}.drill_delivery WHERE ${inLanes(lanes)}

@@ -4,11 +4,12 @@ import { chosen, type Profile, quantity } from '../../model/inputs.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
 import type { AckPolicy, HandlerSettings } from './consumer/config.ts';
 
-/** The consumer of a profile, at a size that runs in seconds. */
+/** A profile's consumer settings, scaled down so that a drill takes seconds. */
 export interface ScaledConsumer {
   readonly handler: HandlerSettings;
   /** Seconds between two acknowledgements or commits. */
   readonly cycle: number;
+  /** The inputs that the drill changed, each with its value in the profile and in the drill (`drilled`). */
   readonly scaled: DrillDocument['scaled'];
 }
 
@@ -22,9 +23,13 @@ const maxPrefetch = 100;
 const maxWorkSeconds = 0.05;
 const defaultWorkSeconds = 0.005;
 
-/** @param rate messages per second and lane */
+/**
+ * Limits the profile's intervals, batch sizes and processing times to what a short drill can run.
+ * @param rate messages per second in each of the drill's queues or topics
+ */
 export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): ScaledConsumer {
   const scaled: DrillDocument['scaled'][number][] = [];
+  // Returns an input's value within the limits, and records it in `scaled` if it differs from the profile.
   const clamp = (
     path: Path,
     unit: Unit,
@@ -54,13 +59,15 @@ export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): S
     return isBatched ? { by: 'count', messages: clampBatch('consumer.unacked') } : { by: 'each' };
   };
 
+  // Called only to record that the drill runs at `rate` instead of the profile's throughput.
   clamp('workload.throughput', 'msg/s', { min: rate, max: rate });
-  // A fault must hit one known message, so each has its own transaction on the one database.
+  // A fault must hit one known message, so a drill uses one transaction per message and a single shard.
   for (const path of ['inbox.messagesPerTransaction', 'provision.shards'] as const)
     if ((quantity(profile, path) ?? 1) > 1) clamp(path, '1', { max: 1 });
   const ack = isLog ? scaleCommits() : scaleAcks();
   const batch = ack.by === 'count' ? ack.messages : 1;
-  // The plan gives each handler its own batch, and a lane has only one.
+  // The planner assumes one acknowledgement batch per concurrent handler, but a drill has only one per queue. A
+  // batching consumer therefore runs a single handler, and so does the consumer of a log.
   const concurrency =
     isLog || ack.by === 'count' ? 1 : clamp('consumer.concurrency', '1', { max: maxConcurrency, fallback: 1 });
   const prefetch = isLog
@@ -69,6 +76,7 @@ export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): S
   const after = isLog ? 0 : Math.min(quantity(profile, 'consumer.acknowledgeTime') ?? 0, maxWorkSeconds);
   const work = clamp('consumer.workTime', 's', { max: maxWorkSeconds, fallback: defaultWorkSeconds });
   return {
+    // `before` and `after` are the seconds of processing before and after the effect. `before` varies by ±50%.
     handler: { concurrency, prefetch, before: Math.max(0, work - after), after, jitter: 0.5, ack },
     cycle: ack.by === 'timer' ? ack.seconds : batch / rate,
     scaled,

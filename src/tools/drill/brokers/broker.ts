@@ -7,9 +7,9 @@ import type { Delivery, OutgoingMessage } from './message.ts';
 export interface QueueSettings {
   readonly kind?: 'queue' | 'log';
   readonly partitions: number;
-  /** The acknowledgement deadline. Without one, messages are redelivered when their connection closes. */
+  /** The visibility timeout (ack deadline). Without one, messages are redelivered when their connection closes. */
   readonly lease?: number;
-  /** The delivery limit. */
+  /** The maximum number of deliveries of a message, after which it is dead-lettered. */
   readonly deliveries?: number;
   /** The broker's own dedup window. */
   readonly window?: number;
@@ -17,7 +17,10 @@ export interface QueueSettings {
   readonly fetch?: number;
 }
 
-/** The consumer group whose backlog counts, and the independent group of the `two-owners` cause. */
+/**
+ * The names of the consumer groups. `main` is the group under test, whose backlog is measured. `second` reads the same
+ * messages independently in the `two-owners` fault, where two consumers process each message at once.
+ */
 export const groups = { main: 'drill', second: 'other' } as const;
 
 /** The administrative and producing side of a broker. */
@@ -27,19 +30,22 @@ export interface Broker {
   readonly create: (queues: readonly string[], settings: QueueSettings) => Promise<void>;
   /** Resolves when the broker has acknowledged the messages. */
   readonly publish: (queue: string, messages: readonly OutgoingMessage[]) => Promise<void>;
-  /** Messages that consumers have not acknowledged or committed. */
+  /** The number of messages that consumers have not acknowledged or committed. */
   readonly backlog: (queue: string) => Promise<number>;
-  /** Messages that reached the delivery limit. */
+  /** The business keys of the messages that reached the delivery limit. */
   readonly deadLetters?: (queue: string) => Promise<readonly number[]>;
   /** The queues of all drills. Empty if the protocol cannot list queues. */
   readonly queues: () => Promise<readonly string[]>;
-  /** Marks a run as active until this connection closes. */
+  /** Marks the drill with this unique name as running until the connection closes, so that `--clean` skips it. */
   readonly markActive?: (name: SpaceName) => Promise<void>;
   readonly isActive?: (name: SpaceName) => Promise<boolean>;
-  /** Ignores queues that do not exist. */
+  /** Deletes the queues, ignoring any that do not exist. */
   readonly remove: (queues: readonly string[]) => Promise<void>;
   readonly close: () => Promise<void>;
-  /** Serves a consumer process. Only the embedded broker has this. */
+  /**
+   * Opens a connection for a consumer's child process. Only the embedded broker, which runs inside the drill's own
+   * process, has this method.
+   */
   readonly accept?: () => BrokerConnection;
 }
 
@@ -49,6 +55,7 @@ export interface SubscribeOptions {
   readonly concurrency: number;
   /** The maximum number of processed messages that wait for a batch acknowledgement. */
   readonly batched: number;
+  /** The consumer's name within its group. */
   readonly member: string;
   readonly group: string;
 }
@@ -56,11 +63,11 @@ export interface SubscribeOptions {
 export interface Handler {
   /** Processes a message. On a log, it may return an offset to seek to. */
   readonly handle: (delivery: Delivery) => Promise<number | undefined>;
-  /** The partition assignment changed. */
+  /** Called when the partition assignment changes. */
   readonly assigned: () => void;
-  /** All records of one poll were processed. */
+  /** Called when all records of one poll have been processed. */
   readonly fetched: () => Promise<void>;
-  /** The subscription ended with an error. */
+  /** Called when the subscription ends with an error. */
   readonly failed: (error: unknown) => void;
 }
 

@@ -6,29 +6,35 @@ export type Session = Pick<SqlConnection, 'query' | 'close'>;
 
 export type SqlDialect = SqlConnection['dialect'];
 
-/** The drill's own connection. On MySQL, a schema is a database. */
+/** The connection with which a drill creates and drops its scratch schema. On MySQL, a schema is a database. */
 export interface Database extends Session {
   /** Product and version. */
   readonly server: string;
   readonly dialect: SqlDialect;
   readonly createSchema: (name: SpaceName) => Promise<void>;
-  /** The schemas of all drills, and whether each is still running. */
+  /** The schemas of all drills on this server. `isActive` is true while the schema's drill is running. */
   readonly listSchemas: () => Promise<readonly { readonly name: SpaceName; readonly isActive: boolean }[]>;
-  /** Does nothing unless the schema has the drill's marker. */
+  /** Drops the schema, but only if it has the marker from `writeMarker`. */
   readonly dropSchema: (name: SpaceName) => Promise<void>;
-  /** Serves a consumer process. Only the embedded database has this. */
+  /**
+   * Opens a session for a consumer's child process. Only the embedded database, which runs inside the drill's own
+   * process, has this method.
+   */
   readonly accept?: () => Session;
 }
 
-/** How one kind of server creates, finds and drops marked schemas. */
+/** How one database engine creates, lists and drops the schemas that have a drill's marker. */
 export interface SchemaCatalog {
   readonly create: (connection: SqlConnection, name: SpaceName) => Promise<void>;
   readonly list: (connection: SqlConnection) => Promise<readonly SpaceName[]>;
   readonly drop: (connection: SqlConnection, name: SpaceName) => Promise<unknown>;
-  /** The privilege that a drill needs. */
+  /** The GRANT statement that a drill needs, which is printed as advice after a permission error. */
   readonly grant: string;
 }
 
-/** Differs from the marker of `measure`, so that neither command removes the other's schemas. */
+/**
+ * The text that is stored with a schema to mark it as a drill's. It differs from the marker of the `measure` command,
+ * so that neither command removes the other's schemas.
+ */
 export const writeMarker = (name: SpaceName): string =>
   JSON.stringify({ tool: 'dedup-planner drill', space: name, created: createdAt(name).toISOString() });
