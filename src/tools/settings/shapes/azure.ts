@@ -1,3 +1,5 @@
+// Reads Azure Resource Manager (ARM) templates. Each known resource becomes a section: the settings of one queue, topic
+// or namespace.
 import { disable } from '../disabled.ts';
 import { kindOfResource, type SettingsSection, sectionOf } from '../section.ts';
 import {
@@ -16,15 +18,16 @@ import {
 import { markDefault } from '../variables/defaults.ts';
 import { onlyValues } from './cloudformation.ts';
 
+/** Limits nesting and chains of references, so that a circular reference ends. */
 const deepest = 10;
 
-/** Resources stand in a list, or below names of their own as `bicep build` writes them. */
+/** `resources` is a list, or a map by symbolic name as `bicep build` writes it. */
 const resourcesOf = (template: Node): readonly Node[] => {
   const resources = at(template, 'resources');
   return resources?.kind === 'mapping' ? resources.entries.map(({ value }) => value) : itemsOf(resources);
 };
 
-/** Whether a document is a template of Azure: resources with types of Microsoft. */
+/** Whether a document is an ARM template, which has at least one resource of a `Microsoft.*` type. */
 export const isAzure = (document: Node): boolean =>
   resourcesOf(document).some((item) => isFull(textOf(at(item, 'type')) ?? ''));
 
@@ -38,8 +41,8 @@ const parametersIn = (node: Node): readonly SettingEntry[] =>
   });
 
 /**
- * The resources of a template, also those within others and in the templates that modules become.
- * @param beside the documents of the same folder, parameter files among them
+ * The sections of a template's resources, including child resources and the nested templates that Bicep modules compile
+ * to. `siblings` are the documents in the same directory, which are searched for parameter files.
  */
 export function azureSections(document: TextDocument, beside: readonly TextDocument[]): readonly SettingsSection[] {
   const { node, file } = document;
@@ -48,7 +51,7 @@ export function azureSections(document: TextDocument, beside: readonly TextDocum
     const kind = kindOfResource(type);
     const body = valueIn(template, resource, 0);
     if (kind === undefined || body.kind !== 'mapping') return [];
-    // Names are put together of those of their namespaces; the last part is the queue's own.
+    // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
     const name = /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1];
     const ids = [`${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`];
     return disable(
@@ -58,11 +61,11 @@ export function azureSections(document: TextDocument, beside: readonly TextDocum
   });
 }
 
-/** A template with the values that its parameters were given. */
+/** A template with the parameter values that were passed to it. */
 interface Template {
   readonly node: Node;
   readonly given: ReadonlyMap<string, Node>;
-  /** The condition of its deployment is false. */
+  /** Set for a nested template whose deployment has a false condition. */
   readonly isDisabled?: boolean;
 }
 
@@ -77,7 +80,7 @@ interface Resource {
   readonly template: Template;
 }
 
-/** A resource within another one leaves out the type of the outer one. */
+/** Lists resources recursively with their full types. A child resource's type is relative to that of its parent. */
 function resourcesIn(template: Template, above: string, from = template.node): readonly Resource[] {
   return resourcesOf(from).flatMap((resource): readonly Resource[] => {
     const own = textOf(at(resource, 'type')) ?? '';
@@ -92,7 +95,7 @@ function resourcesIn(template: Template, above: string, from = template.node): r
   });
 }
 
-/** A value with its parameters and variables; whatever else an expression computes is open. */
+/** Substitutes `[parameters('x')]` and `[variables('x')]` in a node. Any other expression becomes unresolved. */
 function valueIn(template: Template, node: Node, depth: number): Node {
   if (depth > deepest) return unresolved('circular variable reference', node.place);
   if (node.kind === 'list') return { ...node, items: node.items.map((item) => valueIn(template, item, depth + 1)) };

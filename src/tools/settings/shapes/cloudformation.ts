@@ -1,3 +1,5 @@
+// Reads CloudFormation and SAM templates. Each known resource becomes a section: the settings of one queue, function or
+// event source mapping.
 import { disable } from '../disabled.ts';
 import { kindById, kindOfResource, rejectKeys, type SettingsSection, sectionOf } from '../section.ts';
 import {
@@ -20,8 +22,9 @@ import {
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { sectionsOfVariables } from './container-variables.ts';
 
+/** Limits nesting and chains of references, so that a circular reference ends. */
 const deepest = 30;
-/** Keys of the Serverless Framework, and their names in SAM. */
+/** Serverless Framework keys that are not valid in a SAM event, each with the key that SAM expects. */
 const serverlessKeys = new Map([
   ['FunctionResponseType', 'FunctionResponseTypes'],
   ['MaximumBatchingWindow', 'MaximumBatchingWindowInSeconds'],
@@ -36,12 +39,12 @@ function listOutcomes(node: Node | undefined, keys: readonly (string | undefined
   return children.flatMap((child) => listOutcomes(child, rest));
 }
 
-/** Parameters, mappings and conditions of one template. */
+/** Evaluates intrinsic functions with the parameters, mappings and conditions of one template. */
 export class TemplateScope {
   readonly #template: Node;
   readonly #given: ReadonlyMap<string, Node>;
 
-  /** @param given values of parameters that stand in a file beside the template */
+  /** @param parameterValues the values from parameter files in the template's directory */
   constructor(template: Node, given: ReadonlyMap<string, Node>) {
     this.#template = template;
     this.#given = given;
@@ -72,7 +75,9 @@ export class TemplateScope {
     return traceUnresolved(result, [call, result, ...used]);
   }
 
-  /** @param used receives the values that the result depends on */
+  /**
+   * Evaluates one intrinsic function, and appends the values that an unresolved result depends on to `dependencies`.
+   */
   #apply({ operation, operands, place }: Expression, depth: number, used: (Node | undefined)[]): Node {
     const [first, second, third] = operands;
     switch (operation) {
@@ -102,7 +107,8 @@ export class TemplateScope {
           const outcomes = listOutcomes(at(this.#template, 'Mappings'), keys);
           const common = findCommonValue(outcomes);
           used.push(...outcomes);
-          // A fourth argument gives the value for any other key.
+          // An unknown key is harmless if all keys give the same value. A fourth argument (`DefaultValue`) is another
+          // possible result, so the value then stays unresolved.
           return common === undefined || operands.length > keys.length
             ? unresolved('depends on a mapping whose key is unknown', place)
             : scalar(common.value, place, common.place);
@@ -131,6 +137,7 @@ export class TemplateScope {
     }
   }
 
+  /** Evaluates `Ref`. A name that is not a parameter refers to a resource. */
   #named(name: string, place: Place, depth: number): Node {
     const parameter = at(this.#template, 'Parameters', name);
     if (parameter === undefined) return { kind: 'resource', id: name, place };
@@ -151,6 +158,7 @@ export class TemplateScope {
       : markDefault({ ...standard.value, place, from: standard.place }, 'parameter', name);
   }
 
+  /** Evaluates `Fn::Sub`. If the text mentions a resource, as an ARN does, the result is a reference to it. */
   #substituted(text: string, own: Node | undefined, place: Place, depth: number): Node {
     const names = [...text.matchAll(/\$\{([^!}][^}]*)\}/g)].map(([, name = '']) => name.trim());
     const values = names.map((name): Node => {
@@ -181,7 +189,9 @@ export class TemplateScope {
     return this.#condition(name, 0, []) === false;
   }
 
-  /** @param compared receives the values that decide the condition */
+  /**
+   * The value of a named condition, or undefined if unknown. Appends the values that it compares to `comparedValues`.
+   */
   #condition(name: string, depth: number, compared: Node[]): boolean | undefined {
     const condition = at(this.#template, 'Conditions', name);
     return condition === undefined || depth > deepest ? undefined : this.#holds(condition, depth + 1, compared);
@@ -207,11 +217,11 @@ export class TemplateScope {
   }
 }
 
-/** Whether a document is a template: resources with types of AWS. */
+/** Whether a document is a CloudFormation or SAM template, which has at least one resource of an `AWS::*` type. */
 export const isTemplate = (document: Node): boolean =>
   entriesOf(at(document, 'Resources')).some(({ value }) => textOf(at(value, 'Type'))?.startsWith('AWS::') === true);
 
-/** The values of a parameter file, in both of the forms that the tools of AWS take. */
+/** The values of a parameter file, either as `ParameterKey` and `ParameterValue` pairs or as a `Parameters` map. */
 export function parametersOf(document: Node): readonly SettingEntry[] {
   const listed = document.kind === 'list' ? document.items : itemsOf(at(document, 'Parameters'));
   const pairs = listed.flatMap((item): SettingEntry[] => {
@@ -223,7 +233,7 @@ export function parametersOf(document: Node): readonly SettingEntry[] {
   return [...plain, ...pairs];
 }
 
-/** One value a name; a parameter that several files give differently, as for a stage each, is open. */
+/** Merges the entries of parameter files. A parameter that differs between files, as between stages, is unresolved. */
 export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string, Node> {
   const values = new Map<string, Node>();
   for (const { key, place, value } of entries) {
@@ -235,16 +245,15 @@ export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string
   return values;
 }
 
-/**
- * The sections of CloudFormation and SAM templates.
- * @param beside the documents of the same folder, parameter files among them
- */
+/** The sections of a template. `siblings`, the documents in its directory, are searched for parameter files. */
 export function templateSections(document: TextDocument, beside: readonly TextDocument[]): readonly SettingsSection[] {
   const given = onlyValues(beside.flatMap(({ node }) => (isTemplate(node) ? [] : parametersOf(node))));
   return resourceSections(document.node, new TemplateScope(document.node, given), document.file);
 }
 
-/** The sections of the resources below `Resources` of a document, however its values are computed. */
+/**
+ * The sections for a document's `Resources`. The Serverless reader passes a `scope` that also expands its variables.
+ */
 export function resourceSections(
   document: Node,
   scope: Pick<TemplateScope, 'resolve' | 'isFalse'>,
@@ -272,17 +281,17 @@ export function resourceSections(
   });
 }
 
-/** SAM generates an alias and a version, whose ids start with that of their function. */
+/** With `AutoPublishAlias`, SAM generates an alias and a version. Their ids are the function's id plus a suffix. */
 function listAliasSuffixes(properties: Node): readonly string[] {
   const alias = at(properties, 'AutoPublishAlias');
   return alias === undefined ? [] : ['.Alias', '.Version', `Alias${textOf(alias) ?? ''}`];
 }
 
-/** References hold within one template. */
+/** Prefixes a resource reference with its file, because a logical id is unique only within one template. */
 export const inFile = (node: Node, file: string): Node =>
   node.kind === 'resource' ? { ...node, id: `${file}#${node.id}` } : node;
 
-/** What SAM's Globals say for every function that does not say it itself. */
+/** Adds SAM's `Globals.Function` to the properties of a function. The function's own properties take precedence. */
 function withGlobals(
   properties: Node,
   globals: Node | undefined,
@@ -295,14 +304,14 @@ function withGlobals(
   return shared === undefined ? own : { ...own, entries: [...entriesOf(scope.resolve(shared)), ...own.entries] };
 }
 
-/** What a function reads: a queue, a stream of AWS, or a log of Kafka. */
+/** Classifies a Lambda event type as `sqs`, `mq` (Amazon MQ), `log` (Kafka) or `stream` (Kinesis or DynamoDB). */
 export const clientOfEvent = (type: string): string => {
   if (/^sqs$/i.test(type)) return 'sqs';
   if (type === 'MQ') return 'mq';
   return /kafka|msk/i.test(type) ? 'log' : 'stream';
 };
 
-/** The events below a function of SAM: each is an event source mapping. */
+/** One event source mapping section for each queue or stream in the `Events` of a SAM function. */
 function eventsOf(properties: SettingMapping, entry: SettingEntry, file: string): readonly SettingsSection[] {
   const kind = kindById('lambda-event-source');
   if (kind === undefined) return [];

@@ -1,9 +1,10 @@
+// Finds settings in environment variables. A section is the group of settings of one client or server.
 import type { SettingsSection } from '../section.ts';
 import { at, entriesOf, type SettingEntry, type SettingMapping, mapping, type Node, textOf } from '../tree.ts';
 import { flatSections } from './flat.ts';
 import { springVariables } from './spring.ts';
 
-/** What the variables of a container say, whoever starts it. */
+/** The sections in the environment variables of the container `name`, for any deployment tool. */
 export const variablesSections = (variables: SettingMapping, name: string | undefined): readonly SettingsSection[] => [
   ...springVariables(variables).map((section) => ({ ...section, container: name })),
   ...flatSections(variables, { name }),
@@ -12,8 +13,8 @@ export const variablesSections = (variables: SettingMapping, name: string | unde
 const isVariable = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');
 
 /**
- * The variables that a resource of some cloud gives to what it runs, as a map or as pairs of a name and a value: a task of
- * ECS, a function, an app service, a job of Nomad.
+ * Finds the environment variables at any depth of a resource, such as an ECS task, a function, an App Service or a
+ * Nomad job. They are map keys or name and value pairs, and are recognized by a name in UPPER_SNAKE_CASE.
  */
 function variablesIn(node: Node): readonly SettingEntry[] {
   if (node.kind === 'list') return node.items.flatMap(variablesIn);
@@ -26,7 +27,7 @@ function variablesIn(node: Node): readonly SettingEntry[] {
 
 export const hasVariables = (body: Node): boolean => variablesIn(body).length > 0;
 
-/** The sections of a resource's variables; its values are computed only where it has some. */
+/** The sections in a resource's environment variables. The resource is evaluated only if it has such variables. */
 export function sectionsOfVariables(
   body: Node,
   name: string,

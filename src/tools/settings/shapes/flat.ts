@@ -1,3 +1,5 @@
+// Finds settings in files without resource types, by their key names. A section is the group of settings of one client,
+// queue or server, and its kind lists the keys that identify it. A section's `lines` are its keys with their values.
 import { findAffectedInput } from '../../../systems/delivery-keys.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { librdkafkaNames } from '../../../systems/kafka-consumers-settings.ts';
@@ -18,18 +20,19 @@ import { readFallback } from '../variables/defaults.ts';
 import { filled } from './placeholders.ts';
 import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
 
-/** What is known of a document beside its text. */
+/** What the caller knows about a document in addition to its contents. */
 interface About {
+  /** The name for its sections, if they do not name themselves. */
   readonly name?: string | undefined;
-  /** The client that reads such a file, where its names do not tell. */
+  /** The Kafka client library to assume if the keys do not identify one. */
   readonly client?: string | undefined;
-  /** The variables of `.env` files beside it. */
+  /** The variables of the `.env` files in the same directory. */
   readonly environment?: ReadonlyMap<string, SettingEntry>;
 }
 
 /**
- * Sections that are told by the names in them, at any depth of a document: the configuration of a client as properties,
- * as JSON, as a part of somebody's own YAML, or as the variables of an environment.
+ * Finds sections by their key names at any depth of a document, such as a client's properties or JSON file, part of an
+ * application's own YAML, or a set of environment variables.
  */
 export function flatSections(
   document: Node,
@@ -45,7 +48,7 @@ export function flatSections(
   return [...together, ...spreadSections(resolved, together, client, name)];
 }
 
-/** Spring's keys have a reader of their own. */
+/** Whether a key belongs to Spring. Such keys are skipped here, because `spring.ts` reads them. */
 export const isSpringKey = (key: string): boolean => /^(?:spring\.|SPRING_)/.test(key);
 
 const withoutSpring = (node: Node): Node =>
@@ -71,7 +74,10 @@ export function prefixedSections(body: SettingMapping, { client, name }: About):
   });
 }
 
-/** What a section says with a group of its own below it is not said once more by the group. */
+/**
+ * Drops a section whose values all belong to earlier sections of the same kind. This happens when a nested block, such
+ * as `config`, is found both as part of its parent and by itself.
+ */
 function withoutInner(sections: readonly SettingsSection[]): readonly SettingsSection[] {
   const taken = new Map<SettingsKind, Set<Node>>();
   return sections.filter(({ kind, lines }) => {
@@ -92,7 +98,7 @@ function sectionsIn(
   client: string | undefined,
   name: string | undefined,
 ): readonly SettingsSection[] {
-  // Most mappings of a document are of no kind at all.
+  // Most mappings contain no identifying key or prefix, so skip them before trying each kind.
   const isAny = body.entries.some(
     ({ key }) => allIdentifyingKeys.has(plain(key)) || everyPrefix.some((prefix) => key.startsWith(prefix)),
   );
@@ -101,7 +107,10 @@ function sectionsIn(
   return onlyMeant(sectionsOfKinds(body, above, client, called));
 }
 
-/** Names that several programs share mean the one that knows more of the names beside them. */
+/**
+ * Resolves keys that several programs share. A section is dropped if another with the same role, such as consumer,
+ * recognizes all of its keys and more.
+ */
 const onlyMeant = (sections: readonly SettingsSection[]): readonly SettingsSection[] =>
   sections.filter((section) => {
     const own = knownIn(section);
@@ -113,6 +122,7 @@ const onlyMeant = (sections: readonly SettingsSection[]): readonly SettingsSecti
     });
   });
 
+/** The values of the keys that the section's kind recognizes. */
 const knownIn = ({ kind, lines }: SettingsSection): ReadonlySet<Node> =>
   new Set(
     lines.flatMap(({ setting, name, node }) =>
@@ -131,7 +141,9 @@ function sectionsOfKinds(
     const about = { client: client ?? kind.id, name: called };
     const own = isIdentified(body, above, known) ? ownEntries(withoutForeignSwitch(body, above), kind) : undefined;
     const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind)) ?? findDeclaringPrefix(body, known);
-    // Images take variables with and without their prefix; files do not.
+    // Keys with and without a prefix are combined only for environment variables, such as `KAFKA_*`, because container
+    // images accept both. In a file, keys without a prefix take precedence and the prefixed keys are not read as
+    // settings.
     const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
     if (part === undefined)
       return own === undefined
@@ -144,14 +156,20 @@ function sectionsOfKinds(
   });
 }
 
-/** In Helm values, `enabled` switches what its block is named after, such as `persistence` or the subchart `kafka`. */
+/**
+ * Removes `enabled` from a block of Helm values that is not named after a client, queue or topic. There it switches
+ * something else, such as `persistence` or the subchart `kafka`, and must not disable the section.
+ */
 const withoutForeignSwitch = (body: SettingMapping, above: string): SettingMapping =>
   /(?:^|\/)values[^/]*$/.test(body.place.file) &&
   !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(above)
     ? { ...body, entries: body.entries.filter(({ key }) => key !== 'enabled') }
     : body;
 
-/** The lines of blocks such as `retry:`. Other blocks next to the settings of a client are not its own. */
+/**
+ * The keys in nested blocks whose names suggest that they affect delivery, such as `retry:`. Other nested blocks are
+ * not considered part of the client.
+ */
 function listNested(body: SettingMapping, kind: SettingsKind): SettingsSection['lines'] {
   const entries = body.entries.filter(
     ({ key, value }) => value.kind === 'mapping' && findAffectedInput(kind, key, undefined) !== undefined,
@@ -159,7 +177,10 @@ function listNested(body: SettingMapping, kind: SettingsKind): SettingsSection['
   return sectionOf(kind, { ...body, entries }).lines;
 }
 
-/** Another program may use the same key, so a setting that is read or a second known key is also required. */
+/**
+ * Whether a mapping is a section of this kind. It needs an identifying key. Another program may use the same key, so it
+ * also needs either a second known key, or a setting that the planner reads and that is specific to this kind.
+ */
 function isIdentified({ entries }: SettingMapping, above: string, { kind, identifyingKeys, others }: Known): boolean {
   const said = entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key));
   const names = said.map(({ key }) => plain(key));
@@ -170,7 +191,7 @@ function isIdentified({ entries }: SettingMapping, above: string, { kind, identi
   return known.length > 1 || own.some(({ key }) => settingNamed(kind, key) !== undefined || settingBelow(kind, key));
 }
 
-/** A key such as `kafka-streams.application-id` declares a consumer, although it sets no input. */
+/** Finds the prefix of a key that declares a consumer but sets no input, such as `kafka-streams.application-id`. */
 const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKeys }: Known): string | undefined =>
   (kind.part === 'consumer' ? kind.prefixes : undefined)?.find((prefix) =>
     entries.some(({ key }) => key.startsWith(prefix) && identifyingKeys.has(plain(key.slice(prefix.length)))),
@@ -179,7 +200,7 @@ const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKey
 const isPrefix = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
   entries.some(({ key }) => key.startsWith(prefix) && settingNamed(kind, key.slice(prefix.length)) !== undefined);
 
-/** Values with their placeholders filled, from the document, from the environment, or by the default in them. */
+/** Expands `${name}` placeholders from the document's own keys, else the environment, else their defaults. */
 function withVariables(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   const own = new Map(entriesOf(document).map((entry) => [entry.key, entry]));
   const fill = (node: Node): Node => {
@@ -196,7 +217,7 @@ function withVariables(document: Node, environment: ReadonlyMap<string, SettingE
         const entry = own.get(name) ?? environment.get(name);
         if (entry?.value.kind === 'scalar' && textOf(entry.value) !== text)
           return { ...entry.value, from: entry.place };
-        // `${file:/etc/secret:key}`: what stands behind the colon is an address.
+        // In a config provider reference such as `${file:/etc/secret:key}`, the colon starts a path, not a default.
         if (providers.test(name))
           return unresolved(
             `comes from ${name === 'env' ? 'the environment' : 'an external config provider'}`,
@@ -213,7 +234,10 @@ function withVariables(document: Node, environment: ReadonlyMap<string, SettingE
 
 const providers = /^(?:file|dir|env|secrets?|config[mM]aps?|vault|aws|azure|ssm|sm|keyvault)$/;
 
-/** Without the sections of other prefixes: what `producer.override.acks` says is said once. */
+/**
+ * Removes the nested blocks that hold no settings of this kind. They are scanned separately, so a key such as
+ * `producer.override.acks` would otherwise be read twice.
+ */
 function ownEntries(body: SettingMapping, kind: SettingsKind): SettingMapping {
   return {
     ...body,
@@ -221,6 +245,7 @@ function ownEntries(body: SettingMapping, kind: SettingsKind): SettingMapping {
   };
 }
 
+/** Whether a nested block with this key can contain settings of the kind. */
 const settingBelow = (kind: SettingsKind, key: string): boolean =>
   kind.groups?.includes(key) === true ||
   kind.settings.some(({ names }) =>
@@ -243,7 +268,7 @@ const javaWords = new Set([
   'interceptor.classes',
 ]);
 
-/** Which Kafka client a document is for, as far as its names tell. */
+/** The Kafka client library that a document's keys indicate, if any. */
 export function clientOf(document: Node): string | undefined {
   if (entriesOf(document).some(({ key }) => /^spring[._]kafka[._]/i.test(key))) return 'spring-kafka';
   for (const [body] of mappings(document)) {

@@ -1,3 +1,5 @@
+// Reads Helm templates without rendering them. Each `{{ … }}` action is replaced with a marker so that the file parses
+// as YAML, and the markers are then resolved from the chart's values.
 import {
   at,
   entriesOf,
@@ -14,11 +16,12 @@ import { markDefault } from '../variables/defaults.ts';
 
 const token = /__template_(\d+)__/;
 
-/** A text without the templates of Helm, and what stood in their place. Lines stay where they are. */
+/** Replaces each action with `__template_N__`, where N is its index in `templates`. Line numbers are preserved. */
 export function withoutTemplates(text: string): { readonly text: string; readonly templates: readonly string[] } {
   if (!text.includes('{{')) return { text, templates: [] };
   const templates: string[] = [];
-  // A block that is all of `config:` becomes its value, so that it is reported as unread.
+  // If an inserted block is the entire content of a key such as `config:`, make it that key's value. It is then
+  // reported as unread instead of being dropped.
   const inlined = text.replaceAll(
     /^( *)(config|arguments|definition):[ ]*(\n?) *\{\{-? *(?:toYaml )?([^{}|\n]+)\|[^{}\n]*indent \d+ *-?\}\} *$(?!\n+(?:\1 | *(?:\{\{(?!-? *end)|#)))/gm,
     '$1$2: {{ $4 }}$3',
@@ -31,12 +34,15 @@ export function withoutTemplates(text: string): { readonly text: string; readonl
     templates.push(action);
     return `__template_${templates.length - 1}__${breaks}`;
   });
-  // A line of only actions is control flow or an inserted block. The lines of every branch are read.
+  // Drop lines that have only actions: they are control flow or inserted blocks. As a result, all branches are read.
   const plain = marked.replaceAll(/^[ \t]*(?:__template_\d+__[ \t]*)+(?:#.*)?$/gm, '');
   return { text: plain, templates };
 }
 
-/** The node with every template that names a value of `values` filled in, and the others open. */
+/**
+ * Resolves the markers in a parsed node. A value that is one simple `.Values` reference is looked up in the chart's
+ * `values`, and any other value with a marker becomes unresolved.
+ */
 export function withValues(node: Node, templates: readonly string[], values: readonly Node[]): Node {
   if (templates.length === 0) return node;
   if (node.kind === 'list') return { ...node, items: node.items.map((item) => withValues(item, templates, values)) };
@@ -75,15 +81,16 @@ function lookUp(path: string, values: readonly Node[], place: Place): Node | und
   return undefined;
 }
 
-/** Functions that keep the value of a setting. */
+/** Template functions that do not change the meaning of a value. */
 const cast = String.raw`(?:s?quote|int|int64|float64|toString|toJson|toYaml|trim|lower|upper|required\s+"[^"]*")`;
 const fallback = String.raw`default\s+"?[\w.-]+"?`;
 
-/** One reference, with only casts and a default around it. Any other function could change the value. */
+/** Matches one `.Values` reference with only casts and a default around it. Other functions could change the value. */
 const pipeline = new RegExp(
   String.raw`^(?:[(\s]*(?:${cast}|${fallback})\s)*[(\s]*\$?\.Values\.([\w.]+)[)\s]*(?:\|\s*(?:${cast}|${fallback})[)\s]*)*$`,
 );
 
+/** In characters. A longer action is left unresolved. */
 const longestTemplate = 500;
 
 function evaluate(template: string, [value]: readonly (Node | undefined)[], place: Place): Node | undefined {
@@ -121,6 +128,6 @@ export function listDisabledBlocks(text: string, values: readonly Node[]): reado
   return blocks;
 }
 
-/** A block disables a document only if it encloses all its keys. */
+/** The reason why a document is not rendered, if one disabled block encloses all of its top-level keys. */
 export const explainDisabled = (document: Node, blocks: readonly DisabledBlock[]): string | undefined =>
   blocks.find(({ from, to }) => entriesOf(document).every(({ place: { line } }) => line > from && line < to))?.reason;

@@ -1,3 +1,5 @@
+// Reads Kubernetes manifests and Compose files into sections. A section holds the settings of one queue, client or
+// server. Its `kind.part` is its role in a plan, such as `source`, `consumer` or `store`.
 import { kindById, kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import {
   at,
@@ -20,13 +22,14 @@ import { flatSections } from './flat.ts';
 import { filled } from './placeholders.ts';
 import { springVariables } from './spring.ts';
 
-/** Whether a document is a resource of Kubernetes. */
+/** Whether a document is a Kubernetes resource. */
 export const isKubernetes = (document: Node): boolean =>
   textOf(at(document, 'apiVersion')) !== undefined && textOf(at(document, 'kind')) !== undefined;
 
 /**
- * A custom resource of a kind that somebody knows, or what the environment and arguments of containers say.
- * @param beside the documents of the same folder, to whose ConfigMaps variables refer
+ * The sections of a known custom resource, such as a Strimzi topic. For any other resource, the sections in its data
+ * and in the environment and arguments of its containers. `siblings`, the documents in the same directory, are searched
+ * for the ConfigMaps that containers refer to.
  */
 export function kubernetesSections(
   { node }: TextDocument,
@@ -42,7 +45,7 @@ export function kubernetesSections(
   return [...containers, ...springVariables(plainData(node)), ...flatSections(node, { name })];
 }
 
-/** What a ConfigMap gives as variables, not as files. */
+/** The single-line entries of a ConfigMap, which are read as variables. Multi-line entries are embedded files. */
 const plainData = (node: Node): SettingMapping => {
   const entries = entriesOf(at(node, 'data')).filter(({ value }) => !(textOf(value) ?? '').includes('\n'));
   return mapping(entries, node.place);
@@ -84,7 +87,7 @@ function customResource(
   // NATS knows a stream by spec.name and a consumer by spec.durableName, not by the resource name.
   const natsName =
     kind.system === 'jetstream' ? (textOf(at(spec, 'durableName') ?? at(spec, 'name')) ?? name) : undefined;
-  // Resources whose names only a template engine can compute are told apart by their places.
+  // `ids` are what other resources refer to. A resource with a templated name is identified by its file and line.
   const own = sectionOf(kind, spec, {
     name: natsName ?? textOf(at(spec, 'topicName')) ?? name,
     ids:
@@ -104,7 +107,7 @@ function customResource(
   return [own, ...others.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer')];
 }
 
-/** `{name: X, value: Y}` of a container; a value from elsewhere is open. */
+/** Reads one item of a container's `env`. A `valueFrom` is unresolved unless its ConfigMap is among `siblings`. */
 function variableOf(item: Node, beside: readonly TextDocument[]): SettingEntry[] {
   const name = textOf(at(item, 'name'));
   if (name === undefined || item.kind !== 'mapping') return [];
@@ -125,7 +128,10 @@ const findConfigMap = (reference: Node, beside: readonly TextDocument[]): Node |
       textOf(at(node, 'metadata', 'name')) === textOf(at(reference, 'name')),
   )?.node;
 
-/** Such a ConfigMap can set any option of a client. A Secret is taken to hold only credentials. */
+/**
+ * Reports each `envFrom` ConfigMap that is not among `siblings` as unread, because it could set any client option.
+ * Secrets are not reported, as they are assumed to hold only credentials.
+ */
 const listMissingConfigMaps = (container: SettingMapping, beside: readonly TextDocument[]): readonly UnreadSetting[] =>
   itemsOf(at(container, 'envFrom'))
     .flatMap((source) => at(source, 'configMapRef') ?? [])
@@ -137,7 +143,7 @@ const listMissingConfigMaps = (container: SettingMapping, beside: readonly TextD
       reason: 'its ConfigMap was not found in the same directory',
     }));
 
-/** The value that a variable takes from a ConfigMap, where that is among the files. */
+/** The value of a `configMapKeyRef`, if its ConfigMap is among `siblings`. */
 function inConfigMap(reference: Node | undefined, beside: readonly TextDocument[]): Node | undefined {
   if (reference === undefined) return undefined;
   const key = textOf(at(reference, 'key'));
@@ -152,7 +158,7 @@ export const isCompose = (document: Node): boolean =>
       at(value, 'image') !== undefined || at(value, 'build') !== undefined || at(value, 'environment') !== undefined,
   );
 
-/** The environment and the command line of every service of a Compose file. */
+/** The sections in the environment and the command line of each service in a Compose file. */
 export function composeSections(
   { node }: TextDocument,
   environment: ReadonlyMap<string, SettingEntry>,
@@ -179,7 +185,7 @@ function assignment(item: Node): SettingEntry[] {
   return [{ key: text.slice(0, equals), place: item.place, value: scalar(text.slice(equals + 1), item.place) }];
 }
 
-/** `${X}`, `${X:-default}` and `${X-default}`, from the .env file beside the Compose file. */
+/** Expands `${X}`, `${X:-default}` and `${X-default}` from the `.env` file next to the Compose file. */
 function shellText(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;
   return filled(
@@ -194,7 +200,7 @@ function shellText(node: Node, environment: ReadonlyMap<string, SettingEntry>): 
   );
 }
 
-/** `-c name=value` of PostgreSQL and `--name value` of Redis. */
+/** Extracts settings from a command line: `-c name=value` for PostgreSQL, and `--name value` for Redis. */
 function argumentsOf(command: Node, image: string): readonly SettingEntry[] {
   const words = itemsOf(command).flatMap((item) => {
     const text = textOf(item) ?? '';

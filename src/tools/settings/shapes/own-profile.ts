@@ -3,8 +3,8 @@ import { isHeading } from '../../../profile/keys.ts';
 import { entriesOf, type Node } from '../tree.ts';
 
 /**
- * Whether a document is a profile of this program, as --write leaves it beside the settings: its keys are those of a
- * plan, some of which brokers know too, and its values would be read twice.
+ * Whether a document is a dedup-planner profile, such as one that `settings --write` saved next to the configuration
+ * files. Profiles must be skipped: some of their keys are also broker settings, so those values would be read twice.
  */
 export const isOwnProfile = (document: Node): boolean =>
   areInputs(
@@ -12,6 +12,7 @@ export const isOwnProfile = (document: Node): boolean =>
     '',
   );
 
+/** Whether every entry is a profile input, or a non-empty block that contains only inputs. */
 const areInputs = (entries: ReturnType<typeof entriesOf>, above: string): boolean =>
   entries.length > 0 &&
   entries.every(

@@ -1,9 +1,12 @@
+// Expands `${name}` placeholders in configuration values. If a value cannot be expanded, the result is an `unresolved`
+// node with the reason. `traceUnresolved` attaches the text that it came from, so that an edit there can be detected.
 import { type Node, type Place, scalar, type SettingEntry, textOf, traceUnresolved, unresolved } from '../tree.ts';
 import { inheritDefaults, markDefault, readFallback } from '../variables/defaults.ts';
 
+/** Limits the substitutions in one value, so that a circular reference ends. */
 const deepest = 20;
 
-/** A value of Spring with its placeholders filled: from other keys, or from the default behind the colon. */
+/** Expands Spring's `${key:default}` placeholders from the application's other properties, or else from the default. */
 export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind === 'list') return { ...node, items: node.items.map((item) => springText(item, values)) };
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
@@ -19,7 +22,7 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
       if (entry?.value.kind === 'unresolved') return entry.value;
       const text = textOf(entry?.value);
       if (entry !== undefined && text !== undefined && depth < deepest) {
-        // An environment variable overrides a packaged property too.
+        // An environment variable can override a packaged property, so record the value as that variable's default.
         return markDefault(
           scalar(text, entry.value.place, entry.place),
           'environment',
@@ -30,16 +33,20 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
     },
     /:/,
   );
-  // The text can itself come from the values of a chart.
+  // Also record the original node, because its text may come from the values of a Helm chart.
   return traceUnresolved(result, [node, result]);
 }
 
-/** What a variable is, given its name and the default written beside it. */
+/**
+ * Returns the value of a variable, or undefined if it is not set. `fallback` is the default in the placeholder, and
+ * `depth` is the number of substitutions so far.
+ */
 export type LookUp = (name: string, fallback: string | undefined, depth: number) => Node | undefined;
 
 /**
- * Fills `${name}` and `${name:default}` from the inside out. A variable that nobody gives, or that needs itself, leaves
- * the whole value open; the reason names the variable and not its text.
+ * Expands `${name}` and `${name:default}`, innermost first. `separator` matches what separates a name from its default.
+ * A missing or circular variable makes the whole value unresolved. The reason never quotes a value, which may be
+ * secret.
  */
 export function filled(text: string, place: Place, lookUp: LookUp, separator: RegExp): Node {
   const used: (Node | undefined)[] = [];
@@ -47,7 +54,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
   return traceUnresolved(result, [scalar(text, place), ...used]);
 }
 
-/** @param used receives the value of each variable */
+/** Performs the expansion, and appends the value of each variable to `dependencies`. */
 function substitute(text: string, place: Place, lookUp: LookUp, separator: RegExp, used: (Node | undefined)[]): Node {
   let rest = text;
   let from: Place | undefined;
@@ -74,6 +81,7 @@ function substitute(text: string, place: Place, lookUp: LookUp, separator: RegEx
     if (rest.length > 10_000) return unresolved('expands to a value that is too large', place);
   }
   if (/\$\{/.test(rest)) return unresolved('circular variable reference', place, missing);
+  // `<name>` marks a part whose value is unknown, such as `<random.uuid>` or a missing variable.
   const pseudo = [...rest.matchAll(/<([\w.-]+)>/g)].map(([, name = '']) => name);
   if (missing.length > 0) {
     return unresolved(`${missing.map(nameOnly).join(', ')} is not set in these files`, place, [...missing, ...pseudo]);
@@ -83,5 +91,5 @@ function substitute(text: string, place: Place, lookUp: LookUp, separator: RegEx
 
 const unquoted = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');
 
-/** A variable's name is shown; anything behind it is not. */
+/** The name for use in a message, or "a variable" if the text is not a plain name and so could contain a value. */
 export const nameOnly = (name: string): string => /^[\w./~:-]{1,80}$/.exec(name)?.[0] ?? 'a variable';

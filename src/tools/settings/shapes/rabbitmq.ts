@@ -1,3 +1,4 @@
+// Reads a RabbitMQ definitions export. Each queue becomes a section, which holds the settings that apply to it.
 import { valueOf } from '../measure.ts';
 import { kindById, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import { at, entriesOf, itemsOf, mapping, type Node, type SettingEntry, textOf } from '../tree.ts';
@@ -6,7 +7,10 @@ import { type DefinedQueue, findRoutes, readVhost } from './rabbitmq-routes.ts';
 const definitionKeys =
   /^(?:queues|bindings|users|operator_policies|\w*(?:permissions|parameters)|(?:rabbitmq|product)_\w+)$/;
 
-/** Applications have lists named `queues` too, with other fields or next to other settings. */
+/**
+ * Recognizes a partial export that has queues but no policies, exchanges or version. Applications also have lists named
+ * `queues`, so every top-level key must be one that exports use, and some queue must have `name` and `arguments`.
+ */
 const definesOnlyQueues = (document: Node): boolean =>
   entriesOf(document).every(({ key }) => definitionKeys.test(key)) &&
   itemsOf(at(document, 'queues')).some(
@@ -22,7 +26,10 @@ export const isDefinitions = (document: Node): boolean =>
     at(document, 'exchanges') !== undefined ||
     definesOnlyQueues(document));
 
-/** The queues of an export, each with its arguments and with the policy that holds for it. */
+/**
+ * One section for each queue, with its arguments and matching policies, except for dead-letter and retry queues. An
+ * export without queues gives one section for each policy.
+ */
 export function definitionSections(document: Node): readonly SettingsSection[] {
   const kind = kindById('rabbitmq-queue');
   if (kind === undefined) return [];
@@ -34,7 +41,7 @@ export function definitionSections(document: Node): readonly SettingsSection[] {
     const typed = typeEntries(queue, document);
     const type = textOf(at(queue, 'arguments', 'x-queue-type')) ?? textOf(typed.at(-1)?.value) ?? 'classic';
     const rules = [policies, operator].flatMap((list) => entriesOf(at(policyOf(queue, type, list), 'definition')));
-    // Arguments come after the policy: where no limit decides, they win.
+    // Later entries take precedence, so arguments override policies. For limits, the smaller value applies instead.
     const body = mapping([...version, ...typed, ...rules, ...entriesOf(at(queue, 'arguments'))], queue.place);
     return { name: textOf(at(queue, 'name')) ?? '', vhost: readVhost(queue), body };
   });
@@ -43,7 +50,8 @@ export function definitionSections(document: Node): readonly SettingsSection[] {
   const all = defined.flatMap((queue) => {
     if (routes.isAuxiliary(queue)) return [];
     const { name, vhost, body } = queue;
-    // Names repeat across virtual hosts, and some are not printed.
+    // `identity` tells queues apart, because names repeat across virtual hosts and a name that may be secret is
+    // dropped.
     const section = { ...sectionOf(kind, body, { name, client: 'definitions' }), unread };
     const identity = vhost === '/' ? name : `${vhost}/${name}`;
     return addRetryDelay({ ...section, identity }, routes.findRetryDelay(queue));
@@ -57,7 +65,7 @@ export function definitionSections(document: Node): readonly SettingsSection[] {
   });
 }
 
-/** What gives the type of a queue besides its arguments, weakest first: its virtual host's default, then its own field. */
+/** The entries other than arguments that set a queue's type, in rising precedence: vhost default, then `type`. */
 function typeEntries(queue: Node, document: Node): readonly SettingEntry[] {
   const vhost = itemsOf(at(document, 'vhosts')).find((each) => textOf(at(each, 'name')) === textOf(at(queue, 'vhost')));
   return [at(vhost, 'metadata'), vhost, queue]
@@ -65,7 +73,10 @@ function typeEntries(queue: Node, document: Node): readonly SettingEntry[] {
     .filter(({ key }) => key === 'default_queue_type' || key === 'type');
 }
 
-/** Each pass through a retry queue starts a new delivery count, so only the consumer can end the loop. */
+/**
+ * Records the TTL of a queue's retry queue as its retry delay, and reports the retry loop as unbounded. Each pass
+ * through the retry queue resets the delivery count, so only the consumer's code can end the loop.
+ */
 function addRetryDelay(section: SettingsSection, ttl: SettingEntry | undefined): SettingsSection {
   if (ttl === undefined) return section;
   const { key: setting, place } = ttl;
@@ -83,6 +94,7 @@ function addRetryDelay(section: SettingsSection, ttl: SettingEntry | undefined):
   };
 }
 
+/** The queue type that each value of a policy's `apply-to` selects. `true` selects all types. */
 const appliesTo = {
   queues: true,
   all: true,
@@ -94,7 +106,7 @@ const appliesTo = {
 /** RabbitMQ rejects a longer queue name. */
 const longestName = 255;
 
-/** The policy with the highest priority whose pattern matches; there is at most one. */
+/** The matching policy with the highest priority. RabbitMQ applies only that one. */
 function policyOf(queue: Node, type: string, policies: readonly Node[]): Node | undefined {
   const name = textOf(at(queue, 'name')) ?? '';
   const matching = policies.filter((policy) => {
@@ -110,7 +122,10 @@ function policyOf(queue: Node, type: string, policies: readonly Node[]): Node | 
   return matching.toSorted((left, right) => priority(right) - priority(left))[0];
 }
 
-/** Patterns of a file are not to be trusted with time: only short ones without nested repetition are tried. */
+/**
+ * Compiles a policy's pattern. Returns undefined if it is invalid, long or has nested repetition, because a pattern
+ * from an untrusted file could cause catastrophic backtracking.
+ */
 function compilePattern(policy: Node): RegExp | undefined {
   const pattern = textOf(at(policy, 'pattern')) ?? '';
   if (pattern.length > 200 || /[+*}]\)?[+*{]|\([^)]*[+*][^)]*\)[+*{]/.test(pattern)) return undefined;

@@ -1,3 +1,5 @@
+// Reads Serverless Framework services into sections. A section holds the settings of one queue, function or event
+// source.
 import { kindById, rejectKeys, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import { chooseStage, listStages } from '../stages.ts';
 import {
@@ -16,30 +18,32 @@ import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { clientOfEvent, inFile, resourceSections, TemplateScope } from './cloudformation.ts';
 import { filled, nameOnly } from './placeholders.ts';
 
+/** Limits nesting and chains of references, so that a circular reference ends. */
 const deepest = 30;
-/** Keys of CloudFormation, and their names in the Serverless Framework. */
+/** CloudFormation keys that are not valid in a Serverless event, each with the key that Serverless expects. */
 const cloudFormationKeys = new Map([
   ['functionResponseTypes', 'functionResponseType'],
   ['FunctionResponseTypes', 'functionResponseType'],
   ['maximumBatchingWindowInSeconds', 'maximumBatchingWindow'],
 ]);
 
-/** Reads a file that a configuration names, if it lies inside the folders that were given. */
+/** Returns the parsed file at `path`, relative to the file `from`, if it is among the files that the user passed. */
 export type ReadBeside = (path: string, from: string) => Node | undefined;
 
+/** Records that a fallback is the default of an `env:`, `opt:` or `param:` variable, which a deployment can set. */
 function markFallback(fallback: Node, variable: string): Node {
   const [, source, name] = /^(env|opt|param):(.+)$/.exec(variable) ?? [];
   return name === undefined ? fallback : markDefault(fallback, source === 'env' ? 'environment' : 'parameter', name);
 }
 
-/** Variables of the Serverless Framework: `${self:a.b}`, `${opt:stage, 'dev'}`, `${file(./x.yml):key}`. */
+/** Resolves Serverless Framework variables: `${self:a.b}`, `${opt:stage, 'dev'}`, `${file(./x.yml):key}`. */
 class ServerlessScope {
   readonly #document: Node;
   readonly #file: string;
   readonly #read: ReadBeside;
   readonly #stage: Node | undefined;
 
-  /** @param stage what a deployment passes as `--stage` */
+  /** @param stage the value that a deployment passes as `--stage` */
   constructor(document: Node, file: string, read: ReadBeside, stage?: Node) {
     this.#stage = stage;
     this.#document = document;
@@ -107,7 +111,7 @@ class ServerlessScope {
     return textOf(this.#inside(this.#document, 'provider.stage', depth)) ?? 'dev';
   }
 
-  /** The value at a path, through variables that stand for whole sections on the way. */
+  /** The value at a dotted path. Variables along the path are expanded, because one can supply a whole block. */
   #inside(root: Node | undefined, path: string | undefined, depth: number): Node | undefined {
     let here = root;
     let from: Place | undefined;
@@ -136,7 +140,10 @@ export const isServerless = (document: Node): boolean =>
 export const listServiceStages = (document: Node): readonly string[] =>
   listStages(['custom', 'params', 'stages'].flatMap((key) => at(document, key) ?? []));
 
-/** The functions, events and resources of a service. */
+/**
+ * The sections of a service's functions, events and resources. `requested` has the names that the user selected, as in
+ * `infra#staging`, which can choose the stage.
+ */
 export function serverlessSections(
   { node, file }: TextDocument,
   read: ReadBeside,
@@ -167,7 +174,7 @@ export function serverlessSections(
   return [...resourceSections(resources, scope, file), ...functionSections(node, scope, file)];
 }
 
-/** The id by which the resources of a service refer to one of its functions. */
+/** The CloudFormation logical id that the framework generates for a function, by which resources refer to it. */
 const toLogicalId = (name: string): string =>
   `${name.charAt(0).toUpperCase()}${name.slice(1)}LambdaFunction`.replaceAll('-', 'Dash').replaceAll('_', 'Underscore');
 

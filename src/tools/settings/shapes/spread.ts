@@ -1,3 +1,5 @@
+// Finds settings whose names are split over nested keys or follow an arbitrary prefix. A section is the group of
+// settings of one client, queue or server, and its kind lists the keys that identify it.
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { settingsKinds } from '../../../systems/settings-registry.ts';
 import { type SettingsSection, sectionOf } from '../section.ts';
@@ -12,10 +14,11 @@ import {
   textOf,
 } from '../tree.ts';
 
-/** A kind of section that its names tell. */
+/** A kind of section that can be recognized by its keys. Both sets hold keys in lower case without separators. */
 export interface Known {
   readonly kind: SettingsKind;
   readonly identifyingKeys: ReadonlySet<string>;
+  /** Valid keys that the planner does not read. */
   readonly others: ReadonlySet<string>;
 }
 
@@ -31,13 +34,13 @@ export const identifiableKinds: readonly Known[] = settingsKinds.flatMap((kind) 
       ],
 );
 
-/** What a section calls itself; a name that is computed is none. */
+/** The name that a section gives itself, such as its group id. A name that contains a variable is skipped. */
 export const ownName = (body: SettingMapping): string | undefined =>
   ['group.id', 'group-id', 'client.id', 'durable_name', 'name']
     .map((key) => textOf(loosely(body, key)))
     .find((text) => text !== undefined && !text.includes('$'));
 
-/** The last key above a section that is no part of every configuration. */
+/** A name for a section from its parent keys: the last that is not generic, such as `orders` in `orders.consumer`. */
 export function nameAbove(path: readonly string[]): string | undefined {
   return path.findLast(
     (key) =>
@@ -47,8 +50,11 @@ export function nameAbove(path: readonly string[]): string | undefined {
   );
 }
 
+/** An entry whose value is not a mapping. */
 interface Leaf {
+  /** The path of keys, split into lower-case words. */
   readonly words: readonly string[];
+  /** The path of keys as written, joined with dots. */
   readonly label: string;
   readonly entry: SettingEntry;
 }
@@ -59,7 +65,10 @@ const wordsOf = (name: string): readonly string[] =>
     .split(/[^a-z0-9]+/)
     .filter(Boolean);
 
-/** The names that every kind knows, in words, and the kinds that a name of three words and more tells. */
+/**
+ * Maps every known setting name, as lower-case words joined with dots, to the kinds that it identifies. Only an
+ * identifying key of at least three words identifies a kind here, so the other names have an empty list.
+ */
 const kindsOfName = new Map<string, SettingsKind[]>();
 for (const { kind } of identifiableKinds) {
   for (const name of [...kind.settings.flatMap(({ names }) => names), ...(kind.others ?? [])]) {
@@ -71,16 +80,19 @@ for (const { kind } of identifiableKinds) {
     if (wordsOf(name).length > 2) kindsOfName.get(wordsOf(name).join('.'))?.push(kind);
 }
 
+/** The settings of one kind that share a prefix. Each group can become a section. */
 interface Group {
   readonly kind: SettingsKind;
-  /** The words above its settings, and the last key among them. */
+  /** The words of the prefix. */
   readonly above: readonly string[];
+  /** The section name that the prefix suggests. */
   readonly name: string | undefined;
 }
 
 /**
- * Sections whose names are spread over nested keys, or stand behind a prefix that only their framework knows:
- * `kafka.consumers.default.max.poll.records`, `mp.messaging.incoming.orders.auto.offset.reset`.
+ * Finds the sections whose setting names are split over nested keys or follow a framework's prefix, such as
+ * `kafka.consumers.default.max.poll.records` or `mp.messaging.incoming.orders.auto.offset.reset`. Values that already
+ * belong to `existingSections` are skipped.
  */
 export function spreadSections(
   document: Node,
@@ -106,6 +118,7 @@ export function spreadSections(
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
     const connector = textOf(loosely(body, 'connector'));
+    // Keep a declared Kafka client even if it sets nothing that is read. Skip SmallRye channels of other brokers.
     const isDeclared =
       connector?.includes('kafka') ?? section.lines.some(({ name: key }) => /^topics?$|deserializer$/.test(key));
     const isForeign = !isDeclared && connector?.startsWith('smallrye-') === true;
@@ -113,7 +126,7 @@ export function spreadSections(
   });
 }
 
-/** The sections that a leaf belongs to: by a name that tells their kind, or by the keys that its framework puts above. */
+/** The groups that a leaf starts, because it ends in an identifying key or is under a framework's known prefix. */
 function groupsOf({ words, label }: Leaf): readonly Group[] {
   const keys = label.split('.');
   const start = words.findIndex((_word, index) => kindsOfName.has(words.slice(index).join('.')));
@@ -127,12 +140,12 @@ function groupsOf({ words, label }: Leaf): readonly Group[] {
   );
   const last = keys.findIndex((_key, index) => keys.slice(0, index + 1).flatMap(wordsOf).length >= start);
   const above = words.slice(0, start);
-  // In ORDERS_MAX_POLL_RECORDS the prefix and the setting share one key, and only the prefix is a name.
+  // In ORDERS_MAX_POLL_RECORDS, the prefix and the setting share one key, so take the name from the prefix's words.
   const name = nameAbove(last === keys.length - 1 ? above : keys.slice(0, last + 1));
   return [...told.map((kind) => ({ kind, above, name })), ...framed];
 }
 
-/** Quarkus puts a profile before a key, as in `%prod.`; what is for development or tests does not count. */
+/** Applies Quarkus profile prefixes: `%prod.` keys override plain keys, and keys of other profiles are dropped. */
 function inProduction(leaves: readonly Leaf[]): readonly Leaf[] {
   const always = leaves.filter(({ label }) => !label.startsWith('%'));
   const production = leaves.flatMap((leaf): Leaf[] => {

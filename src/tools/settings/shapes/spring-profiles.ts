@@ -1,3 +1,5 @@
+// Decides which Spring profiles are active, and merges an application's properties accordingly. In this file, "profile"
+// always means a Spring profile.
 import {
   at,
   deepest,
@@ -14,26 +16,26 @@ import {
 import { chooseEnvironment, isForDevelopment, leaveOpen } from '../environments.ts';
 import { springText } from './placeholders.ts';
 
-/** One document of an application, with its keys in one form. */
+/** One properties file or YAML document of an application, with its keys flattened to dotted kebab-case. */
 export interface SpringDocument {
   readonly file: string;
   readonly values: ReadonlyMap<string, SettingEntry>;
   /** Entries that a later entry of the same document replaces. */
   readonly repeated: readonly SettingEntry[];
-  /** The profile of the file's name: `application-prod.yml`. */
+  /** The profile in the file name, such as `prod` for `application-prod.yml`. */
   readonly profile: string | undefined;
 }
 
-/** Containers of a Compose file run at home as often as anywhere else, and say so in their profile. */
+/** Whether a profile is for local development. That includes `docker` and the like, as Compose often runs locally. */
 const isAtHome = (profile: string): boolean =>
   isForDevelopment(profile) || /^(?:docker|compose|container)/i.test(profile);
 
 /**
- * What holds where the application runs. A file may say `dev` for whoever starts the application at home, and what it
- * is deployed with stands elsewhere: a setting that another profile says otherwise is open until one is known.
- *
- * @param requested the environments that somebody chose
- * @param deployed profiles that containers are started with
+ * The properties that apply in the deployed application. A packaged `spring.profiles.active=dev` is taken to be meant
+ * for local runs only. If the deployed profile is unknown, each property that a candidate profile changes is
+ * unresolved.
+ * @param requested the environments that the user selected
+ * @param containerProfiles the profiles that containers are started with
  */
 export function valuesInEffect(
   documents: readonly SpringDocument[],
@@ -56,7 +58,8 @@ export function valuesInEffect(
   const others = documents.filter((document) => !counting.includes(document));
   const deployable = others.filter((document) => profileNamesOf(document).some((name) => possible.includes(name)));
   const merged = withOthers(new Map(counting.flatMap(({ values }) => [...values])), deployable);
-  // What only developers are given is better than nothing, and the place of each value says where it is from.
+  // If no profile is deployable or selected, use development values for the keys that nothing else sets. Each value
+  // keeps its file and line, so the report shows where it came from.
   const spare =
     deployable.length > 0 || requested.length > 0
       ? []
@@ -72,7 +75,7 @@ const counts = (document: SpringDocument, active: readonly string[]): boolean =>
   );
 };
 
-/** The values, with those open that a profile says otherwise. */
+/** Marks each property as unresolved that the document of a candidate profile adds or changes. */
 function withOthers(
   merged: ReadonlyMap<string, SettingEntry>,
   others: readonly SpringDocument[],
@@ -82,7 +85,7 @@ function withOthers(
     const [profile = ''] = profileNamesOf(document);
     for (const [key, entry] of document.values) {
       const before = values.get(key);
-      // A profile file that is given without its base file was chosen deliberately.
+      // A profile file that is passed without its base file was chosen deliberately, so its values apply.
       if (before === undefined && merged.size === 0) values.set(key, entry);
       else if (before === undefined || before.value.kind === 'unresolved' || !isSame(before.value, entry.value)) {
         const shown = before ?? entry;
@@ -99,11 +102,11 @@ const isSame = (left: Node, right: Node): boolean =>
     ? textOf(left) === textOf(right)
     : itemsOf(left).map(textOf).join() === itemsOf(right).map(textOf).join();
 
-/** Every profile that documents are for. */
+/** Every profile that one of the documents applies to. */
 export const profilesOf = (documents: readonly SpringDocument[]): ReadonlySet<string> =>
   new Set(documents.flatMap(profileNamesOf));
 
-/** The profile of a file's name, and those that its condition asks for; what it excludes is none. */
+/** The profile in the file name, and the profiles in the document's activation condition that are not negated. */
 const profileNamesOf = (document: SpringDocument): readonly string[] => [
   ...(document.profile === undefined ? [] : [document.profile]),
   ...(conditionOf(document) ?? '').split(/[\s()&|,]+/).filter((word) => word !== '' && !word.startsWith('!')),
@@ -111,7 +114,7 @@ const profileNamesOf = (document: SpringDocument): readonly string[] => [
 
 const variable = 'SPRING_PROFILES_ACTIVE';
 
-/** The profiles that containers are started with; none where they are started with different ones. */
+/** The profiles that containers are started with, except for local development. Empty if the containers disagree. */
 export function deployedProfiles(documents: readonly TextDocument[]): readonly string[] {
   const found = documents.flatMap(({ node }) => [...mappings(node)].flatMap(([body]) => startedWith(body)));
   const plain = new Set(found.filter((text) => /^[\w,. -]+$/.test(text)));
@@ -120,7 +123,7 @@ export function deployedProfiles(documents: readonly TextDocument[]): readonly s
   return only === undefined ? [] : only.split(',').map((word) => word.trim());
 }
 
-/** A variable of a container, in each of the forms that it is given in, or an argument of Java. */
+/** The active profiles that a mapping sets, through `SPRING_PROFILES_ACTIVE` or a `spring.profiles.active` argument. */
 function startedWith(body: Node): readonly string[] {
   const named = textOf(at(body, 'name')) === variable ? textOf(at(body, 'value')) : undefined;
   const texts = entriesOf(body).flatMap(({ value }) => itemsOf(value).flatMap((item) => textOf(item) ?? []));
@@ -130,6 +133,7 @@ function startedWith(body: Node): readonly string[] {
   return [named, textOf(at(body, variable)), ...inText].flatMap((text) => text ?? []);
 }
 
+/** The profile expression that activates a document, if it has one. */
 function conditionOf({ values }: SpringDocument): string | undefined {
   const entry = values.get('spring.config.activate.on-profile') ?? values.get('spring.profiles');
   if (entry === undefined) return undefined;
@@ -149,7 +153,7 @@ const groupsOf = (profiles: readonly string[], documents: readonly SpringDocumen
   return profiles.flatMap((name) => listed(values.get(`spring.profiles.group.${name}`), values));
 };
 
-/** The profiles that a key names, and those that go with them. */
+/** The profiles that a property lists, and the members of their profile groups. */
 function withGroups(key: string, documents: readonly SpringDocument[]): readonly string[] {
   const values = new Map(documents.flatMap((document) => [...document.values]));
   const named = listed(values.get(key), values);
@@ -169,7 +173,7 @@ function listed(entry: SettingEntry | undefined, values: ReadonlyMap<string, Set
     .filter((word) => word !== '');
 }
 
-/** A profile expression: names with `!`, `&`, `|`, commas and parentheses. */
+/** Evaluates a profile expression, which has names, `!`, `&`, `|` and parentheses. A comma means the same as `|`. */
 function holds(expression: string, active: readonly string[]): boolean {
   const tokens = expression.match(/[()!&|,]|[^\s()!&|,]+/g) ?? [];
   let next = 0;

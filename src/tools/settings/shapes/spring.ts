@@ -1,3 +1,5 @@
+// Reads Spring Boot configuration into sections. A section holds the settings of one client, such as a Kafka listener,
+// and its `lines` are its keys with their values. In this file, "profile" always means a Spring profile.
 import { disable } from '../disabled.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { kindById, type Line, type SettingsSection, sectionOf, settingNamed, type UnreadSetting } from '../section.ts';
@@ -28,13 +30,14 @@ const kinds = [
   'service-bus-processor',
 ];
 
-/** Whether a document is one of a Spring Boot application. */
+/** Whether a document configures a Spring Boot application. */
 export const isSpring = (document: Node): boolean =>
   at(document, 'spring') !== undefined || entriesOf(document).some(({ key }) => key.startsWith('spring.'));
 
 /**
- * The settings of the Spring Boot applications among the documents.
- * @param profiles those that the applications run with, where anybody says so
+ * The sections of the Spring Boot applications among the documents.
+ * @param requested the environments that the user selected
+ * @param profiles the profiles that containers are started with, if the files show them
  */
 export function springSections(
   documents: readonly TextDocument[],
@@ -57,8 +60,8 @@ export function springSections(
 }
 
 /**
- * Many applications keep the settings of their clients under names of their own (`kafka.consumer.max.poll.records`) and
- * make the clients themselves. Where those of Spring say something of the same part, they are for the one that it makes.
+ * Adds the clients that an application creates itself from custom keys, such as `kafka.consumer.max.poll.records`. If
+ * both `spring.*` and custom keys have settings for the same client, only the section of the `spring.*` keys is kept.
  */
 function withOwnNames(
   sections: readonly SettingsSection[],
@@ -75,7 +78,7 @@ function withOwnNames(
   return [
     ...standard,
     ...added.map((each) => {
-      // What Spring says about retries still applies to a listener whose other settings are the application's.
+      // Spring's retry keys still apply to a listener that is otherwise configured by custom keys, so keep them.
       const replaced = sections.find((other) => isSameClient(other, each));
       return replaced
         ? { ...replaced, ...each, otherLines: [...(replaced.otherLines ?? []), ...(each.otherLines ?? [])] }
@@ -84,33 +87,39 @@ function withOwnNames(
   ];
 }
 
-/** Whether a section of Spring and one with the application's own keys configure the same client. A binding has only its own keys. */
+/**
+ * Whether a section from `spring.*` keys and a section from custom keys configure the same client. Outside Spring
+ * Kafka, a custom section of another kind matches only if it has the same role and implies no broker of its own.
+ */
 const isSameClient = ({ kind }: SettingsSection, { kind: own }: SettingsSection): boolean =>
   kind === own ||
   (kind.id.startsWith('spring-kafka')
     ? kind.id === `spring-${own.id}`
     : kind.part === own.part && own.fills === undefined);
 
-/** The profiles that the documents of applications are for. */
+/** Every profile for which one of the applications has a document. */
 export const springProfiles = (documents: readonly TextDocument[]): readonly string[] => [
   ...new Set(applicationsIn(documents).flatMap(({ documents: own }) => [...profilesOf(own)])),
 ];
 
 interface Application {
-  /** What its file is called, where several applications share a folder. */
+  /** The file name if several applications share a directory, or else the directory name if there are several. */
   readonly name?: string;
   readonly documents: readonly SpringDocument[];
-  /** Mounted where it runs, as from a ConfigMap, and not packed into the application. */
+  /**
+   * The configuration is mounted at deployment, as from a ConfigMap, instead of being packaged with the application.
+   */
   readonly isDeployed: boolean;
+  /** Why the configuration is not deployed, such as a false Helm condition. */
   readonly disabled: string | undefined;
 }
 
-/** The documents of a folder belong together; what lies in a ConfigMap is an application of its own. */
+/** Groups documents into applications by directory. Files embedded in a ConfigMap are grouped by their manifest. */
 function applicationsIn(documents: readonly TextDocument[]): readonly Application[] {
   const folders = new Map<string, TextDocument[]>();
   for (const document of documents) {
     const { file, embedded, disabled = '' } = document;
-    // What lies in `config` beside an application counts too, and wins.
+    // Spring Boot also loads `resources/config/`, so those files belong to the application in `resources/`.
     const folder =
       embedded === undefined ? folderOf(file).replace(/(?<=\/resources\/)config\/$/, '') : `${file}#${disabled}`;
     folders.set(folder, [...(folders.get(folder) ?? []), document]);
@@ -123,15 +132,15 @@ function applicationsIn(documents: readonly TextDocument[]): readonly Applicatio
   );
 }
 
-/** Services of one repository are called by their folders, where they do not say themselves who they are. */
+/** Names a service after its directory, ignoring `src/main/resources`. Used if the service does not name itself. */
 function serviceNamed(folder: string): { readonly name: string } | undefined {
   const name = /([^/#]+)\/$/.exec(folder.replace(/(?:src\/main\/)?resources\/$/, ''))?.[1];
   return name === undefined ? undefined : { name };
 }
 
 /**
- * A server of configuration keeps `orders.yml` and `orders-prod.yml` beside those of other applications, and in
- * `application.yml` what holds for all of them. A file that another one imports is a part of it.
+ * Splits one directory into applications. A Spring Cloud Config repository has `orders.yml` and `orders-prod.yml` next
+ * to the files of other applications. `application.yml`, `bootstrap.yml` and imported files apply to all of them.
  */
 function applicationsOfFolder(documents: readonly TextDocument[]): readonly Application[] {
   const stems = new Set(documents.map(stemOf));
@@ -163,7 +172,7 @@ function applicationsOfFolder(documents: readonly TextDocument[]): readonly Appl
 const stemOf = ({ file, embedded = file }: TextDocument): string =>
   embedded.slice(embedded.lastIndexOf('/') + 1).replace(/\.(?:(?:ya?ml|properties)\.)?[^.]*$/, '');
 
-/** Settings of Spring among the variables of a container: `SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS`. */
+/** The sections in a container's Spring environment variables, such as `SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS`. */
 export function springVariables(variables: SettingMapping): readonly SettingsSection[] {
   const names = new Map<string, string>();
   const entries = variables.entries.flatMap((entry): SettingEntry[] => {
@@ -185,13 +194,17 @@ const listenerKeys: Readonly<Record<string, RegExp>> = {
   'spring-cloud-stream': /^spring\.cloud\.stream\.default\.consumer\./,
 };
 
-/** The Kafka binder also reads `spring.kafka.consumer`, so only these keys show a listener next to a binding. */
+/**
+ * If there is a Spring Cloud Stream binding, only these keys show that a separate listener exists. The other
+ * `spring.kafka.consumer` keys may be meant for the Kafka binder, which reads them too.
+ */
 const ownListener = /^spring\.kafka\.(?:consumer\.group.id|listener\.|retry\.)/;
 
-/** A binding reads if it has consumer settings or is named as an input. The groups are its binder and its name. */
+/** Matches a key of an input binding: one with consumer settings or an input's name. Captures binder and name. */
 const inputBinding =
   /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+(?=\.consumer\.)|[^.]+-in-\d+|input)\./;
 
+/** If an unknown key is close to a known setting, suggests that setting in `belongs`. */
 function misspelled(line: Line, kind: SettingsKind): Line {
   const belongs = line.setting === undefined ? findNearestSetting(kind, line.name) : undefined;
   return belongs === undefined ? line : { ...line, belongs };
@@ -221,7 +234,8 @@ function sectionsOf(
       .map((line) => misplaced(line, kind) ?? misspelled(line, kind))
       .filter(({ setting, belongs }) => setting !== undefined || belongs !== undefined)
       .filter(({ name: within, label: shown, node }) => within !== '' && shown !== '' && node.kind !== 'mapping');
-    // A line within a group of the kind has lost that prefix.
+    // Keep the unknown keys of this client. `sectionOf` strips the client's own prefixes, so a key that still starts
+    // with `spring.` belongs to something else, unless it is one of the listener's keys.
     const otherLines = section.lines.filter(
       ({ setting, name: key }) =>
         setting === undefined && (!key.startsWith('spring.') || listenerKeys[id]?.test(key) === true),
@@ -239,7 +253,7 @@ function sectionsOf(
   });
 }
 
-/** A configuration server overrides the packaged files. */
+/** Reports imports from a configuration server as unread, because the server overrides the packaged files. */
 const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[] =>
   entries
     .filter(({ key }) => key.startsWith('spring.config.import'))
@@ -253,12 +267,12 @@ const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[
       reason: 'a configuration server can override any setting',
     }));
 
-/** Each binding of Spring Cloud Stream that reads, with what its binder says for all of them. */
+/** The keys of each Spring Cloud Stream input binding, together with the binder and default keys that all share. */
 function bindingsIn(
   body: SettingMapping,
 ): readonly { readonly body: SettingMapping; readonly name: string; readonly client: string | undefined }[] {
   const shared = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.binder\.|default\.consumer\.(?:back|max.attempts))/;
-  // With the Kafka Streams binder, an input belongs to the topology.
+  // With the Kafka Streams binder, an input is part of the topology, so it counts only if it has consumer settings.
   const isTopology = body.entries.some(({ key }) => key.startsWith('spring.cloud.stream.kafka.streams.'));
   const declared = body.entries.filter(({ key }) => !isTopology || key.includes('.consumer.'));
   const names = new Set(declared.flatMap(({ key }) => inputBinding.exec(key)?.[2] ?? []));
@@ -272,14 +286,17 @@ function bindingsIn(
   });
 }
 
-/** Spring Boot passes a client's own settings on from below `properties` only, and says nothing of others. */
+/**
+ * Detects a Kafka client setting outside `properties` that Spring Boot has no property for, and so silently ignores.
+ * Returns the line with the correct key in `belongs`, or undefined if the key is not misplaced.
+ */
 function misplaced(line: Line, kind: SettingsKind): Line | undefined {
   const { direct, groups = [] } = kind;
   const { label, name } = line;
   const own = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
   if (direct === undefined || own === undefined || !groups.includes(`spring.kafka.${own}`)) return undefined;
   if (/[._]properties[._[]/i.test(label) || direct.some((each) => plain(each) === plain(name))) return undefined;
-  // Some leave out the unit that the client's own name ends in.
+  // The key may omit the `.ms` suffix of the client's setting.
   const meant = line.setting ?? settingNamed(kind, `${name}.ms`);
   if (meant === undefined) return undefined;
   const client = meant.names.find((each) => each.includes('.')) ?? name;
@@ -287,19 +304,19 @@ function misplaced(line: Line, kind: SettingsKind): Line | undefined {
   return { ...rest, setting: undefined, belongs: `spring.kafka.${own}.properties[${client}]` };
 }
 
-// Files of properties win over YAML of the same folder, so they come later.
+// Sorts `.properties` files last, because they override the YAML files of the same directory.
 const byName = (left: SpringDocument, right: SpringDocument): number =>
   Number(left.file.endsWith('.properties')) - Number(right.file.endsWith('.properties'));
 
 const isBase = ({ profile }: SpringDocument): boolean => profile === undefined;
 
-/** A Kafka client's own name below `properties`, else the whole path. */
+/** The key as reports show it: the part after `properties`, which is the Kafka client's name, or else the full path. */
 function labelOf(path: readonly string[]): string {
   const whole = path.join('.');
   return /\.properties\.(.+)$/.exec(whole)?.[1] ?? whole;
 }
 
-/** Keys in one form: the dots of nesting and of flat keys alike, words with dashes, brackets kept out. */
+/** Flattens nested keys to dotted paths, in kebab-case and without brackets. */
 function flat(node: Node, above: readonly string[]): SettingEntry[] {
   return entriesOf(node).flatMap(({ key, place, value }): SettingEntry[] => {
     const path = [...above, canonical(key, above)];
@@ -313,7 +330,7 @@ function canonical(key: string, above: readonly string[]): string {
   const bare = key.replaceAll(/(.?)\[([^\]]*)\]/g, (_all, before: string, name: string) =>
     before === '' || before === '.' ? `${before}${name}` : `${before}.${name}`,
   );
-  // Below `properties` stand the client's own names.
+  // Keys under `properties` are the Kafka client's own names, so they keep their spelling.
   if (above.includes('properties') || above.join('.').includes('.properties')) return bare;
   const [head, ...rest] = bare.split('.properties.');
   const words = (head ?? '')

@@ -1,4 +1,4 @@
-// Finds the blocks of a module that matter for a plan, without evaluating it.
+// Finds the blocks of a Terraform module that matter for a plan, without evaluating them. A call is a `module` block.
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { kindOfResource } from '../section.ts';
 import { at, entriesOf, type SettingEntry, textOf } from '../tree.ts';
@@ -8,21 +8,26 @@ import { listBlocks, listResources, type TerraformModule } from './terraform-mod
 const messagingWords =
   /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
 
-/** A quick test of whether a file is worth parsing for such calls. */
+/** A quick test of whether a file may call a module that declares queues or topics, and so is worth parsing. */
 export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
 
-/** The blocks of a module that can give a section or a warning. */
+/** The blocks of a module that can yield settings or a warning. */
 export interface Contents {
+  /** The resources and registry modules of a type that the planner recognizes. */
   readonly known: readonly (Block & { readonly kind: SettingsKind })[];
-  /** Those that give environment variables to a program. */
+  /** The resources, calls and Nomad jobs that pass environment variables to a program. */
   readonly programs: readonly SettingEntry[];
+  /** The calls whose source was not read, and whose name, source or arguments suggest messaging. */
   readonly unread: readonly SettingEntry[];
-  /** Each call that is not read or leads to one that is not, with the latter. */
+  /** Each call whose source was not read or that leads to such a call, paired with the first unread call. */
   readonly incomplete: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
-  /** The calls of local modules that have any contents. Others are evaluated only if one of their outputs is used. */
+  /**
+   * The calls of local modules with relevant blocks. Other calls are evaluated only if one of their outputs is used.
+   */
   readonly calls: readonly SettingEntry[];
 }
 
+/** Finds and caches the relevant blocks of each module. */
 export class ModuleContents {
   readonly #known = new Map<TerraformModule, Contents>();
 
@@ -76,11 +81,14 @@ interface Block {
   readonly type: string;
   readonly id: string;
   readonly entry: SettingEntry;
-  /** The module call that lists it. */
+  /** For an item of a list argument, such as a subscription, the module call that has the list. */
   readonly owner?: SettingEntry;
 }
 
-/** Modules of the registry that make a resource of a kind, or one for each entry of a list; the source is their type. */
+/**
+ * Treats the call of a registry module as resources: one for the call, and one for each item of a list argument. Their
+ * types are the module's name and `NAME#ARGUMENT`, such as `…/pubsub/google#pull_subscriptions`.
+ */
 function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
   const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
   const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
@@ -91,14 +99,14 @@ function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
       entry: { key: textOf(at(item, 'name')) ?? `${entry.key}.${index}`, place: item.place, value: item },
     })),
   );
-  // Next to lists of subscriptions, the other arguments describe their topic.
+  // If the call has lists of subscriptions, its other arguments describe their topic, whose type is `NAME#`.
   const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
   return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
 }
 
 /**
- * The name of a module in the registry, also where it comes from a mirror of it or from the repository behind it:
- * `github.com/terraform-aws-modules/terraform-aws-sqs` is `terraform-aws-modules/sqs/aws`.
+ * The registry name of a module, even if its source is a mirror or its git repository. For example,
+ * `github.com/terraform-aws-modules/terraform-aws-sqs` gives `terraform-aws-modules/sqs/aws`.
  */
 function moduleOf(source: string): string {
   const [, owner, provider, name] =

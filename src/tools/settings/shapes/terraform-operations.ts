@@ -1,4 +1,6 @@
-// The operators and functions of Terraform, on operands that are already evaluated.
+// The operators and functions of Terraform, on operands that are already evaluated. An `unresolved` node is a value
+// that the files do not determine, and a `resource` node is a reference to a resource or to one of its attributes.
+// `place` is the file and line of an expression, and `from` is where its value was written.
 import {
   at,
   entriesOf,
@@ -17,19 +19,20 @@ import { addCondition, inheritDefaults, mapScalars } from '../variables/defaults
 
 export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
 
+/** Whether a value is known not to exist, such as a missing key or a disabled resource. */
 const isAbsent = (node: Node): boolean =>
   (node.kind === 'unresolved' || node.kind === 'resource') && node.isAbsent === true;
 
 export const unknown = (place: Place): Node => unresolved('an expression that only Terraform can evaluate', place);
 
-/** A value where a reference uses it. It remembers where it was written. */
+/** Moves a value to the place of a reference to it, and records where the value was written. */
 function relocate(node: Node, place: Place): Node {
   if (node.kind === 'scalar') return { ...node, place, from: node.from ?? node.place, sources: [node] };
   if (node.kind === 'unresolved') return { ...node, place, sources: [node] };
   return node.kind === 'resource' ? { ...node, place } : node;
 }
 
-/** @param key undefined if it is unknown */
+/** Looks up one key or index. `key` is undefined if it could not be evaluated. */
 function pickOne(node: Node, key: string | undefined, place: Place): Node {
   if (node.kind === 'unresolved') return node;
   if (node.kind === 'resource') return node.pick?.(key) ?? node;
@@ -45,7 +48,10 @@ export const pick = (root: Node, keys: readonly (string | undefined)[], place: P
     place,
   );
 
-/** Of a map or list, a known result depends only on the item that was picked. */
+/**
+ * Records in `sources` what a result was computed from, so that an edit to any of it can be detected. A scalar result
+ * omits map and list operands, because it depends only on the item that was picked from them.
+ */
 export function trace(expression: Expression, result: Node, operands: readonly Node[]): Node {
   const own = { ...expression, operands: [] };
   if (result.kind === 'resource') return { ...result, sources: [own, result, ...operands] };
@@ -57,7 +63,8 @@ export function trace(expression: Expression, result: Node, operands: readonly N
 
 export function applyOperation(expression: Expression, values: readonly Node[]): Node {
   const { operation } = expression;
-  // These return one of their operands, so the later ones do not affect the result.
+  // A result inherits the variable defaults of the operands that decide it. For a choice, that is only the first
+  // operand, and for `lookup` the map and the key. An operand that is returned keeps its own defaults.
   const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
   const deciding = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
   return trace(expression, inheritDefaults(apply(expression, values), deciding), values);
@@ -70,12 +77,12 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
   if (operation === 'unknown') return unknown(place);
   if (operation === 'conditional') return choose(first, rest, place);
   if (operation === 'template') return fillTemplate(values, place);
-  // An unknown value may well be set, so its fallback does not apply.
+  // `try` and `coalesce` skip only values that are known to be missing, because an unresolved value may well be set.
   if (operation === 'call try') return values.find((value) => !isAbsent(value)) ?? first;
   if (operation === 'call coalesce')
     return values.find((value) => !isAbsent(value) && !isNull(value) && textOf(value) !== '') ?? first;
   if (conversions.test(operation)) return first;
-  // With `count`, the index of a resource does not matter.
+  // Index a resource even if the index is unresolved, because such a reference represents all instances of a `count`.
   if (operation === 'index' && first.kind === 'resource') return pick(first, rest.map(textOf), place);
   const open = values.find((value) => value.kind === 'unresolved');
   if (open !== undefined) return pickCommon(operation, values, place) ?? { ...open, place };
@@ -98,7 +105,7 @@ function choose(condition: Node, [yes, no]: readonly Node[], place: Place): Node
   return result.kind === 'mapping' ? addCondition(result, condition) : result;
 }
 
-/** It may be set or not, so its values are unknown. The resources that it refers to stay linked. */
+/** Makes the values of a block with an unknown condition unresolved. Its references to resources are kept. */
 export const makeUncertain = (block: Node, condition: Node): Node =>
   mapScalars(block, (leaf) =>
     traceUnresolved(unresolved('depends on a condition that only Terraform can evaluate', leaf.place), [
@@ -107,12 +114,15 @@ export const makeUncertain = (block: Node, condition: Node): Node =>
     ]),
   );
 
-/** An attribute of another resource has no value yet, and must not be taken for an empty one. */
+/**
+ * Whether a value is unknown. That includes a resource attribute other than an identifier such as its ARN: it gets its
+ * value at deployment, and must not be treated as empty.
+ */
 const isOpen = (node: Node): boolean => node.kind === 'unresolved' || (node.kind === 'resource' && !node.isAddress);
 
 function splat(root: Node, keys: readonly Node[], place: Place): Node {
   const single = isNull(root) || isAbsent(root) ? [] : [root];
-  // The first key of a resource with `count` is its index.
+  // A resource with `count` must be indexed before its attributes can be picked.
   const items =
     root.kind === 'list' ? root.items : single.map((each) => (isCounted(each) ? pickOne(each, '0', place) : each));
   return listOf(
@@ -159,14 +169,17 @@ function applyToMaps(operation: string, values: readonly Node[], place: Place): 
   return mapping([...new Map(values.flatMap(entriesOf).map((entry) => [entry.key, entry])).values()], place);
 }
 
-/** A module tests whether it was given an optional object or address. */
+/**
+ * Evaluates `==` and `!=` between null or "" and a value that is certainly set: a map, a list or a resource identifier.
+ * Modules use such comparisons to test for optional arguments.
+ */
 function compareWithNothing(operation: string, values: readonly Node[]): boolean | undefined {
   const isSet = (node: Node): boolean => (node.kind === 'resource' ? node.isAddress === true : node.kind !== 'scalar');
   const isDifferent = values.some(isSet) && values.some((node) => isNull(node) || textOf(node) === '');
   return isDifferent && /^operator [!=]=$/.test(operation) ? operation === 'operator !=' : undefined;
 }
 
-/** What a map gives for an unknown key, if that is the same for all keys. */
+/** The result of a map lookup with an unresolved key, if every key would give the same value. */
 function pickCommon(operation: string, [map, key, ...rest]: readonly Node[], place: Place): Node | undefined {
   const outcomes = entriesOf(map).map(({ value }) => value);
   if (key?.kind !== 'unresolved' || outcomes.length === 0) return undefined;
@@ -179,7 +192,9 @@ function pickCommon(operation: string, [map, key, ...rest]: readonly Node[], pla
 const findOrigin = (values: readonly Node[]): Place | undefined =>
   values.flatMap((value) => (value.kind === 'scalar' ? (value.from ?? []) : []))[0];
 
-/** A text with holes: resources keep their ids in it, so that an ARN made of parts still names its queue. */
+/**
+ * Evaluates a string template. A resource is written as `<id>`, so that an ARN built from parts still names a queue.
+ */
 function fillTemplate(values: readonly Node[], place: Place): Node {
   const [only] = values;
   if (values.length === 1 && only !== undefined) return only;

@@ -1,3 +1,5 @@
+// Evaluates the expressions and references of a Terraform module. A call is a `module` block, and an instance is one
+// repetition of a block with `count` or `for_each`. A value that the files do not determine becomes `unresolved`.
 import {
   at,
   entriesOf,
@@ -20,12 +22,13 @@ import { applyOperation, isNull, pick, trace } from './terraform-operations.ts';
 import { fillOptional } from './terraform-types.ts';
 import type { VariableFiles } from './terraform-variables.ts';
 
+/** The limit on nested evaluations, which include chains of references. */
 const deepest = 300;
 
-/** Nested loops and calls multiply, so a few lines can describe more than any memory holds. */
+/** The limit on evaluated values. Nested loops and calls multiply, so a few lines could otherwise exhaust memory. */
 const mostSteps = 2_000_000;
 
-/** The work that all scopes of one reading have done. */
+/** Counts the work of all scopes in one evaluation of the files, and throws an input error if it exceeds a limit. */
 export class Effort {
   depth = 0;
   #instances = 0;
@@ -56,6 +59,7 @@ export interface ModuleCall extends Instance {
   readonly block: SettingEntry;
 }
 
+/** Attributes that identify a resource. A reference to one is treated as a reference to the resource itself. */
 const addresses = new Set(['arn', 'id', 'url', 'name', 'function_name', 'invoke_arn']);
 
 const isRepeated = (body: Node | undefined): boolean => (at(body, 'count') ?? at(body, 'for_each')) !== undefined;
@@ -64,7 +68,10 @@ const isRepeated = (body: Node | undefined): boolean => (at(body, 'count') ?? at
 export class TerraformScope {
   readonly module: TerraformModule;
   readonly #call: ModuleCall | undefined;
-  /** Starts the ids of its resources. It has no names of calls, because ids are searched for words such as `sqs`. */
+  /**
+   * The prefix of this scope's resource ids. It has the call's number instead of its name, because a word such as `sqs`
+   * in an id is taken to show the resource's type.
+   */
   readonly #prefix: string;
   readonly #files: VariableFiles;
   readonly #effort: Effort;
@@ -82,7 +89,7 @@ export class TerraformScope {
     this.#effort = effort;
   }
 
-  /** A node with everything computed that the files allow; resources become references. */
+  /** Evaluates a node as far as the files allow. A reference to a resource becomes a `resource` node. */
   readonly resolve = (node: Node): Node => {
     const effort = this.#effort;
     effort.countStep(node.place);
@@ -94,12 +101,12 @@ export class TerraformScope {
     return value;
   };
 
-  /** The calls that lead to it from the root module. */
+  /** The calls that lead from the root module to this scope. */
   listCalls(): readonly ModuleCall[] {
     return this.#call ? [...this.#call.caller.listCalls(), this.#call] : [];
   }
 
-  /** What references call a resource or registry module, or one of its instances. */
+  /** The id by which references find a resource or registry module, or its instance with the given key. */
   identify(name: string, key?: string): string {
     return `${this.#prefix}${name}${key === undefined ? '' : `[${key}`}`;
   }
@@ -151,7 +158,10 @@ export class TerraformScope {
     );
   }
 
-  /** A setting that only passes on an argument is located there, so that advice to change it affects no other call. */
+  /**
+   * The file and line to report for a setting. If its value is just `var.NAME`, that is the argument in the module
+   * call, so that following advice to change it affects no other call.
+   */
   #locate({ place, value }: SettingEntry): Place {
     const [root, name, key] = value.kind === 'expression' && value.operation === 'reference' ? value.path : [];
     if (this.#call === undefined || root !== 'var' || key !== undefined) return place;
@@ -159,6 +169,7 @@ export class TerraformScope {
     return argument === undefined ? place : this.#call.caller.#locate(argument);
   }
 
+  /** Evaluates a reference such as `var.x`, `local.x`, `module.x.output` or `TYPE.NAME.attribute`. */
   #follow({ path, place }: Expression): Node {
     const [root = '', label = '', ...keys] = path;
     const name = `${root}.${label}`;
@@ -188,7 +199,7 @@ export class TerraformScope {
             : this.#readVariable(label, block?.value),
       );
     const value = this.#values.get(name);
-    // In a root module, null is the default of a variable that the deployment can still set.
+    // In a root module, a null variable is unresolved, because the deployment can still set it.
     if (value !== undefined && (this.#call !== undefined || !isNull(value))) return pick(value, keys, place);
     const why =
       value === undefined ? 'has no default and is not set in these files' : 'is null unless the deployment sets it';
@@ -204,9 +215,9 @@ export class TerraformScope {
     return fillOptional(marked, at(declaration, 'type'), this.resolve);
   }
 
-  /** Only the call can set the variable of a called module: `.tfvars` files and `TF_VAR_` do not reach it. */
+  /** The value of a called module's variable. Only the call can set it: `.tfvars` files and `TF_VAR_` do not apply. */
   #readArgument(name: string, declaration: Node | undefined, { caller, body, block }: ModuleCall): Node | undefined {
-    // A default also depends on the call, where an edit can replace it.
+    // Record the call as a source of the value, even of a default, because adding an argument there would change it.
     const traceCall = (node: Node): Node => addCondition(node, scalar(name, block.place));
     const resolveDefault = (node: Node): Node => traceCall(this.resolve(node));
     const [argument, standard] = [at(body, name), at(declaration, 'default')];
@@ -216,7 +227,7 @@ export class TerraformScope {
     return value && fillOptional(value, at(declaration, 'type'), resolveDefault);
   }
 
-  /** A resource or module call. With several instances, it is a map or list of them. */
+  /** The value of a reference to a resource or call. Several instances give a list (`count`) or a map (`for_each`). */
   #refer(name: string, block: SettingEntry | undefined, place: Place): Node {
     const describe = (instance: Instance | undefined): Node =>
       name.startsWith('module.')
@@ -235,11 +246,14 @@ export class TerraformScope {
       : single;
   }
 
-  /** An attribute that the resource sets, such as `aws_lambda_function.x.timeout`, is a value. Any other is the resource. */
+  /**
+   * A reference to one resource. An attribute that its block sets, such as `timeout`, evaluates to that value. Any
+   * other attribute evaluates to a reference to the resource.
+   */
   #referToResource(id: string, body: Node | undefined, place: Place): Node {
     const isAbsent = body !== undefined && this.explainDisabled(body) !== undefined;
     const resource = { kind: 'resource', id, place, isAbsent } as const;
-    // The address of a resource whose count is unknown can be null.
+    // `isAddress` promises a non-null identifier, which does not hold if the resource or a call has an unknown `count`.
     const isCertain = [{ caller: this, body }, ...this.listCalls()].every(({ caller, body: own }) => {
       const count = at(own, 'count');
       return count === undefined || caller.resolve(count).kind === 'scalar';

@@ -1,3 +1,5 @@
+// Decides which `.tfvars` file sets each variable of a Terraform root module. A stage file is one that Terraform does
+// not load automatically, such as `prod.tfvars`. It is taken to describe one environment.
 import { entriesOf, folderOf, type SettingEntry, type TextDocument, traceUnresolved } from '../tree.ts';
 import { markOtherwise } from '../variables/defaults.ts';
 import { chooseEnvironment, describeValue, findStage, leaveOpen } from '../environments.ts';
@@ -6,13 +8,16 @@ import { listRoots, type TerraformModule } from './terraform-modules.ts';
 /** The `.tfvars` files among the documents, and the values that they give the variables of root modules. */
 export class VariableFiles {
   readonly #modules: ReadonlyMap<string, TerraformModule>;
-  /** Files of variables that Terraform does not load by itself, by the folder of the configuration above them. */
+  /** The stage files, by the directory of the module that they belong to. */
   readonly #stages = new Map<string, TextDocument[]>();
-  /** The folder of the configuration that each file of variables belongs to. */
+  /** For each `.tfvars` file, the directory of the module that it belongs to: the nearest at or above the file. */
   readonly #owners = new Map<string, string>();
   readonly #requested: readonly string[];
 
-  /** @param named the files that the user named, as opposed to those that a search found */
+  /**
+   * @param requested the names that the user selected, as in `infra#staging`, which can choose the environment
+   * @param explicitFiles the files that the user named, as opposed to those that a directory search found
+   */
   constructor(modules: ReadonlyMap<string, TerraformModule>, requested: readonly string[], named: readonly string[]) {
     this.#modules = modules;
     this.#requested = requested;
@@ -32,18 +37,18 @@ export class VariableFiles {
     }
   }
 
-  /** Whether a file of variables belongs to a configuration that declares the variable. */
+  /** Whether a `.tfvars` file belongs to a module that declares the variable. */
   claims(file: string, name: string): boolean {
     const owner = this.#owners.get(file);
     return owner !== undefined && this.#modules.get(owner)?.blocks.has(`var.${name}`) === true;
   }
 
-  /** The environments that have a file of variables. */
+  /** The environments that have a stage file. */
   listEnvironments(): readonly string[] {
     return [...this.#stages.values()].flat().map(({ file }) => findStage(file));
   }
 
-  /** The files of variables for other environments. */
+  /** The stage files of the environments that do not apply. */
   listUnused(): readonly string[] {
     return [...this.#stages.values()].flatMap((stages) => {
       const used = this.#chooseStages(stages);
@@ -61,16 +66,19 @@ export class VariableFiles {
 
   /** The assignment that applies to a variable of a root module, or else its default. */
   find(name: string, module: TerraformModule, standard: SettingEntry | undefined): SettingEntry | undefined {
-    // Of the files that Terraform loads by itself, the last one counts.
+    // Among the files that Terraform loads automatically, the last assignment applies.
     const loaded = module.documents.filter(({ file }) => isLoaded(file)).toSorted(byPrecedence);
     const usual = entryNamed(loaded, name) ?? standard;
     return this.#chosen(name, module.folder, usual) ?? usual;
   }
 
-  /** The file of the environment wins over everything else. If the environment is unknown, what differs is open. */
+  /**
+   * The assignment in the environment's stage file, which overrides `baseEntry`. If several environments are possible
+   * and their values differ, the value is unresolved.
+   */
   #chosen(name: string, folder: string, usual: SettingEntry | undefined): SettingEntry | undefined {
     const stages = this.#stages.get(folder) ?? [];
-    // Terraform is usually run with one of these files, so the defaults are no environment of their own.
+    // Terraform is usually run with one of the stage files, so running without any is not among the candidates.
     const candidates = this.#chooseStages(stages);
     const said = candidates.map(
       (stage) =>
@@ -83,6 +91,7 @@ export class VariableFiles {
     if (first === undefined) return undefined;
     if (said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))) {
       const isSelected = chooseEnvironment(candidates, this.#requested).active.length > 0;
+      // If the environment is only a guess, also record the value that would apply without its file.
       return isSelected || usual === undefined || first === usual
         ? first
         : { ...first, value: markOtherwise(first.value, usual.value) };
@@ -98,15 +107,19 @@ export class VariableFiles {
   }
 }
 
-/** Whether a file holds nothing but values of variables; an example holds none that count. */
+/**
+ * Whether a file is a `.tfvars` file. Examples, samples and templates are excluded, as their values are not deployed.
+ */
 const isVariables = (file: string): boolean =>
   /\.tfvars(?:\.json)?$/.test(file) && !/(?:example|sample|template)[^/]*$/i.test(file);
 
 const entryNamed = (files: readonly TextDocument[], name: string): SettingEntry | undefined =>
   files.flatMap(({ node }) => entriesOf(node)).findLast(({ key }) => key === name);
 
+/** Whether Terraform loads a variable file without `-var-file`. */
 export const isLoaded = (file: string): boolean => /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 
+/** Sorts files in loading order: `terraform.tfvars` before `*.auto.tfvars`, and within each, HCL before JSON. */
 const byPrecedence = (left: TextDocument, right: TextDocument): number => {
   const rank = ({ file }: TextDocument): string =>
     `${/\.auto\.tfvars/.test(file) ? 2 : 1}${file.endsWith('.json') ? 1 : 0}${file}`;

@@ -1,3 +1,5 @@
+// Reads Terraform files into sections. A section holds the settings of one queue, function or client. A call is a
+// `module` block, and a scope evaluates a root module or one instance of a call.
 import { disable } from '../disabled.ts';
 import type { Fault } from '../../../errors/input-error.ts';
 import { type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
@@ -12,23 +14,29 @@ import { Effort, TerraformScope } from './terraform-scope.ts';
 import { assignUnread, reportUnread } from './terraform-unread.ts';
 import { VariableFiles } from './terraform-variables.ts';
 
-/** Whether a document is one of Terraform's: HCL, or JSON with its blocks. */
+/** Whether a document is a Terraform file, in HCL or JSON syntax. */
 export const isTerraform = ({ file, syntax }: Pick<TextDocument, 'file' | 'syntax'>): boolean =>
   syntax === 'hcl' || /\.(?:tf|tfvars)\.json$/.test(file);
 
 export interface TerraformReading {
   readonly variables: VariableFiles;
-  /** The resources and registry modules of a known kind, once for each instance. */
+  /** One section for each instance of a known resource or registry module, and for each client in their variables. */
   readonly sections: readonly SettingsSection[];
-  /** The calls of modules that seem to declare messaging resources, and whose source is not among the files. */
+  /** A message for each call that seems to declare messaging resources, but whose source is not among the files. */
   readonly skipped: readonly Fault[];
-  /** Those of them that may belong to any queue. */
+  /** The skipped calls that cannot be attributed to particular queues, and so may affect any queue. */
   readonly unread: readonly UnreadSetting[];
-  /** Why each call of a root module is not read completely, whatever it seems to declare. */
+  /**
+   * For each call in a root module that was not read completely, the reason, by the name of the call. Unlike `skipped`,
+   * this includes calls that seem unrelated to messaging.
+   */
   readonly incomplete: ReadonlyMap<string, Fault>;
 }
 
-/** @throws InputError for a cycle of modules, or too many calls. */
+/**
+ * `requested` has the names that the user selected, as in `infra#staging`, which can choose the environment.
+ * @throws InputError for a cycle of modules, or too many calls.
+ */
 export function readTerraform(
   documents: readonly TextDocument[],
   files: readonly SettingsFile[],
@@ -108,7 +116,7 @@ function declareSections(
   return [...resources, ...clients];
 }
 
-/** Parameters that stand as blocks with a name and a value, at any depth. */
+/** Turns blocks such as `parameter { name = "x", value = 1 }`, at any depth, into entries such as `x = 1`. */
 function namedPairs(body: SettingMapping): readonly SettingEntry[] {
   return [...mappings(body)].flatMap(([block]): SettingEntry[] => {
     const name = block.entries.find(({ key }) => key === 'name');
@@ -118,7 +126,7 @@ function namedPairs(body: SettingMapping): readonly SettingEntry[] {
   });
 }
 
-/** In JSON a block may be a list of one. */
+/** Unwraps each list that holds a single block, because Terraform's JSON syntax can write a block that way. */
 function withoutLists(body: SettingMapping): SettingMapping {
   const entries = body.entries.map((entry) => {
     const { value } = entry;
