@@ -63,7 +63,7 @@ export interface OrderedArguments {
   readonly givenFlags?: readonly GivenFlag[];
 }
 
-interface Declared {
+interface CommandHelp {
   /** Example command lines without the program name, each with a description. */
   readonly examples: readonly (readonly [line: string, purpose: string])[];
   /** The text that the help prints below the list of flags. */
@@ -71,22 +71,22 @@ interface Declared {
 }
 
 /** A CLI command: the declarations for parsing, help and completion, and the function that runs it. */
-export interface Command extends Declared {
+export interface Command extends CommandHelp {
   readonly positionals: Positionals;
   readonly flags: Flags;
   /** Runs the command. The arguments have the types that `flags` and `positionals` declare. */
   run(args: Readonly<Record<string, unknown>>, io: Io): ExitCode | Promise<ExitCode>;
 }
 
-interface Typed<F extends Flags, P extends Positionals> extends Declared {
+interface TypedCommand<F extends Flags, P extends Positionals> extends CommandHelp {
   readonly positionals: P;
   readonly flags: F;
   readonly run: (args: Readonly<InferredOptionTypes<F & P>> & OrderedArguments, io: Io) => ExitCode | Promise<ExitCode>;
 }
 
 /** Declares a command; `run` gets its arguments with the types that yargs infers. */
-export function command<const F extends Flags, const P extends Positionals>(declared: Typed<F, P>): Command {
-  return declared;
+export function command<const F extends Flags, const P extends Positionals>(definition: TypedCommand<F, P>): Command {
+  return definition;
 }
 
 /** The hidden flag that the shell completion scripts pass as the first argument to request candidates. */

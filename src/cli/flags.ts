@@ -24,14 +24,14 @@ function inputFlags<Name extends string>(
   paths: Readonly<Record<Name, InputPath>>,
 ): Readonly<Record<Name, TextFlag>> {
   const flags = { ...paths };
-  return mapped(flags, (path) => inputFlag(group, path));
+  return mapValues(flags, (path) => inputFlag(group, path));
 }
 
-function mapped<Name extends string, From, To>(
+function mapValues<Name extends string, From, To>(
   from: Readonly<Record<Name, From>>,
   map: (value: From, name: string) => To,
 ): Readonly<Record<Name, To>>;
-function mapped(from: Readonly<Record<string, unknown>>, map: (value: unknown, name: string) => unknown) {
+function mapValues(from: Readonly<Record<string, unknown>>, map: (value: unknown, name: string) => unknown) {
   return Object.fromEntries(Object.entries(from).map(([name, value]) => [name, map(value, name)]));
 }
 
@@ -39,7 +39,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
   const input = inputAt(path);
   const choices = input?.kind === 'choice' ? input.choices : undefined;
   const hasDefault = (input?.kind === 'choice' || input?.kind === 'quantity') && input.defaultVaries !== true;
-  const fallback = hasDefault ? input.default : undefined;
+  const defaultValue = hasDefault ? input.default : undefined;
   const example = input?.kind === 'quantity' || input?.kind === 'text' ? input.example : (choices?.[0] ?? '');
   return {
     type: 'string',
@@ -48,7 +48,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     // Remove the space from an example such as `7 d`, so that it needs no shell quotes.
     example: /^\S+ [A-Za-z]+$/.test(example) ? example.replace(' ', '') : example,
     path,
-    ...(fallback === undefined ? {} : { defaultDescription: fallback }),
+    ...(defaultValue === undefined ? {} : { defaultDescription: defaultValue }),
     ...(choices === undefined ? {} : { choices }),
     ...(input?.kind === 'choice' && input.synonyms !== undefined && { synonyms: input.synonyms }),
     ...(input?.kind === 'choice' && input.printedAs !== undefined && { printedAs: input.printedAs }),
@@ -77,7 +77,7 @@ const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | '
  * The flags that describe a service. There is one for each short name, which is the alias of a common input path
  * (`throughput` for `workload.throughput`). All other inputs are set with `--set`.
  */
-export const serviceFlags = mapped(shortNameRecords, ({ group, path, note }: ShortNameRecord, name): TextFlag => ({
+export const serviceFlags = mapValues(shortNameRecords, ({ group, path, note }: ShortNameRecord, name): TextFlag => ({
   ...inputFlag(group, path),
   ...(note !== undefined && { describe: note }),
   ...helpTexts.get(name),
@@ -90,11 +90,11 @@ const {
   library: _library,
   cost: costFlag,
   prices: pricesFlag,
-  ...others
+  ...remainingFlags
 } = serviceFlags;
 
 /** `serviceFlags` without those that select a system or prices. `drill` uses these, and names its servers by URL. */
-export const workloadFlags = others;
+export const workloadFlags = remainingFlags;
 
 /** The flags that add a cost estimate to a plan. */
 export const costFlags = { cost: costFlag, prices: pricesFlag };
@@ -334,7 +334,9 @@ function formatFlag(kind: DocumentKind) {
     choices,
     synonyms: Object.fromEntries(
       choices.flatMap((name) =>
-        (formats[name]?.endings ?? []).filter((ending) => ending !== name).map((ending) => [ending, name] as const),
+        (formats[name]?.endings ?? [])
+          .filter((extension) => extension !== name)
+          .map((extension) => [extension, name] as const),
       ),
     ),
   } as const satisfies Flag;

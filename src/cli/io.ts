@@ -52,8 +52,8 @@ export interface Conversation {
 /** Creates the `Io` of the current process. */
 export function processIo(): Io {
   return {
-    stdout: sink('stdout'),
-    stderr: sink('stderr', inert),
+    stdout: createSink('stdout'),
+    stderr: createSink('stderr', inert),
     env: process.env,
     // A getter, so that standard input is opened only by a run that reads it.
     get stdin() {
@@ -80,23 +80,23 @@ const descriptors = { stdout: 1, stderr: 2 } as const;
  * takes about 5% of a short run. The stream is used only for a character device such as a terminal, or after a write to
  * a full non-blocking pipe has failed with EAGAIN.
  */
-function sink(name: 'stdout' | 'stderr', prepared = (text: string) => text): Sink {
+function createSink(name: 'stdout' | 'stderr', transform = (text: string) => text): Sink {
   // After a non-bigint stat of a pipe, Node.js stops resolving symbolic links, which breaks drivers installed by pnpm.
   const isDevice = fstatSync(descriptors[name], { bigint: true }).isCharacterDevice();
   // True from the start for standard error, so that a broken pipe there is never reported as a failure.
   let hadReader = name === 'stderr';
-  let opened: NodeJS.WriteStream | undefined;
-  const fail = (error: unknown): void => {
+  let nodeStream: NodeJS.WriteStream | undefined;
+  const handleError = (error: unknown): void => {
     // EPIPE after a successful write is normal: the reader stopped early, as `| head -1` does. EPIPE on the first write
     // means that no output was delivered, which is a failure.
     if (!hadReader || !hasCode(error, 'EPIPE')) reportFailure(name, error);
   };
-  const stream = (): NodeJS.WriteStream => {
-    opened ??= process[name].on('error', fail);
-    return opened;
+  const openStream = (): NodeJS.WriteStream => {
+    nodeStream ??= process[name].on('error', handleError);
+    return nodeStream;
   };
   /** Writes as many bytes as the descriptor accepts without blocking, and returns the rest. */
-  const unwritten = (text: Uint8Array): Uint8Array => {
+  const writeAvailable = (text: Uint8Array): Uint8Array => {
     let rest = text;
     try {
       while (rest.length > 0) {
@@ -105,22 +105,22 @@ function sink(name: 'stdout' | 'stderr', prepared = (text: string) => text): Sin
       }
     } catch (error) {
       if (hasCode(error, 'EAGAIN')) return rest;
-      fail(error);
+      handleError(error);
     }
     return new Uint8Array();
   };
   return {
     write: (output) => {
-      const text = prepared(output);
-      const rest = isDevice || opened !== undefined ? text : unwritten(Buffer.from(text));
-      if (rest.length > 0) stream().write(rest);
+      const text = transform(output);
+      const rest = isDevice || nodeStream !== undefined ? text : writeAvailable(Buffer.from(text));
+      if (rest.length > 0) openStream().write(rest);
     },
     get isTTY() {
       // Node leaves isTTY undefined where there is no terminal, whatever its types say.
-      return isDevice && (stream().isTTY ?? false);
+      return isDevice && (openStream().isTTY ?? false);
     },
     get columns() {
-      return isDevice ? stream().columns : undefined;
+      return isDevice ? openStream().columns : undefined;
     },
   };
 }

@@ -27,7 +27,7 @@ export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
       io.stderr.write(`${[error.message, error.advice].filter(Boolean).join('\n  ')}\n`);
       return exitCodes.storeFailed;
     }
-    io.stderr.write(defectMessage(error, Boolean(io.env['DEBUG'])));
+    io.stderr.write(describeInternalError(error, Boolean(io.env['DEBUG'])));
     return exitCodes.toolFailed;
   } finally {
     const warning = io.deprecations.formatWarning();
@@ -47,17 +47,17 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
     return exitCodes.fine;
   }
-  const words = withDefaultCommand(argv);
-  const name = await namedCommand(words);
-  if (name !== undefined) return (await runCommand(name, words, io)) ?? exitCodes.fine;
+  const commandLine = withDefaultCommand(argv);
+  const name = await namedCommand(commandLine);
+  if (name !== undefined) return (await runCommand(name, commandLine, io)) ?? exitCodes.fine;
   await printGeneral(argv, io);
   return exitCodes.fine;
 }
 
 /** The message for an unexpected error. It says that this is a bug, and what to include in a bug report. */
-function defectMessage(error: unknown, withStack: boolean): string {
+function describeInternalError(error: unknown, includeStack: boolean): string {
   const message = error instanceof Error ? error.message : String(error);
-  const stack = withStack && error instanceof Error ? `${error.stack ?? ''}\n` : '';
+  const stack = includeStack && error instanceof Error ? `${error.stack ?? ''}\n` : '';
   return `dedup-planner failed: ${message}
 This is a bug in dedup-planner ${version}. Please report it with the command, the profile
 and the output of a run with DEBUG=1.

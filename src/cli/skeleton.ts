@@ -28,7 +28,7 @@ export interface ReportArguments extends LayoutArguments {
 export interface Steps<Kind extends DocumentKind, Input> {
   readonly document: Kind;
   /** Reads and validates all input. Receives the names of the output formats. Throws InputError for invalid input. */
-  readonly read: (forms: readonly string[]) => Input | Promise<Input>;
+  readonly read: (outputFormats: readonly string[]) => Input | Promise<Input>;
   readonly compute: (input: Input) => Documents[Kind] | Promise<Documents[Kind]>;
   /** Receives the current text of an output file. Throws InputError if replacing that text requires `--force`. */
   readonly checkReplacement?: (document: Documents[Kind], replacedText: string) => Promise<void>;
@@ -45,19 +45,19 @@ export async function report<Kind extends DocumentKind, Input>(
   args: ReportArguments,
   io: Io,
 ): Promise<ExitCode> {
-  const forms = await openForms(kind, args, io);
-  const papers = forms.map(({ output }) => ({ ...layoutOf(args, io, output), version }));
-  const input = await read(forms.map(({ format }) => format));
+  const targets = await openTargets(kind, args, io);
+  const layouts = targets.map(({ output }) => ({ ...layoutOf(args, io, output), version }));
+  const input = await read(targets.map(({ format }) => format));
   // The input files are known at this point, so an output that would overwrite one is rejected before computing.
-  for (const { output } of forms) output.check();
+  for (const { output } of targets) output.check();
   const document = await compute(input);
-  for (const [index, { format, output }] of forms.entries()) {
-    const layout = papers[index];
+  for (const [index, { format, output }] of targets.entries()) {
+    const layout = layouts[index];
     if (layout === undefined) continue;
     if (output.replacedText !== undefined) await checkReplacement?.(document, output.replacedText);
     const text = await (await rendererOf(kind, format))(document, layout);
     // A file gets a signature line, if its format has one, so that a later run can recognize and replace the file.
-    output.write(output.isStandardOutput ? logged(text, format) : (formats[format]?.sign?.(text) ?? text));
+    output.write(output.isStandardOutput ? escapeForLog(text, format) : (formats[format]?.sign?.(text) ?? text));
   }
   return pronounced((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
 }
@@ -75,28 +75,30 @@ export function pronounced({ code, says = [] }: Verdict, { stderr }: Io): ExitCo
  * Escapes CI workflow commands such as `::error`, which could come from text in a profile. The `github` format is
  * exempt, because it consists of such commands.
  */
-const logged = (text: string, format: string): string => (format === 'github' ? text : inert(text, format === 'json'));
+const escapeForLog = (text: string, format: string): string =>
+  format === 'github' ? text : inert(text, format === 'json');
 
-interface Form {
+interface ReportTarget {
   readonly format: string;
   readonly output: Output;
 }
 
 /** Opens each output that `--output` names, and determines its format. */
-async function openForms(
+async function openTargets(
   kind: DocumentKind,
   { format, output, force }: ReportArguments,
   io: Io,
-): Promise<readonly Form[]> {
-  const usual = format ?? formatNames(kind)[0] ?? 'text';
-  const open = (file: string | undefined, chosen = format) => openOutput(file, io, { force, format: chosen, kind });
-  if (output === undefined) return [{ format: usual, output: open(undefined) }];
+): Promise<readonly ReportTarget[]> {
+  const defaultFormat = format ?? formatNames(kind)[0] ?? 'text';
+  const open = (file: string | undefined, explicitFormat = format) =>
+    openOutput(file, io, { force, format: explicitFormat, kind });
+  if (output === undefined) return [{ format: defaultFormat, output: open(undefined) }];
   if (typeof output === 'string' && !namesFormat(kind, output)) {
-    return [{ format: format ?? formatOfFile(kind, output) ?? usual, output: open(output) }];
+    return [{ format: format ?? formatOfFile(kind, output) ?? defaultFormat, output: open(output) }];
   }
   const targets = (await import('./output/targets.ts')).readTargets(kind, [output].flat(), io);
   return [
-    ...(typeof output === 'string' ? [] : [{ format: usual, output: open(undefined) }]),
+    ...(typeof output === 'string' ? [] : [{ format: defaultFormat, output: open(undefined) }]),
     ...targets.map((target) => ({ format: target.format, output: open(target.file, target.format) })),
   ];
 }

@@ -71,11 +71,11 @@ export const completion = command({
     ['completion zsh > ~/.zfunc/_dedup-planner', 'Install for zsh; the directory must be in $fpath'],
     ['completion fish > ~/.config/fish/completions/dedup-planner.fish', 'Install for fish'],
   ],
-  run: ({ SHELL: named }, io) => {
-    const current = basename(io.env['SHELL'] ?? '');
-    const shell = named ?? shells.find((name) => name === current);
+  run: ({ SHELL: requestedShell }, io) => {
+    const loginShell = basename(io.env['SHELL'] ?? '');
+    const shell = requestedShell ?? shells.find((name) => name === loginShell);
     if (shell === undefined) {
-      const message = current === '' ? 'no shell was specified and $SHELL is not set' : `$SHELL is "${current}"`;
+      const message = loginShell === '' ? 'no shell was specified and $SHELL is not set' : `$SHELL is "${loginShell}"`;
       throw new InputError([
         { place: 'SHELL', message, expected: `one of ${shells.join(', ')}`, example: 'dedup-planner completion bash' },
       ]);

@@ -20,16 +20,16 @@ import { cancelSignal, Progress } from '../output/progress.ts';
 import { report } from '../skeleton.ts';
 import { type ExitCode, exitCodes, type Verdict } from '../verdict.ts';
 
-const vacuums = ['after-batch', 'autovacuum'] as const;
+const vacuumModes = ['after-batch', 'autovacuum'] as const;
 
 /** Fewer rows fill too few database pages for a meaningful size per row. */
-const fewestRows = 1000;
-const mostRows = 50_000_000;
+const minRows = 1000;
+const maxRows = 50_000_000;
 /** The upper bound of `--churn`, which is the number of times that all rows are replaced. */
-const mostWindows = 100;
+const maxChurn = 100;
 
 /** Placeholders for the required inputs, used when no profile is given. The size per row does not depend on them. */
-const smallestProfile = { workload: { throughput: '1 msg/s' }, source: { kind: 'queue' } };
+const placeholderProfile = { workload: { throughput: '1 msg/s' }, source: { kind: 'queue' } };
 
 /**
  * Whether the user set nothing but `inbox.*` flags. There is then no real workload for which to select a design, so the
@@ -93,8 +93,8 @@ export const measure = command({
       group: 'Load',
       describe: 'When to vacuum during --churn: after each batch, or at 20% dead rows like autovacuum.',
       example: 'autovacuum',
-      defaultDescription: vacuums[0],
-      choices: vacuums,
+      defaultDescription: vacuumModes[0],
+      choices: vacuumModes,
     },
     ...profileFlags,
     write: {
@@ -118,33 +118,35 @@ export const measure = command({
     'Each run creates its own schema, database, key prefix or directory and removes it afterwards, including after ' +
     'Ctrl-C or an error. It changes no other data. On SQL servers, its rows are not replicated. For TLS, add ?sslmode=verify-full to the URL.',
   run: (args, io) => {
-    const address = () => parseStore(args.store ?? 'pglite', io.env);
-    if (args.clean === true) return cleaned(address(), limitsOf(args.timeout), io);
+    const readAddress = () => parseStore(args.store ?? 'pglite', io.env);
+    if (args.clean === true) return cleanUp(readAddress(), readTimeouts(args.timeout), io);
     return report(
       {
         document: 'measure',
         read: async () => {
-          const store = address();
+          const store = readAddress();
           // In this command, `--store` is a database URL, so it must not set the profile input of the same name.
           const { store: _url, ...profileArguments } = args;
-          const stated = await profileOf(profileArguments, io, { values: smallestProfile });
+          const statedProfile = await profileOf(profileArguments, io, { values: placeholderProfile });
           // With `--write`, ignore the profile's row size, so that an earlier measurement does not affect this one.
-          const { profile } = configure(args.write === undefined ? stated : withoutRowSize(stated)).context;
-          const spec = describesOnlyInbox(stated) ? findStatedLayout(profile) : selectTable(profile);
+          const { profile } = configure(
+            args.write === undefined ? statedProfile : withoutRowSize(statedProfile),
+          ).context;
+          const spec = describesOnlyInbox(statedProfile) ? findStatedLayout(profile) : selectTable(profile);
           const table = prepareTable(profile, spec, store.kind);
-          const load = loadOf(args);
+          const load = readLoad(args);
           const request = {
             address: store,
             shape: table.shape,
             // A partition is dropped whole and never has rows deleted, so `--churn` does not apply to it.
             ...(table.isPartition ? { rows: load.rows } : load),
-            limits: limitsOf(args.timeout),
+            limits: readTimeouts(args.timeout),
           };
-          return { table, request, write: args.write === undefined ? undefined : writerOf(args.write, io) };
+          return { table, request, write: args.write === undefined ? undefined : openProfileWriter(args.write, io) };
         },
         compute: async ({ table, request }) => {
-          const loaded = await watched(request, io);
-          const measurement = { ...loaded, notes: [...table.notes, ...loaded.notes] };
+          const result = await measureWithProgress(request, io);
+          const measurement = { ...result, notes: [...table.notes, ...result.notes] };
           return { comparison: compare(table, measurement), day: new Date().toISOString().slice(0, 10) };
         },
         verdict: ({ comparison, day }, { table, write }) =>
@@ -159,7 +161,7 @@ export const measure = command({
 type Request = Omit<MeasureRequest, 'signal' | 'onProgress'>;
 
 /** Runs the measurement with a progress line, and cancels it on a signal such as Ctrl-C. */
-async function watched(request: Request, io: Io): Promise<Measurement> {
+async function measureWithProgress(request: Request, io: Io): Promise<Measurement> {
   const progress = new Progress(rowsNeeded(request.rows, request.churn), io, 'rows');
   const cancel = cancelSignal(io);
   try {
@@ -174,14 +176,14 @@ async function watched(request: Request, io: Io): Promise<Measurement> {
  * Opens the profile of `--write`, and returns a function that saves the measured row size to it. Opening it up front
  * reports an unwritable file before any rows are loaded.
  */
-function writerOf(file: string, io: Io): (calibration: Calibration) => Verdict {
+function openProfileWriter(file: string, io: Io): (calibration: Calibration) => Verdict {
   const target = openOutput(file, io, { edits: true, flag: '--write' });
   const profile = readProfile(file, io.cwd);
   return (calibration) => {
     const { bytesPerRow, derivation, warnings } = calibration;
     target.write(writeRowSize(profile.name, profile.text, calibration));
-    const updated = `Updated row-size in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
-    return { code: exitCodes.fine, says: [updated, ...warnings] };
+    const updateMessage = `Updated row-size in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
+    return { code: exitCodes.fine, says: [updateMessage, ...warnings] };
   };
 }
 
@@ -189,21 +191,21 @@ interface LoadArguments {
   readonly rows?: string | undefined;
   readonly churn?: string | undefined;
   readonly 'delete-batch'?: string | undefined;
-  readonly vacuum?: (typeof vacuums)[number] | undefined;
+  readonly vacuum?: (typeof vacuumModes)[number] | undefined;
 }
 
 /** Reads how many rows to load and, with `--churn`, how to replace them afterwards. */
-function loadOf(args: LoadArguments): { readonly rows: number; readonly churn?: Churn } {
-  const rows = readQuantity(args.rows ?? '200000', { name: 'rows', unit: 'row', least: fewestRows, most: mostRows });
-  const windows = readQuantity(args.churn ?? '0', { name: 'churn', unit: '1', least: 0, most: mostWindows });
+function readLoad(args: LoadArguments): { readonly rows: number; readonly churn?: Churn } {
+  const rows = readQuantity(args.rows ?? '200000', { name: 'rows', unit: 'row', least: minRows, most: maxRows });
+  const windows = readQuantity(args.churn ?? '0', { name: 'churn', unit: '1', least: 0, most: maxChurn });
   const batch = { name: 'delete-batch', unit: 'share', least: 0.0001, most: 1 } as const;
   const batchShare = readQuantity(args['delete-batch'] ?? '1 in 24', batch);
-  const vacuum = args.vacuum ?? vacuums[0];
+  const vacuum = args.vacuum ?? vacuumModes[0];
   return { rows: Math.round(rows), ...(windows > 0 && { churn: { windows, batchShare, vacuum } }) };
 }
 
 /** Derives the statement and connection timeouts from `--timeout`. */
-function limitsOf(timeout = '2 min'): Limits {
+function readTimeouts(timeout = '2 min'): Limits {
   const flag = { name: 'timeout', unit: 's', least: 0.1, most: 86_400 } as const;
   const statementMilliseconds = 1000 * readQuantity(timeout, flag);
   const connectMilliseconds = Math.min(defaultLimits.connectMilliseconds, statementMilliseconds);
@@ -211,7 +213,7 @@ function limitsOf(timeout = '2 min'): Limits {
 }
 
 /** Implements `--clean`: removes the test data that interrupted runs left behind. */
-async function cleaned(address: ReturnType<typeof parseStore>, limits: Limits, io: Io): Promise<ExitCode> {
+async function cleanUp(address: ReturnType<typeof parseStore>, limits: Limits, io: Io): Promise<ExitCode> {
   const { removed, kept, inUse } = await clean(address, limits);
   for (const { name, created } of removed) io.stdout.write(`removed ${name}, created ${created.toISOString()}\n`);
   for (const { name } of inUse) io.stdout.write(`kept ${name}: in use by a running measurement\n`);

@@ -19,7 +19,7 @@ import { profileOf } from '../profile/profile-arguments.ts';
 import { reportOrSave } from '../output/plan-outputs.ts';
 import { planVerdict } from '../gate/plan-verdict.ts';
 
-const output = {
+const outputFlag = {
   ...reportFlags('plan').output,
   array: true,
   describe:
@@ -29,7 +29,14 @@ const output = {
 const inputFlags = { ...serviceFlags, ...profileFlags };
 
 /** The flags that control sampling, budgets and output, as opposed to those that describe the service. */
-const planFlags = { ...samplingFlags, ...budgetFlags, ...reportFlags('plan'), output, ...fullFlag, ...gateFlag };
+const planFlags = {
+  ...samplingFlags,
+  ...budgetFlags,
+  ...reportFlags('plan'),
+  output: outputFlag,
+  ...fullFlag,
+  ...gateFlag,
+};
 
 /**
  * Describes the command line, so that the report can suggest a `ddl` command for the same service. `words` are the
@@ -81,27 +88,27 @@ export const plan = command({
     reportOrSave(
       {
         document: 'plan',
-        read: async (forms) => {
+        read: async (formats) => {
           const sampling = samplingOf(args);
           const profile = await profileOf(args, io, { printsIgnored: args.output === undefined });
-          const judge = hasBudgets(args, profile)
+          const checkBudgets = hasBudgets(args, profile)
             ? await (await import('../gate/budgets.ts')).planGate(args, io, profile)
             : undefined;
-          return { profile, sampling, judge, forms };
+          return { profile, sampling, judge: checkBudgets, forms: formats };
         },
-        compute: ({ profile, sampling, judge, forms }) => {
+        compute: ({ profile, sampling, judge: checkBudgets, forms: formats }) => {
           const { full = false } = args;
           // The text and Markdown summaries do not show the results of the slower searches (such as thresholds, and
           // which missing inputs could change the recommendation), so those searches are skipped for them.
-          const details = full || forms.some((form) => form !== 'text' && form !== 'markdown');
-          const planned = withUncertainty(planOf(profile, { details, trials: details }), sampling);
+          const details = full || formats.some((format) => format !== 'text' && format !== 'markdown');
+          const result = withUncertainty(planOf(profile, { details, trials: details }), sampling);
           return {
-            ...(judge?.(planned) ?? { plan: planned, gate: undefined }),
+            ...(checkBudgets?.(result) ?? { plan: result, gate: undefined }),
             full,
             invocation: describeInvocation(args),
           };
         },
-        verdict: ({ plan: planned, gate }) => planVerdict(listObjections(planned.verdict), gate, args['fail-on']),
+        verdict: ({ plan: result, gate }) => planVerdict(listObjections(result.verdict), gate, args['fail-on']),
       },
       args,
       io,

@@ -23,30 +23,35 @@ export const presets = command({
     ['presets show payments-ledger > service.yaml', 'Copy a preset as a starting point'],
   ],
   run: ({ show: first, NAME: second }, io) => {
-    if (first === undefined) io.stdout.write(listed(io));
-    else io.stdout.write(shown(first === 'show' ? second : readBareName(first, second)));
+    if (first === undefined) io.stdout.write(renderPresetList(io));
+    else io.stdout.write(getPresetText(first === 'show' ? second : readBareName(first, second)));
     return exitCodes.fine;
   },
 });
 
-function listed(io: Io): string {
-  const described = presetNames().map((name) => [name, description(name)] as const);
-  return renderPresets(described, layoutOf({}, io, openOutput(undefined, io)));
+function renderPresetList(io: Io): string {
+  const descriptions = presetNames().map((name) => [name, readDescription(name)] as const);
+  return renderPresets(descriptions, layoutOf({}, io, openOutput(undefined, io)));
 }
 
 /** Validates the arguments of `presets NAME`, the short form of `presets show NAME`, and returns the name. */
-function readBareName(name: string, surplus: string | undefined): string {
+function readBareName(name: string, extraArgument: string | undefined): string {
   if (!presetTexts.has(name)) {
-    const meant = name === 'list' ? 'dedup-planner presets' : nearest(name, ['show']);
+    const suggestedText = name === 'list' ? 'dedup-planner presets' : nearest(name, ['show']);
     throw new InputError([
-      { ...(meant !== undefined && { suggestion: meant }), ...notOneOf('presets', name, presetNames()) },
+      {
+        ...(suggestedText !== undefined && { suggestion: suggestedText }),
+        ...notOneOf('presets', name, presetNames()),
+      },
     ]);
   }
-  if (surplus === undefined) return name;
-  throw new InputError([{ place: 'presets', message: `unexpected argument "${surplus}"`, expected: 'one preset' }]);
+  if (extraArgument === undefined) return name;
+  throw new InputError([
+    { place: 'presets', message: `unexpected argument "${extraArgument}"`, expected: 'one preset' },
+  ]);
 }
 
-function shown(name: string | undefined): string {
+function getPresetText(name: string | undefined): string {
   const names = presetNames();
   if (name === undefined) {
     const expected = `one of ${names.join(', ')}`;
@@ -65,7 +70,7 @@ function shown(name: string | undefined): string {
 }
 
 /** The `description` field of a preset, on one line. */
-function description(name: string): string {
+function readDescription(name: string): string {
   const document: unknown = parse(presetTexts.get(name) ?? '');
   if (typeof document !== 'object' || document === null || !('description' in document)) return '';
   return String(document.description).trim().replaceAll(/\s+/g, ' ');

@@ -18,13 +18,17 @@ export const rules = command({
   ],
   run: ({ show, ID: id, ...args }, io) =>
     report(
-      { document: 'rules', read: () => (show === undefined ? catalogue : named(id)), compute: (shown) => shown },
+      {
+        document: 'rules',
+        read: () => (show === undefined ? catalogue : getRule(id)),
+        compute: (selection) => selection,
+      },
       args,
       io,
     ),
 });
 
-function named(id: string | undefined): RuleDescription {
+function getRule(id: string | undefined): RuleDescription {
   const ids = catalogue.map((rule) => rule.id);
   if (id === undefined) {
     throw new InputError([

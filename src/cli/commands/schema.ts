@@ -5,10 +5,10 @@ import { createPriceSchema } from '../../profile/prices/schema.ts';
 import { printJson } from '../../report/json.ts';
 
 /** The names of the available schemas: the profile (the default), each kind of JSON output, and the price file. */
-const names = ['profile', ...Object.keys(documentSchemas), 'prices'];
+const schemaNames = ['profile', ...Object.keys(documentSchemas), 'prices'];
 
 /** The schema libraries are imported on demand, so that they do not slow down other commands or the help. */
-async function schemaOf(name: string): Promise<object> {
+async function loadSchema(name: string): Promise<object> {
   if (name === 'prices') return (await import('../../documents/json-schema.ts')).jsonSchemaOf(createPriceSchema());
   const [, load] = Object.entries(documentSchemas).find(([document]) => document === name) ?? [];
   if (load === undefined) return (await import('../../profile/json-schema.ts')).profileJsonSchema();
@@ -19,7 +19,7 @@ async function schemaOf(name: string): Promise<object> {
 /** `dedup-planner schema`: prints a JSON Schema, for editors and for programs that read the JSON output. */
 export const schema = command({
   positionals: {
-    DOCUMENT: { type: 'string', describe: 'The schema to print (default: profile)', choices: names },
+    DOCUMENT: { type: 'string', describe: 'The schema to print (default: profile)', choices: schemaNames },
   },
   flags: {},
   examples: [
@@ -27,7 +27,7 @@ export const schema = command({
     ['schema plan', 'Print the schema of plan --format json'],
   ],
   run: async ({ DOCUMENT: name = 'profile' }, io) => {
-    io.stdout.write(printJson(await schemaOf(name)));
+    io.stdout.write(printJson(await loadSchema(name)));
     return exitCodes.fine;
   },
 });

@@ -48,23 +48,23 @@ export const sensitivity = command({
     report(
       {
         document: 'sensitivity',
-        read: async (forms) => {
+        read: async (formats) => {
           const sampling = samplingOf(args);
           const profile = await profileOf(args, io);
           // A draw is one random variable: an input with a range, or a group of such inputs that vary together.
-          if (drawsOf(profile).length === 0) throw withoutRanges();
-          return { profile, sampling, forms, asked: figureList('--of', args.of, profile) };
+          if (drawsOf(profile).length === 0) throw createNoRangeError();
+          return { profile, sampling, forms: formats, asked: figureList('--of', args.of, profile) };
         },
-        compute: ({ profile, sampling, forms, asked }) => {
-          if (asked === undefined && !forms.includes('json'))
+        compute: ({ profile, sampling, forms: formats, asked: requestedMetrics }) => {
+          if (requestedMetrics === undefined && !formats.includes('json'))
             return analyzeHeadline(
               plan(profile, unprinted),
               args.samples === undefined ? { ...sampling, samples: headlineSamples } : sampling,
             );
-          const figures = sensitivityOf(profile, asked ?? usualFigures(profile), sampling);
+          const figures = sensitivityOf(profile, requestedMetrics ?? listDefaultMetrics(profile), sampling);
           // Unless `--of` names the metrics, omit those that no range affects.
-          const moved = figures.figures.filter(({ because }) => because !== 'constant');
-          return asked === undefined ? { ...figures, figures: moved } : figures;
+          const affectedMetrics = figures.figures.filter(({ because }) => because !== 'constant');
+          return requestedMetrics === undefined ? { ...figures, figures: affectedMetrics } : figures;
         },
       },
       args,
@@ -73,12 +73,12 @@ export const sensitivity = command({
 });
 
 /** The metrics that JSON output analyses without `--of`, limited to those that this plan has. */
-function usualFigures(profile: Profile): readonly string[] {
+function listDefaultMetrics(profile: Profile): readonly string[] {
   const { figures } = plan(profile);
   return listUsualMetrics(profile).filter((id) => figures.has(id));
 }
 
-function withoutRanges(): InputError {
+function createNoRangeError(): InputError {
   return new InputError([
     {
       place: 'sensitivity',

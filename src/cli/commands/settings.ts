@@ -59,28 +59,32 @@ export const settings = command({
       {
         document: 'settings',
         read: async () => {
-          if (args.PATH === undefined || args.PATH.length === 0) throw new InputError([nothingGiven]);
+          if (args.PATH === undefined || args.PATH.length === 0) throw new InputError([missingPathError]);
           rejectNamedPipe(args.write, io.cwd);
-          const profile = args.force === true ? undefined : profileAt(args.write, io.cwd);
+          const profile = args.force === true ? undefined : readExistingProfile(args.write, io.cwd);
           const target =
             args.write === undefined
               ? undefined
               : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
-          const read = await new Configuration(args, io, noSources).read(args.PATH);
-          for (const note of read.absenceNotes) io.stderr.write(`${note}\n`);
-          const single = shareSettings(read.reading);
-          target?.write(profile === undefined ? writtenProfile(single) : await updateProfile(profile, single, io));
-          return { ...read, isUpdated: profile !== undefined };
+          const settingsFiles = await new Configuration(args, io, noSources).read(args.PATH);
+          for (const note of settingsFiles.absenceNotes) io.stderr.write(`${note}\n`);
+          const settingsToSave = selectCommonSettings(settingsFiles.reading);
+          target?.write(
+            profile === undefined ? writtenProfile(settingsToSave) : await updateProfile(profile, settingsToSave, io),
+          );
+          return { ...settingsFiles, isUpdated: profile !== undefined };
         },
         compute: ({ reading, unread }) => settingsDocument(reading, unread, version),
         verdict: ({ findings }, { isUpdated, reading }) => {
-          const written = nextStep(args.write, isUpdated, reading.layer.has('workload.throughput'));
-          const refused = findings.filter(({ level }) => choosePolicy(args['fail-on']).findings.includes(level));
-          if (refused.length === 0) return { code: exitCodes.fine, says: written };
-          const rules = [...new Set(refused.map(({ rule }) => rule))].join(', ');
+          const writeMessages = describeNextStep(args.write, isUpdated, reading.layer.has('workload.throughput'));
+          const failingFindings = findings.filter(({ level }) =>
+            choosePolicy(args['fail-on']).findings.includes(level),
+          );
+          if (failingFindings.length === 0) return { code: exitCodes.fine, says: writeMessages };
+          const rules = [...new Set(failingFindings.map(({ rule }) => rule))].join(', ');
           return {
             code: exitCodes.limitBroken,
-            says: [...written, `Findings rejected by --fail-on ${args['fail-on']}: ${rules}`],
+            says: [...writeMessages, `Findings rejected by --fail-on ${args['fail-on']}: ${rules}`],
           };
         },
       },
@@ -95,15 +99,15 @@ export const settings = command({
  * A variant is the settings of one queue or consumer, and is secondary if that consumer has none of its own. A `layer`
  * maps input paths to the values read from the files.
  */
-function shareSettings(reading: SettingsReading): SettingsReading {
-  const shared = reading.variants.some(({ names }) => names.length > 0) && findSharedVariant(reading.variants);
-  return shared && !reading.variants.some(({ isSecondary }) => isSecondary)
-    ? { ...reading, layer: shared.layer }
+function selectCommonSettings(reading: SettingsReading): SettingsReading {
+  const commonVariant = reading.variants.some(({ names }) => names.length > 0) && findSharedVariant(reading.variants);
+  return commonVariant && !reading.variants.some(({ isSecondary }) => isSecondary)
+    ? { ...reading, layer: commonVariant.layer }
     : reading;
 }
 
 /** The files that a profile reads through its `from` key. An error in that key is ignored here; `plan` reports it. */
-async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {
+async function listFromFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {
   try {
     const { hashes } = await new Configuration({}, io, profileSources(io.cwd)).read([], { profile });
     return [...hashes.keys()];
@@ -118,9 +122,9 @@ async function listOwnFiles(profile: ProfileText, io: Io): Promise<readonly stri
  * its `from` key are not copied, because a copy would override every later edit to those files.
  */
 async function updateProfile(profile: ProfileText, reading: SettingsReading, io: Io): Promise<string> {
-  const own = await listOwnFiles(profile, io);
+  const fromFiles = await listFromFiles(profile, io);
   const layer = new Map(
-    [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !own.includes(origin.file)),
+    [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !fromFiles.includes(origin.file)),
   );
   if (layer.size < reading.layer.size)
     io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key "from".\n`);
@@ -136,7 +140,7 @@ function rejectNamedPipe(file: string | undefined, cwd: string): void {
 }
 
 /** Reads the `--write` target if it exists and is a profile. Such a file is updated instead of replaced. */
-function profileAt(file: string | undefined, cwd: string): ProfileText | undefined {
+function readExistingProfile(file: string | undefined, cwd: string): ProfileText | undefined {
   if (
     file === undefined ||
     file === '-' ||
@@ -152,14 +156,14 @@ function profileAt(file: string | undefined, cwd: string): ProfileText | undefin
  * The message after `--write`, with the command to run next. Configuration files rarely give a message rate, so for a
  * new profile without one, the command includes `--throughput`.
  */
-function nextStep(file: string | undefined, isUpdated: boolean, hasRate: boolean): readonly string[] {
+function describeNextStep(file: string | undefined, isUpdated: boolean, hasRate: boolean): readonly string[] {
   if (file === undefined || file === '-') return [];
   return isUpdated || hasRate
     ? [`${isUpdated ? 'Updated' : 'Written'}: ${file}. Next: dedup-planner plan ${quoteForShell(file)}`]
     : [`Written: ${file}. Next, with your own rate: dedup-planner plan ${quoteForShell(file)} --throughput 2000/s`];
 }
 
-const nothingGiven = {
+const missingPathError = {
   place: 'dedup-planner settings',
   message: 'no path given',
   expected: 'configuration files or directories',

@@ -44,16 +44,16 @@ export const solve = command({
       {
         document: 'solve',
         read: async () => {
-          const input = numericInput(args.INPUT && io.deprecations.resolvePath(args.INPUT));
+          const input = requireNumericInput(args.INPUT && io.deprecations.resolvePath(args.INPUT));
           const condition = args['such-that'];
-          if (condition === undefined) throw new InputError([withoutCondition]);
+          if (condition === undefined) throw new InputError([missingConditionError]);
           const profile = await profileOf(args, io);
-          const reading = readConstraint(condition, readSourceKind(profile));
-          if (!reading.ok)
-            throw new InputError([{ place: '--such-that', given: condition, ...reading.problem, example }]);
+          const parseResult = readConstraint(condition, readSourceKind(profile));
+          if (!parseResult.ok)
+            throw new InputError([{ place: '--such-that', given: condition, ...parseResult.problem, example }]);
           // Called for its side effect, which records a warning for each deprecated name in the condition.
-          for (const { text } of piecesOf(reading.constraint.text)) io.deprecations.resolvePath(text);
-          return { profile, input, constraint: reading.constraint };
+          for (const { text } of piecesOf(parseResult.constraint.text)) io.deprecations.resolvePath(text);
+          return { profile, input, constraint: parseResult.constraint };
         },
         compute: ({ profile, input, constraint }) => {
           return { solution: solveKey(profile, input, constraint), figureUnit: constraint.unit ?? '1', profile };
@@ -67,7 +67,7 @@ export const solve = command({
     ),
 });
 
-const withoutCondition: Fault = {
+const missingConditionError: Fault = {
   place: '--such-that',
   message: 'this option is required',
   expected: 'a condition on a metric',
@@ -77,15 +77,16 @@ const withoutCondition: Fault = {
 /**
  * Returns `path` if it names a numeric input. Otherwise throws InputError, with the closest numeric input as a hint.
  */
-function numericInput(path: string | undefined): string {
-  const numbers = inputPaths.filter((candidate) => inputAt(candidate)?.kind === 'quantity');
-  if (path !== undefined && numbers.includes(resolveKey(path))) return path;
+function requireNumericInput(path: string | undefined): string {
+  const numericPaths = inputPaths.filter((candidate) => inputAt(candidate)?.kind === 'quantity');
+  if (path !== undefined && numericPaths.includes(resolveKey(path))) return path;
   const expected = 'a numeric input, such as window';
   if (path === undefined)
     throw new InputError([{ place: 'solve', message: 'missing INPUT argument', expected, example }]);
   const kind = inputAt(resolveKey(path))?.kind;
   const message = kind === undefined ? `unknown input "${path}"` : `cannot solve for ${path} because it is not numeric`;
-  const meant = suggestPaths(path).find((each) => numbers.includes(resolveKey(each))) ?? suggestId(path, numbers);
+  const closestMatch =
+    suggestPaths(path).find((each) => numericPaths.includes(resolveKey(each))) ?? suggestId(path, numericPaths);
   throw new InputError([
     {
       place: 'solve',
@@ -93,7 +94,7 @@ function numericInput(path: string | undefined): string {
       message,
       expected,
       example,
-      ...(meant !== undefined && { suggestion: nameKey(meant) }),
+      ...(closestMatch !== undefined && { suggestion: nameKey(closestMatch) }),
     },
   ]);
 }

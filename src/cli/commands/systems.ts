@@ -21,13 +21,17 @@ export const systems = command({
   ],
   run: ({ show, NAME: id, ...args }, io) =>
     report(
-      { document: 'systems', read: () => (show === undefined ? listSystems() : named(id)), compute: (shown) => shown },
+      {
+        document: 'systems',
+        read: () => (show === undefined ? listSystems() : getSystem(id)),
+        compute: (selection) => selection,
+      },
       args,
       io,
     ),
 });
 
-function named(id: string | undefined): System {
+function getSystem(id: string | undefined): System {
   if (id === undefined) {
     throw new InputError([
       {

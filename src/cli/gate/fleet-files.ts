@@ -22,11 +22,11 @@ export interface FleetMembers {
 }
 
 const presetPrefix = 'preset:';
-const glob = { ignore: ['**/node_modules/**', '**/.git/**'], followSymbolicLinks: false };
-const directory = { ...glob, pattern: '**/*.{yaml,yml,json}' };
+const globOptions = { ignore: ['**/node_modules/**', '**/.git/**'], followSymbolicLinks: false };
+const directoryOptions = { ...globOptions, pattern: '**/*.{yaml,yml,json}' };
 
 /** A directory or glob with more files than this is assumed to be a mistake, such as the root of a disk. */
-const mostProfiles = 50_000;
+const maxProfiles = 50_000;
 
 /**
  * Expands the arguments into a list of distinct profiles. An argument is a file, a directory (every YAML and JSON file
@@ -36,15 +36,15 @@ const mostProfiles = 50_000;
  * @throws InputError if there is no argument other than exclusions.
  */
 export function findMembers(operands: readonly string[], outputs: readonly string[], io: Io): FleetMembers {
-  const excluded = operands.filter(isExclusion).map((operand) => operand.slice(1));
-  const included = operands.filter((operand) => !isExclusion(operand));
-  if (included.length === 0) throw new InputError([noProfile]);
-  const written = new Set(outputs.map((file) => resolve(io.cwd, file)));
+  const exclusions = operands.filter(isExclusion).map((operand) => operand.slice(1));
+  const inclusions = operands.filter((operand) => !isExclusion(operand));
+  if (inclusions.length === 0) throw new InputError([missingProfileError]);
+  const outputPaths = new Set(outputs.map((file) => resolve(io.cwd, file)));
   const members = new Map<string, FleetMember>();
   const faults: Fault[] = [];
-  for (const operand of included) {
-    const found = membersOf(operand, excluded, written, io.cwd);
-    if (found.length === 0) faults.push(nothingNamed(operand));
+  for (const operand of inclusions) {
+    const found = expandToMembers(operand, exclusions, outputPaths, io.cwd);
+    if (found.length === 0) faults.push(describeNoMatch(operand));
     for (const member of found) if (!members.has(member.name)) members.set(member.name, member);
   }
   return { members: [...members.values()], faults };
@@ -52,18 +52,18 @@ export function findMembers(operands: readonly string[], outputs: readonly strin
 
 const isExclusion = (operand: string): boolean => operand.startsWith('!');
 
-function membersOf(
+function expandToMembers(
   operand: string,
-  excluded: readonly string[],
-  written: ReadonlySet<string>,
+  exclusions: readonly string[],
+  outputPaths: ReadonlySet<string>,
   cwd: string,
 ): FleetMember[] {
-  const unwritten = ({ name }: FleetMember): boolean => !written.has(resolve(cwd, name));
+  const isNotOutput = ({ name }: FleetMember): boolean => !outputPaths.has(resolve(cwd, name));
   if (operand === '-') return [{ name: 'standard input', kind: 'standard input' }];
   if (operand.startsWith(presetPrefix)) return [{ name: operand, kind: 'preset' }];
-  const found = expandOperand(operand, cwd, { directory, glob });
+  const found = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });
   if (found.kind === 'file') return [{ name: displayName(found.path, cwd), kind: 'file' }];
-  return selectProfiles(found.root, found.paths, excluded, cwd).filter(unwritten);
+  return selectProfiles(found.root, found.paths, exclusions, cwd).filter(isNotOutput);
 }
 
 /**
@@ -81,33 +81,35 @@ function isAlertFile(path: string): boolean {
 function selectProfiles(
   folder: string,
   found: readonly string[],
-  excluded: readonly string[],
+  exclusions: readonly string[],
   cwd: string,
 ): FleetMember[] {
-  const left = new Set(excluded.length === 0 ? [] : findMatches(excluded, cwd, { dot: true, expandDirectories: true }));
-  if (found.length > mostProfiles) {
+  const excludedPaths = new Set(
+    exclusions.length === 0 ? [] : findMatches(exclusions, cwd, { dot: true, expandDirectories: true }),
+  );
+  if (found.length > maxProfiles) {
     throw new InputError([
       {
         place: folder,
         message: `contains ${found.length.toLocaleString('en')} possible profiles`,
-        expected: `at most ${mostProfiles.toLocaleString('en')}`,
+        expected: `at most ${maxProfiles.toLocaleString('en')}`,
         example: "dedup-planner check 'services/**/dedup-planner.yaml'",
       },
     ]);
   }
   return found
-    .filter((path) => !left.has(path) && !isAlertFile(path))
+    .filter((path) => !excludedPaths.has(path) && !isAlertFile(path))
     .map((path) => ({ name: displayName(path, cwd), kind: 'file' }));
 }
 
-const noProfile: Fault = {
+const missingProfileError: Fault = {
   place: 'dedup-planner check',
   message: 'missing PROFILE argument',
   expected: 'files, directories, globs or preset:NAME',
   example: 'dedup-planner check services/',
 };
 
-function nothingNamed(operand: string): Fault {
+function describeNoMatch(operand: string): Fault {
   return {
     place: operand,
     message: 'no YAML or JSON files found',
@@ -140,19 +142,20 @@ export async function findServices(
   io: Io,
   configuration: Configuration,
 ): Promise<Services> {
-  const profiles = operands.filter((operand) => namesProfiles(operand, io));
-  const configured = operands.filter((operand) => !profiles.includes(operand));
+  const profiles = operands.filter((operand) => selectsProfiles(operand, io));
+  const configurationPaths = operands.filter((operand) => !profiles.includes(operand));
   const services: Service[] = [];
-  for (const operand of configured)
-    services.push(...(await servicesOf([operand, ...from], labelSource(operand), configuration)));
-  if (operands.length === 0) services.push(...(await servicesOf(from, from.map(labelSource).join(' '), configuration)));
+  for (const operand of configurationPaths)
+    services.push(...(await readServices([operand, ...from], labelSource(operand), configuration)));
+  if (operands.length === 0)
+    services.push(...(await readServices(from, from.map(labelSource).join(' '), configuration)));
   // Read `--from` up front, so that an error in it is reported once instead of once per profile.
   if (profiles.length > 0) await configuration.read(from);
   return { profiles, services };
 }
 
 /** Returns one service for each queue or consumer in the files. They are named `name#queue` if they have a name. */
-async function servicesOf(
+async function readServices(
   operands: readonly string[],
   name: string,
   configuration: Configuration,
@@ -170,7 +173,7 @@ async function servicesOf(
 }
 
 /** Whether there is a profile among the files that an operand names. */
-function namesProfiles(operand: string, io: Io): boolean {
+function selectsProfiles(operand: string, io: Io): boolean {
   if (operand === '-' || operand.startsWith('preset:') || operand.startsWith('!')) return true;
   return findMembers([operand], [], io).members.some(({ name }) => {
     try {

@@ -5,7 +5,7 @@ import { type BudgetVerdict, type Gate, isRegression } from '../../model/index.t
 import { exitCodes, type Verdict } from '../verdict.ts';
 
 /** The budgets that fail the run: they are exceeded or cannot be evaluated, and `--fail-on` includes their level. */
-function refusedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): readonly BudgetVerdict[] {
+function listFailedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): readonly BudgetVerdict[] {
   const levels = choosePolicy(failOn).budgets;
   return (gate?.budgets ?? []).filter(
     ({ outcome, level }) => (outcome === 'broken' || outcome === 'unknown') && levels.includes(level),
@@ -23,12 +23,12 @@ export function planVerdict(
   failOn: FailOn | undefined,
 ): Verdict {
   const rules = listRefusals(objections, choosePolicy(failOn)).map(({ rule }) => rule);
-  const [regressions, refused] = [rules.filter(isRegression), rules.filter((rule) => !isRegression(rule))];
-  const broken = refusedBudgets(gate, failOn).map(({ expression }) => expression);
+  const [regressions, failingRules] = [rules.filter(isRegression), rules.filter((rule) => !isRegression(rule))];
+  const failedBudgets = listFailedBudgets(gate, failOn).map(({ expression }) => expression);
   const says = [
     ...(regressions.length > 0 ? [`Less safe than the baseline: ${regressions.join(', ')}`] : []),
-    ...(refused.length > 0 ? [`Findings at or above --fail-on ${failOn}: ${refused.join(', ')}`] : []),
-    ...(broken.length > 0 ? [`Failed budgets: ${broken.join(', ')}`] : []),
+    ...(failingRules.length > 0 ? [`Findings at or above --fail-on ${failOn}: ${failingRules.join(', ')}`] : []),
+    ...(failedBudgets.length > 0 ? [`Failed budgets: ${failedBudgets.join(', ')}`] : []),
   ];
   return { code: says.length === 0 ? exitCodes.fine : exitCodes.limitBroken, says };
 }

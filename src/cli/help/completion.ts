@@ -13,15 +13,15 @@ import { resolveKey, shortNames } from '../../profile/short-names.ts';
  * @returns The candidates that start with that word. If there are none, the shell completes file names.
  */
 export async function complete(words: readonly string[]): Promise<readonly string[]> {
-  const { line, cut } = joined(words);
+  const { line, prefixLength } = rejoinBashWords(words);
   const last = line.at(-1) ?? '';
   // Zsh and fish pass `--format=json` as one word, and expect each candidate to include `--format=`.
   const flag = /^--[\w-]+(?==)/.exec(last)?.[0];
-  const kept = flag === undefined ? '' : `${flag}=`;
-  const current = last.slice(kept.length);
+  const flagPrefix = flag === undefined ? '' : `${flag}=`;
+  const current = last.slice(flagPrefix.length);
   const before = [...line.slice(0, -1), ...(flag === undefined ? [] : [flag])];
-  const found = (await candidates(before, current)).filter((candidate) => candidate.startsWith(current));
-  return found.map((candidate) => kept + candidate.slice(cut));
+  const matches = (await listCandidates(before, current)).filter((candidate) => candidate.startsWith(current));
+  return matches.map((candidate) => flagPrefix + candidate.slice(prefixLength));
 }
 
 /**
@@ -29,12 +29,15 @@ export async function complete(words: readonly string[]): Promise<readonly strin
  * This converts the former to `--format json` and rejoins the latter. It also returns the length of the prefix
  * (`inbox.store=`) to remove from each candidate, because bash does not replace that prefix.
  */
-function joined(words: readonly string[]): { readonly line: readonly string[]; readonly cut: number } {
+function rejoinBashWords(words: readonly string[]): {
+  readonly line: readonly string[];
+  readonly prefixLength: number;
+} {
   const line: string[] = [];
-  let cut = 0;
+  let prefixLength = 0;
   for (let index = 0; index < words.length; index++) {
     const [word = '', previous] = [words[index], line.at(-1)];
-    cut = 0;
+    prefixLength = 0;
     if (word !== '=' || previous === undefined) {
       line.push(word);
       continue;
@@ -42,66 +45,69 @@ function joined(words: readonly string[]): { readonly line: readonly string[]; r
     const value = words[++index] ?? '';
     if (previous.startsWith('--')) line.push(value);
     else line.splice(-1, 1, `${previous}=${value}`);
-    cut = previous.startsWith('--') ? 0 : previous.length + 1;
+    prefixLength = previous.startsWith('--') ? 0 : previous.length + 1;
   }
-  return { line, cut };
+  return { line, prefixLength };
 }
 
-async function candidates(typed: readonly string[], current: string): Promise<readonly string[]> {
-  const [name = ''] = typed;
-  const listed: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
-  if (listed === undefined) {
+async function listCandidates(precedingWords: readonly string[], current: string): Promise<readonly string[]> {
+  const [name = ''] = precedingWords;
+  const entry: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
+  if (entry === undefined) {
     // Flags without a command belong to `plan`.
-    if (name.startsWith('-')) return candidates(['plan', ...typed], current);
-    if (typed.length > 0 && typed.join(' ') !== 'help') return [];
-    return current.startsWith('-') ? [...(await candidates(['plan'], current)), '--version'] : Object.keys(commands);
+    if (name.startsWith('-')) return listCandidates(['plan', ...precedingWords], current);
+    if (precedingWords.length > 0 && precedingWords.join(' ') !== 'help') return [];
+    return current.startsWith('-')
+      ? [...(await listCandidates(['plan'], current)), '--version']
+      : Object.keys(commands);
   }
-  const command = await listed.load();
-  const before = typed.map((word) => expandShorthand(word, command.flags));
+  const command = await entry.load();
+  const before = precedingWords.map((word) => expandShorthand(word, command.flags));
   const [flag, option] = Object.entries(command.flags).find(([candidate]) => `--${candidate}` === before.at(-1)) ?? [];
-  if (flag !== undefined && option !== undefined && option.type !== 'boolean') return flagValues(flag, option, current);
-  if (current.startsWith('-')) return unusedFlags(command, before);
-  const positional = Object.entries(command.positionals)[positionalsIn(command, before)];
-  return positional === undefined ? [] : positionalValues(before, ...positional);
+  if (flag !== undefined && option !== undefined && option.type !== 'boolean')
+    return completeFlagValue(flag, option, current);
+  if (current.startsWith('-')) return listUnusedFlags(command, before);
+  const positional = Object.entries(command.positionals)[countPositionals(command, before)];
+  return positional === undefined ? [] : completePositional(before, ...positional);
 }
 
-function flagValues(
+function completeFlagValue(
   name: string,
   { choices = [], synonyms = {}, words, path }: Flag,
   current: string,
 ): readonly string[] {
   if (name === 'preset') return presetNames();
-  if (name === 'set' || name === 'vary') return inputValues(current);
+  if (name === 'set' || name === 'vary') return completeAssignment(current);
   if (name === 'such-that' || name === 'budget') return [...headlineIds, ...listPublicIds()];
   if (words !== undefined || name === 'show' || name === 'of') {
     const before = current.slice(0, current.lastIndexOf(',') + 1);
-    return (words ?? figureIds()).map((id) => `${before}${id}`);
+    return (words ?? listMetricIds()).map((id) => `${before}${id}`);
   }
   const known = path === undefined ? choices.map(String) : knownWords(path);
   // Synonyms would clutter the list, so they are offered only if no regular choice matches.
   return known.some((word) => word.startsWith(current)) ? known : Object.keys(synonyms);
 }
 
-const names = shortNames.map(({ name }) => name);
-const inputKeys = [...new Set([...names, ...inputPaths])];
+const shortKeys = shortNames.map(({ name }) => name);
+const inputKeys = [...new Set([...shortKeys, ...inputPaths])];
 
 /** Completes `KEY=VALUE`: input keys before the equals sign, and the known values of that input after it. */
-function inputValues(current: string): readonly string[] {
+function completeAssignment(current: string): readonly string[] {
   const [path = '', value] = current.split('=');
   return value === undefined
     ? inputKeys.map((known) => `${known}=`)
     : knownWords(resolveKey(path)).map((word) => `${path}=${word}`);
 }
 
-const figureIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
+const listMetricIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
 
-function positionalValues(
+function completePositional(
   [command, first]: readonly string[],
   name: string,
   { choices = [] }: Positional,
 ): readonly string[] {
   // The FIGURE argument of `explain` is a metric, an input or a rule.
-  if (name === 'FIGURE') return [...new Set([...figureIds(), ...names, ...ruleCatalogue.map(({ id }) => id)])];
+  if (name === 'FIGURE') return [...new Set([...listMetricIds(), ...shortKeys, ...ruleCatalogue.map(({ id }) => id)])];
   if (command === 'presets' && name === 'show') return [name, ...presetNames()];
   if (command === 'presets') return first === 'show' ? presetNames() : [];
   if (command === 'systems' && name === 'NAME')
@@ -111,16 +117,19 @@ function positionalValues(
   return choices.map(String);
 }
 
-function unusedFlags({ flags }: Command, before: readonly string[]): readonly string[] {
-  const open = Object.entries(flags).filter(([name, { array }]) => array === true || !before.includes(`--${name}`));
-  const shorthands = listShorthands(Object.fromEntries(open)).filter(({ value }) => value !== undefined);
-  return [...open.map(([name]) => `--${name}`), ...shorthands.map(({ spelling }) => spelling), '--help'];
+function listUnusedFlags({ flags }: Command, before: readonly string[]): readonly string[] {
+  const availableFlags = Object.entries(flags).filter(
+    ([name, { array }]) => array === true || !before.includes(`--${name}`),
+  );
+  const shorthands = listShorthands(Object.fromEntries(availableFlags)).filter(({ value }) => value !== undefined);
+  return [...availableFlags.map(([name]) => `--${name}`), ...shorthands.map(({ spelling }) => spelling), '--help'];
 }
 
 /** Counts the positional arguments before the cursor. */
-function positionalsIn({ flags }: Command, before: readonly string[]): number {
-  const valued = new Set(
+function countPositionals({ flags }: Command, before: readonly string[]): number {
+  const flagsWithValue = new Set(
     Object.entries(flags).flatMap(([name, { type }]) => (type === 'boolean' ? [] : [`--${name}`])),
   );
-  return before.slice(1).filter((word, index) => !word.startsWith('--') && !valued.has(before[index] ?? '')).length;
+  return before.slice(1).filter((word, index) => !word.startsWith('--') && !flagsWithValue.has(before[index] ?? ''))
+    .length;
 }

@@ -230,8 +230,8 @@ export function formatNames(kind: DocumentKind): readonly string[] {
 
 /** The format that a file's extension selects, if that format supports this kind of document. */
 export function formatOfFile(kind: DocumentKind, file: string): string | undefined {
-  const ending = /\.(\w+)$/.exec(file)?.[1]?.toLowerCase() ?? '';
-  return formatNames(kind).find((name) => formats[name]?.endings.includes(ending));
+  const extension = /\.(\w+)$/.exec(file)?.[1]?.toLowerCase() ?? '';
+  return formatNames(kind).find((name) => formats[name]?.endings.includes(extension));
 }
 
 /** Loads the renderer for a kind of document in the named format. */

@@ -45,7 +45,7 @@ export interface Overwriting {
   /** The command edits the file in place, so it may overwrite the file even if that is an input of this run. */
   readonly edits?: boolean;
   /** The flag that named the file, for error messages. Default: `--output`. */
-  readonly flag?: Named['flag'];
+  readonly flag?: OutputFile['flag'];
   /** With an explicit format, any file extension is accepted. */
   readonly format?: string | undefined;
   /** The kind of report. It determines which extensions an error suggests, and whether a backup can be needed. */
@@ -56,8 +56,8 @@ export interface Overwriting {
 export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undefined): void {
   const [extension] = /\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub|png|jpe?g|gif|svg|parquet)$/i.exec(file) ?? [];
   if (extension === undefined) return;
-  const endings = kind && formatNames(kind).flatMap((name) => formats[name]?.endings[0] ?? []);
-  const expected = endings ? `a file ending in .${endings.join(', .')}` : 'a text file';
+  const extensions = kind && formatNames(kind).flatMap((name) => formats[name]?.endings[0] ?? []);
+  const expected = extensions ? `a file ending in .${extensions.join(', .')}` : 'a text file';
   throw new InputError([{ place: `--output ${file}`, message: `cannot write ${extension} files`, expected }]);
 }
 
@@ -74,25 +74,27 @@ export function openOutput(
     return { write: io.stdout.write, check: () => undefined, isStandardOutput: true };
   }
   if (flag === '--output' && format === undefined) rejectUnsupportedFormat(file, kind);
-  const named = { flag, file };
-  const path = attempt(named, () => target(resolve(io.cwd, file)));
-  const replaced = attempt(named, () => existing(path));
-  if (replaced?.isDirectory() === true) throw fault(named, 'it is a directory', 'a file name');
-  const writer = replaced === undefined || replaced.isFile() ? atomically : directly;
-  attempt(named, () => writer.check(path));
-  const isProtected = !force && !edits && replaced?.isFile() === true && replaced.size > 0;
+  const outputFile = { flag, file };
+  const path = tryFileOperation(outputFile, () => resolveLink(resolve(io.cwd, file)));
+  const existingStats = tryFileOperation(outputFile, () => statIfExists(path));
+  if (existingStats?.isDirectory() === true) throw createWriteError(outputFile, 'it is a directory', 'a file name');
+  const writer = existingStats === undefined || existingStats.isFile() ? atomicWriter : directWriter;
+  tryFileOperation(outputFile, () => writer.check(path));
+  const isProtected = !force && !edits && existingStats?.isFile() === true && existingStats.size > 0;
   // Generated files carry a signature, which shows whether dedup-planner wrote the file and whether it was edited.
-  const signed = isProtected ? attempt(named, () => readSignedFile(path)) : undefined;
+  const signature = isProtected ? tryFileOperation(outputFile, () => readSignedFile(path)) : undefined;
   const check = (): void => {
     if (edits) return;
-    if (io.filesRead.has(path)) throw fault(named, 'it is an input of this command', 'another file');
-    const obstacle = signed && obstacles[signed.state];
-    if (obstacle !== undefined) throw fault(named, obstacle, 'another name, or --force');
+    if (io.filesRead.has(path)) throw createWriteError(outputFile, 'it is an input of this command', 'another file');
+    const overwriteError = signature && overwriteErrors[signature.state];
+    if (overwriteError !== undefined) throw createWriteError(outputFile, overwriteError, 'another name, or --force');
   };
   // Earlier releases wrote plans and DDL without a checksum (state `unchecked`), so manual edits cannot be detected.
   // Rejecting such a file would break the CI jobs that regenerate it, so it is backed up if the new text differs.
   const mayLoseEdits = (text: string): boolean =>
-    signed?.state === 'unchecked' && (kind === 'plan' || kind === 'ddl') && signed.body !== readSignature(text).body;
+    signature?.state === 'unchecked' &&
+    (kind === 'plan' || kind === 'ddl') &&
+    signature.body !== readSignature(text).body;
   return {
     write: (text) => {
       check();
@@ -108,12 +110,12 @@ export function openOutput(
     },
     check,
     isStandardOutput: false,
-    replacedText: signed?.body,
+    replacedText: signature?.body,
   };
 }
 
 /** The signature states that prevent overwriting a file, each with the reason to print. */
-const obstacles: Readonly<Partial<Record<Signed['state'], string>>> = {
+const overwriteErrors: Readonly<Partial<Record<Signed['state'], string>>> = {
   foreign: 'the file exists and was not created by dedup-planner',
   edited: 'the file was edited after dedup-planner wrote it',
 };
@@ -121,7 +123,7 @@ const obstacles: Readonly<Partial<Record<Signed['state'], string>>> = {
 /** Copies a file to the first unused name of `FILE.bak`, `FILE.2.bak` and so on, and returns that name. */
 function backUp(path: string, count = 1): string {
   const copy = `${path}${count === 1 ? '' : `.${count}`}.bak`;
-  if (existing(copy) !== undefined) return backUp(path, count + 1);
+  if (statIfExists(copy) !== undefined) return backUp(path, count + 1);
   copyFileSync(path, copy, constants.COPYFILE_EXCL);
   return copy;
 }
@@ -132,78 +134,78 @@ interface Writer {
 }
 
 /** Writes a temporary file and renames it, so that a reader sees either the old or the new text, never a part. */
-const atomically: Writer = {
+const atomicWriter: Writer = {
   check: (path) => {
-    const probe = temporary(path);
+    const probe = makeTemporaryPath(path);
     writeFileSync(probe, '', { flag: 'wx' });
     rmSync(probe);
-    if (existing(path) !== undefined) closeSync(openSync(path, 'r+'));
+    if (statIfExists(path) !== undefined) closeSync(openSync(path, 'r+'));
   },
   write: (path, text) => {
-    const draft = temporary(path);
+    const temporaryPath = makeTemporaryPath(path);
     try {
-      writeFileSync(draft, text, { flag: 'wx' });
-      const replaced = existing(path);
-      if (replaced !== undefined) chmodSync(draft, replaced.mode);
-      renameSync(draft, path);
+      writeFileSync(temporaryPath, text, { flag: 'wx' });
+      const existingStats = statIfExists(path);
+      if (existingStats !== undefined) chmodSync(temporaryPath, existingStats.mode);
+      renameSync(temporaryPath, path);
     } catch (error) {
-      rmSync(draft, { force: true });
+      rmSync(temporaryPath, { force: true });
       throw error;
     }
   },
 };
 
 /** Writes in place. Used for devices and pipes, because a rename would replace them with a regular file. */
-const directly: Writer = {
+const directWriter: Writer = {
   check: () => undefined,
   write: (path, text) => writeFileSync(path, text),
 };
 
-function temporary(path: string): string {
+function makeTemporaryPath(path: string): string {
   // The pid and a timestamp make the name unique. Loading node:crypto for a random name would add about 10% to a run.
   return join(dirname(path), `.dedup-planner-${process.pid}-${process.hrtime.bigint()}`);
 }
 
 /** Resolves symbolic links, so that writing replaces the link's target and not the link itself. */
-function target(path: string): string {
-  return existing(path) === undefined ? path : realpathSync(path);
+function resolveLink(path: string): string {
+  return statIfExists(path) === undefined ? path : realpathSync(path);
 }
 
-function existing(path: string) {
+function statIfExists(path: string) {
   return statSync(path, { throwIfNoEntry: false });
 }
 
 /** Runs a file operation, and converts any error to an InputError that names the flag and the file. */
-function attempt<Result>(named: Named, action: () => Result): Result {
+function tryFileOperation<Result>(outputFile: OutputFile, action: () => Result): Result {
   try {
     return action();
   } catch (error) {
-    throw fault(named, systemReason(error), 'a writable file');
+    throw createWriteError(outputFile, systemReason(error), 'a writable file');
   }
 }
 
 /** An output file and the flag that named it, for error messages. */
-interface Named {
-  readonly flag: keyof typeof examples;
+interface OutputFile {
+  readonly flag: keyof typeof exampleFiles;
   readonly file: string;
 }
 
-const examples = { '--output': 'plan.md', '--write': 'service.yaml', '--directory': 'dedup' } as const;
+const exampleFiles = { '--output': 'plan.md', '--write': 'service.yaml', '--directory': 'dedup' } as const;
 
-function fault({ flag, file }: Named, reason: string, expected: string): InputError {
+function createWriteError({ flag, file }: OutputFile, reason: string, expected: string): InputError {
   return new InputError([
     {
       place: `${flag} ${file}`,
       message: `cannot be written: ${reason}`,
       expected,
-      example: `${flag} ${examples[flag]}`,
+      example: `${flag} ${exampleFiles[flag]}`,
     },
   ]);
 }
 
-const usualWidth = 80;
-const narrowest = 40;
-const widest = 1000;
+const defaultWidth = 80;
+const minWidth = 40;
+const maxWidth = 1000;
 
 /** The flags that control the colours and width of text output. */
 export interface LayoutArguments {
@@ -216,13 +218,13 @@ export function layoutOf({ color = 'auto', width }: LayoutArguments, io: Io, out
   const isTerminal = output.isStandardOutput && io.stdout.isTTY;
   // Chalk level 1 uses only the 16 basic ANSI colours, which every terminal supports and the user's theme defines.
   const level = wantsColor(color, io.env, isTerminal) ? 1 : 0;
-  return { width: columns(width, isTerminal ? io.stdout.columns : undefined), color: new Chalk({ level }) };
+  return { width: chooseWidth(width, isTerminal ? io.stdout.columns : undefined), color: new Chalk({ level }) };
 }
 
-function columns(given: string | undefined, terminal: number | undefined): number {
+function chooseWidth(widthFlag: string | undefined, terminalWidth: number | undefined): number {
   // Some terminals, such as serial lines and CI logs, report 0 columns. They get the default width.
-  if (given === undefined) return Math.max(terminal || usualWidth, narrowest);
-  return readWholeNumber(given, { name: 'width', least: narrowest, most: widest, example: '100' });
+  if (widthFlag === undefined) return Math.max(terminalWidth || defaultWidth, minWidth);
+  return readWholeNumber(widthFlag, { name: 'width', least: minWidth, most: maxWidth, example: '100' });
 }
 
 /**
@@ -235,8 +237,8 @@ export function wantsColor(
   isTTY: boolean,
 ): boolean {
   if (choice !== 'auto') return choice === 'always';
-  const forced = env['FORCE_COLOR'];
-  if (forced !== undefined && forced !== '') return forced !== '0' && forced !== 'false';
+  const forceColor = env['FORCE_COLOR'];
+  if (forceColor !== undefined && forceColor !== '') return forceColor !== '0' && forceColor !== 'false';
   // By the convention of no-color.org, any non-empty value disables colours.
   if ((env['NO_COLOR'] ?? '') !== '') return false;
   return isTTY && env['TERM'] !== 'dumb';

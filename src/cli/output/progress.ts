@@ -2,21 +2,21 @@ import { printSignificant } from '../../units/index.ts';
 import type { Io } from '../io.ts';
 
 /** No progress is shown for work that finishes within this many milliseconds. */
-const patience = 500;
+const initialDelayMilliseconds = 500;
 /** The minimum time between two redraws, in milliseconds. */
-const pace = 100;
+const redrawMilliseconds = 100;
 
 /** A counter such as "12 of 500 profiles" on standard error. Prints nothing unless standard error is a terminal. */
 export class Progress {
   readonly #io: Io;
   readonly #total: number;
-  readonly #what: string;
-  readonly #began = performance.now();
-  #shown = 0;
+  readonly #noun: string;
+  readonly #startTime = performance.now();
+  #lastDrawTime = 0;
 
-  constructor(total: number, io: Io, what = 'profiles') {
+  constructor(total: number, io: Io, noun = 'profiles') {
     this.#total = total;
-    this.#what = what;
+    this.#noun = noun;
     this.#io = io;
   }
 
@@ -24,16 +24,16 @@ export class Progress {
   at(done: number): void {
     if (!this.#io.stderr.isTTY) return;
     const now = performance.now();
-    if (now - this.#began < patience || now - this.#shown < pace) return;
-    this.#shown = now;
+    if (now - this.#startTime < initialDelayMilliseconds || now - this.#lastDrawTime < redrawMilliseconds) return;
+    this.#lastDrawTime = now;
     this.#io.stderr.write(
-      `\r\u001B[K${done.toLocaleString('en')} of ${this.#total.toLocaleString('en')} ${this.#what}`,
+      `\r\u001B[K${done.toLocaleString('en')} of ${this.#total.toLocaleString('en')} ${this.#noun}`,
     );
   }
 
   /** Erases the progress line, if it was drawn. */
   end(): void {
-    if (this.#shown > 0) this.#io.stderr.write('\r\u001B[K');
+    if (this.#lastDrawTime > 0) this.#io.stderr.write('\r\u001B[K');
   }
 }
 
@@ -71,12 +71,12 @@ const cleanupMilliseconds = 10_000;
  */
 export function cancelSignal(
   io: Io,
-  leftBehind = 'Stopped before cleanup finished. Run dedup-planner measure --clean with the same --store.\n',
+  forcedExitMessage = 'Stopped before cleanup finished. Run dedup-planner measure --clean with the same --store.\n',
 ): { readonly signal: AbortSignal; readonly release: () => void } {
   const controller = new AbortController();
   let deadline: NodeJS.Timeout | undefined;
   const exit = (): void => {
-    io.stderr.write(leftBehind);
+    io.stderr.write(forcedExitMessage);
     process.exit(130);
   };
   const cancel = (): void => {
@@ -95,41 +95,42 @@ export function cancelSignal(
 }
 
 /** The width of the progress bar, in characters. */
-const cells = 24;
+const barWidth = 24;
 
 /** A progress bar with the item count, rate and remaining time. Prints nothing unless standard error is a terminal. */
 export class ProgressBar {
   readonly #io: Io;
-  readonly #what: string;
-  readonly #began = performance.now();
-  #shown = 0;
+  readonly #noun: string;
+  readonly #startTime = performance.now();
+  #lastDrawTime = 0;
 
-  constructor(io: Io, what: string) {
+  constructor(io: Io, noun: string) {
     this.#io = io;
-    this.#what = what;
+    this.#noun = noun;
   }
 
   /** Reports the completed fraction (0 to 1) and, if known, the total number of items. Redraws are throttled. */
-  at(share: number, total: number | undefined): void {
-    if (!this.#io.stderr.isTTY || share <= 0) return;
+  at(fraction: number, total: number | undefined): void {
+    if (!this.#io.stderr.isTTY || fraction <= 0) return;
     const now = performance.now();
-    if (now - this.#began < patience || now - this.#shown < pace) return;
-    this.#shown = now;
-    const seconds = (now - this.#began) / 1000;
-    const count = (value: number): string => Number(value.toPrecision(3)).toLocaleString('en');
-    const done = total === undefined ? 0 : share * total;
-    const rate = total === undefined ? '' : ` ${count(done)} ${this.#what}, ${count(done / seconds)} a second,`;
-    const left = printSignificant(Math.ceil((seconds * (1 - share)) / share), 's', 2);
-    this.#io.stderr.write(`\r\u001B[K${bar(share)}${rate} ${left} left`);
+    if (now - this.#startTime < initialDelayMilliseconds || now - this.#lastDrawTime < redrawMilliseconds) return;
+    this.#lastDrawTime = now;
+    const seconds = (now - this.#startTime) / 1000;
+    const formatCount = (value: number): string => Number(value.toPrecision(3)).toLocaleString('en');
+    const done = total === undefined ? 0 : fraction * total;
+    const rate =
+      total === undefined ? '' : ` ${formatCount(done)} ${this.#noun}, ${formatCount(done / seconds)} a second,`;
+    const remainingTime = printSignificant(Math.ceil((seconds * (1 - fraction)) / fraction), 's', 2);
+    this.#io.stderr.write(`\r\u001B[K${renderBar(fraction)}${rate} ${remainingTime} left`);
   }
 
   /** Erases the progress line, if it was drawn. */
   end(): void {
-    if (this.#shown > 0) this.#io.stderr.write('\r\u001B[K');
+    if (this.#lastDrawTime > 0) this.#io.stderr.write('\r\u001B[K');
   }
 }
 
-function bar(share: number): string {
-  const full = Math.max(0, Math.min(cells, Math.round(share * cells)));
-  return `${'█'.repeat(full)}${'░'.repeat(cells - full)} ${Math.floor(100 * Math.min(share, 1))}%`;
+function renderBar(fraction: number): string {
+  const filledWidth = Math.max(0, Math.min(barWidth, Math.round(fraction * barWidth)));
+  return `${'█'.repeat(filledWidth)}${'░'.repeat(barWidth - filledWidth)} ${Math.floor(100 * Math.min(fraction, 1))}%`;
 }

@@ -23,19 +23,19 @@ export function readTargets(kind: DocumentKind, output: readonly string[], io: I
 /** @throws InputError if two of the names resolve to the same path. */
 export function rejectSharedFile(files: readonly string[], { cwd }: Io): void {
   const paths = files.map((file) => resolve(cwd, file));
-  const twice = files.find((_file, index) => paths.indexOf(paths[index] ?? '') !== index);
-  if (twice !== undefined) throw new InputError([writtenTwice(twice)]);
+  const duplicate = files.find((_file, index) => paths.indexOf(paths[index] ?? '') !== index);
+  if (duplicate !== undefined) throw new InputError([describeSharedFile(duplicate)]);
 }
 
 /** Parses one `--output` value: either `FORMAT=FILE`, or a file name whose extension selects the format. */
 function readTarget(kind: DocumentKind, argument: string): Target {
   const names = formatNames(kind);
   const equals = argument.indexOf('=');
-  const word = argument.slice(0, Math.max(equals, 0));
+  const formatName = argument.slice(0, Math.max(equals, 0));
   const file = argument.slice(equals + 1);
   if (equals > 0 && file !== '') {
-    if (!names.includes(word)) throw new InputError([notOneOf('--output', word, names)]);
-    return { format: word, file };
+    if (!names.includes(formatName)) throw new InputError([notOneOf('--output', formatName, names)]);
+    return { format: formatName, file };
   }
   const format = equals < 0 ? formatOfFile(kind, file) : undefined;
   if (format !== undefined) return { format, file };
@@ -51,7 +51,7 @@ function readTarget(kind: DocumentKind, argument: string): Target {
   ]);
 }
 
-const writtenTwice = (file: string) => ({
+const describeSharedFile = (file: string) => ({
   place: `--output ${file}`,
   message: 'two reports would be written to this file',
   expected: 'a separate file for each report',

@@ -14,12 +14,12 @@ export function withoutValue(name: string, { example }: Flag): Fault {
 }
 
 /** The error for a value that is not among the allowed ones. It suggests the closest match, if there is one. */
-export function notOneOf(place: string, value: string, words: readonly string[]): Fault {
-  const meant = nearest(value, words);
+export function notOneOf(place: string, value: string, allowedValues: readonly string[]): Fault {
+  const closestMatch = nearest(value, allowedValues);
   return {
     place,
     message: `unknown value "${value}"`,
-    expected: `one of ${words.join(', ')}`,
-    ...(meant === undefined ? {} : { suggestion: meant }),
+    expected: `one of ${allowedValues.join(', ')}`,
+    ...(closestMatch === undefined ? {} : { suggestion: closestMatch }),
   };
 }

@@ -19,23 +19,23 @@ interface QuantityFlag {
  * @throws InputError if the value is invalid or out of range.
  */
 export function readQuantity(text: string, { name, unit, least, most }: QuantityFlag): number {
-  const reading = parseQuantity(text, unit);
+  const result = parseQuantity(text, unit);
   const place = `--${name}`;
-  const allowed = `from ${printQuantity(least, unit)} to ${printQuantity(most, unit)}`;
-  if (!reading.ok) {
-    const { reason, expected, example, suggestion } = reading.problem;
+  const allowedRange = `from ${printQuantity(least, unit)} to ${printQuantity(most, unit)}`;
+  if (!result.ok) {
+    const { reason, expected, example, suggestion } = result.problem;
     throw new InputError([
       {
         place,
         given: text,
         message: reason,
-        expected: `${expected}, ${allowed}`,
+        expected: `${expected}, ${allowedRange}`,
         example: `${place} ${quoteForShell(suggestion ?? example)}`,
       },
     ]);
   }
-  if (reading.value >= least && reading.value <= most) return reading.value;
-  throw new InputError([{ place, given: text, message: `"${text}" is out of range`, expected: allowed }]);
+  if (result.value >= least && result.value <= most) return result.value;
+  throw new InputError([{ place, given: text, message: `"${text}" is out of range`, expected: allowedRange }]);
 }
 
 /**
@@ -44,8 +44,8 @@ export function readQuantity(text: string, { name, unit, least, most }: Quantity
  */
 export function figureList(flag: string, text: string | undefined, profile: Profile): readonly string[] | undefined {
   if (text === undefined) return undefined;
-  const known = headlineSheetFor(profile).figures.map(({ id }) => id);
-  const named = [
+  const knownIds = headlineSheetFor(profile).figures.map(({ id }) => id);
+  const ids = [
     ...new Set(
       text
         .split(/[\s,]+/)
@@ -53,25 +53,25 @@ export function figureList(flag: string, text: string | undefined, profile: Prof
         .map(spellFigure),
     ),
   ];
-  const faults = named.filter((id) => !known.includes(id)).map((id) => unknownFigure(flag, id, known));
-  if (named.length === 0)
-    faults.push({ place: flag, given: text, message: 'no metric specified', ...expectation(flag) });
+  const faults = ids.filter((id) => !knownIds.includes(id)).map((id) => describeUnknownMetric(flag, id, knownIds));
+  if (ids.length === 0)
+    faults.push({ place: flag, given: text, message: 'no metric specified', ...describeExpected(flag) });
   if (faults.length > 0) throw new InputError(faults);
-  return named;
+  return ids;
 }
 
-function unknownFigure(flag: string, id: string, known: readonly string[]): Fault {
-  const meant = suggestMetric(id, known);
+function describeUnknownMetric(flag: string, id: string, knownIds: readonly string[]): Fault {
+  const closestMatch = suggestMetric(id, knownIds);
   return {
     place: flag,
     given: id,
     message: `"${id}" is not a metric of this plan`,
-    ...expectation(flag),
-    ...(meant !== undefined && { suggestion: meant }),
+    ...describeExpected(flag),
+    ...(closestMatch !== undefined && { suggestion: closestMatch }),
   };
 }
 
-const expectation = (flag: string): Pick<Fault, 'expected' | 'example'> => ({
+const describeExpected = (flag: string): Pick<Fault, 'expected' | 'example'> => ({
   expected: expectedMetric,
   example: `${flag} size,cost`,
 });

@@ -14,7 +14,7 @@ import type { ExitCode } from '../verdict.ts';
 /** The command that the arguments name. Undefined if they ask for the top-level help or the version. */
 export async function namedCommand(argv: readonly string[]): Promise<CommandName | undefined> {
   const [first = ''] = argv;
-  const word = general.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
+  const word = topLevelArguments.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
   if (word === undefined || isCommand(word)) return word;
   throw new InputError([(await import('./unknown-command.ts')).describeUnknownCommand(word)]);
 }
@@ -22,11 +22,11 @@ export async function namedCommand(argv: readonly string[]): Promise<CommandName
 /** Prepends `plan` if the arguments start with a flag and name no command. */
 export function withDefaultCommand(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
-  return /^--?\w/.test(first) && !general.has(first) && !argv.some(isCommand) ? ['plan', ...argv] : argv;
+  return /^--?\w/.test(first) && !topLevelArguments.has(first) && !argv.some(isCommand) ? ['plan', ...argv] : argv;
 }
 
 const versionFlags: readonly string[] = ['--version', '-V', '-v'];
-const general = new Set(['help', '--help', '-h', ...versionFlags]);
+const topLevelArguments = new Set(['help', '--help', '-h', ...versionFlags]);
 
 const isCommand = (word: string): word is CommandName => Object.hasOwn(commands, word);
 
@@ -41,7 +41,7 @@ export async function printGeneral([first = '']: readonly string[], { stdout }: 
 export async function runCommand(name: CommandName, argv: readonly string[], io: Io): Promise<ExitCode | undefined> {
   const { line, summary, load }: Listed = commands[name];
   const command = await load();
-  const words = shielded(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv).map((word) =>
+  const words = escapePositionals(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv).map((word) =>
     expandShorthand(word, command.flags),
   );
   if (words.includes('--help')) {
@@ -56,7 +56,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
   let givenFlags: readonly GivenFlag[] = [];
   // The command is registered as yargs's default command (`$0`). After a named command, yargs would spend time building
   // a help page that is never shown.
-  const parser: Argv = base()
+  const parser: Argv = createParser()
     .command(
       line.replace(name, () => '$0'),
       summary,
@@ -72,24 +72,24 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
       },
     )
     .middleware((args) => {
-      unshield(args);
+      unescapePositionals(args);
       rejectEmptyValues(args, command);
-      givenFlags = settleRepeats(args, words, command.flags, io);
+      givenFlags = resolveRepeatedFlags(args, words, command.flags, io);
     }, true)
     .fail((message: string | undefined, error: Error | undefined) => {
       if (error !== undefined && error.name !== 'YError') throw error;
-      throw new Rejection(message ?? error?.message ?? '', parser.parsed === false ? {} : parser.parsed.argv);
+      throw new YargsRejection(message ?? error?.message ?? '', parser.parsed === false ? {} : parser.parsed.argv);
     });
   try {
-    await parsed(parser, words.toSpliced(words.indexOf(name), 1), io);
+    await runParser(parser, words.toSpliced(words.indexOf(name), 1), io);
     return code;
   } catch (error) {
-    if (!(error instanceof Rejection || error instanceof InputError)) throw error;
+    if (!(error instanceof YargsRejection || error instanceof InputError)) throw error;
     const { describeRejection, reviseError } = await import('./usage-errors.ts');
     const invocation = { name, line, command, words };
-    const rejected =
+    const inputError =
       error instanceof InputError ? error : new InputError(describeRejection(error.message, error.args, invocation));
-    throw reviseError(rejected, invocation);
+    throw reviseError(inputError, invocation);
   }
 }
 
@@ -97,7 +97,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
  * Carries a yargs usage error out of the `fail` callback. That callback is synchronous, so it cannot await the import
  * of the module that formats the message.
  */
-class Rejection extends Error {
+class YargsRejection extends Error {
   readonly args: Readonly<Record<string, unknown>>;
 
   constructor(message: string, args: Readonly<Record<string, unknown>>) {
@@ -106,7 +106,7 @@ class Rejection extends Error {
   }
 }
 
-function base(): Argv {
+function createParser(): Argv {
   return (
     yargs()
       .scriptName('dedup-planner')
@@ -143,20 +143,21 @@ function declareArguments(parser: Argv, { positionals, flags }: Command): Argv {
  * Yargs drops positional arguments that start with a dash, such as `-` or `-x` after `--`. To preserve them, they are
  * prefixed with NUL, which no real argument can contain, and the prefix is removed after parsing.
  */
-const shield = '\0';
+const escapePrefix = '\0';
 
-function shielded(argv: readonly string[]): readonly string[] {
+function escapePositionals(argv: readonly string[]): readonly string[] {
   const end = argv.indexOf('--');
   return argv.flatMap((word, index) => {
     if (index === end) return [];
-    return word === '-' || (end >= 0 && index > end && word.startsWith('-')) ? [`${shield}${word}`] : [word];
+    return word === '-' || (end >= 0 && index > end && word.startsWith('-')) ? [`${escapePrefix}${word}`] : [word];
   });
 }
 
-function unshield(args: Record<string, unknown>): void {
-  const bare = (value: unknown): unknown =>
-    typeof value === 'string' && value.startsWith(shield) ? value.slice(shield.length) : value;
-  for (const [name, value] of Object.entries(args)) args[name] = Array.isArray(value) ? value.map(bare) : bare(value);
+function unescapePositionals(args: Record<string, unknown>): void {
+  const removePrefix = (value: unknown): unknown =>
+    typeof value === 'string' && value.startsWith(escapePrefix) ? value.slice(escapePrefix.length) : value;
+  for (const [name, value] of Object.entries(args))
+    args[name] = Array.isArray(value) ? value.map(removePrefix) : removePrefix(value);
 }
 
 function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, positionals }: Command): void {
@@ -175,29 +176,34 @@ function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, pos
  * Resolves repeated flags. A single-value flag keeps its last value in `args`, and a note names the overridden values.
  * Returns the flags that remain in effect, in command-line order.
  */
-function settleRepeats(args: Record<string, unknown>, words: readonly string[], flags: Flags, io: Io): GivenFlag[] {
+function resolveRepeatedFlags(
+  args: Record<string, unknown>,
+  words: readonly string[],
+  flags: Flags,
+  io: Io,
+): GivenFlag[] {
   // Every word that looks like a flag is one, because yargs never consumes such a word as a value.
   const names = words.flatMap((word) => /^--?([^=]+)/.exec(word)?.[1] ?? []);
-  const given = names.flatMap((name, index) => {
+  const occurrences = names.flatMap((name, index) => {
     const flag = flags[name];
     const value = [args[name]].flat()[names.slice(0, index).filter((each) => each === name).length];
     if (flag === undefined || typeof value !== 'string') return [];
     return { flag: `--${name}`, path: name, text: findChoice(value, flag) ?? value };
   });
   const isSingle = (name: string): boolean => flags[name]?.array !== true;
-  const kept = keepLast(
-    given,
+  const effectiveFlags = keepLast(
+    occurrences,
     (one, other) => one.path === other.path && isSingle(one.path) && one.text !== other.text,
     (note) => io.stderr.write(`${note}\n`),
   );
-  for (const { path, text } of kept) if (isSingle(path)) args[path] = text;
-  return kept.map(({ path, text }) => ({ name: path, text }));
+  for (const { path, text } of effectiveFlags) if (isSingle(path)) args[path] = text;
+  return effectiveFlags.map(({ path, text }) => ({ name: path, text }));
 }
 
-async function parsed(parser: Argv, argv: readonly string[], io: Io): Promise<void> {
-  let printed = '';
+async function runParser(parser: Argv, argv: readonly string[], io: Io): Promise<void> {
+  let yargsOutput = '';
   await parser.parseAsync(argv, {}, (_error, _args, output) => {
-    printed = output;
+    yargsOutput = output;
   });
-  if (printed !== '') io.stdout.write(`${printed}\n`);
+  if (yargsOutput !== '') io.stdout.write(`${yargsOutput}\n`);
 }

@@ -19,7 +19,7 @@ export interface Invocation {
 }
 
 /** The keys that yargs itself adds to the parsed arguments, and the flags that every command accepts. */
-const builtIn: ReadonlySet<string> = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
+const builtInKeys: ReadonlySet<string> = new Set(['_', '--', '$0', 'help', 'h', 'version', 'V']);
 
 /**
  * Converts a yargs usage error into specific errors with suggestions. `args` is what yargs had parsed when it failed.
@@ -31,44 +31,47 @@ export function describeRejection(
 ): readonly Fault[] {
   const { name, command, words } = invocation;
   const { flags, positionals } = command;
-  const missing = /^Not enough arguments following: (.+)$/.exec(message)?.[1] ?? '';
-  const unknown = Object.entries(args)
-    .filter(([key]) => !builtIn.has(key) && !(key in flags) && !(key in positionals))
+  const flagWithoutValue = /^Not enough arguments following: (.+)$/.exec(message)?.[1] ?? '';
+  const unknownFlagErrors = Object.entries(args)
+    .filter(([key]) => !builtInKeys.has(key) && !(key in flags) && !(key in positionals))
     .map(([key, value]) => {
       // Do not echo a URL, because it may contain a password.
-      const shown = typeof value === 'string' && !value.includes('://') ? value : undefined;
-      return describeUnknownFlag(name, findAsTyped(key, words), shown, command);
+      const printableValue = typeof value === 'string' && !value.includes('://') ? value : undefined;
+      return describeUnknownFlag(name, findAsTyped(key, words), printableValue, command);
     });
-  if (flags[missing] !== undefined) {
+  if (flags[flagWithoutValue] !== undefined) {
     // In `--seed -x`, yargs also parses the intended value as an unknown flag, so report only unknown `--` flags.
-    return [withoutValue(missing, flags[missing]), ...unknown.filter(({ place }) => place.startsWith('--'))];
+    return [
+      withoutValue(flagWithoutValue, flags[flagWithoutValue]),
+      ...unknownFlagErrors.filter(({ place }) => place.startsWith('--')),
+    ];
   }
-  const invalid = Object.entries({ ...flags, ...positionals }).flatMap(([key, { choices = [] }]) => {
+  const invalidChoiceErrors = Object.entries({ ...flags, ...positionals }).flatMap(([key, { choices = [] }]) => {
     const value = args[key];
     if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) return [];
     if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
     return choices.length === 1
-      ? describeMissingVerb(key, value, invocation)
+      ? describeMissingSubcommand(key, value, invocation)
       : notOneOf(name, value, choices.map(String));
   });
-  const faults = [...unknown, ...invalid];
-  return faults.length > 0 ? faults : [describeSurplus(message, args, invocation)];
+  const faults = [...unknownFlagErrors, ...invalidChoiceErrors];
+  return faults.length > 0 ? faults : [describeExtraArgument(message, args, invocation)];
 }
 
 /** The error for an extra positional argument. If there is none, the message of yargs is passed through. */
-function describeSurplus(
+function describeExtraArgument(
   message: string,
   args: Readonly<Record<string, unknown>>,
   { name, line, command: { flags } }: Invocation,
 ): Fault {
-  const [surplus] = Array.isArray(args['_']) ? args['_'].map(String) : [];
-  if (surplus === undefined) return { place: `dedup-planner ${name}`, message };
-  const isAssignment = /^\w[\w.-]*=/.test(surplus) && 'set' in flags;
+  const [extraArgument] = Array.isArray(args['_']) ? args['_'].map(String) : [];
+  if (extraArgument === undefined) return { place: `dedup-planner ${name}`, message };
+  const isAssignment = /^\w[\w.-]*=/.test(extraArgument) && 'set' in flags;
   return {
     place: `dedup-planner ${name}`,
-    message: `unexpected argument "${surplus}"`,
+    message: `unexpected argument "${extraArgument}"`,
     expected: line,
-    ...(isAssignment && { suggestion: `--set ${quoteForShell(surplus)}` }),
+    ...(isAssignment && { suggestion: `--set ${quoteForShell(extraArgument)}` }),
   };
 }
 
@@ -79,9 +82,9 @@ function findAsTyped(name: string, words: readonly string[]): string {
 }
 
 function describeUnknownChoice(name: string, value: string, { choices = [], synonyms = {}, path }: Flag): Fault {
-  const misplaced = findMisplacedChoice(path ?? '', value);
-  if (misplaced !== undefined) {
-    const { message, instead } = misplaced;
+  const misplacedChoice = findMisplacedChoice(path ?? '', value);
+  if (misplacedChoice !== undefined) {
+    const { message, instead } = misplacedChoice;
     return { place: `--${name}`, message, suggestion: writeArguments(resolveKey(instead.path), instead.text) };
   }
   const input = inputAt(path ?? '');
@@ -95,12 +98,12 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
 }
 
 /** The error for a missing subcommand, as in `systems kafka` instead of `systems show kafka`. */
-function describeMissingVerb(verb: string, value: string, { name, line, command }: Invocation): Fault {
+function describeMissingSubcommand(subcommand: string, value: string, { name, line, command }: Invocation): Fault {
   const [example = ''] = command.examples.at(1) ?? [];
-  const meant = value === 'list' ? name : `${name} ${verb} ${quoteForShell(value)}`;
+  const correctedCommand = value === 'list' ? name : `${name} ${subcommand} ${quoteForShell(value)}`;
   return {
-    suggestion: `dedup-planner ${meant}`,
-    ...notOneOf(name, value, [verb]),
+    suggestion: `dedup-planner ${correctedCommand}`,
+    ...notOneOf(name, value, [subcommand]),
     expected: line,
     example: `dedup-planner ${example}`,
   };
@@ -111,9 +114,9 @@ function describeMissingVerb(verb: string, value: string, { name, line, command 
  * an input's own flag instead of `--set`.
  */
 export function reviseError(error: InputError, { command: { flags }, words }: Invocation): InputError {
-  const split = findSplitQuantities(words, flags);
+  const splitQuantityErrors = findSplitQuantities(words, flags);
   const unknownFlags = error.faults.filter(({ place }) => /^--\S+$/.test(place) && !(place.slice(2) in flags));
-  if (split.length > 0) return new InputError([...split, ...unknownFlags]);
+  if (splitQuantityErrors.length > 0) return new InputError([...splitQuantityErrors, ...unknownFlags]);
   return new InputError(error.faults.map((fault) => preferFlag(fault, flags)));
 }
 

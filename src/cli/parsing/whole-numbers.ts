@@ -31,8 +31,8 @@ export function readWholeNumber(text: string, { name, least, most, example }: Wh
 }
 
 /** More samples would not fit into the memory of a small CI machine. */
-const mostSamples = 100_000;
-const fewestSamples = 100;
+const maxSamples = 100_000;
+const minSamples = 100;
 
 /** Reads `--samples` and `--seed`, which control the random sampling of inputs that are given as ranges. */
 export function samplingOf({
@@ -46,7 +46,7 @@ export function samplingOf({
     samples:
       samples === undefined
         ? usualSampling.samples
-        : readWholeNumber(samples, { name: 'samples', least: fewestSamples, most: mostSamples, example: '10000' }),
+        : readWholeNumber(samples, { name: 'samples', least: minSamples, most: maxSamples, example: '10000' }),
     seed:
       seed === undefined
         ? usualSampling.seed

@@ -31,7 +31,7 @@ export interface ProfileArguments extends SettingsArguments, OrderedArguments {
 }
 
 /** Command-specific options for loading a profile. */
-interface Additions {
+interface LoadOptions {
   /** Profile values from the command's own flags, such as `--vary`. */
   readonly flags?: readonly FlagValue[];
   /** Fallback values, used only if there is no profile file, preset or `--from`. */
@@ -47,13 +47,13 @@ interface Additions {
 export async function profileOf(
   args: ProfileArguments,
   io: Io,
-  { flags = [], values, printsIgnored = false }: Additions = {},
+  { flags = [], values, printsIgnored = false }: LoadOptions = {},
 ): Promise<Profile> {
   const { preset, from } = args;
-  const file = args.PROFILE ?? (preset === undefined ? profileHere(io) : undefined);
-  const text = file === undefined ? undefined : await profileText(file, io);
+  const file = args.PROFILE ?? (preset === undefined ? findDefaultProfile(io) : undefined);
+  const text = file === undefined ? undefined : await readProfileText(file, io);
   const request: ProfileRequest = {
-    flags: flagsOf(args, flags),
+    flags: collectFlagValues(args, flags),
     ...(text === undefined ? {} : { profile: text }),
     ...(preset === undefined ? {} : { preset }),
     ...(values === undefined || [file, preset, from].some((each) => each !== undefined) ? {} : { values }),
@@ -62,7 +62,7 @@ export async function profileOf(
   const configuration = new Configuration(args, io, sources);
   const settings = await configuration.selectVariant(request, from ?? (args.table && []));
   if (!printsIgnored) configuration.noteIgnored(settings);
-  const resolved = await resolveFlags(
+  const resolvedRequest = await resolveFlags(
     {
       ...request,
       ...requestSettings(settings),
@@ -75,10 +75,10 @@ export async function profileOf(
   if (file !== args.PROFILE && isOverridden) {
     // List the values taken from the implicit profile before loading it, because one of them may cause a flag to be
     // rejected.
-    const inherited = describeInherited(readStatedInputs(resolved, sources));
-    if (inherited !== undefined) io.stderr.write(`Inherited from ${usualProfile}: ${inherited}\n`);
+    const inheritedValues = describeInherited(readStatedInputs(resolvedRequest, sources));
+    if (inheritedValues !== undefined) io.stderr.write(`Inherited from ${usualProfile}: ${inheritedValues}\n`);
   }
-  const profile = loadProfile(resolved, sources);
+  const profile = loadProfile(resolvedRequest, sources);
   if (settings !== undefined) {
     refuseConflicts(settings, profile);
     noteUnused(settings, profile, io);
@@ -93,20 +93,20 @@ export const usualProfile = 'dedup-planner.yaml';
  * Looks for the default profile in the current directory. Its use is announced on standard error, so that no result
  * depends on a file that the user is unaware of.
  */
-function profileHere({ cwd, stderr }: Io): string | undefined {
+function findDefaultProfile({ cwd, stderr }: Io): string | undefined {
   if (!existsSync(resolve(cwd, usualProfile))) return undefined;
   stderr.write(`Using ${usualProfile} from the current directory\n`);
   return usualProfile;
 }
 
 /** Reads a profile from a file, or from standard input if the name is `-`. */
-async function profileText(file: string, io: Io): Promise<ProfileText> {
+async function readProfileText(file: string, io: Io): Promise<ProfileText> {
   return file === '-' ? readStandardInput(io.stdin) : readProfile(file, io.cwd, io.filesRead);
 }
 
 /** The profile values from all flags. If `--vary` names an input, any other flag for that input is dropped. */
-function flagsOf(args: ProfileArguments, others: readonly FlagValue[]): readonly FlagValue[] {
+function collectFlagValues(args: ProfileArguments, commandFlags: readonly FlagValue[]): readonly FlagValue[] {
   const isVaried = ({ path }: FlagValue): boolean =>
-    others.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));
-  return [...readInputFlags(args).filter((flag) => !isVaried(flag)), ...others];
+    commandFlags.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));
+  return [...readInputFlags(args).filter((flag) => !isVaried(flag)), ...commandFlags];
 }

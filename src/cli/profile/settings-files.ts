@@ -59,15 +59,15 @@ export class Configuration {
 
   /** Lists every variant that can apply to a profile. Empty if neither the profile nor the operands name any files. */
   async listVariants(request: ProfileRequest, operands = this.#args.from ?? []): Promise<readonly SettingsVariant[]> {
-    const key = this.#findKey(request);
-    if (key === undefined && operands.length === 0) return [];
-    const read = await this.read(operands, request);
-    const { variants } = read.reading;
+    const fromKey = this.#findFromKey(request);
+    if (fromKey === undefined && operands.length === 0) return [];
+    const settingsFiles = await this.read(operands, request);
+    const { variants } = settingsFiles.reading;
     // Files for other environments (such as staging) get no note if the profile has a `from` key, because another
     // profile may select them. If no profile does, the `check` report lists the edits to those files.
-    this.#note([...read.skipNotes, ...(key === undefined ? read.environmentNotes : [])]);
-    if (request.profile && key === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
-      this.#note([
+    this.#printNotes([...settingsFiles.skipNotes, ...(fromKey === undefined ? settingsFiles.environmentNotes : [])]);
+    if (request.profile && fromKey === undefined && variants.filter(({ isSecondary }) => !isSecondary).length > 1)
+      this.#printNotes([
         '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
       ]);
     return variants;
@@ -75,13 +75,18 @@ export class Configuration {
 
   /** Selects the one variant to use for a single plan. Undefined if no configuration files are named. */
   async selectVariant(request: ProfileRequest, from = this.#args.from): Promise<SettingsVariant | undefined> {
-    const key = this.#findKey(request);
-    if ((key ?? from) === undefined) return undefined;
-    const read = await this.read(from ?? [], request);
-    this.#note([...read.tableNotes, ...read.absenceNotes, ...read.skipNotes, ...read.environmentNotes]);
+    const fromKey = this.#findFromKey(request);
+    if ((fromKey ?? from) === undefined) return undefined;
+    const settingsFiles = await this.read(from ?? [], request);
+    this.#printNotes([
+      ...settingsFiles.tableNotes,
+      ...settingsFiles.absenceNotes,
+      ...settingsFiles.skipNotes,
+      ...settingsFiles.environmentNotes,
+    ]);
     const { selectVariant } = await import('../../tools/settings/select-variant.ts');
-    const variant = selectVariant(read.reading, key);
-    this.#note(describeSelection(variant, read.reading.variants));
+    const variant = selectVariant(settingsFiles.reading, fromKey);
+    this.#printNotes(describeSelection(variant, settingsFiles.reading.variants));
     return variant;
   }
 
@@ -90,15 +95,15 @@ export class Configuration {
    * own report does not list those queues.
    */
   noteIgnored(variant: SettingsVariant | undefined): void {
-    this.#note(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
+    this.#printNotes(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
   }
 
   /** The first entry of the profile's `from` key, which may be inherited through `extends`. */
-  #findKey({ profile }: ProfileRequest): ProfileHeading | undefined {
+  #findFromKey({ profile }: ProfileRequest): ProfileHeading | undefined {
     return profile && listFromPaths(readFileChain(profile, this.#sources))[0];
   }
 
-  #note(notes: readonly string[]): void {
+  #printNotes(notes: readonly string[]): void {
     for (const note of notes) {
       if (this.#base === undefined && !this.#notes.has(note)) this.#io.stderr.write(`${note}\n`);
       this.#notes.add(note);
@@ -107,20 +112,23 @@ export class Configuration {
 }
 
 /** A note that says which queues or consumers the plan covers, if the files describe more than one. */
-function describeSelection({ names, isShared }: SettingsVariant, all: readonly SettingsVariant[]): readonly string[] {
+function describeSelection(
+  { names, isShared }: SettingsVariant,
+  variants: readonly SettingsVariant[],
+): readonly string[] {
   // A secondary variant is a consumer that has no settings of its own.
-  const rest = all.filter((each) => each.names.some((name) => !names.includes(name)));
-  const others = [...new Set(rest.flatMap((each) => each.names))].filter((name) => !names.includes(name));
-  if (others.length === 0 && isShared !== true) return [];
+  const otherVariants = variants.filter((each) => each.names.some((name) => !names.includes(name)));
+  const otherNames = [...new Set(otherVariants.flatMap((each) => each.names))].filter((name) => !names.includes(name));
+  if (otherNames.length === 0 && isShared !== true) return [];
   const sentences = [
     isShared === true
       ? `This plan uses the settings that ${joinFirstWords(names)} have in common.`
       : `This plan is for ${names.join(', ')}.`,
-    others.length === 0
+    otherNames.length === 0
       ? []
-      : rest.every(({ isSecondary }) => isSecondary)
-        ? `Other consumers have no settings of their own: ${others.join(', ')}.`
-        : `The files also describe ${joinFirstWords(others)}.`,
+      : otherVariants.every(({ isSecondary }) => isSecondary)
+        ? `Other consumers have no settings of their own: ${otherNames.join(', ')}.`
+        : `The files also describe ${joinFirstWords(otherNames)}.`,
     'To plan one, append #NAME to the path. The check command covers all of them.',
   ];
   return [sentences.flat().join(' ')];
@@ -132,13 +140,15 @@ function describeSelection({ names, isShared }: SettingsVariant, all: readonly S
  */
 export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {
   // `layer` maps input paths to the values read from the files. `onlyWhen` is the condition for using a value.
-  const open = [...layer.values()].filter(({ onlyWhen }) => onlyWhen !== undefined && !inputs.has(onlyWhen.path));
-  const [first] = open;
+  const ignoredSettings = [...layer.values()].filter(
+    ({ onlyWhen }) => onlyWhen !== undefined && !inputs.has(onlyWhen.path),
+  );
+  const [first] = ignoredSettings;
   if (first?.onlyWhen === undefined || first.origin.kind !== 'setting') return;
   const { setting, file, line } = first.origin;
-  const others = open.length > 1 ? ` and ${open.length - 1} more` : '';
+  const countSuffix = ignoredSettings.length > 1 ? ` and ${ignoredSettings.length - 1} more` : '';
   const { path, is } = first.onlyWhen;
   stderr.write(
-    `Ignored: ${setting} (${file}:${line})${others}. Use --set ${nameKey(path)}=${is[0]} if this is your dedup store.\n`,
+    `Ignored: ${setting} (${file}:${line})${countSuffix}. Use --set ${nameKey(path)}=${is[0]} if this is your dedup store.\n`,
   );
 }

@@ -67,13 +67,19 @@ export const check = command({
           const sources = remembering(io.cwd, io.filesRead);
           const flags = readInputFlags(args);
           // Output, budget and price files are not profiles, even if a directory or glob matches them.
-          const others = present([
+          const nonProfileFiles = present([
             ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
             args.budgets,
             flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
           ]);
           const configuration = new Configuration(args, io, sources);
-          const { subjects, faults } = await findSubjects(args.PROFILE ?? [], args.from, configuration, others, io);
+          const { subjects, faults } = await findSubjects(
+            args.PROFILE ?? [],
+            args.from,
+            configuration,
+            nonProfileFiles,
+            io,
+          );
           const book = new BudgetBook();
           const budgets = readBudgetArguments(book, args, io);
           const baseline = await openBaseline(
@@ -122,18 +128,20 @@ export const check = command({
           );
           const fleet = fleetOf([...faults.map((fault) => faultyRow(fault.place, [fault])), ...rows]);
           if (args.baseline === undefined) return fleet;
-          const invalid = new Set(rows.filter(({ status }) => status === 'error').map(({ profile }) => profile));
+          const invalidProfiles = new Set(
+            rows.filter(({ status }) => status === 'error').map(({ profile }) => profile),
+          );
           return {
             ...fleet,
             ...(await collectChanges(
               results,
-              results.map(({ subject }) => subject).filter(({ name }) => invalid.has(name)),
+              results.map(({ subject }) => subject).filter(({ name }) => invalidProfiles.has(name)),
               args,
               checker,
             )),
           };
         },
-        verdict: (fleet) => fleetVerdict(fleet, args.format),
+        verdict: (fleet) => judgeFleet(fleet, args.format),
       },
       args,
       io,
@@ -163,15 +171,17 @@ function dropPriceFiles(
  */
 async function collectChanges(
   results: readonly SubjectResult[],
-  invalid: readonly Subject[],
+  invalidSubjects: readonly Subject[],
   args: { readonly PROFILE?: readonly string[] | undefined; readonly budgets?: string | undefined },
   checker: Checker,
 ): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected'>> {
   const { directories, find } = checker.baseline;
-  const removed = listRemovals(args.PROFILE ?? [], checker);
+  const removedFiles = listRemovals(args.PROFILE ?? [], checker);
   const changes = present([
     ...results.map(({ change, row }) => change && { ...change, row }),
-    ...(await Promise.all(removed.map(async (name) => compareVersions(name, toVersion(await find(name)), undefined)))),
+    ...(await Promise.all(
+      removedFiles.map(async (name) => compareVersions(name, toVersion(await find(name)), undefined)),
+    )),
   ]);
   const budgetChanges = [
     ...compareBudgetFile(args.budgets, directories, checker),
@@ -180,8 +190,8 @@ async function collectChanges(
   const differs =
     budgetChanges.length > 0 ||
     changes.some(affectsPlan) ||
-    (await Promise.all(invalid.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
-    removed.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
+    (await Promise.all(invalidSubjects.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
+    removedFiles.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
   const unselected = listUnselectedEdits(present(results.map(({ evidence }) => evidence)));
   return { changes, budgetChanges, differs, unselected };
 }
@@ -189,19 +199,21 @@ async function collectChanges(
 /** The files that exist only in the baseline directory and were not merely renamed. */
 function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly string[] {
   if (baseline.directories === undefined) return [];
-  const renamed = new Set(baseline.renames?.values());
-  return listRemovedFiles(baseline.directories, operands, io).filter((name) => !renamed.has(resolve(io.cwd, name)));
+  const renamedPaths = new Set(baseline.renames?.values());
+  return listRemovedFiles(baseline.directories, operands, io).filter(
+    (name) => !renamedPaths.has(resolve(io.cwd, name)),
+  );
 }
 
 /** The maximum number of errors, and of failed profiles, that are listed on standard error. */
-const mostSpoken = 20;
+const maxListed = 20;
 
 /**
  * Determines the exit code. Invalid input (2) takes precedence over failed checks (1), because the result is incomplete
  * while some profiles cannot be planned. The text report already gives the reasons. Other formats are often redirected
  * to a file, so for them the reasons also go to standard error, where the CI log shows them.
  */
-function fleetVerdict({ rows, totals }: Fleet, format: string | undefined): Verdict {
+function judgeFleet({ rows, totals }: Fleet, format: string | undefined): Verdict {
   const code =
     totals.statuses.error > 0
       ? exitCodes.inputWrong
@@ -210,15 +222,17 @@ function fleetVerdict({ rows, totals }: Fleet, format: string | undefined): Verd
         : exitCodes.limitBroken;
   if (format === undefined || format === 'text') return { code };
   const faults = rows.flatMap((row) => row.faults);
-  const lines = faults.slice(0, mostSpoken).map(({ at, message }) => `${at}: ${message}`);
-  const hidden = faults.length - lines.length;
-  const broken = rows.filter(({ passes, status }) => !passes && status !== 'error').map(({ profile }) => profile);
-  const list = broken.slice(0, mostSpoken).join(', ');
-  const others = broken.length > mostSpoken ? ` and ${broken.length - mostSpoken} more` : '';
+  const lines = faults.slice(0, maxListed).map(({ at, message }) => `${at}: ${message}`);
+  const omittedCount = faults.length - lines.length;
+  const failedProfiles = rows
+    .filter(({ passes, status }) => !passes && status !== 'error')
+    .map(({ profile }) => profile);
+  const list = failedProfiles.slice(0, maxListed).join(', ');
+  const others = failedProfiles.length > maxListed ? ` and ${failedProfiles.length - maxListed} more` : '';
   const says = [
     ...lines,
-    ...(hidden > 0 ? [`and ${hidden} more errors`] : []),
-    ...(broken.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
+    ...(omittedCount > 0 ? [`and ${omittedCount} more errors`] : []),
+    ...(failedProfiles.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
   ];
   return { code, says };
 }

@@ -19,15 +19,15 @@ export async function findSubjects(
   operands: readonly string[],
   from: readonly string[] | undefined,
   configuration: Configuration,
-  outputs: readonly string[],
+  skippedFiles: readonly string[],
   io: Io,
 ): Promise<{ readonly subjects: readonly Subject[]; readonly faults: readonly Fault[] }> {
   const { profiles, services }: Services =
     from === undefined ? { profiles: operands, services: [] } : await findServices(operands, from, io, configuration);
   if (profiles.length === 0 && services.length > 0) return { subjects: services, faults: [] };
-  const { members, faults } = findMembers(profiles, outputs, io);
+  const { members, faults } = findMembers(profiles, skippedFiles, io);
   // Register each profile as an input file, so that no report overwrites it.
   for (const { kind, name } of members) if (kind === 'file') noteRead(name, io.cwd, io.filesRead);
-  const planned = members.map((member): Subject => ({ name: member.name, member }));
-  return { subjects: [...planned, ...services], faults };
+  const profileSubjects = members.map((member): Subject => ({ name: member.name, member }));
+  return { subjects: [...profileSubjects, ...services], faults };
 }

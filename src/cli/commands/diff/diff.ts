@@ -56,9 +56,9 @@ export const diff = command({
     return report(
       {
         document: 'diff',
-        read: () => readSides(base, head, args, io),
-        compute: (sides) => ({
-          ...diffPlans(sides.base, sides.head, (profile) => designKey(plan(profile).recommendation)),
+        read: () => readPlans(base, head, args, io),
+        compute: (plans) => ({
+          ...diffPlans(plans.base, plans.head, (profile) => designKey(plan(profile).recommendation)),
           full: args.full,
         }),
       },
@@ -70,7 +70,7 @@ export const diff = command({
 
 type DiffArguments = CostArguments & Pick<ProfileArguments, 'from' | 'table'>;
 
-interface Sides {
+interface PlanPair {
   readonly base: PlanSnapshot;
   readonly head: PlanSnapshot;
 }
@@ -106,33 +106,34 @@ async function createParser(
   return (text) => parseOperand(text, options);
 }
 
-async function readSides(
+async function readPlans(
   base: string | undefined,
   head: string | undefined,
   args: DiffArguments,
   io: Io,
-): Promise<Sides> {
-  if (base === undefined) throw new InputError([oneIsMissing(true)]);
+): Promise<PlanPair> {
+  if (base === undefined) throw new InputError([describeMissingArguments(true)]);
   const directory = [base, head].find((operand) => operand !== undefined && isDirectory(operand, io));
-  if (directory !== undefined) throw new InputError([onlyOneDirectory(directory)]);
-  if (base === '-' && head === '-') throw new InputError([bothFromInput]);
+  if (directory !== undefined) throw new InputError([describeSingleDirectory(directory)]);
+  if (base === '-' && head === '-') throw new InputError([doubleStdinError]);
   if (head !== undefined) {
     const parse = await createParser(args, io);
-    return bothSides([base, head], async (operand) => parse(await readOperandText(operand, io)));
+    return readBoth([base, head], async (operand) => parse(await readOperandText(operand, io)));
   }
-  if (args.from === undefined) throw new InputError([oneIsMissing(false)]);
+  if (args.from === undefined) throw new InputError([describeMissingArguments(false)]);
   // Without HEAD, compare BASE as written against BASE with the `--from` settings applied on top.
   const parse = await createParser({ ...args, from: undefined, table: undefined }, io);
   const text = await readOperandText(base, io);
-  const written = await parse(text);
+  const basePlan = await parse(text);
   const sources = remembering(io.cwd, io.filesRead);
   // The systems that BASE names determine which settings apply. Only a saved JSON plan has `savedBy`.
-  const stated = 'preset' in text ? {} : written.savedBy === undefined ? { profile: text } : { base: written.profile };
-  const variant = await new Configuration(args, io, sources).selectVariant(stated);
-  const profile = loadProfile({ ...requestSettings(variant), base: written.profile }, sources);
+  const baseRequest =
+    'preset' in text ? {} : basePlan.savedBy === undefined ? { profile: text } : { base: basePlan.profile };
+  const variant = await new Configuration(args, io, sources).selectVariant(baseRequest);
+  const profile = loadProfile({ ...requestSettings(variant), base: basePlan.profile }, sources);
   if (variant !== undefined) refuseConflicts(variant, profile);
-  const name = `${written.name} with ${args.from.map(labelSource).join(', ')}`;
-  return { base: written, head: snapshotPlan(name, plan(profile)) };
+  const name = `${basePlan.name} with ${args.from.map(labelSource).join(', ')}`;
+  return { base: basePlan, head: snapshotPlan(name, plan(profile)) };
 }
 
 function judgeDirectories({ faults }: DirectoryDiff): Verdict {
@@ -143,10 +144,10 @@ function judgeDirectories({ faults }: DirectoryDiff): Verdict {
 }
 
 /** Reads BASE and HEAD even if one of them fails, so that the errors of both are reported together. */
-async function bothSides(
+async function readBoth(
   [base, head]: readonly [base: string, head: string],
   read: (operand: string) => Promise<PlanSnapshot>,
-): Promise<Sides> {
+): Promise<PlanPair> {
   const results = await Promise.allSettled([read(base), read(head)]);
   const [first, second] = results;
   if (first.status === 'fulfilled' && second.status === 'fulfilled') return { base: first.value, head: second.value };
@@ -159,15 +160,15 @@ async function bothSides(
   throw new InputError([...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]);
 }
 
-const onlyOneDirectory = (directory: string): Fault => ({
+const describeSingleDirectory = (directory: string): Fault => ({
   place: directory,
   message: 'is a directory, but the other side is not',
   expected: 'two directories, or two profiles or plans',
   example: 'dedup-planner diff .base/services services',
 });
 
-function oneIsMissing(both: boolean): Fault {
-  const message = both ? 'missing BASE and HEAD arguments' : 'missing HEAD argument';
+function describeMissingArguments(areBothMissing: boolean): Fault {
+  const message = areBothMissing ? 'missing BASE and HEAD arguments' : 'missing HEAD argument';
   return {
     place: 'dedup-planner diff',
     message,
@@ -176,7 +177,7 @@ function oneIsMissing(both: boolean): Fault {
   };
 }
 
-const bothFromInput: Fault = {
+const doubleStdinError: Fault = {
   place: 'dedup-planner diff',
   message: 'BASE and HEAD cannot both be standard input',
   expected: 'a file or preset:NAME for the other',

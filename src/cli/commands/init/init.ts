@@ -25,8 +25,8 @@ export const init = command({
     'Leave an answer empty if you do not know it; the plan says what it assumes. `plan` reads dedup-planner.yaml by default.',
   run: async ({ FILE: file = usualProfile, preset, force = false }, io) => {
     const { conversation } = io;
-    if (conversation === undefined) throw new InputError([withoutTerminal]);
-    if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([existing(file)]);
+    if (conversation === undefined) throw new InputError([noTerminalError]);
+    if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([describeExistingFile(file)]);
     const output = openOutput(file, io, { force, format: 'yaml' });
     // Imported on demand, because loading the prompt library takes longer than computing a plan.
     const { interview } = await import('./interview.ts');
@@ -40,28 +40,28 @@ export const init = command({
     const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
     output.write(text);
     const { isStandardOutput } = output;
-    const again = `dedup-planner plan ${isStandardOutput ? 'FILE' : quoteForShell(file)}`;
+    const planCommand = `dedup-planner plan ${isStandardOutput ? 'FILE' : quoteForShell(file)}`;
     const hasRate = answers.profile.inputs.has('workload.throughput');
     io.stderr.write(
-      isStandardOutput ? '\n' : `\nWrote ${file}.${hasRate ? ` To print its plan again: ${again}` : ''}\n\n`,
+      isStandardOutput ? '\n' : `\nWrote ${file}.${hasRate ? ` To print its plan again: ${planCommand}` : ''}\n\n`,
     );
     // If the profile went to standard output, print the plan to standard error, so that the output stays valid YAML.
     const planIo = isStandardOutput ? { ...io, stdin: Readable.from([text]), stdout: io.stderr } : io;
     if (hasRate) return plan.run({ PROFILE: file }, planIo);
     const profile = loadProfile({ profile: { name: file, text } }, sources);
-    planIo.stdout.write(renderWithoutRate(profile, again, layoutOf({}, planIo, openOutput(undefined, planIo))));
+    planIo.stdout.write(renderWithoutRate(profile, planCommand, layoutOf({}, planIo, openOutput(undefined, planIo))));
     return exitCodes.fine;
   },
 });
 
-const withoutTerminal: Fault = {
+const noTerminalError: Fault = {
   place: 'init',
   message: 'requires an interactive terminal',
   expected: 'a terminal; in a script, pass flags to plan or copy a preset',
   example: `dedup-planner presets show payments-ledger > ${usualProfile}`,
 };
 
-const existing = (file: string): Fault => ({
+const describeExistingFile = (file: string): Fault => ({
   place: file,
   message: 'already exists',
   expected: 'the name of a new file, or --force to replace it',

@@ -21,14 +21,14 @@ export async function interview(
   preset: string | undefined,
   sources: ProfileSources,
 ): Promise<Answers | 'cancelled'> {
-  const keys = new PacedInput(terminal);
+  const pacedInput = new PacedInput(terminal);
   try {
-    return await askAll({ input: keys, output }, preset, sources);
+    return await askAll({ input: pacedInput, output }, preset, sources);
   } catch (error) {
     if (isExit(error)) return 'cancelled';
     throw error;
   } finally {
-    keys.release();
+    pacedInput.release();
   }
 }
 
@@ -40,40 +40,46 @@ async function askAll(
   preset: string | undefined,
   sources: ProfileSources,
 ): Promise<Answers> {
-  const given = new Map<string, string>();
+  const enteredValues = new Map<string, string>();
   const comments = new Map<string, string>();
-  const load = (more: Readonly<Record<string, string>> = {}): Profile => {
-    const flags = [...given, ...Object.entries(more)].map(([path, text]) => ({ flag: path, path, text }));
+  const load = (extraValues: Readonly<Record<string, string>> = {}): Profile => {
+    const flags = [...enteredValues, ...Object.entries(extraValues)].map(([path, text]) => ({
+      flag: path,
+      path,
+      text,
+    }));
     return loadProfile({ flags, ...(preset !== undefined && { preset }) }, sources);
   };
   let profile = preset === undefined ? undefined : load();
   for (const question of questions) {
     const { path, when, toInputs = (text: string) => ({ [path]: text }) } = question;
     if (when?.(profile) === false) continue;
-    const before = profile;
-    const current = before?.inputs.get(path);
-    const inherited = current?.origin.kind === 'preset' ? current.written : undefined;
-    const isNew = (text: string): boolean => text !== unanswered && text !== inherited;
-    const validate = (text: string): true | string => !isNew(text) || findRejection(() => load(toInputs(text, before)));
-    const choices = question.choices?.(before);
+    const previousProfile = profile;
+    const current = previousProfile?.inputs.get(path);
+    const presetValue = current?.origin.kind === 'preset' ? current.written : undefined;
+    const isNew = (text: string): boolean => text !== unanswered && text !== presetValue;
+    const validate = (text: string): true | string =>
+      !isNew(text) || validateProfile(() => load(toInputs(text, previousProfile)));
+    const choices = question.choices?.(previousProfile);
     // If the preset names no system, preselect "no answer", so that pressing Enter leaves the preset unchanged.
-    const start = inherited ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
+    const defaultChoice =
+      presetValue ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
     const answer = await (
       choices === undefined
-        ? askQuantity(question, inherited, validate, conversation)
-        : askChoice(question, listValid(choices, inherited, validate), start, conversation)
+        ? askQuantity(question, presetValue, validate, conversation)
+        : askChoice(question, listValid(choices, presetValue, validate), defaultChoice, conversation)
     ).catch((error: unknown) => {
       if (question.isOptional && isExit(error) && !error.message.includes('SIGINT')) return unanswered;
       throw error;
     });
     // Skipping a follow-up question also discards the earlier answer that depends on it.
-    if (answer === unanswered && given.delete(question.completes ?? '')) profile = load();
+    if (answer === unanswered && enteredValues.delete(question.completes ?? '')) profile = load();
     if (!isNew(answer)) continue;
-    for (const [key, text] of Object.entries(toInputs(answer, before))) given.set(key, text);
-    if (question.explain !== undefined) comments.set(path, question.explain(answer, before));
+    for (const [key, text] of Object.entries(toInputs(answer, previousProfile))) enteredValues.set(key, text);
+    if (question.explain !== undefined) comments.set(path, question.explain(answer, previousProfile));
     profile = load();
   }
-  return { given, comments, profile: profile ?? load() };
+  return { given: enteredValues, comments, profile: profile ?? load() };
 }
 
 type Validate = (text: string) => true | string;
@@ -81,44 +87,44 @@ type Validate = (text: string) => true | string;
 /** Prompts for a number with a unit. An empty answer is valid; the plan then reports the value that it assumes. */
 async function askQuantity(
   { asks, addUnit = (text) => text }: Question,
-  inherited: string | undefined,
+  presetValue: string | undefined,
   validate: Validate,
   conversation: Conversation,
 ): Promise<string> {
-  const complete = (text: string): string =>
-    text === inherited || text.trim() === '' ? text.trim() : addUnit(text.trim());
+  const withUnit = (text: string): string =>
+    text === presetValue || text.trim() === '' ? text.trim() : addUnit(text.trim());
   const answer = await input(
     {
       message: asks,
-      validate: (text) => validate(complete(text)),
-      transformer: (text, { isFinal }) => (isFinal ? complete(text) : text),
-      ...(inherited !== undefined && { default: inherited }),
+      validate: (text) => validate(withUnit(text)),
+      transformer: (text, { isFinal }) => (isFinal ? withUnit(text) : text),
+      ...(presetValue !== undefined && { default: presetValue }),
     },
     conversation,
   );
-  return complete(answer);
+  return withUnit(answer);
 }
 
 /**
  * Removes the choices that contradict the preset or an earlier answer. A selection prompt cannot reject an answer after
  * it is chosen.
  */
-function listValid(choices: Choices, inherited: string | undefined, validate: Validate): Choices {
+function listValid(choices: Choices, presetValue: string | undefined, validate: Validate): Choices {
   const valid = Object.entries(choices).filter(([value]) => validate(value) === true);
-  if (inherited === undefined) return Object.fromEntries(valid);
+  if (presetValue === undefined) return Object.fromEntries(valid);
   // Do not offer "no answer", because a profile cannot unset a value that it inherits from its preset.
   const { [unanswered]: _unanswered, ...others } = Object.fromEntries(valid);
-  return { ...others, [inherited]: choices[inherited] ?? inherited };
+  return { ...others, [presetValue]: choices[presetValue] ?? presetValue };
 }
 
 function askChoice(
   { asks, searches }: Question,
   choices: Choices,
-  start: string | undefined,
+  defaultChoice: string | undefined,
   conversation: Conversation,
 ): Promise<string> {
   const describe = (value: string): { value: string; name: string } => ({ value, name: choices[value] ?? value });
-  const options = { pageSize: 8, ...(start !== undefined && { default: start }) };
+  const options = { pageSize: 8, ...(defaultChoice !== undefined && { default: defaultChoice }) };
   if (searches === undefined)
     return select({ ...options, message: asks, choices: Object.keys(choices).map(describe) }, conversation);
   const source = (term: string | undefined) => searchSystems(term ?? '', choices, searches).map(describe);
@@ -126,7 +132,7 @@ function askChoice(
 }
 
 /** Returns true if the profile loads, and otherwise the loader's first error as a message for the prompt. */
-function findRejection(load: () => unknown): true | string {
+function validateProfile(load: () => unknown): true | string {
   try {
     load();
     return true;
@@ -144,22 +150,22 @@ function findRejection(load: () => unknown): true | string {
 /** The system ids in `choices` that match a search term, best first. The "no answer" choice is always kept. */
 export function searchSystems(term: string, choices: Choices, role: Role): readonly string[] {
   const ids = Object.keys(choices);
-  const simple = simplifyName(term.trim());
-  if (simple === '') return ids;
+  const normalizedTerm = simplifyName(term.trim());
+  if (normalizedTerm === '') return ids;
   const systems = ids.filter((id) => id !== unanswered);
-  const named = (findQuestion(term, role)?.question?.choices ?? [term]).flatMap((name) => [
+  const exactMatches = (findQuestion(term, role)?.question?.choices ?? [term]).flatMap((name) => [
     ...listMeanings(name).map(({ words }) => words[0]),
     ...listSystemsNamed(name),
   ]);
   const hasWord = (id: string): boolean =>
     `${choices[id]} ${id}`
       .split(/[\s(]+/)
-      .some((_word, index, words) => simplifyName(words.slice(index).join('')).startsWith(simple));
-  const found = [
-    ...named.filter((id) => systems.includes(id)),
-    ...systems.filter((id) => simplifyName(id).startsWith(simple)),
+      .some((_word, index, words) => simplifyName(words.slice(index).join('')).startsWith(normalizedTerm));
+  const candidates = [
+    ...exactMatches.filter((id) => systems.includes(id)),
+    ...systems.filter((id) => simplifyName(id).startsWith(normalizedTerm)),
     ...systems.filter(hasWord),
   ];
-  const matches = found.length > 0 ? new Set(found) : [nearest(term, systems) ?? []].flat();
+  const matches = candidates.length > 0 ? new Set(candidates) : [nearest(term, systems) ?? []].flat();
   return [...matches, ...ids.filter((id) => id === unanswered)];
 }

@@ -41,7 +41,7 @@ export interface Question {
 export const unanswered = '';
 
 /** These systems are listed first, so that the first page of a prompt shows each kind of system. */
-const common: readonly string[] = [
+const commonSystems: readonly string[] = [
   'kafka',
   'sqs-standard',
   'rabbitmq',
@@ -59,13 +59,13 @@ const common: readonly string[] = [
   'idempotency-key-api',
 ];
 
-const rank = (id: string): number => (common.includes(id) ? common.indexOf(id) : common.length);
+const rank = (id: string): number => (commonSystems.includes(id) ? commonSystems.indexOf(id) : commonSystems.length);
 
 function listSystems(role: Role, fits: (id: string) => boolean = () => true): Choices {
-  const listed = [...listNames(role)]
+  const entries = [...listNames(role)]
     .filter(([, { id }]) => fits(id))
     .toSorted(([one], [other]) => rank(one) - rank(other));
-  return Object.fromEntries(listed.map(([word, system]) => [word, labelSystem(word, system)]));
+  return Object.fromEntries(entries.map(([word, system]) => [word, labelSystem(word, system)]));
 }
 
 /** What the handler acts on: an external service that it calls, a broker that it publishes to, or a database. */
@@ -90,7 +90,7 @@ function listTargets(profile: Profile | undefined): Choices {
 }
 
 /** Whether the profile names the system that the handler calls. A generic entry (`unchecked` is set) does not count. */
-const namesProvider = (profile: Profile | undefined): boolean =>
+const hasNamedProvider = (profile: Profile | undefined): boolean =>
   profile?.systems?.effect !== undefined && profile.systems.effect.unchecked === undefined;
 
 const isLog = (profile: Profile | undefined): boolean =>
@@ -125,7 +125,7 @@ function toDesignInputs(answer: string): Readonly<Record<string, string>> {
   return findLibrary(answer) === undefined ? { design: answer } : { library: answer };
 }
 
-const parses = (text: string, unit: 'msg/s' | '1'): boolean => parseQuantity(text, unit).ok;
+const isQuantity = (text: string, unit: 'msg/s' | '1'): boolean => parseQuantity(text, unit).ok;
 
 const deployRates: Choices = {
   [unanswered]: 'not sure',
@@ -148,7 +148,7 @@ const findDeployInput = (profile: Profile): string =>
  * Asks for the deploy frequency, which users know better than their rebalance or crash rate. A rolling deploy causes
  * one rebalance or restart per instance, so the input is the deploy rate times the number of instances.
  */
-const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event: string): Question => ({
+const createDeployQuestion = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event: string): Question => ({
   path,
   asks: `How often is the service deployed? (a ${event} can repeat messages)`,
   choices: () => deployRates,
@@ -169,7 +169,7 @@ const askDeploys = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event
  * Asks for the dedup window if the user chose one of `designs` as their current design. Without the answer, the planner
  * would choose a window itself and approve a design that differs from the deployed one.
  */
-const askWindow = (path: InputPath, designs: readonly string[], examples: string): Question => ({
+const createWindowQuestion = (path: InputPath, designs: readonly string[], examples: string): Question => ({
   path,
   asks: `How long are its keys kept? (such as ${examples}; empty skips the review)`,
   completes: 'design',
@@ -223,7 +223,7 @@ export const questions: readonly Question[] = [
     asks: 'How long does it retain an idempotency key? (such as 24 h)',
     when: (profile) =>
       findTarget(profile) === 'service' &&
-      namesProvider(profile) &&
+      hasNamedProvider(profile) &&
       !profile?.inputs.has('effect.idempotencyKeyWindow'),
   },
   {
@@ -244,7 +244,7 @@ export const questions: readonly Question[] = [
   {
     path: 'workload.throughput',
     asks: 'What is the mean message rate? (such as 2000/s or 3M/day)',
-    addUnit: (text) => (!parses(text, 'msg/s') && parses(`${text}/s`, 'msg/s') ? `${text}/s` : text),
+    addUnit: (text) => (!isQuantity(text, 'msg/s') && isQuantity(`${text}/s`, 'msg/s') ? `${text}/s` : text),
   },
   {
     path: 'workload.peakFactor',
@@ -266,14 +266,14 @@ export const questions: readonly Question[] = [
     toInputs: toDesignInputs,
   },
   {
-    ...askWindow('inbox.window', ['inbox-table', 'time-partitioned-inbox', 'claim'], '7d or forever'),
+    ...createWindowQuestion('inbox.window', ['inbox-table', 'time-partitioned-inbox', 'claim'], '7d or forever'),
     toInputs: (answer) => {
       const { path, text } = resolveAssignment({ path: 'window', text: answer });
       return { [path]: text };
     },
   },
   {
-    ...askWindow(dedupTableWindowPath, ['stored-offsets'], '6h or none'),
+    ...createWindowQuestion(dedupTableWindowPath, ['stored-offsets'], '6h or none'),
     toInputs: (answer) =>
       /^none$/i.test(answer) ? { design: 'stored-offsets-only' } : { [dedupTableWindowPath]: answer },
   },
@@ -283,9 +283,9 @@ export const questions: readonly Question[] = [
     // If the user named a provider, the retention of its keys was already asked for above.
     when: (profile) =>
       profile?.inputs.get('design')?.value === 'provider-key' &&
-      !namesProvider(profile) &&
+      !hasNamedProvider(profile) &&
       !profile.inputs.has('effect.idempotencyKeyWindow'),
   },
-  askDeploys('consumer.rebalanceRate', 'rebalance'),
-  askDeploys('consumer.crashRate', 'restart'),
+  createDeployQuestion('consumer.rebalanceRate', 'rebalance'),
+  createDeployQuestion('consumer.crashRate', 'restart'),
 ];

@@ -39,16 +39,18 @@ export function logsOf({
   where,
   'date-order': dateOrder,
 }: LogArguments): readonly string[] {
-  const servers = LOG.filter(isServer);
-  const other = sql === undefined ? (summary === undefined ? undefined : '--summary') : '--sql';
-  if (other === undefined && LOG.length === 0) throw noLog('no event log given');
-  if (other !== undefined && LOG.length > 0) throw noLog(`${other} cannot be combined with a log argument`);
-  if (servers.length > 0 && LOG.length > 1) throw noLog('a PostgreSQL URL cannot be combined with another log');
-  if (table !== undefined && servers.length === 0 && sql === undefined) {
-    throw noLog('--table requires a postgres://… URL or --sql');
+  const urls = LOG.filter(isServer);
+  const sourceFlag = sql === undefined ? (summary === undefined ? undefined : '--summary') : '--sql';
+  if (sourceFlag === undefined && LOG.length === 0) throw createSourceError('no event log given');
+  if (sourceFlag !== undefined && LOG.length > 0)
+    throw createSourceError(`${sourceFlag} cannot be combined with a log argument`);
+  if (urls.length > 0 && LOG.length > 1)
+    throw createSourceError('a PostgreSQL URL cannot be combined with another log');
+  if (table !== undefined && urls.length === 0 && sql === undefined) {
+    throw createSourceError('--table requires a postgres://… URL or --sql');
   }
-  if (dateOrder !== undefined && (other !== undefined || servers.length > 0)) {
-    throw noLog('--date-order applies only to files');
+  if (dateOrder !== undefined && (sourceFlag !== undefined || urls.length > 0)) {
+    throw createSourceError('--date-order applies only to files');
   }
   if (where !== undefined && summary !== undefined) {
     throw new InputError([
@@ -77,7 +79,7 @@ export function rejectReportFlags(args: LogArguments): void {
   if (faults.length > 0) throw new InputError(faults);
 }
 
-const noLog = (message: string): InputError =>
+const createSourceError = (message: string): InputError =>
   new InputError([
     {
       place: 'dedup-planner observe',
@@ -90,10 +92,10 @@ const noLog = (message: string): InputError =>
 /** Returns the value of a flag that the selected source requires, or throws InputError if the flag is missing. */
 export function needed(flag: string, value: string | undefined, expected: string, example: string): string {
   if (value !== undefined) return value;
-  throw new InputError([notGiven(flag, expected, example)]);
+  throw new InputError([describeMissingFlag(flag, expected, example)]);
 }
 
-const notGiven = (flag: string, expected: string, example: string): Fault => ({
+const describeMissingFlag = (flag: string, expected: string, example: string): Fault => ({
   place: `--${flag}`,
   message: 'is required',
   expected,
@@ -111,8 +113,8 @@ export function columnsOf(
 ): Columns {
   const position = partition === undefined && offset === undefined ? undefined : { partition, offset };
   const faults = [
-    ...(key === undefined ? [notGiven('key', 'the column that identifies a message', 'event_id')] : []),
-    ...(time === undefined ? [notGiven('time', 'the column with the arrival time', 'received_at')] : []),
+    ...(key === undefined ? [describeMissingFlag('key', 'the column that identifies a message', 'event_id')] : []),
+    ...(time === undefined ? [describeMissingFlag('time', 'the column with the arrival time', 'received_at')] : []),
   ];
   if (faults.length > 0 && !canListColumns) throw new InputError(faults);
   return {

@@ -38,14 +38,14 @@ import { report } from '../../skeleton.ts';
 import { planVerdict } from '../../gate/plan-verdict.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
-const column = (describe: string, example: string) =>
+const logFlag = (describe: string, example: string) =>
   ({ type: 'string', group: 'Log', describe, example }) as const satisfies Flag;
 
 /** The upper bound of `--window`: ten years, in seconds. */
-const longestWindow = 10 * 365 * 86_400;
+const maxWindowSeconds = 10 * 365 * 86_400;
 /** The bounds of `--memory`, in bytes. */
-const leastMemory = 256e6;
-const mostMemory = 1e12;
+const minMemoryBytes = 256e6;
+const maxMemoryBytes = 1e12;
 
 /**
  * `dedup-planner observe`: measures the rate and delay of duplicates in an event log. The log is first aggregated into
@@ -62,52 +62,52 @@ export const observe = command({
   },
   flags: {
     key: {
-      ...column(
+      ...logFlag(
         'Column or dotted path that identifies a message. For a composite key, repeat the flag or use commas.',
         'event_id',
       ),
       array: true,
     },
     time: {
-      ...column("Column or dotted path with the arrival time. For separate columns, use 'date,time'.", 'received_at'),
+      ...logFlag("Column or dotted path with the arrival time. For separate columns, use 'date,time'.", 'received_at'),
       array: true,
     },
-    partition: column(
+    partition: logFlag(
       'Partition or shard column. With --offset, separates redeliveries from producer resends.',
       'partition',
     ),
-    offset: column('Offset or sequence number column.', 'offset'),
+    offset: logFlag('Offset or sequence number column.', 'offset'),
     where: {
-      ...column(
+      ...logFlag(
         'Count only records with FIELD=TEXT, FIELD!=TEXT, FIELD~TEXT (contains) or FIELD!~TEXT. Repeat the flag for several conditions.',
         'msg=received',
       ),
       array: true,
     },
-    window: column('Dedup window to evaluate in addition to the standard ones.', '24h'),
+    window: logFlag('Dedup window to evaluate in addition to the standard ones.', '24h'),
     'count-repeats': {
       type: 'boolean',
       group: 'Log',
       describe:
         'Count every repeat of a key as a duplicate. By default, repeats that look like scheduled jobs or lie far from the rest of the log are set aside.',
     },
-    table: column('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
-    zone: column('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
+    table: logFlag('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
+    zone: logFlag('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
     'date-order': {
-      ...column('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
+      ...logFlag('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
       choices: dateOrders,
     },
-    sample: column('Sample this fraction of keys, with all their events.', '1/64'),
+    sample: logFlag('Sample this fraction of keys, with all their events.', '1/64'),
     memory: {
-      ...column('Memory target. Larger logs spill to disk.', '4GB'),
+      ...logFlag('Memory target. Larger logs spill to disk.', '4GB'),
       defaultDescription: '1GB',
     },
-    timeout: { ...column('Statement timeout for PostgreSQL.', '1h'), defaultDescription: '10min' },
+    timeout: { ...logFlag('Statement timeout for PostgreSQL.', '1h'), defaultDescription: '10min' },
     sql: {
-      ...column('Print the summary query for this engine instead of reading a log.', 'trino'),
+      ...logFlag('Print the summary query for this engine instead of reading a log.', 'trino'),
       choices: dialectNames,
     },
-    summary: column('Read the result of the --sql query as CSV or JSON; - reads standard input.', 'summary.csv'),
+    summary: logFlag('Read the result of the --sql query as CSV or JSON; - reads standard input.', 'summary.csv'),
     write: {
       type: 'string',
       group: 'Output',
@@ -140,7 +140,7 @@ export const observe = command({
     const window =
       args.window === undefined
         ? undefined
-        : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: longestWindow });
+        : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: maxWindowSeconds });
     const sample = sampleOf(args.sample);
     // The dedup windows, in seconds, for which missed duplicates are counted.
     const windows = [...new Set([...usualWindows, ...(window === undefined ? [] : [window])])].toSorted(
@@ -164,11 +164,11 @@ export const observe = command({
       {
         document: 'observe',
         read: async () => {
-          const write = args.write === undefined ? undefined : writerOf(args.write, io);
-          const reading = checkReading(await readingOf(logs, args, options, io));
-          requireWindow(window ?? findQueryWindow(reading.summary), failOn);
-          if (countsRepeats === true && !reading.summary.hasScheduleDetail) throw new InputError([outdatedSummary]);
-          return { write, ...reading };
+          const write = args.write === undefined ? undefined : openProfileWriter(args.write, io);
+          const log = validateLog(await readLog(logs, args, options, io));
+          requireWindow(window ?? findQueryWindow(log.summary), failOn);
+          if (countsRepeats === true && !log.summary.hasScheduleDetail) throw new InputError([outdatedSummaryError]);
+          return { write, ...log };
         },
         compute: ({ summary, notes, unreadFiles }) =>
           observationOf(summary, { version, window, notes, unreadFiles, countsRepeats }),
@@ -188,29 +188,29 @@ function requireWindow(window: number | undefined, failOn: FailOn | undefined): 
   ]);
 }
 
-const outdatedSummary: Fault = {
+const outdatedSummaryError: Fault = {
   place: '--count-repeats',
   message: 'this summary is from an earlier release, and lacks the delays of keys that recur on a schedule',
   expected: 'a new summary: print the query again with --sql, and run it',
 };
 
-function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, written: readonly string[]): Verdict {
+function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, writeMessages: readonly string[]): Verdict {
   const { code, says = [] } = planVerdict(findings, undefined, failOn);
-  return { code, says: [...written, ...says] };
+  return { code, says: [...writeMessages, ...says] };
 }
 
 /**
  * Validates the summary of a log, and adds a note if its timestamps are in the future.
  * @throws InputError if no event was usable, with the reasons.
  */
-function checkReading(reading: LogReading): LogReading {
-  const { summary, notes } = reading;
+function validateLog(log: LogReading): LogReading {
+  const { summary, notes } = log;
   if (summary.events === 0) {
     // `traffic` counts events before sampling, so it is non-empty if the log has events but the sample has none.
-    const isUnsampled = summary.traffic.length > 0;
+    const isSampleEmpty = summary.traffic.length > 0;
     const reasons = listSkipped(summary.skipped, 0).map(({ message }) => message);
     throw new InputError([
-      isUnsampled
+      isSampleEmpty
         ? { place: '--sample', message: 'the sample contains no events', expected: 'a larger sample, or no --sample' }
         : {
             place: 'dedup-planner observe',
@@ -224,16 +224,16 @@ function checkReading(reading: LogReading): LogReading {
   // The time of the last event, in epoch milliseconds.
   const end = summary.start + summary.length;
   // Tolerate up to one day in the future, which a wrong time zone could explain.
-  if (end < Date.now() + 86_400_000) return reading;
+  if (end < Date.now() + 86_400_000) return log;
   const note = `The latest timestamp is in the future (${new Date(end).toISOString().slice(0, 10)}). Check that --time is the arrival time.`;
-  return { ...reading, notes: [...notes, note] };
+  return { ...log, notes: [...notes, note] };
 }
 
 /**
  * Summarizes the log from a `--summary` file, a PostgreSQL table or log files. The code for each source is imported on
  * demand to keep startup fast.
  */
-async function readingOf(
+async function readLog(
   logs: readonly string[],
   args: LogArguments,
   options: { readonly windows: readonly number[]; readonly sample: number },
@@ -241,7 +241,7 @@ async function readingOf(
 ): Promise<LogReading> {
   if (args.summary !== undefined) {
     const { readSummary } = await import('../../../tools/observe/summary-file.ts');
-    return { summary: readSummary(args.summary, await summaryText(args.summary, io)), notes: [] };
+    return { summary: readSummary(args.summary, await readSummaryText(args.summary, io)), notes: [] };
   }
   const [first = ''] = logs;
   const columns = columnsOf(args, true);
@@ -264,8 +264,8 @@ async function readingOf(
     const memory = readQuantity(args.memory ?? '1 GB', {
       name: 'memory',
       unit: 'B',
-      least: leastMemory,
-      most: mostMemory,
+      least: minMemoryBytes,
+      most: maxMemoryBytes,
     });
     return await readFiles({
       operands: logs,
@@ -286,10 +286,10 @@ async function readingOf(
 }
 
 /** The size limit of a `--summary` file, in bytes. It is far above the size of a normal query result. */
-const longestSummary = 64 * 1024 * 1024;
+const maxSummaryBytes = 64 * 1024 * 1024;
 
-async function summaryText(file: string, io: Io): Promise<string> {
-  const refused = (reason: string): InputError =>
+async function readSummaryText(file: string, io: Io): Promise<string> {
+  const createReadError = (reason: string): InputError =>
     new InputError([
       {
         place: `--summary ${file}`,
@@ -301,13 +301,13 @@ async function summaryText(file: string, io: Io): Promise<string> {
   try {
     text =
       file === '-'
-        ? await boundedText(io.stdin, longestSummary)
-        : unicodeText(boundedBytes(resolve(io.cwd, file), longestSummary));
+        ? await boundedText(io.stdin, maxSummaryBytes)
+        : unicodeText(boundedBytes(resolve(io.cwd, file), maxSummaryBytes));
   } catch (error) {
-    throw refused(reasonOf(error));
+    throw createReadError(reasonOf(error));
   }
-  if (text === undefined) throw refused('it is not text in UTF-8, or in UTF-16 with a byte order mark');
-  if (text.length > longestSummary) throw refused('it is larger than 64 MiB');
+  if (text === undefined) throw createReadError('it is not text in UTF-8, or in UTF-16 with a byte order mark');
+  if (text.length > maxSummaryBytes) throw createReadError('it is larger than 64 MiB');
   if (file !== '-') noteRead(file, io.cwd, io.filesRead);
   return text;
 }
@@ -316,7 +316,7 @@ async function summaryText(file: string, io: Io): Promise<string> {
  * Opens the profile of `--write`, and returns a function that saves the measured values to it and returns the messages
  * to print. Opening it up front reports an unwritable file before a long read.
  */
-function writerOf(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
+function openProfileWriter(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
   const target = openOutput(file, io, { force: true, flag: '--write' });
   const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
   return (document) => {

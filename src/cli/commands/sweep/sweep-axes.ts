@@ -37,14 +37,14 @@ export interface VariedInput extends FlagValue {
  * Parses the `--vary` arguments into flag values, so that the profile loader validates them like any other range.
  * @throws InputError if there are none or more than two, or if an input cannot be varied.
  */
-export function variedInputs(given: readonly string[], deprecations: DeprecationLog): readonly VariedInput[] {
-  if (given.length === 0) throw refuse({ place: 'sweep', message: '--vary is required' });
-  if (given.length > 2)
-    throw refuse({ place: flag, message: `given ${given.length} times; at most two inputs can vary` });
-  const inputs = given
+export function variedInputs(varyArguments: readonly string[], deprecations: DeprecationLog): readonly VariedInput[] {
+  if (varyArguments.length === 0) throw createError({ place: 'sweep', message: '--vary is required' });
+  if (varyArguments.length > 2)
+    throw createError({ place: flag, message: `given ${varyArguments.length} times; at most two inputs can vary` });
+  const inputs = varyArguments
     .map((argument) => readAssignment(flag, argument, example))
     .map((input) => readList({ ...input, path: deprecations.resolvePath(input.path) }));
-  const faults = inputs.flatMap((input) => cannotVary(input) ?? []);
+  const faults = inputs.flatMap((input) => findVaryError(input) ?? []);
   const [first, second] = inputs;
   if (first && second && mayBeSameInput(first.path, second.path)) {
     faults.push({ place: `${flag} ${first.path}`, message: 'the same input is varied twice' });
@@ -63,15 +63,15 @@ function readList(input: FlagValue): VariedInput {
   const declaration = inputAt(path);
   if (declaration?.kind !== 'quantity' || isRangeText(text) || parts.length < 2) return input;
   const reject = (fault: Omit<Fault, 'place'>): InputError =>
-    refuse({ place, given: text, example: `${flag} 'window=1d,3d,7d'`, ...fault });
+    createError({ place, given: text, example: `${flag} 'window=1d,3d,7d'`, ...fault });
   // Require a unit on every value or on none. Otherwise `1,10,100msg` could be read as the two values 1 and 10,100.
-  const bare = parts.find((part) => isBareNumber(part) && part !== '0');
-  if (bare !== undefined && parts.some((part) => /\d/.test(part) && !isBareNumber(part)))
-    throw reject({ message: `"${bare}" has no unit`, expected: 'a unit for each value of the list' });
+  const unitlessValue = parts.find((part) => isBareNumber(part) && part !== '0');
+  if (unitlessValue !== undefined && parts.some((part) => /\d/.test(part) && !isBareNumber(part)))
+    throw reject({ message: `"${unitlessValue}" has no unit`, expected: 'a unit for each value of the list' });
   const listed = parts.map((part) => {
-    const reading = readValue(path, declaration, scalar(part));
-    if (reading.ok) return Number(reading.value);
-    const [problem] = reading.problems;
+    const parseResult = readValue(path, declaration, scalar(part));
+    if (parseResult.ok) return Number(parseResult.value);
+    const [problem] = parseResult.problems;
     throw reject({ message: problem?.message ?? '', expected: problem?.expected ?? expected });
   });
   // Reject an unordered list instead of sorting it, because it may contain a comma meant as a thousands separator.
@@ -85,7 +85,7 @@ function readList(input: FlagValue): VariedInput {
  * The error for an input that cannot be varied, if any. Unknown paths and invalid values are left for the profile
  * loader to report.
  */
-function cannotVary({ path, text }: FlagValue): Fault | undefined {
+function findVaryError({ path, text }: FlagValue): Fault | undefined {
   const declaration = inputAt(resolveKey(path));
   const place = `${flag} ${path}`;
   if (declaration === undefined) return undefined;
@@ -108,47 +108,47 @@ function cannotVary({ path, text }: FlagValue): Fault | undefined {
  * @throws InputError if an input does not apply to the profile, or if there are too many combinations of values.
  */
 export function axesOf(
-  { scale, steps: asked }: AxisArguments,
+  { scale, steps: requestedSteps }: AxisArguments,
   inputs: readonly VariedInput[],
   profile: Profile,
-  usualSteps: readonly number[],
+  defaultSteps: readonly number[],
 ) {
   const ranges = inputs.filter(({ listed }) => listed === undefined);
-  if (ranges.length === 0 && (asked ?? scale) !== undefined) {
-    const place = asked === undefined ? '--scale' : '--steps';
-    throw refuse({
+  if (ranges.length === 0 && (requestedSteps ?? scale) !== undefined) {
+    const place = requestedSteps === undefined ? '--scale' : '--steps';
+    throw createError({
       place,
       message: 'applies only to a range, but --vary lists its values',
       expected: `a range, or no ${place}`,
     });
   }
-  const steps = stepsOf(asked, ranges.length);
+  const steps = parseSteps(requestedSteps, ranges.length);
   const axes = inputs.map((input, index) =>
-    axisOf(profile, input, steps?.[ranges.indexOf(input)] ?? usualSteps[index] ?? 2, scale),
+    buildAxis(profile, input, steps?.[ranges.indexOf(input)] ?? defaultSteps[index] ?? 2, scale),
   );
-  const cells = axes.reduce((product, { values }) => product * values.length, 1);
-  if (cells <= mostCells) return axes;
-  const message = `${cells.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
+  const combinations = axes.reduce((product, { values }) => product * values.length, 1);
+  if (combinations <= mostCells) return axes;
+  const message = `${combinations.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
   throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: "--steps '50,20'" }]);
 }
 
 /** The maximum number of values between the bounds of an axis: 12 for a single axis, or 4 and 2 for two axes. */
-const mostInner = [[12], [4, 2]];
+const maxInnerValues = [[12], [4, 2]];
 
 /** Replaces the values of each range with round numbers, such as 100, 200 and 500. `--steps` still sets their count. */
 export const roundAxes = (axes: readonly SweepAxis[], { steps }: AxisArguments): readonly SweepAxis[] =>
   axes.map((axis, index) => {
     if (axis.scale === 'list') return axis;
     const input = inputAt(axis.path);
-    const [most = 0, isWhole] = [
-      mostInner[axes.length - 1]?.[index],
+    const [maxValues = 0, isWhole] = [
+      maxInnerValues[axes.length - 1]?.[index],
       input?.kind === 'quantity' && input.whole === true,
     ];
-    return { ...axis, values: steps === undefined ? chooseRoundSteps(axis, most, isWhole) : roundSteps(axis) };
+    return { ...axis, values: steps === undefined ? chooseRoundSteps(axis, maxValues, isWhole) : roundSteps(axis) };
   });
 
 /** Parses `--steps` into a number of values for each of `count` ranges. A single number applies to all of them. */
-function stepsOf(text: string | undefined, count: number): readonly number[] | undefined {
+function parseSteps(text: string | undefined, count: number): readonly number[] | undefined {
   if (text === undefined) return undefined;
   const parts = text
     .split(',')
@@ -164,11 +164,11 @@ function stepsOf(text: string | undefined, count: number): readonly number[] | u
   ]);
 }
 
-function axisOf(
+function buildAxis(
   profile: Profile,
   { path: key, text, listed }: VariedInput,
   steps: number,
-  asked: SweepScale | undefined,
+  requestedScale: SweepScale | undefined,
 ): SweepAxis {
   // One key can set several inputs: `window` can also set the dedup table's window. `linked` has the additional paths.
   const [path, ...linked] = listPathsSet(key, profile);
@@ -176,23 +176,24 @@ function axisOf(
   const range = profile.inputs.get(path)?.range;
   const place = `${flag} ${key}`;
   if (declaration?.kind !== 'quantity') throw new Error(`${path} was loaded and is no quantity`);
-  if (range === undefined) throw refuse({ place, given: text, message: 'the lower and upper bounds are equal' });
+  if (range === undefined) throw createError({ place, given: text, message: 'the lower and upper bounds are equal' });
   if (!applies(profile, path)) {
     const { onlyWhen } = declaration;
     const condition = onlyWhen === undefined ? '' : `: only with ${onlyWhen.path} ${onlyWhen.is.join(' or ')}`;
-    throw refuse({ place, message: `does not apply to this profile${condition}` });
+    throw createError({ place, message: `does not apply to this profile${condition}` });
   }
   const { label, unit, whole } = declaration;
   if (listed !== undefined) return { path, linked, label, unit, scale: 'list', values: listed };
   const { low, high } = range;
-  if (asked === 'log' && low === 0) {
-    throw refuse({
+  if (requestedScale === 'log' && low === 0) {
+    throw createError({
       place: '--scale log',
       message: `${key} starts at zero, but a logarithmic scale needs a positive lower bound`,
     });
   }
-  const scale = asked ?? usualScale(low, high);
+  const scale = requestedScale ?? usualScale(low, high);
   return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
 }
 
-const refuse = (fault: Fault): InputError => new InputError([{ expected, example: `${flag} ${example}`, ...fault }]);
+const createError = (fault: Fault): InputError =>
+  new InputError([{ expected, example: `${flag} ${example}`, ...fault }]);

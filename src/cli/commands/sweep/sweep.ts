@@ -23,10 +23,10 @@ import { printExact } from '../../../units/index.ts';
  * The default number of values for the first and the second varied input. The second gets fewer, because each of its
  * values adds a table column or a chart.
  */
-const usualSteps = { table: [20, 5], chart: [60, 3] } as const;
+const defaultSteps = { table: [20, 5], chart: [60, 3] } as const;
 
 /** The maximum number of values of the second input in chart format. Each value adds one chart per metric. */
-const mostCharts = 6;
+const maxCharts = 6;
 
 /** `dedup-planner sweep`: evaluates the plan at each of a series of values of one or two inputs. */
 export const sweep = command({
@@ -86,31 +86,32 @@ export const sweep = command({
     report(
       {
         document: 'sweep',
-        read: async (forms) => {
-          const isChart = forms.includes('chart');
+        read: async (formats) => {
+          const isChart = formats.includes('chart');
           const inputs = variedInputs(args.vary ?? [], io.deprecations);
           const profile = await profileOf(args, io, { flags: inputs });
-          const axes = axesOf(args, inputs, profile, isChart ? usualSteps.chart : usualSteps.table);
+          const axes = axesOf(args, inputs, profile, isChart ? defaultSteps.chart : defaultSteps.table);
           const charts = axes[1]?.values.length ?? 1;
-          if (isChart && charts > mostCharts) throw tooManyCharts(charts, inputs);
-          const shown = figureList('--show', args.show, profile);
+          if (isChart && charts > maxCharts) throw createChartLimitError(charts, inputs);
+          const metricIds = figureList('--show', args.show, profile);
           // Headline metrics are those of the plan summary, such as size and cost. By default, a sweep shows them at
           // round values. JSON and CSV keep their own default metrics and steps, because programs rely on those.
-          const isHeadline = (shown ?? []).every(isHeadlineId) && !forms.includes('json') && !forms.includes('csv');
-          const isOfDesign = isHeadline || shown?.some(isHeadlineId) === true;
+          const isHeadline =
+            (metricIds ?? []).every(isHeadlineId) && !formats.includes('json') && !formats.includes('csv');
+          const showsHeadlineMetric = isHeadline || metricIds?.some(isHeadlineId) === true;
           return {
             // Headline metrics describe the selected design. If the window is varied and the planner would choose a
             // design that ignores the window, an inbox is selected instead.
-            profile: isOfDesign ? selectWindowSubject(profile, listCorners(axes)) : profile,
+            profile: showsHeadlineMetric ? selectWindowSubject(profile, listCorners(axes)) : profile,
             axes: isHeadline && !isChart ? roundAxes(axes, args) : axes,
-            shown,
+            shown: metricIds,
             isHeadline,
           };
         },
-        compute: ({ profile, axes, shown, isHeadline }) =>
+        compute: ({ profile, axes, shown: metricIds, isHeadline }) =>
           isHeadline
-            ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io), shown?.filter(isHeadlineId))
-            : sweepProfile(profile, axes, shown),
+            ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io), metricIds?.filter(isHeadlineId))
+            : sweepProfile(profile, axes, metricIds),
       },
       args,
       io,
@@ -129,22 +130,22 @@ const listCorners = (axes: readonly SweepAxis[]): readonly Values[] =>
  * Returns a function that computes the plan for one value of each axis. It reloads the profile each time, because
  * defaults can depend on the varied inputs.
  */
-function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (at: readonly number[]) => Plan {
+function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (axisValues: readonly number[]) => Plan {
   const sources = remembering(io.cwd, io.filesRead);
-  return (at) => {
+  return (axisValues) => {
     const flags = axes.flatMap((axis, index) =>
-      listVaried(axis).map((path) => ({ flag: '--vary', path, text: printExact(at[index] ?? 0, axis.unit) })),
+      listVaried(axis).map((path) => ({ flag: '--vary', path, text: printExact(axisValues[index] ?? 0, axis.unit) })),
     );
     return plan(loadProfile({ base, flags }, sources), unprinted);
   };
 }
 
-function tooManyCharts(count: number, inputs: readonly VariedInput[]): InputError {
+function createChartLimitError(count: number, inputs: readonly VariedInput[]): InputError {
   return new InputError([
     {
       place: '--format chart',
       message: `would draw ${count} charts, one for each value of the second input`,
-      expected: `at most ${mostCharts} steps of the second input`,
+      expected: `at most ${maxCharts} steps of the second input`,
       ...(inputs.every(({ listed }) => listed === undefined) && { example: "--steps '60,3'" }),
     },
   ]);
