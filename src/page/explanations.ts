@@ -7,12 +7,12 @@ import { byId, element } from './element.ts';
  * Replans with the advised changes: the fixes for findings, and the recommended partition interval. Each changed input
  * gets a pseudo-flag as its origin, so that explanations show it as set by "the fix" or "the recommendation".
  */
-function applyAdvice(stated: Plan): Plan {
-  const plan = planAdvised(stated);
+function applyAdvice(statedPlan: Plan): Plan {
+  const plan = planAdvised(statedPlan);
   const inputs = new Map(plan.profile.inputs);
   const changes = [
-    ...(stated.corrected?.changes ?? []).map(({ input }) => [input, 'the fix'] as const),
-    ...Object.keys(adviseInterval(stated)?.values ?? {}).map((input) => [input, 'the recommendation'] as const),
+    ...(statedPlan.corrected?.changes ?? []).map(({ input }) => [input, 'the fix'] as const),
+    ...Object.keys(adviseInterval(statedPlan)?.values ?? {}).map((input) => [input, 'the recommendation'] as const),
   ];
   for (const [path, flag] of changes) {
     const input = inputs.get(path);
@@ -36,34 +36,34 @@ export function openExplanations(plan: () => Plan): void {
   );
   byId('main').after(dialog);
   // The ids that were opened, for the Back button. The last one is shown.
-  const trail: string[] = [];
+  const openedIds: string[] = [];
   // Whether the dialog was opened from a part of the page that shows the plan with the advised changes.
-  let isFixed = false;
+  let showsAdvisedPlan = false;
 
   const show = (): void => {
-    const id = trail.at(-1);
-    const explained = isFixed ? applyAdvice(plan()) : plan();
-    const told = id === undefined ? undefined : explanation(explained, id);
-    if (told === undefined) return;
-    title.textContent = qualifyTitle(told.title, plan(), explained);
-    body.innerHTML = told.body.text;
-    back.hidden = trail.length < 2;
+    const id = openedIds.at(-1);
+    const explainedPlan = showsAdvisedPlan ? applyAdvice(plan()) : plan();
+    const content = id === undefined ? undefined : explanation(explainedPlan, id);
+    if (content === undefined) return;
+    title.textContent = qualifyTitle(content.title, plan(), explainedPlan);
+    body.innerHTML = content.body.text;
+    back.hidden = openedIds.length < 2;
     if (!dialog.open) dialog.showModal();
     dialog.scrollTop = 0;
     title.focus();
   };
 
   document.addEventListener('click', ({ target }) => {
-    const asked = target instanceof Element ? target.closest('[aria-haspopup="dialog"]') : null;
+    const button = target instanceof Element ? target.closest('[aria-haspopup="dialog"]') : null;
     // A button that shows a number has the id in `data-explain`. Any other button has the id as its text.
-    const id = asked?.getAttribute('data-explain') ?? asked?.textContent;
+    const id = button?.getAttribute('data-explain') ?? button?.textContent;
     if (id === null || id === undefined) return;
-    if (!dialog.open) isFixed = asked?.closest('[data-fixed]') !== null;
-    trail.push(id);
+    if (!dialog.open) showsAdvisedPlan = button?.closest('[data-fixed]') !== null;
+    openedIds.push(id);
     show();
   });
   back.addEventListener('click', () => {
-    trail.pop();
+    openedIds.pop();
     show();
   });
   close.addEventListener('click', () => dialog.close());
@@ -71,5 +71,5 @@ export function openExplanations(plan: () => Plan): void {
     // The dialog's children cover its whole area, so a click on the dialog element itself is a click on the backdrop.
     if (target === dialog) dialog.close();
   });
-  dialog.addEventListener('close', () => trail.splice(0));
+  dialog.addEventListener('close', () => openedIds.splice(0));
 }

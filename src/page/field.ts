@@ -60,9 +60,9 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
     path,
     element: wrapper,
     show: (plan, change, assumption) => {
-      const shown = showInput(plan, path, assumption !== undefined);
+      const plannedInput = showInput(plan, path, assumption !== undefined);
       // An empty change removes the stated value, so the field shows the value that the planner uses instead.
-      const { text, mark } = change ? { text: change, mark: undefined } : shown;
+      const { text, mark } = change ? { text: change, mark: undefined } : plannedInput;
       wrapper.classList.toggle('changed', change !== undefined);
       // The class `open` dims a field whose value is empty or has a tag, such as "assumed".
       wrapper.classList.toggle('open', mark !== undefined || text === '');
@@ -104,7 +104,7 @@ function buildControl(path: string, stops: readonly number[] | undefined, commit
 }
 
 const buildOptions = (options: Options): readonly HTMLElement[] =>
-  [...options].map(([value, words]) => element('option', { value }, words));
+  [...options].map(([value, label]) => element('option', { value }, label));
 
 /**
  * Builds a drop-down list whose first option has an empty value. If it is asked to show a value that is not among
@@ -112,22 +112,22 @@ const buildOptions = (options: Options): readonly HTMLElement[] =>
  */
 export function buildSelector(
   options: Options,
-  emptyWords: string,
+  emptyLabel: string,
   commit: (text: string) => void,
   groups?: ReadonlyMap<string, Options>,
 ): { readonly input: HTMLSelectElement; readonly show: (text: string) => void } {
-  const offered = groups
+  const optionElements = groups
     ? [...groups].map(([label, members]) => element('optgroup', { label }, ...buildOptions(members)))
     : buildOptions(options);
-  const input = element('select', {}, element('option', { value: '' }, emptyWords), ...offered);
-  const other = element('option', {});
+  const input = element('select', {}, element('option', { value: '' }, emptyLabel), ...optionElements);
+  const temporaryOption = element('option', {});
   input.addEventListener('change', () => commit(input.value));
   return {
     input,
     show: (text) => {
-      other.textContent = text;
-      if (text === '' || options.has(text)) other.remove();
-      else input.append(other);
+      temporaryOption.textContent = text;
+      if (text === '' || options.has(text)) temporaryOption.remove();
+      else input.append(temporaryOption);
       input.value = text;
     },
   };
@@ -138,7 +138,7 @@ function buildSlider(
   values: readonly number[],
   unit: Unit,
   commit: (text: string) => void,
-): { readonly input: HTMLInputElement; readonly show: (text: string, likely: unknown) => void } {
+): { readonly input: HTMLInputElement; readonly show: (text: string, plannedValue: unknown) => void } {
   const input = element('input', { type: 'range', min: '0', step: '1', 'aria-label': `${label}, slider` });
   let stops: readonly Stop[] = [];
   input.addEventListener('input', () => {
@@ -147,21 +147,23 @@ function buildSlider(
   });
   return {
     input,
-    show: (text, likely) => {
+    show: (text, plannedValue) => {
       input.setAttribute('aria-valuetext', text || 'not set');
       // The slider is already at this value. Rebuilding its stops would shift them while the user drags it.
       if (stops[Number(input.value)]?.text === text) return;
       stops = listStops(values, unit, text);
       const parsed = parseQuantity(text, unit);
       input.max = String(stops.length - 1);
-      input.value = String(findNearestStop(stops, parsed.ok ? parsed.value : typeof likely === 'number' ? likely : 0));
+      input.value = String(
+        findNearestStop(stops, parsed.ok ? parsed.value : typeof plannedValue === 'number' ? plannedValue : 0),
+      );
     },
   };
 }
 
 /** Formats a validation error, with the expected value and a suggestion if it has them. */
 export function describeFault({ message, expected, suggestion }: Fault): string {
-  const hopes = expected === undefined ? '' : ` Expected ${expected}.`;
-  const meant = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;
-  return `${sentenceCase(message)}.${hopes}${meant}`;
+  const expectation = expected === undefined ? '' : ` Expected ${expected}.`;
+  const proposal = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;
+  return `${sentenceCase(message)}.${expectation}${proposal}`;
 }

@@ -38,7 +38,7 @@ interface PlacedField extends Field {
  * Builds the form. The core inputs, which matter most for the current design, are at the top, and the others are in
  * collapsed groups. Clicking a link with `data-field` reveals and focuses the field that it names.
  */
-export function buildForm(place: HTMLElement, { change, undo, choosePreset }: FormActions): ShowForm {
+export function buildForm(container: HTMLElement, { change, undo, choosePreset }: FormActions): ShowForm {
   const presets = buildSelector(
     new Map(presetSources.presetNames().map((name) => [name, name])),
     'the inputs of this page',
@@ -50,12 +50,12 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
    * The path of the field that is being edited. An edit can change the design, and with it the core inputs, but this
    * field must not move away from the pointer.
    */
-  let editing: string | undefined;
+  let editedPath: string | undefined;
   const addField = (path: string, stops?: readonly number[]): HTMLElement => {
     const field = buildField(path, stops, (...edit) => {
-      editing = path;
+      editedPath = path;
       change(...edit);
-      editing = undefined;
+      editedPath = undefined;
     });
     const home = element('div', {}, field.element);
     fields.set(path, { ...field, home });
@@ -65,24 +65,24 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
   const groups = mainInputs.map(({ title, inputs }) =>
     buildGroup(title, ...inputs.map(({ path, stops }) => addField(path, stops))),
   );
-  const main = new Set(fields.keys());
-  const more = element('div', {});
-  const changed = element('ul', { class: 'changes' });
+  const mainPaths = new Set(fields.keys());
+  const otherFields = element('div', {});
+  const changeList = element('ul', { class: 'changes' });
   const undoAll = element('button', { type: 'button' }, 'Undo all changes');
   undoAll.addEventListener('click', () => undo());
-  const changesGroup = element('fieldset', {}, element('legend', {}, 'Changes'), changed, undoAll);
+  const changesGroup = element('fieldset', {}, element('legend', {}, 'Changes'), changeList, undoAll);
 
   // In a one-column layout, the form would push the results down. A saved report is opened for its results, so there
   // the form starts collapsed.
-  const isFolded = place.dataset['saved'] === 'true' && getComputedStyle(place).position !== 'sticky';
-  place.append(
+  const isCollapsed = container.dataset['saved'] === 'true' && getComputedStyle(container).position !== 'sticky';
+  container.append(
     element(
       'details',
-      { class: 'panel', ...(!isFolded && { open: '' }) },
+      { class: 'panel', ...(!isCollapsed && { open: '' }) },
       element('summary', {}, element('h2', {}, 'Inputs')),
       core,
       ...groups,
-      buildGroup('Other inputs', more, buildAnyInput(change)),
+      buildGroup('Other inputs', otherFields, buildAnyInput(change)),
       buildGroup(
         'Start from an example',
         element('div', { class: 'field choice' }, element('label', { for: 'preset' }, 'Preset'), presets.input),
@@ -90,44 +90,51 @@ export function buildForm(place: HTMLElement, { change, undo, choosePreset }: Fo
       changesGroup,
     ),
   );
-  place.hidden = false;
+  container.hidden = false;
 
-  const linked = new Set<string>();
-  let shown: Parameters<ShowForm> | undefined;
+  const linkedPaths = new Set<string>();
+  let lastState: Parameters<ShowForm> | undefined;
   const show: ShowForm = (...state) => {
-    shown = state;
+    lastState = state;
     const [plan, answer, { preset, changes }, faults] = state;
     presets.show(preset ?? '');
-    const open: readonly (string | undefined)[] = listCoreInputs(answer);
-    while (core.children.length < open.length) core.append(element('div', {}));
-    const named = [...plan.missing, ...plan.decisions, ...plan.unused].map(({ input }) => input);
-    const assumed = new Map(
+    const corePaths: readonly (string | undefined)[] = listCoreInputs(answer);
+    while (core.children.length < corePaths.length) core.append(element('div', {}));
+    const mentionedPaths = [...plan.missing, ...plan.decisions, ...plan.unused].map(({ input }) => input);
+    const assumptions = new Map(
       answer.assumptions.flatMap(({ inputs, text }) => inputs.map((path) => [path, plainText(text)])),
     );
-    const wanted = new Set([...present(open), ...named, ...assumed.keys(), ...changes.keys(), ...linked]);
-    for (const path of wanted) if (!fields.has(path) && inputAt(path) !== undefined) more.append(addField(path));
+    const requiredPaths = new Set([
+      ...present(corePaths),
+      ...mentionedPaths,
+      ...assumptions.keys(),
+      ...changes.keys(),
+      ...linkedPaths,
+    ]);
+    for (const path of requiredPaths)
+      if (!fields.has(path) && inputAt(path) !== undefined) otherFields.append(addField(path));
     for (const [path, field] of fields) {
-      const parent = core.children[open.indexOf(path)] ?? field.home;
-      if (path !== editing && field.element.parentElement !== parent) parent.append(field.element);
-      field.element.hidden = !wanted.has(path) && !(main.has(path) && applies(plan.profile, path));
-      field.show(plan, changes.get(path), assumed.get(path));
-      const own = faults.filter((fault) => fault.path === path);
-      field.showFaults(own);
-      if (own.length > 0) unfold(field.element);
+      const parent = core.children[corePaths.indexOf(path)] ?? field.home;
+      if (path !== editedPath && field.element.parentElement !== parent) parent.append(field.element);
+      field.element.hidden = !requiredPaths.has(path) && !(mainPaths.has(path) && applies(plan.profile, path));
+      field.show(plan, changes.get(path), assumptions.get(path));
+      const fieldErrors = faults.filter((fault) => fault.path === path);
+      field.showFaults(fieldErrors);
+      if (fieldErrors.length > 0) unfold(field.element);
     }
     for (const group of groups) group.hidden = group.querySelector('.field:not([hidden])') === null;
     changesGroup.hidden = changes.size === 0;
-    changed.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
+    changeList.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
     // A field that the user did not edit may be out of view, so its errors are returned too.
     return faults.filter(({ path = '' }) => !fields.has(path) || !changes.has(path));
   };
 
   document.addEventListener('click', (event) => {
     const path = event.target instanceof Element ? event.target.closest('a')?.dataset['field'] : undefined;
-    if (path === undefined || shown === undefined) return;
+    if (path === undefined || lastState === undefined) return;
     event.preventDefault();
-    linked.add(path);
-    show(...shown);
+    linkedPaths.add(path);
+    show(...lastState);
     goTo(`input-${path}`);
   });
   return show;
@@ -160,7 +167,7 @@ function buildAnyInput(onChange: OnChange): HTMLElement {
     element('label', { for: 'other-text' }, 'Value'),
     text,
     element('button', { type: 'submit' }, 'Set'),
-    element('datalist', { id: 'paths' }, ...inputPaths.map((known) => element('option', { value: known }))),
+    element('datalist', { id: 'paths' }, ...inputPaths.map((knownPath) => element('option', { value: knownPath }))),
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();

@@ -24,19 +24,20 @@ export function toFragment({ preset, changes }: Edits, base: Profile): string {
 export function fromFragment(fragment: string, base: Profile): Linked | undefined {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   const settings = parameters.getAll('set').flatMap((setting) => {
-    const equals = setting.indexOf('=');
-    if (equals < 1) return [];
-    const path = migratePath(setting.slice(0, equals));
-    return [[path, migrateValue(path, setting.slice(equals + 1))] as const];
+    const separatorIndex = setting.indexOf('=');
+    if (separatorIndex < 1) return [];
+    const path = migratePath(setting.slice(0, separatorIndex));
+    return [[path, migrateValue(path, setting.slice(separatorIndex + 1))] as const];
   });
   const preset = parameters.get('preset') ?? undefined;
   if (preset === undefined && settings.length === 0) return undefined;
-  const of = parameters.get('of');
-  if (of === null || of === fingerprint(base)) return { preset, changes: new Map(settings), samePage: true };
+  const baseFingerprint = parameters.get('of');
+  if (baseFingerprint === null || baseFingerprint === fingerprint(base))
+    return { preset, changes: new Map(settings), samePage: true };
   // Links from the hosted calculator of version 0.3.0 have the fingerprint of a profile without `cost.service`. For
   // such a link, unset that input, because prices can change the plan that the link was saved for.
   const inputs = new Map([...base.inputs].filter(([path]) => path !== 'cost.service'));
-  const samePage = of === fingerprint({ inputs });
+  const samePage = baseFingerprint === fingerprint({ inputs });
   return { preset, changes: new Map(samePage ? [['cost.service', ''], ...settings] : settings), samePage };
 }
 

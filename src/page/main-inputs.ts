@@ -16,12 +16,12 @@ const hours = [1, 2, 3, 4, 6, 8, 12, 18].map((count) => count * hour);
 const minutes = [1, 2, 3, 5, 10, 15, 20, 30, 45].map((count) => count * minute);
 const seconds = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 3, 5, 10, 15, 20, 30, 45];
 
-const whole = (stops: readonly number[]): number[] => stops.filter(Number.isInteger);
+const keepIntegers = (stops: readonly number[]): number[] => stops.filter(Number.isInteger);
 /** 0 to 100% in steps of 5%. */
-const shares = Array.from({ length: 21 }, (_, index) => index / 20);
+const fractions = Array.from({ length: 21 }, (_, index) => index / 20);
 /** The fraction of messages that are retried: 0, then 0.001% to 10%. */
-const rates = [0, ...decades(-5, -1)];
-const perDay = [0, ...whole(decades(0, 3))];
+const retryFractions = [0, ...decades(-5, -1)];
+const perDay = [0, ...keepIntegers(decades(0, 3))];
 
 /**
  * The inputs that a design review most often needs, grouped as in the form's collapsible sections. The form moves the
@@ -34,7 +34,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'source.system' },
       { path: 'effect.system' },
       { path: 'cost.service' },
-      { path: 'workload.throughput', stops: whole(decades(0, 6)) },
+      { path: 'workload.throughput', stops: keepIntegers(decades(0, 6)) },
       { path: 'workload.peakFactor', stops: [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.kind' },
       { path: 'effect.harm' },
@@ -48,7 +48,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
       { path: 'inbox.shortWindow.length', stops: [...minutes, ...hours, ...days.slice(0, 7)] },
       { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
-      { path: 'inbox.messagesPerTransaction', stops: whole(decades(0, 3)) },
+      { path: 'inbox.messagesPerTransaction', stops: keepIntegers(decades(0, 3)) },
       { path: 'inbox.store' },
       { path: 'inbox.retention.kind' },
       { path: 'effect.transactional' },
@@ -72,21 +72,21 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'workload.handlers', stops: [1, 2, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.transactionTime', stops: [0.001, 0.002, 0.005, ...seconds.slice(0, 7)] },
       { path: 'consumer.commitInterval', stops: [...seconds, ...minutes.slice(0, 4)] },
-      { path: 'consumer.commitEvery', stops: whole(decades(0, 5)) },
+      { path: 'consumer.commitEvery', stops: keepIntegers(decades(0, 5)) },
       { path: 'consumer.rebalanceRate', stops: perDay },
-      { path: 'consumer.movedShare', stops: shares },
-      { path: 'consumer.gracefulShare', stops: shares },
+      { path: 'consumer.movedShare', stops: fractions },
+      { path: 'consumer.gracefulShare', stops: fractions },
       { path: 'consumer.crashRate', stops: perDay },
-      { path: 'consumer.unacked', stops: [0, ...whole(decades(0, 4))] },
-      { path: 'consumer.drainRate', stops: whole(decades(1, 6)) },
+      { path: 'consumer.unacked', stops: [0, ...keepIntegers(decades(0, 4))] },
+      { path: 'consumer.drainRate', stops: keepIntegers(decades(1, 6)) },
     ],
   },
   {
     title: 'Producer side',
     inputs: [
       { path: 'producer.idempotent' },
-      { path: 'producer.retryRate', stops: rates },
-      { path: 'producer.upstreamRetryRate', stops: rates },
+      { path: 'producer.retryRate', stops: retryFractions },
+      { path: 'producer.upstreamRetryRate', stops: retryFractions },
     ],
   },
 ];

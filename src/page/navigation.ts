@@ -1,6 +1,6 @@
 /** Expands every `<details>` element that contains the given element. */
-export function unfold(goal: Element | null): void {
-  const section = goal?.closest('details');
+export function unfold(target: Element | null): void {
+  const section = target?.closest('details');
   if (!section) return;
   section.open = true;
   unfold(section.parentElement);
@@ -8,15 +8,17 @@ export function unfold(goal: Element | null): void {
 
 /** Reveals the section or form field with this id, such as `findings`, focuses it and scrolls to it. */
 export function goTo(id: string): void {
-  const goal = document.getElementById(id);
-  if (goal === null) return;
-  unfold(goal);
-  const focused = goal.hasAttribute('tabindex') ? goal : (goal.querySelector<HTMLElement>('summary, h2, h3') ?? goal);
-  if (!focused.matches('summary, input, select')) focused.tabIndex = -1;
-  focused.focus({ preventScroll: true });
-  const field = goal.closest('.field');
+  const target = document.getElementById(id);
+  if (target === null) return;
+  unfold(target);
+  const focusTarget = target.hasAttribute('tabindex')
+    ? target
+    : (target.querySelector<HTMLElement>('summary, h2, h3') ?? target);
+  if (!focusTarget.matches('summary, input, select')) focusTarget.tabIndex = -1;
+  focusTarget.focus({ preventScroll: true });
+  const field = target.closest('.field');
   // Scroll as little as possible for a form field, so that the results next to the form stay in view.
-  (field ?? goal).scrollIntoView({ block: field === null ? 'start' : 'nearest' });
+  (field ?? target).scrollIntoView({ block: field === null ? 'start' : 'nearest' });
 }
 
 /** Handles links within the page without changing the URL, because its fragment stores the edited inputs. */

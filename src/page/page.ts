@@ -16,32 +16,35 @@ import { listProfileFiles } from '../report/plan/profile-files.ts';
 import { type Changes, type Edits, embeddedIn, findBase, replan } from './replan.ts';
 import { buildTools } from './tools.ts';
 
-const unedited: Edits = { changes: new Map() };
+const noEdits: Edits = { changes: new Map() };
 
 /** Starts the calculator. Each edit, from a form field or from the URL, causes a replan that updates the whole page. */
 function start(): void {
   const embedded = embeddedIn(byId('profile').textContent);
-  const first = replan(embedded, unedited);
-  if (!first.ok) throw new Error('the profile of this page cannot be planned');
+  const initial = replan(embedded, noEdits);
+  if (!initial.ok) throw new Error('the profile of this page cannot be planned');
   // The summary that the CLI rendered includes budget and baseline checks, which the browser cannot repeat. Keep its
   // HTML, and show it whenever the inputs are unchanged.
-  const original = new Map(['brief', 'answer'].map((id) => [id, byId(id).innerHTML]));
-  let plan: Plan = first.plan;
+  const originalHtml = new Map(['brief', 'answer'].map((id) => [id, byId(id).innerHTML]));
+  let plan: Plan = initial.plan;
   let answer = answerOf(plan);
   let isOriginal = true;
-  let edits = unedited;
-  let spoken: ReturnType<typeof setTimeout> | undefined;
+  let edits = noEdits;
+  let announceTimer: ReturnType<typeof setTimeout> | undefined;
 
-  const announce = (words: string): void => {
-    clearTimeout(spoken);
+  const announce = (message: string): void => {
+    clearTimeout(announceTimer);
     // Debounce, so that a screen reader does not announce every step of a moving slider.
-    spoken = setTimeout(() => (byId('status').textContent = words), 600);
+    announceTimer = setTimeout(() => (byId('status').textContent = message), 600);
   };
   const change = (values: Changes): void => {
     // Clearing an input that the original profile does not set is no change, so it is not recorded.
-    const isIdle = ([path, text]: readonly [string, string]): boolean =>
+    const isRedundant = ([path, text]: readonly [string, string]): boolean =>
       text === '' && values.has(path) && !isExplicit(findBase(embedded, edits), path);
-    edit({ ...edits, changes: new Map([...new Map([...edits.changes, ...values])].filter((each) => !isIdle(each))) });
+    edit({
+      ...edits,
+      changes: new Map([...new Map([...edits.changes, ...values])].filter((each) => !isRedundant(each))),
+    });
   };
   const showForm = buildForm(byId('controls'), {
     change: (path, text) => change(new Map([[path, text]])),
@@ -49,26 +52,26 @@ function start(): void {
       edit({ ...edits, changes: new Map([...edits.changes].filter(([other]) => other !== (path ?? other))) });
       byId('controls').querySelector('summary')?.focus({ preventScroll: true });
     },
-    choosePreset: (preset) => edit({ ...unedited, preset }),
+    choosePreset: (preset) => edit({ ...noEdits, preset }),
   });
 
   function edit(next: Edits): void {
-    const planned = replan(embedded, next);
+    const result = replan(embedded, next);
     // A link can name a preset that this version does not have.
     edits = next.preset === undefined || presetSources.presetNames().includes(next.preset) ? next : edits;
     const fragment = toFragment(edits, embedded.profile);
-    if (planned.ok) {
-      plan = planned.plan;
+    if (result.ok) {
+      plan = result.plan;
       answer = answerOf(plan);
       isOriginal = fragment === '';
       showPlan();
     }
-    announce(planned.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
-    const others = showForm(plan, answer, edits, planned.ok ? [] : planned.faults);
-    warn(others.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
+    announce(result.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
+    const generalErrors = showForm(plan, answer, edits, result.ok ? [] : result.faults);
+    warn(generalErrors.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
     // `#kept` is the notice that the last valid plan is still shown.
-    byId('kept').hidden = planned.ok;
-    if (!planned.ok)
+    byId('kept').hidden = result.ok;
+    if (!result.ok)
       byId('brief').replaceChildren(
         element('a', { class: 'failure', href: '#main', 'data-go': 'main' }, 'An input is invalid.'),
       );
@@ -77,17 +80,17 @@ function start(): void {
 
   function showPlan(): void {
     for (const [id, content] of Object.entries(regions(plan, answer)))
-      byId(id).innerHTML = (isOriginal ? original.get(id) : undefined) ?? content.text;
+      byId(id).innerHTML = (isOriginal ? originalHtml.get(id) : undefined) ?? content.text;
     for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = isOriginal;
     document.title = titlePage(plan);
     makeScrollersFocusable();
   }
 
   function openLink(): void {
-    const linked = fromFragment(window.location.hash, embedded.profile);
-    if (linked === undefined) return goTo(window.location.hash.slice(1));
-    edit(linked);
-    if (!linked.samePage && byId('warning').hidden)
+    const link = fromFragment(window.location.hash, embedded.profile);
+    if (link === undefined) return goTo(window.location.hash.slice(1));
+    edit(link);
+    if (!link.samePage && byId('warning').hidden)
       warn('This link comes from a report with other inputs or defaults. Its changes were applied to this report.');
   }
 
@@ -113,9 +116,9 @@ function start(): void {
 const readStatements = (): string =>
   Array.from(document.querySelectorAll('.statement'), ({ textContent }) => textContent).join(' ');
 
-function warn(words: string): void {
-  byId('warning').hidden = words === '';
-  byId('warning').textContent = words;
+function warn(message: string): void {
+  byId('warning').hidden = message === '';
+  byId('warning').textContent = message;
 }
 
 start();

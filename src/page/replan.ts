@@ -7,7 +7,7 @@ import { type Fault, InputError, loadProfile } from '../profile/index.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
 
 /** The schema of a `ResolvedInput`, one input of a loaded profile, as the page embeds it. */
-const input = v.object({
+const inputSchema = v.object({
   path: v.string(),
   value: inputValue,
   range: v.exactOptional(v.object({ low: v.number(), high: v.number(), likely: v.exactOptional(v.number()) })),
@@ -19,10 +19,10 @@ const input = v.object({
   hides: v.exactOptional(v.object({ path: v.string(), value: inputValue, written: v.string(), origin })),
 });
 
-const embedded = v.object({
+const embeddedSchema = v.object({
   name: v.exactOptional(v.string()),
   description: v.exactOptional(v.string()),
-  inputs: v.array(input),
+  inputs: v.array(inputSchema),
   priceFile: v.exactOptional(v.object({ name: v.string(), text: v.string() })),
   sampling: v.exactOptional(v.object({ samples: v.number(), seed: v.number() })),
   markdown: v.exactOptional(v.string()),
@@ -39,7 +39,7 @@ export interface Embedded {
 
 /** Parses and validates the JSON that is embedded in the page. */
 export function embeddedIn(text: string): Embedded {
-  const { inputs, sampling, markdown, ...headings } = v.parse(embedded, JSON.parse(text));
+  const { inputs, sampling, markdown, ...headings } = v.parse(embeddedSchema, JSON.parse(text));
   return { profile: { ...headings, inputs: new Map(inputs.map((one) => [one.path, one])) }, sampling, markdown };
 }
 
@@ -78,10 +78,10 @@ export function replan(page: Embedded, edits: Edits): Replanned {
 function applyChanges(base: Profile, changes: Changes): Profile {
   const unset = [...changes.keys()].filter((path) => changes.get(path) === '' && inputAt(path) !== undefined);
   const flags = [...changes].flatMap(([path, text]) => (unset.includes(path) ? [] : { flag: '--set', path, text }));
-  const changed = loadProfile({ flags, unset, base }, presetSources);
-  const extended = unset.length === 0 ? undefined : findExtendedPreset(changed);
+  const changedProfile = loadProfile({ flags, unset, base }, presetSources);
+  const presetName = unset.length === 0 ? undefined : findExtendedPreset(changedProfile);
   // A profile cannot unset a value that it inherits from a preset. In that case, copy the remaining values into the
   // profile and stop extending the preset.
-  const removesInherited = extended !== undefined && unset.some((path) => isExplicit(loadPreset(extended), path));
-  return removesInherited ? loadProfile({ base: detachPreset(changed) }, presetSources) : changed;
+  const removesInherited = presetName !== undefined && unset.some((path) => isExplicit(loadPreset(presetName), path));
+  return removesInherited ? loadProfile({ base: detachPreset(changedProfile) }, presetSources) : changedProfile;
 }
