@@ -66,7 +66,7 @@ const partsOf = (text: Text): readonly Inline[] => (isList(text) ? text : [text]
 /** Whether a text is one number and nothing else. */
 const isAmount = (text: Text | undefined): text is Amount => typeof text === 'object' && 'value' in text;
 
-const amountsIn = (text: Text): readonly Amount[] => partsOf(text).filter(isAmount);
+const listAmounts = (text: Text): readonly Amount[] => partsOf(text).filter(isAmount);
 
 /** The metric with this id as an amount; undefined if the plan does not have it. */
 export function amountOf(plan: Plan, id: string): Amount | undefined {
@@ -77,7 +77,7 @@ export function amountOf(plan: Plan, id: string): Amount | undefined {
 }
 
 /** The prefix of a lower or upper bound: words in a sentence, and a shorter sign in a table. */
-const ends = {
+const boundPrefixes = {
   words: { 'at-least': 'at least ', 'at-most': 'at most ' },
   signs: { 'at-least': '≥ ', 'at-most': '≤ ' },
 } as const;
@@ -92,7 +92,7 @@ export const isVacuous = (amount: Amount): boolean => amount.bound === 'at-least
  * Formats amounts that appear together, as in one sentence. They are rounded as estimates, with more digits where
  * rounding would hide which is larger. An amount that sets `exact` or `digits` gets that precision instead.
  */
-export function printAmounts(amounts: readonly Amount[], style: keyof typeof ends = 'words'): PrintedAmounts {
+export function printAmounts(amounts: readonly Amount[], style: keyof typeof boundPrefixes = 'words'): PrintedAmounts {
   // A slow rate is normally converted to a rate per day. That would be wrong if the surrounding text gives the unit.
   const scaled = amounts.map((amount): Amount =>
     amount.bare && amount.unit.endsWith('/s') ? { ...amount, unit: '1' } : amount,
@@ -102,20 +102,20 @@ export function printAmounts(amounts: readonly Amount[], style: keyof typeof end
     const { value, unit, digits, bound, bare } = amount;
     const printed =
       digits === undefined
-        ? (estimates.next().value ?? noQuantity)
-        : (printExtreme(amount) ?? printInParts(rounded(value, unit, digits), unit, digits));
+        ? (estimates.next().value ?? emptyQuantity)
+        : (printExtreme(amount) ?? printInParts(roundInBaseUnit(value, unit, digits), unit, digits));
     if (isVacuous(amount)) return { number: 'unknown', unit: '' };
-    const end = bound === undefined || /^[<>]/.test(printed.number) ? '' : ends[style][bound];
-    return { ...printed, number: `${end}${printed.number}`, unit: bare ? '' : printed.unit };
+    const prefix = bound === undefined || /^[<>]/.test(printed.number) ? '' : boundPrefixes[style][bound];
+    return { ...printed, number: `${prefix}${printed.number}`, unit: bare ? '' : printed.unit };
   };
   return new Map(amounts.map((amount, index) => [amount, print(scaled[index] ?? amount)]));
 }
 
-const noQuantity: PrintedQuantity = { number: '', unit: '' };
+const emptyQuantity: PrintedQuantity = { number: '', unit: '' };
 
 /** Formats one amount. `printed` is the result of `printAmounts` for a group that includes it. */
 export function amountText(amount: Amount, printed: PrintedAmounts = printAmounts([amount])): string {
-  const { number, unit } = printed.get(amount) ?? noQuantity;
+  const { number, unit } = printed.get(amount) ?? emptyQuantity;
   return number + unit;
 }
 
@@ -127,17 +127,17 @@ const countedNoun =
   /^( (?:[a-z]+ )?(?:vCPU|message|duplicate|write|partition|shard|node|instance|consumer|handler|relay|worker|command|commit|transaction|unit|key|time|attempt|volume))s\b/;
 
 /** Adjusts the grammar after a number: "1 vCPUs" becomes "1 vCPU", and "400× of its capacity" loses its "of". */
-function agreeWith(number: string, words: string): string {
+function adjustGrammar(number: string, words: string): string {
   if (number.endsWith('×')) return words.replace(/^ of /, ' ');
   return /(?:^| )1$/.test(number) ? words.replace(countedNoun, '$1') : words;
 }
 
 /** Formats the parts of a text. Pass `printed` if its amounts were formatted as part of a larger group. */
-export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(amountsIn(text))): readonly Piece[] {
+export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(listAmounts(text))): readonly Piece[] {
   return partsOf(text).map((part, index, parts): Piece => {
     if (typeof part === 'string') {
       const before = parts[index - 1];
-      return { kind: 'words', text: isAmount(before) ? agreeWith(amountText(before, printed), part) : part };
+      return { kind: 'words', text: isAmount(before) ? adjustGrammar(amountText(before, printed), part) : part };
     }
     if ('code' in part) return { kind: 'code', text: part.code };
     if ('strong' in part) return { kind: 'strong', text: part.strong, ...(part.tone && { tone: part.tone }) };
@@ -166,15 +166,15 @@ export const withExactAmounts = (text: Text): Text =>
 /** The significant digits for an approximate value, such as a sampled percentile. */
 export const fewDigits: number = estimateDigits;
 /** The minimum significant digits for the input values that `sweep` tries. 1,024 partitions must print as 1,024. */
-const stepDigits = 4;
+const minSeriesDigits = 4;
 /** Enough significant digits to distinguish any two doubles. */
-const mostDigits = 17;
+const maxDigits = 17;
 
 /**
  * Rounds to significant digits. Durations and slow rates are returned unchanged, because they are rounded later in
  * their display unit, such as hours or messages per day, and must not be rounded twice.
  */
-const rounded = (value: number, unit: Unit, digits: number): number =>
+const roundInBaseUnit = (value: number, unit: Unit, digits: number): number =>
   unit === 's' || (unit.endsWith('/s') && isSlowRate(value)) ? value : Number(value.toPrecision(digits));
 
 /** Formats a number with `digits` significant digits. Unlike `printAmounts` by default, it also rounds counts. */
@@ -183,12 +183,12 @@ export const printRounded = (value: number, unit: Unit, digits: number = fewDigi
 
 /** Formats a series of numbers, and adds digits until different values print differently. */
 export function printRoundedTogether(values: readonly number[], unit: Unit): string[] {
-  const different = new Set(values).size;
+  const distinctCount = new Set(values).size;
   const print = (digits: number): string[] => values.map((value) => amountText({ value, unit, digits, exact: true }));
-  for (let digits = stepDigits; digits < mostDigits; digits++) {
-    if (new Set(print(digits)).size === different) return print(digits);
+  for (let digits = minSeriesDigits; digits < maxDigits; digits++) {
+    if (new Set(print(digits)).size === distinctCount) return print(digits);
   }
-  return print(mostDigits);
+  return print(maxDigits);
 }
 
 export type Cell = Text;
@@ -267,7 +267,7 @@ export function printTable({ columns, rows }: Table): PrintedTable {
   const printed = columns.map(({ head, oneUnit }, index) => {
     const amounts = oneUnit ? rows.map((row) => row[index]).filter(isAmount) : [];
     const scaled = rescaleSlowRates(amounts);
-    const unit = sharedUnit(scaled);
+    const unit = findSharedUnit(scaled);
     const cells = new Map<Cell, Amount>(
       unit === undefined ? [] : amounts.map((amount, at) => [amount, { ...(scaled[at] ?? amount), bare: true }]),
     );
@@ -275,23 +275,23 @@ export function printTable({ columns, rows }: Table): PrintedTable {
   });
   const print = (cell: Cell, index: number): readonly Piece[] => {
     const text = printed[index]?.cells.get(cell) ?? cell;
-    return piecesOf(text, printAmounts(amountsIn(text), 'signs'));
+    return piecesOf(text, printAmounts(listAmounts(text), 'signs'));
   };
   return { heads: printed.map(({ head }) => head), rows: rows.map((row) => row.map(print)) };
 }
 
-function sharedUnit([first, ...others]: readonly Amount[]): string | undefined {
+function findSharedUnit([first, ...others]: readonly Amount[]): string | undefined {
   if (first === undefined || others.some(({ unit }) => unit !== first.unit)) return undefined;
   return unitOfColumn(first.unit);
 }
 
 /** A note that `count` entries were omitted, if any were. `what` is a plural phrase: "profiles are not shown". */
-export function noteHidden(count: number, what: string): Block[] {
+export function noteHidden(count: number, phrase: string): Block[] {
   if (count <= 0) return [];
   return [
     {
       kind: 'paragraph',
-      text: `${count.toLocaleString('en')} more ${count === 1 ? what.replace('s are ', ' is ') : what}. Use --format json for the full list.`,
+      text: `${count.toLocaleString('en')} more ${count === 1 ? phrase.replace('s are ', ' is ') : phrase}. Use --format json for the full list.`,
     },
   ];
 }

@@ -7,8 +7,8 @@ export const printJson = (document: object): string => `${JSON.stringify(documen
  */
 export function jsonWithLines(head: object, key: string, items: readonly unknown[]): string {
   const keys = Object.entries(head).map(([name, value]) => {
-    const written = JSON.stringify(value, undefined, 2).replaceAll('\n', '\n  ');
-    return `  ${JSON.stringify(name)}: ${written}`;
+    const json = JSON.stringify(value, undefined, 2).replaceAll('\n', '\n  ');
+    return `  ${JSON.stringify(name)}: ${json}`;
   });
   const lines = items.map((item) => `    ${JSON.stringify(item)}`);
   const list = lines.length === 0 ? '[]' : `[\n${lines.join(',\n')}\n  ]`;

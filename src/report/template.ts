@@ -39,8 +39,8 @@ export function inputUnit(path: string): Unit | undefined {
  */
 function printInput(value: number, unit: Unit): string {
   const daily = toDaily({ value, unit });
-  const isEndless = Number(value.toPrecision(10)) !== Number(value.toPrecision(13));
-  const isDaily = isEndless && Number.isInteger(Number(daily.value.toPrecision(12)));
+  const isRepeatingDecimal = Number(value.toPrecision(10)) !== Number(value.toPrecision(13));
+  const isDaily = isRepeatingDecimal && Number.isInteger(Number(daily.value.toPrecision(12)));
   return isDaily ? printQuantity(daily.value, daily.unit) : printQuantity(value, unit);
 }
 
@@ -65,14 +65,14 @@ export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>
 export function writtenText(input: ResolvedInput): string | undefined {
   if (inputUnit(input.path) === undefined) return undefined;
   const printed = inputText(input);
-  return numerals(input.written) === numerals(printed) ? undefined : input.written.trim();
+  return extractNumerals(input.written) === extractNumerals(printed) ? undefined : input.written.trim();
 }
 
 /**
  * Extracts the numbers from a text. Two spellings of one value that have the same numbers also have the same scale, so
  * their units need not be compared.
  */
-function numerals(text: string): string {
+function extractNumerals(text: string): string {
   return (text.replaceAll(/(?<=\d)[,_](?=\d{3})/g, '').match(/[\d.]+/g) ?? []).map(Number).join(' ');
 }
 
@@ -98,19 +98,19 @@ export function originText(origin: Origin): string {
 
 /** The inputs that apply to this profile, in its order. Outbox inputs are omitted unless it uses an outbox. */
 export function applicableInputs(profile: Profile): ResolvedInput[] {
-  const silent = usesOutbox(profile) ? undefined : 'outbox.';
+  const hiddenPrefix = usesOutbox(profile) ? undefined : 'outbox.';
   return [...profile.inputs.values()].filter(
-    ({ path }) => applies(profile, path) && (silent === undefined || !path.startsWith(silent)),
+    ({ path }) => applies(profile, path) && (hiddenPrefix === undefined || !path.startsWith(hiddenPrefix)),
   );
 }
 
 /** Matches a placeholder in parentheses, which is dropped from its sentence if the value is unknown. */
-const aside = new RegExp(String.raw` \(${placeholder.source}\)`, 'g');
+const parenthesizedPlaceholder = new RegExp(String.raw` \(${placeholder.source}\)`, 'g');
 
 /** Matches "up to" before a placeholder. Those words are dropped if the value is unknown or a lower bound. */
-const upperBound = new RegExp(String.raw`\bup to (${placeholder.source})`, 'g');
+const upToPlaceholder = new RegExp(String.raw`\bup to (${placeholder.source})`, 'g');
 
-const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? statedAt(id, plan)) !== undefined;
+const isKnown = (id: string, plan: Plan): boolean => (findAmount(id, plan) ?? findInputText(id, plan)) !== undefined;
 
 /**
  * Replaces each `{id}` in a template with that metric or input of the plan. A placeholder without a value becomes a
@@ -119,28 +119,30 @@ const isKnown = (id: string, plan: Plan): boolean => (amountNamed(id, plan) ?? s
 export function templateText(template: string, plan: Plan): Text {
   // `placeholder` has a capture group, so `split` puts the ids at odd indexes.
   const parts = shortenPaths(template, plan.profile)
-    .replaceAll(aside, (text, id: string) => (isKnown(id, plan) || isEndless(id, plan) ? text : ''))
-    .replaceAll(upperBound, (text, bare: string, id: string) =>
+    .replaceAll(parenthesizedPlaceholder, (text, id: string) =>
+      isKnown(id, plan) || isUnboundedDelay(id, plan) ? text : '',
+    )
+    .replaceAll(upToPlaceholder, (text, bare: string, id: string) =>
       isKnown(id, plan) && plan.figures.get(id)?.bound !== 'at-least' ? text : bare,
     )
     .split(placeholder);
   if (parts.length === 1) return parts[0] ?? '';
   return parts.map((piece, index) => {
     if (index % 2 === 0) return piece;
-    const amount = amountNamed(piece, plan);
+    const amount = findAmount(piece, plan);
     const before = parts[index - 1] ?? '';
-    if (amount === undefined) return statedAt(piece, plan) ?? unknown(piece, plan, before);
-    return { ...amount, ...roundingAfter(before) };
+    if (amount === undefined) return findInputText(piece, plan) ?? describeUnknown(piece, plan, before);
+    return { ...amount, ...chooseRounding(before) };
   });
 }
 
 /** Advice such as "at least 2.92 h" must still hold when the reader enters the rounded number. */
-function roundingAfter(words: string): Pick<Amount, 'round'> {
+function chooseRounding(words: string): Pick<Amount, 'round'> {
   if (words.endsWith('at least ')) return { round: 'up' };
   return words.endsWith('at most ') ? { round: 'down' } : {};
 }
 
-const unknownWords: Readonly<Partial<Record<Unit, string>>> = {
+const unknownPhrases: Readonly<Partial<Record<Unit, string>>> = {
   share: 'an unknown fraction',
   msg: 'an unknown number of messages',
   'msg/day': 'an unknown number of messages',
@@ -152,15 +154,15 @@ const unknownWords: Readonly<Partial<Record<Unit, string>>> = {
 };
 
 /** Whether the metric is an unbounded maximum delay, or the dedup window that such a delay would require. */
-const isEndless = (id: string, { horizons }: Plan): boolean =>
+const isUnboundedDelay = (id: string, { horizons }: Plan): boolean =>
   horizons.some(({ figure, seconds }) => seconds === Infinity && (id === figure || id === 'window.required'));
 
 /** The phrase that replaces a placeholder whose value is unknown or unbounded. `before` is the preceding text. */
-function unknown(id: string, plan: Plan, before: string): string {
+function describeUnknown(id: string, plan: Plan, before: string): string {
   if (plan.unbounded.includes(id)) return 'an unbounded number of messages';
-  if (isEndless(id, plan)) return /(?:\(| is )$/.test(before) ? 'unbounded' : 'an unlimited time';
+  if (isUnboundedDelay(id, plan)) return /(?:\(| is )$/.test(before) ? 'unbounded' : 'an unlimited time';
   const unit = listKnownFigures().get(id)?.unit ?? inputUnit(id);
-  return unit === undefined || plan.unknownCauses.length === 0 ? 'n/a' : (unknownWords[unit] ?? 'an unknown number');
+  return unit === undefined || plan.unknownCauses.length === 0 ? 'n/a' : (unknownPhrases[unit] ?? 'an unknown number');
 }
 
 /** Fills a template as plain text with numbers at full precision, for JSON. */
@@ -170,7 +172,7 @@ export const fillTemplate = (template: string, plan: Plan): string =>
 /** Fills a template as plain text with rounded estimates, for reports. */
 export const fillRounded = (template: string, plan: Plan): string => plainText(templateText(template, plan));
 
-function amountNamed(id: string, plan: Plan): Amount | undefined {
+function findAmount(id: string, plan: Plan): Amount | undefined {
   const figure = amountOf(plan, id);
   if (figure !== undefined) return isVacuous(figure) ? undefined : figure;
   const value = plan.profile.inputs.get(id)?.value;
@@ -179,7 +181,7 @@ function amountNamed(id: string, plan: Plan): Amount | undefined {
   return { value, unit, figure: id };
 }
 
-function statedAt(path: string, plan: Plan): Stated | undefined {
+function findInputText(path: string, plan: Plan): Stated | undefined {
   const input = plan.profile.inputs.get(path);
   return input !== undefined && applies(plan.profile, path) ? { stated: inputText(input), path } : undefined;
 }
@@ -189,10 +191,10 @@ function statedAt(path: string, plan: Plan): Stated | undefined {
  * not have. Returns undefined if no clause remains.
  */
 export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
-  const sayable = clauses.filter((clause) =>
+  const completeClauses = clauses.filter((clause) =>
     listPlaceholders(clause).every((id) => plan.figures.has(id) && isKnown(id, plan)),
   );
-  return sayable.length === 0 ? undefined : paragraph(templateText(`${sayable.join(', ')}.`, plan));
+  return completeClauses.length === 0 ? undefined : paragraph(templateText(`${completeClauses.join(', ')}.`, plan));
 }
 
 export const paragraph = (text: Text): Paragraph => ({ kind: 'paragraph', text });

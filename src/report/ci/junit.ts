@@ -24,10 +24,10 @@ export function renderJunit(title: string, suites: readonly JunitSuite[]): strin
   const all = suites.flatMap(({ cases }) => cases);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="${escapeXml(title)}" ${counts(all)}>`,
+    `<testsuites name="${escapeXml(title)}" ${printCountAttributes(all)}>`,
     ...suites.flatMap((suite) => [
-      `  <testsuite name="${escapeXml(suite.name)}" ${counts(suite.cases)}>`,
-      ...suite.cases.flatMap((entry) => testCase(suite, entry)),
+      `  <testsuite name="${escapeXml(suite.name)}" ${printCountAttributes(suite.cases)}>`,
+      ...suite.cases.flatMap((entry) => renderTestCase(suite, entry)),
       '  </testsuite>',
     ]),
     '</testsuites>',
@@ -35,20 +35,20 @@ export function renderJunit(title: string, suites: readonly JunitSuite[]): strin
   ].join('\n');
 }
 
-function counts(cases: readonly JunitCase[]): string {
+function printCountAttributes(cases: readonly JunitCase[]): string {
   const count = (outcome: JunitCase['outcome']): number => cases.filter((entry) => entry.outcome === outcome).length;
   return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}"`;
 }
 
-function testCase({ name: suite, file }: JunitSuite, { name, outcome, type, text }: JunitCase): string[] {
-  const place = file === undefined ? '' : ` file="${escapeXml(file)}"`;
-  const open = `    <testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}"${place}`;
-  if (text === undefined) return [`${open}/>`];
-  const inside =
+function renderTestCase({ name: suite, file }: JunitSuite, { name, outcome, type, text }: JunitCase): string[] {
+  const fileAttribute = file === undefined ? '' : ` file="${escapeXml(file)}"`;
+  const openingTag = `    <testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}"${fileAttribute}`;
+  if (text === undefined) return [`${openingTag}/>`];
+  const body =
     outcome === 'passed'
       ? `<system-out>${escapeXml(text)}</system-out>`
       : `<${outcome} type="${escapeXml(type)}" message="${escapeXml(text)}">${escapeXml(text)}</${outcome}>`;
-  return [`${open}>`, `      ${inside}`, '    </testcase>'];
+  return [`${openingTag}>`, `      ${body}`, '    </testcase>'];
 }
 
 const entities: Readonly<Record<string, string>> = {
@@ -109,12 +109,12 @@ const faultText = ({ at, message }: FleetFault): string => `${at}: ${message}`;
 function budgetCase(budget: FleetBudget): JunitCase {
   const { expression, level, refused } = budget;
   const outcome = refused ? 'failure' : 'passed';
-  const found = isBroken(budget) || budget.outcome === 'new';
+  const hasDetails = isBroken(budget) || budget.outcome === 'new';
   return {
     name: `budget ${expression}`,
     outcome,
     type: `budget.${level}`,
-    ...(found ? { text: budgetSentence(budget) } : {}),
+    ...(hasDetails ? { text: budgetSentence(budget) } : {}),
   };
 }
 

@@ -17,7 +17,7 @@ import { inputUnit } from '../template.ts';
 import { printJson } from '../json.ts';
 import type { ReportLayout } from '../text/wrap.ts';
 
-type SideDocument = DiffDocument['base'];
+type SnapshotDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;
 
 /** Renders the diff of two plans, `base` (old) and `head` (new), as JSON. The result ends with a line break. */
@@ -30,8 +30,8 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
   return {
     schema: 'dedup-planner/diff/v1',
     version,
-    base: sideDocument(base),
-    head: sideDocument(head),
+    base: snapshotDocument(base),
+    head: snapshotDocument(head),
     recommendation: {
       changed: cause !== undefined,
       ...(cause === undefined ? {} : { cause }),
@@ -50,7 +50,7 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
   };
 }
 
-function sideDocument({ name, savedBy, recommendation, protection }: PlanSnapshot): SideDocument {
+function snapshotDocument({ name, savedBy, recommendation, protection }: PlanSnapshot): SnapshotDocument {
   const { design, parts, name: title } = recommendation;
   return {
     name,

@@ -66,7 +66,7 @@ function changeText(path: string, { inputs }: PlanDiff): string {
 }
 
 /** The names of the two plans, as in `main.yaml → service.yaml`. */
-export const diffTitle = ({ base, head }: PlanDiff): string => `${sideName(base)} → ${sideName(head)}`;
+export const diffTitle = ({ base, head }: PlanDiff): string => `${nameSnapshot(base)} → ${nameSnapshot(head)}`;
 
 /**
  * The report's heading. It starts with the number of new failures if there are any, and otherwise with the change in
@@ -78,7 +78,7 @@ function headingOf(diff: PlanDiff): string {
   return present([lead, diffTitle(diff)]).join(': ');
 }
 
-function sideName({ name, savedBy }: PlanSnapshot): string {
+function nameSnapshot({ name, savedBy }: PlanSnapshot): string {
   return savedBy === undefined ? name : `${name} (saved by ${savedBy})`;
 }
 
@@ -88,10 +88,10 @@ export interface PrintedDiff extends PlanDiff {
 }
 
 /** The summary of a diff, as `check` prints it for a changed profile. Each list has at most `maxItems` entries. */
-function summarizeDiff(diff: PrintedDiff, most: number): Section {
+function summarizeDiff(diff: PrintedDiff, maxItems: number): Section {
   const { base, head, findings, cause, full } = diff;
   const change = compareVersions(head.name, base, head);
-  const blocks = change ? reviewChange(change, most).blocks : [];
+  const blocks = change ? reviewChange(change, maxItems).blocks : [];
   // `came` and `went` are the new and resolved findings. `unseen` has configuration edits that neither plan reflects.
   const differences = [diff.inputs, diff.figures, findings.came, findings.went, change?.unseen ?? []];
   const isSame = differences.every(({ length }) => length === 0);
@@ -111,7 +111,7 @@ function summarizeDiff(diff: PrintedDiff, most: number): Section {
   return { title: '', blocks: [...blocks, ...notes.map(paragraph)] };
 }
 
-const mostLines = 40;
+const maxLines = 40;
 
 /**
  * The longest summary that fits in `maxLines` lines. It is always measured as 80-column text, so that it has the same
@@ -119,10 +119,10 @@ const mostLines = 40;
  */
 function fitSummary(diff: PlanDiff): Section {
   const layout = { width: 80, color: new Chalk({ level: 0 }) };
-  const fits = (most: number): boolean =>
-    renderSections(headingOf(diff), [summarizeDiff(diff, most)], layout)
+  const fits = (maxItems: number): boolean =>
+    renderSections(headingOf(diff), [summarizeDiff(diff, maxItems)], layout)
       .trimEnd()
-      .split('\n').length <= mostLines;
+      .split('\n').length <= maxLines;
   return summarizeDiff(diff, [20, 12, 8, 5, 3, 2, 1].find(fits) ?? 0);
 }
 
@@ -130,19 +130,19 @@ function fitSummary(diff: PlanDiff): Section {
 function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
   if (diff.full !== true) return [fitSummary(diff)];
   const visible = diff.figures.filter(isVisible);
-  const ofDesigns = visible.filter(({ id }) => id.startsWith('design.'));
+  const designMetrics = visible.filter(({ id }) => id.startsWith('design.'));
   return present([
     summarizeDiff(diff, Infinity),
     findingsSection(diff),
     listAccepted(diff.head.accepted ?? []),
-    folded(inputsSection('Inputs', diff.inputs)),
-    folded(
+    collapse(inputsSection('Inputs', diff.inputs)),
+    collapse(
       figuresSection(
         'Metrics',
-        visible.filter((change) => !ofDesigns.includes(change)),
+        visible.filter((change) => !designMetrics.includes(change)),
       ),
     ),
-    withDesigns ? folded(figuresSection('Metrics by design', ofDesigns)) : undefined,
+    withDesigns ? collapse(figuresSection('Metrics by design', designMetrics)) : undefined,
   ]);
 }
 
@@ -153,7 +153,7 @@ function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange)
   return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }
 
-const folded = (section: Section | undefined): Section | undefined => section && { ...section, reference: true };
+const collapse = (section: Section | undefined): Section | undefined => section && { ...section, reference: true };
 
 function inputsSection(title: string, inputs: readonly InputChange[]): Section | undefined {
   if (inputs.length === 0) return undefined;
@@ -194,8 +194,8 @@ function findingsSection({ findings: { came, went, stayed } }: PlanDiff): Sectio
       .map((finding) => findingItem('+', finding, describeFinding(finding))),
     ...went.map((finding) => findingItem('−', finding, finding.message)),
   ];
-  const rest = paragraph(`${came.length} new, ${went.length} resolved, ${stayed} unchanged.`);
-  return { title: 'Findings', blocks: [rest, ...(items.length === 0 ? [] : [{ kind: 'list', items } as const])] };
+  const counts = paragraph(`${came.length} new, ${went.length} resolved, ${stayed} unchanged.`);
+  return { title: 'Findings', blocks: [counts, ...(items.length === 0 ? [] : [{ kind: 'list', items } as const])] };
 }
 
 const rankLevel = ({ level }: SnapshotFinding): number => levels.findIndex((each) => each === level);
@@ -215,7 +215,7 @@ export function renderDiffMarkdown(diff: PrintedDiff): string {
   return markdownSections(headingOf(diff), reviewDiff({ ...diff, figures }, true));
 }
 
-const mostCauses = 3;
+const maxCauses = 3;
 
 /**
  * The change in cost with its causes, such as `+$412 per month (window 1 d → 7 d)`; undefined if neither plan is
@@ -239,10 +239,10 @@ function describeCostChange({ base, head, inputs }: PlanDiff): string | undefine
 
 function listCauses(changes: readonly InputChange[]): string {
   const inputs = changes.filter(({ isEdit }) => isEdit);
-  const causes = inputs.slice(0, mostCauses).map(({ path, base, head }) => {
+  const causes = inputs.slice(0, maxCauses).map(({ path, base, head }) => {
     const values = [base, head].map((input) => (input === undefined ? 'not set' : inputText(input)));
     return `${path.replace(/^(?:inbox|workload|cost)\./, '')} ${values.join(' → ')}`;
   });
-  if (inputs.length > mostCauses) causes.push(`${inputs.length - mostCauses} more`);
+  if (inputs.length > maxCauses) causes.push(`${inputs.length - maxCauses} more`);
   return causes.length === 0 ? '' : ` (${causes.join(', ')})`;
 }

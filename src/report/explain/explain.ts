@@ -59,7 +59,7 @@ const resolveName = ({ profile }: Plan, name: string): string =>
   isHeadlineId(name) ? name : resolveKey(name, readSourceKind(profile));
 
 /** The maximum length of an explanation without `--full`. */
-const mostLines = { metric: 40, input: 30 };
+const maxLines = { metric: 40, input: 30 };
 
 /** Explains how a metric or a headline figure is calculated, or what an input means. Undefined for any other name. */
 export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
@@ -69,14 +69,15 @@ export function renderExplanation(plan: Plan, name: string, layout: Layout, full
   const board = drawWhiteboard(plan, id);
   if (board === undefined) return renderInput(plan, id, layout, full);
   const head = renderHead(`${board.label}: ${board.value} (${board.subject})`, board.notes, layout);
-  if (!full) return fit(head, board, layout, mostLines.metric, mostSteps);
-  return [joinParts([head]), ...listSummed(plan, id).map((each) => renderExplanation(plan, each, layout, true))].join(
-    '\n',
-  );
+  if (!full) return renderWithinLimit(head, board, layout, maxLines.metric, mostSteps);
+  return [
+    joinParts([head]),
+    ...listHeadlineMetrics(plan, id).map((each) => renderExplanation(plan, each, layout, true)),
+  ].join('\n');
 }
 
 /** The ids of the metrics that add up to a headline figure; empty for any other id. */
-function listSummed(plan: Plan, id: string): readonly string[] {
+function listHeadlineMetrics(plan: Plan, id: string): readonly string[] {
   return isHeadlineId(id) ? (readResults(plan)[id]?.metrics ?? []) : [];
 }
 
@@ -90,7 +91,9 @@ function renderInput(plan: Plan, path: string, layout: Layout, full: boolean): s
     [`${board.label}. ${meaning}`, ...notes],
     layout,
   );
-  return full ? fit(head, board, layout, Infinity, Infinity) : fit(head, board, layout, mostLines.input, mostSteps);
+  return full
+    ? renderWithinLimit(head, board, layout, Infinity, Infinity)
+    : renderWithinLimit(head, board, layout, maxLines.input, mostSteps);
 }
 
 const renderHead = (title: string, notes: readonly string[], { width, color }: Layout): readonly string[] => [
@@ -113,12 +116,20 @@ function renderSteps(steps: readonly Step[], layout: Layout, indent: number): re
 }
 
 /** Renders an explanation with up to `count` steps, and drops the least important until it fits in `limit` lines. */
-function fit(head: readonly string[], board: Whiteboard, layout: Layout, limit: number, count: number): string {
+function renderWithinLimit(
+  head: readonly string[],
+  board: Whiteboard,
+  layout: Layout,
+  limit: number,
+  count: number,
+): string {
   const { steps, blocks } = board.calculate(count);
   const hint = steps.length === 0 ? [] : [layout.color.dim('--full prints every step.')];
   const text = joinParts([head, renderSteps(steps, layout, 2), renderBlocks(blocks, layout), hint]);
-  const isLeast = count <= (steps.length === 0 ? 1 : 0);
-  return isLeast || text.split('\n').length - 1 <= limit ? text : fit(head, board, layout, limit, count - 1);
+  const isMinimal = count <= (steps.length === 0 ? 1 : 0);
+  return isMinimal || text.split('\n').length - 1 <= limit
+    ? text
+    : renderWithinLimit(head, board, layout, limit, count - 1);
 }
 
 const joinParts = (parts: readonly (readonly string[])[]): string =>
@@ -131,24 +142,30 @@ export const renderExplanationJson = ({ plan, id }: Question, { version }: Repor
 function explainDocument(plan: Plan, id: string | undefined, version: string): ExplainDocument {
   const head = { schema: 'dedup-planner/explanation/v1', version } as const;
   if (id === undefined)
-    return { ...head, ...partsOf(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
+    return { ...head, ...documentDependencies(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
   const figure = declaredFigure(plan, id);
-  if (figure !== undefined) return { ...head, asked: id, meaning: figure.note, ...partsOf(plan, behind(plan, [id])) };
+  if (figure !== undefined)
+    return { ...head, asked: id, meaning: figure.note, ...documentDependencies(plan, behind(plan, [id])) };
   // A headline figure also gets `matches`, the search results for its name, because scripts may rely on that field.
   if (isHeadlineId(id))
-    return { ...head, asked: id, ...partsOf(plan, behind(plan, listSummed(plan, id))), matches: [...searchNames(id)] };
+    return {
+      ...head,
+      asked: id,
+      ...documentDependencies(plan, behind(plan, listHeadlineMetrics(plan, id))),
+      matches: [...searchNames(id)],
+    };
   const path = resolveName(plan, id);
   return {
     ...head,
     asked: id,
     meaning: inputAt(path)?.note ?? '',
-    ...partsOf(plan, { figures: [], inputs: [path], constants: [] }),
+    ...documentDependencies(plan, { figures: [], inputs: [path], constants: [] }),
     readBy: readersOf(plan, path).map((reader) => reader.id),
     ...(path !== id && { matches: [...searchNames(id)] }),
   };
 }
 
-function partsOf(plan: Plan, { figures, inputs, constants }: Origins) {
+function documentDependencies(plan: Plan, { figures, inputs, constants }: Origins) {
   return {
     figures: figureDocuments(plan, figures),
     inputs: Object.fromEntries(

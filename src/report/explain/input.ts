@@ -23,21 +23,21 @@ export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
   const declaration = inputAt(path);
   if (declaration === undefined) return undefined;
   const input = withUsedDefaults(plan).inputs.get(path);
-  const given = input !== undefined && applies(plan.profile, path) ? input : undefined;
+  const usedInput = input !== undefined && applies(plan.profile, path) ? input : undefined;
   const decision = plan.decisions.find((each) => each.input === path);
-  const known = decision ?? given;
-  const value = known === undefined ? 'n/a' : inputText({ path, value: known.value });
+  const effective = decision ?? usedInput;
+  const value = effective === undefined ? 'n/a' : inputText({ path, value: effective.value });
   // The profile has a default for this input, but the plan does not use it.
-  const isModelled = given === undefined && plan.profile.inputs.has(path) && applies(plan.profile, path);
+  const isModelled = usedInput === undefined && plan.profile.inputs.has(path) && applies(plan.profile, path);
   const absence = isModelled ? "not set, so the store's size model applies" : whyAbsent(plan, path);
-  const source = given === undefined ? `${sentenceCase(absence)}.` : provenance(given);
+  const source = usedInput === undefined ? `${sentenceCase(absence)}.` : describeOrigin(usedInput);
   const unused = plan.unused.find((each) => each.input === path);
   const notes = present([
     declaration.note,
     decision === undefined
       ? source
       : `Not set, and ${decision.kind} by the planner. ${fillRounded(decision.reason, plan)}`,
-    given && unused && `Ignored: ${unused.reason}.`,
+    usedInput && unused && `Ignored: ${unused.reason}.`,
     path === 'inbox.window' ? describeOtherWindow(plan) : undefined,
   ]);
   return {
@@ -56,7 +56,7 @@ function describeOtherWindow(plan: Plan): string | undefined {
   return `This design uses ${window ? `another window: ${amountText(window)} (explain window)` : 'no window'}.`;
 }
 
-function provenance({ written, origin }: ResolvedInput): string {
+function describeOrigin({ written, origin }: ResolvedInput): string {
   switch (origin.kind) {
     case 'default':
       return `Not set. The default is ${written}.`;
@@ -78,18 +78,18 @@ export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
  * A table of at most `maxRows` metrics that use an input. If it must be shortened, it prefers metrics that use the
  * input directly, and then those that apply to the selected design.
  */
-function readerBlocks(plan: Plan, path: string, most: number): Block[] {
+function readerBlocks(plan: Plan, path: string, maxRows: number): Block[] {
   const readers = readersOf(plan, path);
   const rank = ({ id, reads }: SheetFigure): number =>
     2 * Number(!reads.includes(path)) + Number(!plan.figures.has(id) || findUnselectedTable(plan, id) !== undefined);
-  const direct = readers.filter(({ reads }) => reads.includes(path)).length;
-  const isCut = readers.length > most;
-  const shown = isCut
-    ? readers.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(most, direct || most))
+  const directCount = readers.filter(({ reads }) => reads.includes(path)).length;
+  const isTruncated = readers.length > maxRows;
+  const shown = isTruncated
+    ? readers.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(maxRows, directCount || maxRows))
     : readers;
   const rows = shown.map(({ id, label }) => [{ code: id }, label]);
   const table = tableOf(labelColumns, rows);
   return table === undefined
     ? [{ kind: 'paragraph', text: 'No formula uses this input. It affects only the recommendation and findings.' }]
-    : [{ kind: 'heading', text: isCut ? `Used by ${readers.length} metrics, including` : 'Used by' }, table];
+    : [{ kind: 'heading', text: isTruncated ? `Used by ${readers.length} metrics, including` : 'Used by' }, table];
 }

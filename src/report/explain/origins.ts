@@ -44,7 +44,7 @@ export const constantNamed = (name: string): Constant | undefined => constantsBy
 export const derivedNamed = (name: string): DerivedInput | undefined => derivedInputs.get(name);
 
 /** The value of a metric, constant or input that an expression names; undefined if it has no value in this plan. */
-function numberNamed(plan: Plan, name: string): Amount | undefined {
+function findValue(plan: Plan, name: string): Amount | undefined {
   const known = amountOf(plan, name) ?? constantNamed(name);
   if (known !== undefined) return { value: known.value, unit: known.unit };
   const value = inputNumber(plan.profile, name);
@@ -64,7 +64,7 @@ export function constantsIn(expression: string): string[] {
 export function originBlocks(plan: Plan, paths: readonly string[]): Block[] {
   const rows = paths.map((path) => originRow(plan, path));
   const columns = ['input', 'value', 'as written', 'origin'].map((head) => ({ head, align: 'left' }) as const);
-  return rows.length === 0 ? [] : headed('Inputs', { kind: 'table', columns, rows });
+  return rows.length === 0 ? [] : addHeading('Inputs', { kind: 'table', columns, rows });
 }
 
 function originRow(plan: Plan, path: string): Cell[] {
@@ -89,10 +89,10 @@ export function constantBlocks(names: readonly string[]): Block[] {
       ? []
       : [[{ code: name }, printQuantity(constant.value, constant.unit), constant.note]];
   });
-  return rows.length === 0 ? [] : headed('Constants', { kind: 'table', columns, rows });
+  return rows.length === 0 ? [] : addHeading('Constants', { kind: 'table', columns, rows });
 }
 
-const headed = (text: string, table: Table): [Heading, Table] => [{ kind: 'heading', text }, table];
+const addHeading = (text: string, table: Table): [Heading, Table] => [{ kind: 'heading', text }, table];
 
 /** The names of everything that a metric depends on, directly or indirectly. */
 export interface Origins {
@@ -105,37 +105,37 @@ export interface Origins {
 export function behind(plan: Plan, names: readonly string[]): Origins {
   const figures = new Set<string>();
   const inputs = new Set<string>();
-  const used = new Set<string>();
+  const usedConstants = new Set<string>();
   const visit = (name: string): void => {
     const figure = declaredFigure(plan, name);
     if (figure === undefined) for (const path of derivedNamed(name)?.from ?? [name]) inputs.add(path);
     if (figure === undefined || figures.has(name)) return;
     figures.add(name);
-    for (const constant of constantsIn(figure.expression)) used.add(constant);
+    for (const constant of constantsIn(figure.expression)) usedConstants.add(constant);
     figure.reads.forEach(visit);
   };
   names.forEach(visit);
-  return { figures: [...figures], inputs: [...inputs], constants: [...used] };
+  return { figures: [...figures], inputs: [...inputs], constants: [...usedConstants] };
 }
 
 /** Explains why a metric has no value: it is unbounded, or inputs are missing. Lists at most `maxInputs` inputs. */
-export function absenceBlocks(plan: Plan, figure: SheetFigure, most: number = Infinity): Block[] {
+export function absenceBlocks(plan: Plan, figure: SheetFigure, maxInputs: number = Infinity): Block[] {
   if (plan.figures.has(figure.id)) return [];
   if (isUnbounded(plan, figure.id)) {
     return [{ kind: 'paragraph', text: 'This metric is unbounded: its formula has no finite result.' }];
   }
-  const paths = absentInputs(plan, figure.reads);
+  const paths = listMissingInputs(plan, figure.reads);
   const list = (heading: string, shown: readonly string[]): Block[] =>
     listOf(
       heading,
-      shown.slice(0, most).map((path) => absentItem(plan, path)),
+      shown.slice(0, maxInputs).map((path) => describeMissingInput(plan, path)),
     );
-  if (paths.length <= most) return list('This metric cannot be computed without these inputs:', paths);
-  const wanted = plan.missing.flatMap(({ input, changes }) => (changes.includes(figure.id) ? input : []));
-  return list('It depends on inputs that have no value, such as:', wanted.length > 0 ? wanted : paths);
+  if (paths.length <= maxInputs) return list('This metric cannot be computed without these inputs:', paths);
+  const missingPaths = plan.missing.flatMap(({ input, changes }) => (changes.includes(figure.id) ? input : []));
+  return list('It depends on inputs that have no value, such as:', missingPaths.length > 0 ? missingPaths : paths);
 }
 
-function absentItem(plan: Plan, path: string): ListItem {
+function describeMissingInput(plan: Plan, path: string): ListItem {
   const [key, reason] = [nameKey(path, plan.profile), whyAbsent(plan, path)];
   const declaration = inputAt(path);
   const example = declaration !== undefined && 'example' in declaration ? declaration.example : undefined;
@@ -150,31 +150,31 @@ function absentItem(plan: Plan, path: string): ListItem {
 function isUnbounded(plan: Plan, name: string): boolean {
   const figure = plan.figures.has(name) ? undefined : declaredFigure(plan, name);
   if (figure === undefined) return false;
-  if (absentInputs(plan, figure.reads).length === 0) return true;
+  if (listMissingInputs(plan, figure.reads).length === 0) return true;
   const inputs = figure.reads.filter((read) => declaredFigure(plan, read) === undefined);
-  return absentInputs(plan, inputs).length === 0 && figure.reads.some((read) => isUnbounded(plan, read));
+  return listMissingInputs(plan, inputs).length === 0 && figure.reads.some((read) => isUnbounded(plan, read));
 }
 
 /** The missing inputs that the given metrics or inputs depend on, directly or indirectly. */
-function absentInputs(plan: Plan, names: readonly string[], seen: Set<string> = new Set()): string[] {
+function listMissingInputs(plan: Plan, names: readonly string[], visited: Set<string> = new Set()): string[] {
   return names.flatMap((name): string[] => {
-    if (seen.has(name) || numberNamed(plan, name) !== undefined) return [];
-    seen.add(name);
+    if (visited.has(name) || findValue(plan, name) !== undefined) return [];
+    visited.add(name);
     const derived = derivedNamed(name);
-    if (derived !== undefined) return absentInputs(plan, derived.from, seen);
+    if (derived !== undefined) return listMissingInputs(plan, derived.from, visited);
     const figure = declaredFigure(plan, name);
-    return figure === undefined ? [name] : absentInputs(plan, figure.reads, seen);
+    return figure === undefined ? [name] : listMissingInputs(plan, figure.reads, visited);
   });
 }
 
 /** Formats the value of a metric, constant or input. Gives "unbounded" or "n/a" if it has none. */
 export function valueText(plan: Plan, name: string): string {
-  return printNamed(plan, [name]).get(name)?.text ?? '';
+  return formatValues(plan, [name]).get(name)?.text ?? '';
 }
 
 /** Replaces the names in an expression with their values and units. `reads` lists its metrics and inputs. */
 export function withNumbers(plan: Plan, expression: string, reads: readonly string[]): string {
-  const printed = printNamed(plan, [...reads, ...constantsIn(expression)]);
+  const printed = formatValues(plan, [...reads, ...constantsIn(expression)]);
   const isProduct = /[*/]/.test(expression);
   return expression.replaceAll(nameInExpression, (name) => {
     const { text, isSum } = printed.get(name) ?? { text: name, isSum: false };
@@ -182,17 +182,17 @@ export function withNumbers(plan: Plan, expression: string, reads: readonly stri
   });
 }
 
-interface Printed {
+interface FormattedValue {
   readonly text: string;
   /** The text has two units, as in "1 h 30 min", and so needs parentheses in a product. */
   readonly isSum: boolean;
 }
 
 /** Formats the values of several names together, at full precision. */
-function printNamed(plan: Plan, names: readonly string[]): ReadonlyMap<string, Printed> {
+function formatValues(plan: Plan, names: readonly string[]): ReadonlyMap<string, FormattedValue> {
   const amounts = new Map<string, Amount>();
   for (const name of names) {
-    const amount = numberNamed(plan, name);
+    const amount = findValue(plan, name);
     if (amount !== undefined) amounts.set(name, { ...amount, exact: true });
   }
   const printed = printAmounts([...amounts.values()]);

@@ -14,7 +14,7 @@ import {
 } from './origins.ts';
 
 /** The names visited so far. Each metric is explained only once, and inputs and constants are listed at the end. */
-interface Trail {
+interface VisitedNames {
   readonly figures: Set<string>;
   readonly inputs: Set<string>;
   readonly constants: Set<string>;
@@ -24,20 +24,20 @@ interface Trail {
  * The metrics and inputs to explain below a metric. If the user set the input that overrides its formula (`statedBy`),
  * the metrics in that formula have no effect and are skipped.
  */
-function listFollowed(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
+function listDependencies(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
   const statedBy = commonFigures[id]?.statedBy;
   const isStated = statedBy !== undefined && !Number.isNaN(inputNumber(plan.profile, statedBy));
   return isStated ? reads.filter((name) => declaredFigure(plan, name) === undefined) : reads;
 }
 
 /** Explains a metric and, indented below it, every metric that its formula uses. */
-function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, trail: Trail, depth = 0): string[] {
-  trail.figures.add(figure.id);
-  for (const name of constantsIn(figure.expression)) trail.constants.add(name);
-  const below = listFollowed(plan, figure).flatMap((name): string[] => {
-    const read = declaredFigure(plan, name);
-    if (read === undefined) return explainInput(plan, name, layout, trail, depth + 1);
-    return trail.figures.has(name) ? [] : ['', ...explainFigure(plan, read, layout, trail, depth + 1)];
+function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, visited: VisitedNames, depth = 0): string[] {
+  visited.figures.add(figure.id);
+  for (const name of constantsIn(figure.expression)) visited.constants.add(name);
+  const below = listDependencies(plan, figure).flatMap((name): string[] => {
+    const dependency = declaredFigure(plan, name);
+    if (dependency === undefined) return explainInput(plan, name, layout, visited, depth + 1);
+    return visited.figures.has(name) ? [] : ['', ...explainFigure(plan, dependency, layout, visited, depth + 1)];
   });
   return [...figureLines(plan, figure, layout, depth), ...below];
 }
@@ -62,22 +62,22 @@ function figureLines(plan: Plan, figure: SheetFigure, { width, color }: Layout, 
 }
 
 /** If a value is derived from more inputs than this, only those that the profile has are listed. */
-const fewKeys = 12;
+const maxListedInputs = 12;
 
 /**
  * Records an input for the list at the end. A value that is derived from inputs is explained in place instead, and
  * those inputs are recorded.
  */
-function explainInput(plan: Plan, name: string, { width }: Layout, trail: Trail, depth: number): string[] {
+function explainInput(plan: Plan, name: string, { width }: Layout, visited: VisitedNames, depth: number): string[] {
   const derived = derivedNamed(name);
   if (derived === undefined) {
-    trail.inputs.add(name);
+    visited.inputs.add(name);
     return [];
   }
-  const isFew = derived.from.length <= fewKeys;
-  for (const path of derived.from) if (isFew || plan.profile.inputs.has(path)) trail.inputs.add(path);
-  if (trail.figures.has(name)) return [];
-  trail.figures.add(name);
+  const listsAll = derived.from.length <= maxListedInputs;
+  for (const path of derived.from) if (listsAll || plan.profile.inputs.has(path)) visited.inputs.add(path);
+  if (visited.figures.has(name)) return [];
+  visited.figures.add(name);
   const text = `${name} = ${valueText(plan, name)}`;
   return [
     '',
@@ -88,8 +88,8 @@ function explainInput(plan: Plan, name: string, { width }: Layout, trail: Trail,
 
 /** Renders every formula that a metric depends on, with and without values, and then all inputs and constants. */
 export function renderTree(plan: Plan, figure: SheetFigure, layout: Layout): string[] {
-  const trail: Trail = { figures: new Set(), inputs: new Set(), constants: new Set() };
-  const lines = explainFigure(plan, figure, layout, trail);
-  const origins = [...originBlocks(plan, [...trail.inputs]), ...constantBlocks([...trail.constants])];
+  const visited: VisitedNames = { figures: new Set(), inputs: new Set(), constants: new Set() };
+  const lines = explainFigure(plan, figure, layout, visited);
+  const origins = [...originBlocks(plan, [...visited.inputs]), ...constantBlocks([...visited.constants])];
   return [...lines, '', ...renderBlocks([...absenceBlocks(plan, figure), ...origins], layout)];
 }

@@ -75,7 +75,7 @@ export function sensitivityReview(sensitivity: Sensitivity): readonly Section[] 
 }
 
 /** The summary omits an input that causes a smaller fraction of the variance, because it is not worth measuring. */
-const notable = 0.05;
+const minVarianceFraction = 0.05;
 
 /**
  * Ends a sentence with up to three inputs that cause most of the variance. They are ranked by their total Sobol index,
@@ -87,36 +87,36 @@ function describeCauses(influences: readonly Influence[]): string {
     .filter(({ total }) => total > 0)
     .toSorted((one, other) => other.total - one.total);
   if (first === undefined) return '.';
-  const rest = others.filter(({ total }) => total >= notable * sum).slice(0, 2);
+  const rest = others.filter(({ total }) => total >= minVarianceFraction * sum).slice(0, 2);
   if (rest.length === 0) return `, ${others.length === 0 ? '' : 'mostly '}due to ${inputsText(first)}.`;
-  const shares = [first, ...rest].map((each) => `${inputsText(each)} (${printPercent(each.total / sum)})`);
-  return `. The variance comes from ${joinWords(shares)}.`;
+  const causes = [first, ...rest].map((each) => `${inputsText(each)} (${printPercent(each.total / sum)})`);
+  return `. The variance comes from ${joinWords(causes)}.`;
 }
 
 /** Describes the range of each headline figure, and how often the recommendation and the findings differ. */
 function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Block[] {
   const headline = readHeadline(plan);
-  const [items, constant]: [ListItem[], Text[]] = [[], []];
+  const [items, unaffected]: [ListItem[], Text[]] = [[], []];
   for (const id of headlineIds) {
-    const [figure, found] = [headline[id], figures.find((each) => each.figure === id)];
-    if (figure === undefined || found === undefined || isVacuous(figure)) continue;
-    const [low = '', high = ''] = [found.range?.low ?? 0, found.range?.high ?? 0].map((value) =>
+    const [figure, result] = [headline[id], figures.find((each) => each.figure === id)];
+    if (figure === undefined || result === undefined || isVacuous(figure)) continue;
+    const [low = '', high = ''] = [result.range?.low ?? 0, result.range?.high ?? 0].map((value) =>
       printPercentile(figure, value),
     );
-    const [{ label }, planned] = [figure, printBesideLabel(figure)];
-    if (plainText(low) === plainText(high)) constant.push([`${label} (`, planned, ')'].flat());
+    const [{ label }, plannedValue] = [figure, printBesideLabel(figure)];
+    if (plainText(low) === plainText(high)) unaffected.push([`${label} (`, plannedValue, ')'].flat());
     else
       items.push(
         toItem(
           [
             { strong: `${label}: ` },
-            planned,
+            plannedValue,
             ' (',
             low,
             ' to ',
             high,
             ')',
-            found.influences.length > 1 ? describeCauses(found.influences) : '.',
+            result.influences.length > 1 ? describeCauses(result.influences) : '.',
           ].flat(),
         ),
       );
@@ -140,7 +140,7 @@ function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Bloc
       `Design: ${headline.design}${basis}. Each figure is for the likely inputs, followed by its range in 90% of ${printQuantity(samples, '1')} samples${inputs.length === 1 ? ` of ${inputs.flat().join(' with ')}` : ''}.`,
     ),
     ...listOf(undefined, items),
-    ...(constant.length === 0 ? [] : [paragraph(['Not affected: ', ...joinedByCommas(constant), '.'])]),
+    ...(unaffected.length === 0 ? [] : [paragraph(['Not affected: ', ...joinedByCommas(unaffected), '.'])]),
     ...(changes.length === 0
       ? [paragraph('The recommendation and the findings are the same in every sample.')]
       : listOf(undefined, changes)),
@@ -161,28 +161,28 @@ const columns: readonly TableColumn[] = [
 function figureSection({ figure, label, unit, range, influences, because }: FigureSensitivity): Section {
   const title = isHeadlineId(figure) ? label : `${figure} (${label})`;
   if (because !== undefined) return { title, blocks: [paragraph(reasons[because])] };
-  const number = (value: number): Cell => (Number.isNaN(value) ? '–' : { value, unit, digits: fewDigits });
+  const toCell = (value: number): Cell => (Number.isNaN(value) ? '–' : { value, unit, digits: fewDigits });
   const rows = influences.map((influence): Cell[] => [
     inputsText(influence),
-    { value: influence.first, unit: 'share', digits: shareDigits },
-    { value: influence.total, unit: 'share', digits: shareDigits },
-    number(influence.atLow),
-    number(influence.atHigh),
+    { value: influence.first, unit: 'share', digits: percentDigits },
+    { value: influence.total, unit: 'share', digits: percentDigits },
+    toCell(influence.atLow),
+    toCell(influence.atHigh),
   ]);
-  const spread: Block[] =
+  const percentileTable: Block[] =
     range === undefined
       ? []
       : [
           {
             kind: 'table',
             columns: ['low', 'likely', 'high'].map((head): TableColumn => ({ head, align: 'right' })),
-            rows: [[number(range.low), number(range.likely), number(range.high)]],
+            rows: [[toCell(range.low), toCell(range.likely), toCell(range.high)]],
           },
         ];
-  return { title, blocks: [...spread, { kind: 'table', columns, rows }] };
+  return { title, blocks: [...percentileTable, { kind: 'table', columns, rows }] };
 }
 
-const shareDigits = 3;
+const percentDigits = 3;
 
 const reasons = {
   constant: 'This metric does not depend on the input ranges.',
@@ -194,8 +194,8 @@ const inputsText = ({ inputs }: Influence): string =>
   inputs.map((input) => input.replace(/[\w.]+/, (path) => nameKey(path))).join(' with ');
 
 function methodSection({ samples, seed, figures }: Sensitivity): Section {
-  const draws = Math.max(0, ...figures.map(({ influences }) => influences.length));
-  const runs = samples * (2 + draws);
+  const inputCount = Math.max(0, ...figures.map(({ influences }) => influences.length));
+  const runs = samples * (2 + inputCount);
   const text =
     `Sobol indices from ${printQuantity(samples, '1')} samples (seed ${seed}, ${printQuantity(runs, '1')} evaluations). ` +
     'The main effect is the percentage of the variance that an input causes alone. The total effect includes its ' +

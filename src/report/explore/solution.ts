@@ -21,16 +21,16 @@ export interface Solved {
 export function renderSolution({ solution, figureUnit, profile }: Solved, { width, color }: Layout): string {
   const { input, constraint, now, intervals, reason, closest } = solution;
   const name = nameKey(input, profile);
-  const measured = constraint.figure.replaceAll(/[\w.]+/g, (id) =>
+  const metricName = constraint.figure.replaceAll(/[\w.]+/g, (id) =>
     constraint.text.includes(id) ? id : nameKey(id, profile),
   );
   const unit = inputUnit(input) ?? '1';
   const value = (amount: number): string => printQuantity(amount, unit);
   const figure = (amount: number): string => printEstimate(amount, figureUnit);
-  const answers = intervals.map((interval) => `${name} ${rangeWords(interval, value)}`);
+  const answers = intervals.map((interval) => `${name} ${describeInterval(interval, value)}`);
   const ends = intervals.flatMap(({ from, to }) => [from, to]).filter((end) => end !== undefined);
-  const at = ({ value: amount, figure: result }: SolvedPoint): string =>
-    `at ${value(amount)}: ${measured} = ${figure(result)}`;
+  const describePoint = ({ value: amount, figure: result }: SolvedPoint): string =>
+    `at ${value(amount)}: ${metricName} = ${figure(result)}`;
   const lines = [
     color.bold(
       answers.length === 0
@@ -38,14 +38,14 @@ export function renderSolution({ solution, figureUnit, profile }: Solved, { widt
         : answers.join(answers.length > 2 ? ',\nor ' : ', or '),
     ),
     ...(reason === undefined ? [] : wrap(reason, Math.min(width, 100), 2)),
-    ...new Set(ends.map((end) => `  ${at(end)}`)),
-    ...(closest === undefined ? [] : [`  closest ${at(closest)}`]),
-    `  currently ${nowWords(now, (amount) => inputText({ path: input, value: amount }), figure, measured)}`,
+    ...new Set(ends.map((end) => `  ${describePoint(end)}`)),
+    ...(closest === undefined ? [] : [`  closest ${describePoint(closest)}`]),
+    `  currently ${describeCurrent(now, (amount) => inputText({ path: input, value: amount }), figure, metricName)}`,
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function rangeWords({ from, to }: Solution['intervals'][number], value: (amount: number) => string): string {
+function describeInterval({ from, to }: Solution['intervals'][number], value: (amount: number) => string): string {
   if (from !== undefined && to !== undefined) {
     const [least, greatest] = [value(from.value), value(to.value)];
     return least === greatest ? least : `from ${least} to ${greatest}`;
@@ -54,16 +54,16 @@ function rangeWords({ from, to }: Solution['intervals'][number], value: (amount:
   return from === undefined ? 'can have any value' : `at least ${value(from.value)}`;
 }
 
-function nowWords(
+function describeCurrent(
   { value, figure, holds }: Solution['now'],
-  valueWords: (amount: number) => string,
-  figureWords: (amount: number) => string,
+  printValue: (amount: number) => string,
+  printMetric: (amount: number) => string,
   figureId: string,
 ): string {
-  const given = value === undefined ? 'not set' : valueWords(value);
-  const comes = figure === undefined ? 'cannot be computed' : `= ${figureWords(figure)}`;
+  const inputValue = value === undefined ? 'not set' : printValue(value);
+  const metricText = figure === undefined ? 'cannot be computed' : `= ${printMetric(figure)}`;
   const verdict = holds === undefined ? '' : holds ? ' (condition met)' : ' (condition not met)';
-  return `${given}: ${figureId} ${comes}${verdict}`;
+  return `${inputValue}: ${figureId} ${metricText}${verdict}`;
 }
 
 /** Renders a solution as JSON, with numbers in base units. */

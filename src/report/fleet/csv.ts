@@ -115,13 +115,13 @@ function profileDocument({
 }: FleetRow): ProfileDocument {
   return {
     ...row,
-    budgets: row.budgets.map(budgetOf),
+    budgets: row.budgets.map(checkedBudgetDocument),
     ...(replacedBudgets && { replacedBudgets: replacedBudgets.map(budgetDocument) }),
   };
 }
 
 /** Adds the budget's location in its file (`place`), and whether it fails the run (`refused`). */
-function budgetOf(budget: FleetBudget): ProfileDocument['budgets'][number] {
+function checkedBudgetDocument(budget: FleetBudget): ProfileDocument['budgets'][number] {
   const { place, refused } = budget;
   return { ...budgetDocument(budget), ...(place === undefined ? {} : { place }), refused };
 }

@@ -39,11 +39,11 @@ function annotationsOf(
   { profile, faults, budgets, findings, accepted = [], replacedBudgets = [], ignoredQueues }: FleetRow,
   problems: readonly Problem[],
 ): Annotation[] {
-  const whole: FilePlace = { file: profile };
+  const wholeFile: FilePlace = { file: profile };
   const annotate = ({ rule, message, place, refused }: FleetFinding): Annotation => ({
     command: refused ? 'error' : 'warning',
     title: `dedup-planner: ${rule}`,
-    place: place ?? whole,
+    place: place ?? wholeFile,
     text: message,
   });
   return [
@@ -56,7 +56,7 @@ function annotationsOf(
     ...budgets.filter(isBroken).map((budget): Annotation => ({
       command: budget.refused ? 'error' : 'warning',
       title: 'dedup-planner: budget',
-      place: budget.place ?? whole,
+      place: budget.place ?? wholeFile,
       text: budgetSentence(budget),
     })),
     ...problems.map(({ lead, findings: all, message, fix, waiver }) =>
@@ -72,19 +72,19 @@ function annotationsOf(
     ...replacedBudgets.map((budget): Annotation => ({
       command: 'notice',
       title: 'dedup-planner: replaced budget',
-      place: whole,
+      place: wholeFile,
       text: describeReplaced(budget),
     })),
     ...describeIgnoredQueues(ignoredQueues).map((text): Annotation => ({
       command: 'notice',
       title: 'dedup-planner: ignored queues',
-      place: whole,
+      place: wholeFile,
       text: `Ignored: ${text}`,
     })),
     ...accepted.map((entry): Annotation => ({
       command: 'notice',
       title: `dedup-planner: accept ${entry.rule}`,
-      place: entry.place ?? whole,
+      place: entry.place ?? wholeFile,
       text: describeEntry(entry),
     })),
   ];
@@ -93,15 +93,15 @@ function annotationsOf(
 /** Formats an annotation as a workflow command. */
 export function commandLine({ command, title, place: { file, line, column }, text }: Annotation): string {
   const properties = [
-    `file=${property(file)}`,
+    `file=${escapeProperty(file)}`,
     ...(line === undefined ? [] : [`line=${line}`]),
     ...(column === undefined ? [] : [`col=${column}`]),
-    `title=${property(title)}`,
+    `title=${escapeProperty(title)}`,
   ];
-  return `::${command} ${properties.join(',')}::${data(text)}`;
+  return `::${command} ${properties.join(',')}::${escapeData(text)}`;
 }
 
 /** Escapes a message as the GitHub Actions toolkit does. An unescaped line break could start another command. */
-const data = (text: string): string =>
+const escapeData = (text: string): string =>
   stripControlCharacters(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
-const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+const escapeProperty = (text: string): string => escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

@@ -10,10 +10,10 @@ export interface Remark {
 }
 
 /** In characters. This exceeds every message of the tool, so only a huge value quoted from a profile is truncated. */
-const longestRemark = 1000;
+const maxRemarkLength = 1000;
 
 export const shorten = (text: string): string =>
-  text.length > longestRemark ? `${text.slice(0, longestRemark - 1)}…` : text;
+  text.length > maxRemarkLength ? `${text.slice(0, maxRemarkLength - 1)}…` : text;
 
 export const describeFault = ({ at, message }: FleetFault): Remark => ({ about: at, text: message });
 
@@ -23,9 +23,9 @@ export const describeFinding = ({ message, advice = '' }: SnapshotFinding): stri
 /** Describes an entry of a profile's `accept` list, which lets the findings of one rule pass. */
 export const describeEntry = (entry: SnapshotAcceptance): string => plainText(describeAcceptance(entry));
 
-export function listRemarks(remarks: readonly Remark[], most: number): Block[] {
+export function listRemarks(remarks: readonly Remark[], maxItems: number): Block[] {
   const items = remarks
-    .slice(0, most)
+    .slice(0, maxItems)
     .map(({ about, text }) => ({ mark: '•', about: shorten(about), text: shorten(text) }));
   return [
     ...(items.length === 0 ? [] : [{ kind: 'list', items } as const]),
@@ -33,9 +33,9 @@ export function listRemarks(remarks: readonly Remark[], most: number): Block[] {
   ];
 }
 
-export function remarksSection(title: string, remarks: readonly Remark[], most: number): Section | undefined {
+export function remarksSection(title: string, remarks: readonly Remark[], maxItems: number): Section | undefined {
   if (remarks.length === 0) return undefined;
-  return { title: `${title} (${remarks.length.toLocaleString('en')})`, blocks: listRemarks(remarks, most) };
+  return { title: `${title} (${remarks.length.toLocaleString('en')})`, blocks: listRemarks(remarks, maxItems) };
 }
 
 /** The maximum numbers of profiles, and of remarks per list, that a report shows. It notes how many it omits. */
@@ -48,13 +48,13 @@ export interface Extent {
 export const terminalExtent: Extent = { profiles: 100, remarks: 50 };
 
 /** GitHub rejects a comment of over 65,536 characters. This leaves room for a heading or marker that CI adds. */
-const mostCharacters = 60_000;
+const maxCommentLength = 60_000;
 
 /** Renders a report on `count` profiles as Markdown, and halves the number shown until it fits in one comment. */
 export function fitComment(title: string, count: number, review: (extent: Extent) => readonly Section[]): string {
   for (let profiles = Math.min(count, 1000); ; profiles = Math.floor(profiles / 2)) {
     const remarks = profiles === 0 ? 2 : Math.min(Math.max(profiles * 5, profiles === count ? 30 : 0), 100);
     const text = markdownSections(title, review({ profiles, remarks }));
-    if (text.length <= mostCharacters || profiles === 0) return text;
+    if (text.length <= maxCommentLength || profiles === 0) return text;
   }
 }

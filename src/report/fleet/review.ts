@@ -58,39 +58,39 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     rows.flatMap(({ faults }) => faults.map(describeFault)),
   );
   const details = [
-    list('Accepted findings', acceptancesOf(rows, true)),
-    list('Failed budgets', budgetsOf(rows, isBroken)),
-    list('Budgets without a baseline', budgetsOf(rows, isNew)),
-    list('Passed budgets with notes', budgetsOf(rows, isMetWithNote)),
+    list('Accepted findings', listAcceptances(rows, true)),
+    list('Failed budgets', listBudgets(rows, isBroken)),
+    list('Budgets without a baseline', listBudgets(rows, isNew)),
+    list('Passed budgets with notes', listBudgets(rows, isMetWithNote)),
     list('Replaced budgets', mergeRemarks(rows.flatMap(listReplaced))),
     list('Failures', listFailures(rows)),
     list('Warnings', mergeRemarks(rows.flatMap(listWarnings), Number(rows.length === 1))),
   ];
-  const unmatched = list('Unused entries under accept', acceptancesOf(rows, false));
+  const unmatched = list('Unused entries under accept', listAcceptances(rows, false));
   return present([...overview, invalid, ...details, ...ignoredSection(rows, extent), unmatched]);
 }
 
-function ignoredSection(rows: readonly FleetRow[], { remarks: most }: Extent): readonly Section[] {
+function ignoredSection(rows: readonly FleetRow[], { remarks: maxItems }: Extent): readonly Section[] {
   const remarks = rows.flatMap(({ profile, ignoredQueues }) =>
     describeIgnoredQueues(ignoredQueues).map((text) => ({ profile, key: text, about: 'Not applied', text })),
   );
   // A profile has one row for each of its consumers. Those rows ignore the same queues, so remove the repeats.
   const distinct = groupBy(remarks, ({ profile, text }) => [profile, text]).map(([first]) => first);
-  return present([remarksSection('Ignored queues', mergeRemarks(distinct), most)]);
+  return present([remarksSection('Ignored queues', mergeRemarks(distinct), maxItems)]);
 }
 
-function profilesSection({ rows }: Fleet, { profiles: most }: Extent): Section {
+function profilesSection({ rows }: Fleet, { profiles: maxItems }: Extent): Section {
   // Keep the user's order if all profiles fit. Otherwise show those with the worst status, and then the largest.
-  const shown = rows.length <= most ? rows : gravestFirst(rows).slice(0, most);
+  const shown = rows.length <= maxItems ? rows : sortWorstFirst(rows).slice(0, maxItems);
   const note = noteHidden(rows.length - shown.length, 'profiles are not shown; none has a worse status');
   return { title: 'Profiles', blocks: [...tabulateFleet(rows, shown), ...note, ...noteRecommended(rows)] };
 }
 
-function gravestFirst(rows: readonly FleetRow[]): FleetRow[] {
-  const gravity = ({ status, passes }: FleetRow): number =>
+function sortWorstFirst(rows: readonly FleetRow[]): FleetRow[] {
+  const severityOf = ({ status, passes }: FleetRow): number =>
     fleetStatuses.indexOf(status) + (passes ? 0 : fleetStatuses.length);
   const bytes = ({ figures }: FleetRow): number => figures['provision.dataBytes'] ?? 0;
-  return rows.toSorted((one, other) => gravity(other) - gravity(one) || bytes(other) - bytes(one));
+  return rows.toSorted((one, other) => severityOf(other) - severityOf(one) || bytes(other) - bytes(one));
 }
 
 const listWarnings = ({ profile, subject = profile, findings }: FleetRow): readonly ProfileRemark[] =>
@@ -111,9 +111,9 @@ function listFailures(rows: readonly FleetRow[]): Remark[] {
   );
 }
 
-function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => boolean): Remark[] {
+function listBudgets(rows: readonly FleetRow[], predicate: (budget: FleetBudget) => boolean): Remark[] {
   return rows.flatMap(({ profile, budgets }) =>
-    budgets.filter(which).map((budget) => ({
+    budgets.filter(predicate).map((budget) => ({
       about: profile,
       text: `${budget.level === 'warning' ? '(warning) ' : ''}${budgetSentence(budget)}`,
     })),
@@ -121,10 +121,10 @@ function budgetsOf(rows: readonly FleetRow[], which: (budget: FleetBudget) => bo
 }
 
 /** Lists the entries of the profiles' `accept` lists that match a finding (`isMatched`), or those that match none. */
-function acceptancesOf(rows: readonly FleetRow[], matches: boolean): Remark[] {
+function listAcceptances(rows: readonly FleetRow[], isMatched: boolean): Remark[] {
   return rows.flatMap(({ profile, accepted = [] }) =>
     accepted
-      .filter(({ finding }) => (finding !== undefined) === matches)
+      .filter(({ finding }) => (finding !== undefined) === isMatched)
       .map((entry) => ({ about: `${profile} ${entry.rule}`, text: describeEntry(entry) })),
   );
 }

@@ -69,29 +69,33 @@ export function blockHtml(plan: Plan, block: Block, title: string, level = 3): H
 }
 
 /** The text that a screen reader announces in place of each bullet symbol. */
-const markWords: ReadonlyMap<string, string> = new Map([
+const screenReaderLabels: ReadonlyMap<string, string> = new Map([
   ['✓', 'met: '],
   ['✗', 'not met: '],
   ['?', 'to check: '],
 ]);
 
 function itemHtml(plan: Plan, { mark, about, text }: ListItem): Html {
-  const words = markWords.get(mark);
-  const marked =
-    words === undefined
+  const screenReaderLabel = screenReaderLabels.get(mark);
+  const bullet =
+    screenReaderLabel === undefined
       ? undefined
-      : html`<span class="mark" aria-hidden="true">${mark}</span><span class="unseen">${words}</span>`;
-  const said = textHtml(plan, text);
+      : html`<span class="mark" aria-hidden="true">${mark}</span><span class="unseen">${screenReaderLabel}</span>`;
+  const content = textHtml(plan, text);
   const body =
-    about === undefined ? said : html`<strong>${textHtml(plan, about)}</strong> <span class="about">${said}</span>`;
-  return words === undefined ? html`<li>${body}</li>` : html`<li class="marked">${marked}<span>${body}</span></li>`;
+    about === undefined
+      ? content
+      : html`<strong>${textHtml(plan, about)}</strong> <span class="about">${content}</span>`;
+  return screenReaderLabel === undefined
+    ? html`<li>${body}</li>`
+    : html`<li class="marked">${bullet}<span>${body}</span></li>`;
 }
 
-const levelWords: Readonly<Record<Level, string>> = { failure: 'Failure', warning: 'Warning', info: 'Note' };
+const levelLabels: Readonly<Record<Level, string>> = { failure: 'Failure', warning: 'Warning', info: 'Note' };
 
 function findingHtml(plan: Plan, { level, rule, message, advice }: FindingBlock): Html {
   return html`<article class="finding ${level}">
-    <header><span class="level">${levelWords[level]}</span> <code>${rule}</code></header>
+    <header><span class="level">${levelLabels[level]}</span> <code>${rule}</code></header>
     <p>${textHtml(plan, message)}</p>
     ${advice === '' ? undefined : html`<p class="advice"><span aria-hidden="true">→ </span>${textHtml(plan, advice)}</p>`}
   </article>`;

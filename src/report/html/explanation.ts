@@ -16,13 +16,13 @@ export interface Explanation {
  * id.
  */
 export function explanation(plan: Plan, id: string): Explanation | undefined {
-  const board = drawWhiteboard(plan, id) ?? explainInput(plan, id);
-  if (board === undefined) return undefined;
-  const { steps, blocks } = board.calculate(mostSteps);
-  const body = html`<p><span class="value">${board.value}</span> <code>${board.subject}</code></p>
-    ${board.notes.map((note) => html`<p>${note}</p>`)} ${renderSteps(plan, steps)}
+  const explanationData = drawWhiteboard(plan, id) ?? explainInput(plan, id);
+  if (explanationData === undefined) return undefined;
+  const { steps, blocks } = explanationData.calculate(mostSteps);
+  const body = html`<p><span class="value">${explanationData.value}</span> <code>${explanationData.subject}</code></p>
+    ${explanationData.notes.map((note) => html`<p>${note}</p>`)} ${renderSteps(plan, steps)}
     ${blocks.map((block) => blockHtml(plan, block, 'Inputs and constants'))}`;
-  return { title: board.label, body };
+  return { title: explanationData.label, body };
 }
 
 /**

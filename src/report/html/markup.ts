@@ -18,7 +18,9 @@ type Part = Html | string | number | undefined | readonly Part[];
  * Each run of whitespace in the template itself collapses to one space.
  */
 export function html(literals: TemplateStringsArray, ...parts: readonly Part[]): Html {
-  return new Html(literals.map((literal, index) => literal.replaceAll(/\s+/g, ' ') + textOf(parts[index])).join(''));
+  return new Html(
+    literals.map((literal, index) => literal.replaceAll(/\s+/g, ' ') + serializePart(parts[index])).join(''),
+  );
 }
 
 /** The content of a page's `<head>`. */
@@ -58,10 +60,10 @@ export function scriptData(value: unknown): Html {
   return new Html(JSON.stringify(value).replaceAll('<', '\\u003c'));
 }
 
-function textOf(part: Part): string {
+function serializePart(part: Part): string {
   if (part === undefined) return '';
   if (part instanceof Html) return part.text;
-  if (typeof part === 'object') return part.map(textOf).join('');
+  if (typeof part === 'object') return part.map(serializePart).join('');
   return escapeHtml(String(part));
 }
 
@@ -80,7 +82,7 @@ export const textHtml = (plan: Plan, text: Text): Html => piecesHtml(plan, piece
 
 /** Like `textHtml`, for pieces whose numbers are already formatted. */
 export function piecesHtml(plan: Plan, pieces: readonly (Piece | Html)[]): Html {
-  return flowing(pieces.map((piece) => (piece instanceof Html ? piece : pieceHtml(plan, piece))));
+  return joinPieces(pieces.map((piece) => (piece instanceof Html ? piece : pieceHtml(plan, piece))));
 }
 
 function pieceHtml(plan: Plan, { kind, text, about }: Piece): Html | string {
@@ -90,14 +92,14 @@ function pieceHtml(plan: Plan, { kind, text, about }: Piece): Html | string {
     case 'strong':
       return html`<strong>${text}</strong>`;
     case 'code':
-      return plan.figures.has(text) || inputAt(text) !== undefined ? explainer(text) : html`<code>${text}</code>`;
+      return plan.figures.has(text) || inputAt(text) !== undefined ? renderIdButton(text) : html`<code>${text}</code>`;
     default:
-      return about === undefined ? text : explainedNumber(plan, about, text);
+      return about === undefined ? text : renderNumberButton(plan, about, text);
   }
 }
 
 /** A number as a button that opens its explanation. For programs, `data-value` has a metric's unrounded value. */
-function explainedNumber(plan: Plan, id: string, text: string): Html {
+function renderNumberButton(plan: Plan, id: string, text: string): Html {
   const figure = plan.figures.get(id);
   if (figure === undefined && inputAt(id) === undefined) return html`${text}`;
   const value = figure === undefined ? undefined : html`data-value="${figure.value}"`;
@@ -108,10 +110,10 @@ function explainedNumber(plan: Plan, id: string, text: string): Html {
  * The id of a metric or an input as a button that opens its explanation. These buttons are never inside a `<form>`, so
  * they need no `type` attribute.
  */
-const explainer = (id: string): Html => html`<button aria-haspopup="dialog"><code>${id}</code></button>`;
+const renderIdButton = (id: string): Html => html`<button aria-haspopup="dialog"><code>${id}</code></button>`;
 
-const opening = /\($/;
-const closing = /^[.,:;)]+/;
+const openingParenthesis = /\($/;
+const closingPunctuation = /^[.,:;)]+/;
 
 /** Keeps a button on one line with the punctuation around it, where a browser would otherwise break the line. */
 export const keepTogether = (before: string | undefined, piece: Html, after: string | undefined): Html =>
@@ -121,18 +123,18 @@ export const keepTogether = (before: string | undefined, piece: Html, after: str
  * Joins plain text and elements. Each element stays on one line with an opening parenthesis before it and any
  * punctuation after it.
  */
-function flowing(pieces: readonly (Html | string)[]): Html {
-  const isNumber = (index: number): boolean => typeof pieces[index] === 'object';
-  const edge = (index: number, pattern: RegExp): string => {
+function joinPieces(pieces: readonly (Html | string)[]): Html {
+  const isElement = (index: number): boolean => typeof pieces[index] === 'object';
+  const matchAt = (index: number, pattern: RegExp): string => {
     const piece = pieces[index];
     return typeof piece === 'string' ? (pattern.exec(piece)?.[0] ?? '') : '';
   };
   return html`${pieces.map((piece, index) => {
     if (typeof piece === 'string') {
-      const begun = isNumber(index - 1) ? piece.replace(closing, '') : piece;
-      return isNumber(index + 1) ? begun.replace(opening, '') : begun;
+      const remainder = isElement(index - 1) ? piece.replace(closingPunctuation, '') : piece;
+      return isElement(index + 1) ? remainder.replace(openingParenthesis, '') : remainder;
     }
-    return keepTogether(edge(index - 1, opening), piece, edge(index + 1, closing));
+    return keepTogether(matchAt(index - 1, openingParenthesis), piece, matchAt(index + 1, closingPunctuation));
   })}`;
 }
 
@@ -140,5 +142,5 @@ function flowing(pieces: readonly (Html | string)[]): Html {
  * Marks `part` with `data-fixed` if it shows a plan with the advised changes rather than the plan for the stated
  * inputs. The page's script then explains the numbers in that part with the same changes applied.
  */
-export const scopeTo = (plan: Plan, stated: Plan, part: Html): Html =>
-  plan === stated || part.text === '' ? part : html`<div data-fixed>${part}</div>`;
+export const scopeTo = (plan: Plan, statedPlan: Plan, part: Html): Html =>
+  plan === statedPlan || part.text === '' ? part : html`<div data-fixed>${part}</div>`;

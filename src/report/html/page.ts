@@ -41,14 +41,14 @@ export interface PageOptions {
  * the user changes an input. The page must make no network requests.
  */
 export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
-  const part = regions(plan, answerOf(plan, gate));
-  const fixed = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
-  const isConfigured = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
+  const content = regions(plan, answerOf(plan, gate));
+  const staticSections = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
+  const usesConfigFiles = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
   const head = { title: titlePage(plan), version, styles: asset.styles, sources };
   const body = html` <a class="skip" href="#main" data-go="main">Skip to the plan</a>
     <header class="top">
-      <div id="heading">${part.heading}</div>
+      <div id="heading">${content.heading}</div>
       <div id="tools" class="tools" hidden></div>
       ${
         manual &&
@@ -61,7 +61,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
         </p>`
       }
     </header>
-    <nav id="brief" class="screen-only" aria-label="The answer in brief">${part.brief}</nav>
+    <nav id="brief" class="screen-only" aria-label="The answer in brief">${content.brief}</nav>
     <div class="columns">
       <aside
         id="controls"
@@ -72,21 +72,21 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
       ></aside>
       <main id="main" tabindex="-1">
         <noscript><p class="notice">Enable JavaScript to change inputs and see formulas.</p></noscript>
-        ${isConfigured ? html`<p class="notice">Some inputs were copied from configuration files. This page and a profile that you download from it cannot read those files again.</p>` : undefined}
+        ${usesConfigFiles ? html`<p class="notice">Some inputs were copied from configuration files. This page and a profile that you download from it cannot read those files again.</p>` : undefined}
         <p id="kept" hidden>An input is invalid. The last valid plan is shown.</p>
         <p id="warning" class="fault general" role="alert" hidden></p>
-        <section id="answer" class="card" aria-label="Answer">${part.answer}</section>
+        <section id="answer" class="card" aria-label="Answer">${content.answer}</section>
         <div class="pictures">
-          ${renderDiagram('timeline', 'Delays against the window', part.timeline)}
-          ${renderDiagram('size-chart', 'Size against throughput', part['size-chart'])}
+          ${renderDiagram('timeline', 'Delays against the window', content.timeline)}
+          ${renderDiagram('size-chart', 'Size against throughput', content['size-chart'])}
         </div>
-        <p id="scope" class="notice">${part.scope}</p>
+        <p id="scope" class="notice">${content.scope}</p>
         <section class="section print-only">
           <h2>Inputs</h2>
-          <div id="printed-inputs">${part['printed-inputs']}</div>
+          <div id="printed-inputs">${content['printed-inputs']}</div>
         </section>
-        ${renderDiagram('flow', 'Message flow', part.flow)}
-        ${fixed.map(
+        ${renderDiagram('flow', 'Message flow', content.flow)}
+        ${staticSections.map(
           (section) =>
             html`<div class="fixed">
               ${sectionHtml(plan, section, 2)}
@@ -97,21 +97,21 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
         )}
         <div id="plan">
           <details class="section">
-            <summary><h2 id="script-title">${part['script-title']}</h2></summary>
+            <summary><h2 id="script-title">${content['script-title']}</h2></summary>
             <p id="script-tools" class="tools"></p>
-            <pre id="script" class="scroll" role="group" aria-labelledby="script-title">${part.script}</pre>
+            <pre id="script" class="scroll" role="group" aria-labelledby="script-title">${content.script}</pre>
           </details>
           <details class="section">
             <summary><h2>Findings and reasons</h2></summary>
-            <div id="rationale">${part.rationale}</div>
+            <div id="rationale">${content.rationale}</div>
           </details>
           <details class="section">
             <summary><h2>Capacity and cost</h2></summary>
-            <div id="capacity">${part.capacity}</div>
+            <div id="capacity">${content.capacity}</div>
           </details>
           <details class="section">
             <summary><h2>Inputs and calculations</h2></summary>
-            <div id="calculations">${part.calculations}</div>
+            <div id="calculations">${content.calculations}</div>
           </details>
         </div>
         ${renderDefinitions()}
@@ -128,7 +128,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
     </div>
     <div id="status" class="unseen" role="status"></div>
     <script type="application/json" id="profile">
-      ${scriptData({ ...embeddedPlan(plan), markdown: renderMarkdown(plan, gate) })}
+      ${scriptData({ ...buildEmbeddedData(plan), markdown: renderMarkdown(plan, gate) })}
     </script>
     ${new Html(`<script>${asset.script}</script>\n${asset.notices}`)}`;
   return pageFile(head, body);
@@ -163,7 +163,7 @@ const omitExcerpts = ({ excerpts: _excerpts, hides, ...input }: ResolvedInput): 
 });
 
 /** The data from which the page's script replans: the profile, and how its input ranges were sampled. */
-function embeddedPlan({ profile: { name, description, inputs, priceFile }, uncertainty }: Plan) {
+function buildEmbeddedData({ profile: { name, description, inputs, priceFile }, uncertainty }: Plan) {
   const sampling = uncertainty && { samples: uncertainty.samples, seed: uncertainty.seed };
   return { name, description, inputs: [...inputs.values()].map(omitExcerpts), priceFile, sampling };
 }

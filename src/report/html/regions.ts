@@ -31,13 +31,13 @@ type RegionId =
  * the content of the summary. Its `plan` includes the advised changes, if there are any.
  */
 export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
-  const withFix = (part: Html): Html => scopeTo(answer.plan, plan, defineTerms(part));
+  const wrapAdvised = (part: Html): Html => scopeTo(answer.plan, plan, defineTerms(part));
   return {
     heading: renderHeading(plan),
     brief: renderBrief(plan, answer),
     answer: defineTerms(renderCard(plan, answer)),
-    timeline: withFix(renderTimeline(plan, answer)),
-    'size-chart': withFix(renderSizeChart(plan, answer)),
+    timeline: wrapAdvised(renderTimeline(plan, answer)),
+    'size-chart': wrapAdvised(renderSizeChart(plan, answer)),
     scope: html`${answer.plan === plan ? '' : `The parts below include ${nameChanges(plan)} only where they say so.`}`,
     flow: defineTerms(renderFlows(plan)),
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),

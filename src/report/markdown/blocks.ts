@@ -15,10 +15,10 @@ import { splitAtArguments } from '../../errors/shell-word.ts';
  * Renders rich text as one line of Markdown. Plain text is escaped, so that GitHub does not interpret it as markup, a
  * link, a mention, a cell border or HTML, nor its start as a heading, quotation, list or horizontal rule.
  */
-export const markdownText = (text: Text): string => piecesMarkdown(piecesOf(text), fenceCode);
+export const markdownText = (text: Text): string => renderPieces(piecesOf(text), fenceCode);
 
 /** Like `markdownText`, for pieces whose numbers are already formatted. */
-function piecesMarkdown(pieces: readonly Piece[], printCode: (code: string) => string): string {
+function renderPieces(pieces: readonly Piece[], printCode: (code: string) => string): string {
   const inline = pieces.map(({ kind, text }) => {
     if (kind === 'code') return printCode(text);
     // Emphasis cannot begin or end with a space.
@@ -39,7 +39,8 @@ function piecesMarkdown(pieces: readonly Piece[], printCode: (code: string) => s
  * Whether escaping would break a suggested shell argument, by undoing its quoting or by adding a zero-width space. Such
  * an argument is printed as code instead.
  */
-const isChangedByEscapes = (argument: string): boolean => argument.includes("'") || argument.search(linked) !== -1;
+const isChangedByEscapes = (argument: string): boolean =>
+  argument.includes("'") || argument.search(autolinkStart) !== -1;
 
 const countBackticks = (code: string): number =>
   (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
@@ -61,7 +62,7 @@ function fenceCode(code: string): string {
 export const codeSpan = (code: string): string => fenceCode(code.replaceAll(/(?<!\\)(\\*)\|/g, String.raw`$1$1\|`));
 
 /** Matches the start of a mention, an issue reference or a URL, which would be linked even if it were escaped. */
-const linked = /@(?=[\w-])|[#!](?=\d)|:(?=\/\/)|\bwww(?=\.)|\bGH-(?=\d)/gi;
+const autolinkStart = /@(?=[\w-])|[#!](?=\d)|:(?=\/\/)|\bwww(?=\.)|\bGH-(?=\d)/gi;
 
 const escapeInline = (text: string): string =>
   text
@@ -70,7 +71,7 @@ const escapeInline = (text: string): string =>
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     // A zero-width space prevents the automatic link.
-    .replaceAll(linked, '$&&#8203;');
+    .replaceAll(autolinkStart, '$&&#8203;');
 
 /** One block of a section as GitHub-flavoured Markdown. */
 export function markdownBlock(block: Block): string {
@@ -82,29 +83,29 @@ export function markdownBlock(block: Block): string {
     case 'heading':
       return `**${markdownText(block.text)}**`;
     case 'list':
-      return block.items.map(listItem).join('\n');
+      return block.items.map(renderListItem).join('\n');
     default:
-      return finding(block);
+      return renderFinding(block);
   }
 }
 
 function markdownTable(table: Table): string {
   const { heads, rows } = printTable(table);
   const rule = table.columns.map(({ align }) => (align === 'right' ? '---:' : '---'));
-  const cells = rows.map((row) => row.map((cell) => piecesMarkdown(cell, codeSpan)));
-  return [heads.map((head) => piecesMarkdown(piecesOf(head), codeSpan)), rule, ...cells]
+  const cells = rows.map((row) => row.map((cell) => renderPieces(cell, codeSpan)));
+  return [heads.map((head) => renderPieces(piecesOf(head), codeSpan)), rule, ...cells]
     .map((row) => `| ${row.join(' | ')} |`)
     .join('\n');
 }
 
-function listItem({ mark, about, text }: ListItem): string {
+function renderListItem({ mark, about, text }: ListItem): string {
   const start = mark === '•' ? '- ' : `- ${mark} `;
   return `${start}${about === undefined ? '' : `**${markdownText(about)}:** `}${markdownText(text)}`;
 }
 
-function finding({ level, rule, message, advice }: FindingBlock): string {
-  const advised = advice === '' ? '' : `<br>→ ${markdownText(advice)}`;
-  return `- **${level}** ${fenceCode(rule)}: ${markdownText(message)}${advised}`;
+function renderFinding({ level, rule, message, advice }: FindingBlock): string {
+  const adviceLine = advice === '' ? '' : `<br>→ ${markdownText(advice)}`;
+  return `- **${level}** ${fenceCode(rule)}: ${markdownText(message)}${adviceLine}`;
 }
 
 /** A section as GitHub-flavoured Markdown. A section that is marked as `reference` is collapsed. */

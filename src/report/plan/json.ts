@@ -32,7 +32,7 @@ import { fillTemplate, inputUnit } from '../template.ts';
 import { printJson } from '../json.ts';
 
 type BudgetDocument = NonNullable<PlanDocument['budgets']>[number];
-type SpreadDocument = NonNullable<FigureDocument['range']>;
+type PercentilesDocument = NonNullable<FigureDocument['range']>;
 
 /** Renders a plan as JSON that ends with a line break. `gate` has the results of its budget checks. */
 export function renderJson(plan: Plan, version: string, gate?: Gate): string {
@@ -56,7 +56,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     },
     decisions: plan.decisions.map((decision) => ({
       ...decision,
-      ...unitAt(decision.input),
+      ...unitFieldOf(decision.input),
       text: fillTemplate(decision.text, plan),
       reason: fillTemplate(decision.reason, plan),
     })),
@@ -152,16 +152,17 @@ export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
 }
 
 /** A metric's 5th, 50th and 95th percentiles. An unbounded one is omitted, because JSON cannot represent infinity. */
-export const spreadDocument = ({ low, likely, high }: FigureRange): SpreadDocument => present({ low, likely, high });
+export const spreadDocument = ({ low, likely, high }: FigureRange): PercentilesDocument =>
+  keepFinite({ low, likely, high });
 
 /** The results of sampling the input ranges. The percentiles are omitted here, because each metric has its own. */
 const uncertaintyDocument = ({ figures: _figures, ...rest }: Uncertainty): Omit<Uncertainty, 'figures'> => rest;
 
 export function inputDocument({ path, value, range, written, origin }: ResolvedInput): InputDocument {
-  return { value, ...unitAt(path), written, ...(range && { range }), origin };
+  return { value, ...unitFieldOf(path), written, ...(range && { range }), origin };
 }
 
-function unitAt(path: string): Pick<InputDocument, 'unit'> {
+function unitFieldOf(path: string): Pick<InputDocument, 'unit'> {
   const unit = inputUnit(path);
   return unit === undefined ? {} : { unit };
 }
@@ -175,12 +176,12 @@ export function figureDocuments(
   const figures = Array.from(ids).flatMap((id) => plan.figures.get(id) ?? []);
   for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
     const range = plan.uncertainty?.figures.get(id);
-    const spread = range && { range: spreadDocument(range) };
+    const rangeField = range && { range: spreadDocument(range) };
     // If the value is only a bound, `without` lists the causes of duplicates that it excludes. `grows` means that a
     // table is never cleaned up, and that the value is the one after a year.
-    const end = bound && without && { bound, without, ...(grows && { grows }) };
+    const boundFields = bound && without && { bound, without, ...(grows && { grows }) };
     if (Number.isFinite(value))
-      documents[id] = { value, unit, label, expression, reads, source, note, ...end, ...spread };
+      documents[id] = { value, unit, label, expression, reads, source, note, ...boundFields, ...rangeField };
   }
   return documents;
 }
@@ -188,8 +189,8 @@ export function figureDocuments(
 function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
   const { rank, key, id, parts, name, summary, figures, where, window, covers, uncovered, costs, possible } = design;
   const { conditions, rejected, rejection, guarantee } = design;
-  const number = (part: DesignPart): number | undefined => plan.figures.get(figures[part] ?? '')?.value;
-  const [low, high] = [number('throughputLow'), number('throughputHigh')];
+  const readMetric = (part: DesignPart): number | undefined => plan.figures.get(figures[part] ?? '')?.value;
+  const [low, high] = [readMetric('throughputLow'), readMetric('throughputHigh')];
   return {
     rank,
     key,
@@ -198,13 +199,13 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
     name,
     summary,
     // The duplicates that the design does not remove, on the producer side and the consumer side.
-    leaves: present({ hop1: number('hop1Left'), hop2: number('hop2Left') }),
-    ...present({ loses: number('lost') }),
-    stores: { ...present({ rows: number('rows'), bytes: number('bytes') }), where, window },
-    ...present({
-      writes: number('writesPerSecond'),
-      log: number('walPerSecond'),
-      pagesPerInsert: number('pagesPerInsert'),
+    leaves: keepFinite({ hop1: readMetric('hop1Left'), hop2: readMetric('hop2Left') }),
+    ...keepFinite({ loses: readMetric('lost') }),
+    stores: { ...keepFinite({ rows: readMetric('rows'), bytes: readMetric('bytes') }), where, window },
+    ...keepFinite({
+      writes: readMetric('writesPerSecond'),
+      log: readMetric('walPerSecond'),
+      pagesPerInsert: readMetric('pagesPerInsert'),
     }),
     ...(low !== undefined &&
       high !== undefined && { throughput: { low, high, constant: !plan.figures.has('overhead.transactionTime') } }),
@@ -220,7 +221,9 @@ function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
 }
 
 /** Keeps only the properties that are finite numbers, because JSON cannot represent infinity or NaN. */
-function present<Key extends string>(numbers: Readonly<Record<Key, number | undefined>>): Partial<Record<Key, number>> {
+function keepFinite<Key extends string>(
+  numbers: Readonly<Record<Key, number | undefined>>,
+): Partial<Record<Key, number>> {
   const kept: Partial<Record<Key, number>> = {};
   for (const key in numbers) {
     const value = numbers[key];
@@ -245,7 +248,7 @@ function feasibilityDocument(
   return {
     feasible,
     limits: limits.map(({ rule, text }) => ({ rule, text: fillTemplate(text, plan) })),
-    changes: changes.map((change) => ({ ...change, ...unitAt(change.input) })),
+    changes: changes.map((change) => ({ ...change, ...unitFieldOf(change.input) })),
     ...(choices && { choices }),
   };
 }
@@ -294,7 +297,7 @@ function recommendationDocument(plan: Plan, recommendation: Recommendation): Rec
     flipPoints: flipPoints.map(({ input, value, side, text, changes }) => ({
       input,
       value,
-      ...unitAt(input),
+      ...unitFieldOf(input),
       side,
       text: fill(text),
       changes,

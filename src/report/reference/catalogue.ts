@@ -15,11 +15,11 @@ export function renderPresets(
   layout: Layout,
 ): string {
   const rows = presets.map(([name, description]): Cell[] => [{ code: name }, description]);
-  return printed([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
+  return printSections([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
 }
 
-export const renderRulesText = (shown: RuleDescription | readonly RuleDescription[], layout: Layout): string =>
-  'id' in shown ? renderRule(shown, layout) : renderRules(shown, layout);
+export const renderRulesText = (subject: RuleDescription | readonly RuleDescription[], layout: Layout): string =>
+  'id' in subject ? renderRule(subject, layout) : renderRules(subject, layout);
 
 /** Renders a table of rules, with the level of each and the condition that triggers it. */
 function renderRules(rules: readonly RuleDescription[], layout: Layout): string {
@@ -52,10 +52,10 @@ function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): 
 
 /** Renders one rule or a list of rules as JSON. */
 export function renderRulesJson(
-  shown: RuleDescription | readonly RuleDescription[],
+  subject: RuleDescription | readonly RuleDescription[],
   { version }: ReportLayout,
 ): string {
-  const rules = 'id' in shown ? [shown] : shown;
+  const rules = 'id' in subject ? [subject] : subject;
   const document: RulesDocument = {
     schema: 'dedup-planner/rules/v1',
     version,
@@ -64,15 +64,15 @@ export function renderRulesJson(
   return printJson(document);
 }
 
-const hopWords: Readonly<Record<HopCoverage, string>> = {
+const coverageLabels: Readonly<Record<HopCoverage, string>> = {
   removed: 'removed',
   'removed-within-window': 'within window',
   left: 'remain',
   'not-applicable': '–',
 };
 
-export const renderSystemsText = (shown: System | readonly System[], layout: Layout): string =>
-  'id' in shown ? renderSystem(shown, layout) : renderSystems(shown, layout);
+export const renderSystemsText = (subject: System | readonly System[], layout: Layout): string =>
+  'id' in subject ? renderSystem(subject, layout) : renderSystems(subject, layout);
 
 /**
  * Renders a table of systems, such as brokers and databases. It shows whether each removes duplicates on the producer
@@ -83,31 +83,31 @@ function renderSystems(systems: readonly System[], layout: Layout): string {
   const rows = systems.map(({ id, roles, hops }): Cell[] => [
     { code: id },
     roles.join(', '),
-    hopWords[hops.hop1],
-    hopWords[hops.hop2],
-    hopWords[hops.hop3],
+    coverageLabels[hops.hop1],
+    coverageLabels[hops.hop2],
+    coverageLabels[hops.hop3],
   ]);
   const legend =
     'The columns show whether duplicate publishes, deliveries and side effects are removed, removed within a dedup window, or remain.';
   const blocks: Block[] = [tableOf(heads, rows), { kind: 'paragraph', text: legend }];
-  return printed([{ title: 'Systems', blocks }, listOtherNames(systems)], layout);
+  return printSections([{ title: 'Systems', blocks }, listOtherNames(systems)], layout);
 }
 
 function listOtherNames(systems: readonly System[]): Section {
   const rows = systems.flatMap(({ id }) =>
-    listWords(id).length === 0 ? [] : [[{ code: id }, listWords(id).join(', ')]],
+    listAliases(id).length === 0 ? [] : [[{ code: id }, listAliases(id).join(', ')]],
   );
   return { title: 'Other names', blocks: [tableOf(['planned as', 'names'], rows)] };
 }
 
 /** The other product names that the planner treats as this system. */
-const listWords = (id: string): readonly string[] =>
+const listAliases = (id: string): readonly string[] =>
   systemNames.filter(({ system }) => system === id).map(({ words }) => words[0]);
 
 /** Renders everything that the catalogue has on one system, with the source of each fact. */
 function renderSystem(system: System, layout: Layout): string {
   const { id, name, summary, roles, hops, boundary, window, designs } = system;
-  const about: Section = {
+  const overview: Section = {
     title: `${name} (${id})`,
     blocks: [
       // `reading` is set for a product without its own catalogue entry, and says which system it is planned as.
@@ -116,9 +116,9 @@ function renderSystem(system: System, layout: Layout): string {
         ['', ''],
         [
           ['roles', roles.join(', ')],
-          ['producer side', hopWords[hops.hop1]],
-          ['consumer side', hopWords[hops.hop2]],
-          ['side effect', hopWords[hops.hop3]],
+          ['producer side', coverageLabels[hops.hop1]],
+          ['consumer side', coverageLabels[hops.hop2]],
+          ['side effect', coverageLabels[hops.hop3]],
           ['limitations', boundary],
           ...(window === undefined
             ? []
@@ -133,7 +133,7 @@ function renderSystem(system: System, layout: Layout): string {
       ),
     ],
   };
-  return printed([about, ...sectionsOf(system), ...settingsSections(id), ...listSources(system)], layout);
+  return printSections([overview, ...sectionsOf(system), ...settingsSections(id), ...listSources(system)], layout);
 }
 
 /** Lists the configuration settings that the tool reads for a system, with the inputs and defaults of each. */
@@ -156,7 +156,7 @@ function settingsSections(id: string): Section[] {
 /** The non-empty tables of a system's details. `unsettled` has the inputs whose published defaults disagree. */
 function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, facts }: System): Section[] {
   const source = (factId: string): string => sourceOf(facts, factId);
-  const filledIn = Object.entries(defaults).flatMap(([role, values]) =>
+  const defaultRows = Object.entries(defaults).flatMap(([role, values]) =>
     values.map(({ path, value, fact, onlyWhen }): Cell[] => [
       { code: path },
       onlyWhen === undefined ? value : `${value} if ${onlyWhen.path} is ${onlyWhen.is.join(' or ')}`,
@@ -164,7 +164,11 @@ function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, fa
       source(fact),
     ]),
   );
-  const open = unsettled.map(({ path, values, fact }): Cell[] => [{ code: path }, values.join(' or '), source(fact)]);
+  const conflictRows = unsettled.map(({ path, values, fact }): Cell[] => [
+    { code: path },
+    values.join(' or '),
+    source(fact),
+  ]);
   const sections: readonly (readonly [title: string, heads: readonly string[], rows: Cell[][]])[] = [
     [
       'Requirements',
@@ -176,8 +180,8 @@ function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, fa
         source(fact),
       ]),
     ],
-    ['Defaults', ['input', 'value', 'role', 'source'], filledIn],
-    ['Inputs with conflicting defaults', ['input', 'published', 'source'], open],
+    ['Defaults', ['input', 'value', 'role', 'source'], defaultRows],
+    ['Inputs with conflicting defaults', ['input', 'published', 'source'], conflictRows],
     ['Limits', ['limit', 'value', 'source'], limits.map(({ name, value, fact }) => [name, value, source(fact)])],
     [
       'Overhead',
@@ -217,24 +221,31 @@ const tableOf = (heads: readonly string[], rows: readonly (readonly Cell[])[]): 
   rows,
 });
 
-const printed = (sections: readonly Section[], layout: Layout): string =>
+const printSections = (sections: readonly Section[], layout: Layout): string =>
   `${sections.map((section) => renderSection(section, layout).join('\n')).join('\n\n')}\n`;
 
 /** Renders systems as JSON: all published details for a single system, and a summary of each for a list. */
-export function renderSystemsJson(shown: System | readonly System[], { version }: ReportLayout): string {
+export function renderSystemsJson(subject: System | readonly System[], { version }: ReportLayout): string {
   const document: SystemsDocument = {
     schema: 'dedup-planner/systems/v1',
     version,
     systems:
-      'id' in shown
-        ? [{ ...omitInternal(shown), ...listRequired(shown), settings: settingsDocument(shown.id) }]
-        : shown.map(({ id, name, summary, roles, hops }) => ({ id, name, summary, roles, hops, names: listWords(id) })),
+      'id' in subject
+        ? [{ ...omitInternal(subject), ...documentRequirements(subject), settings: settingsDocument(subject.id) }]
+        : subject.map(({ id, name, summary, roles, hops }) => ({
+            id,
+            name,
+            summary,
+            roles,
+            hops,
+            names: listAliases(id),
+          })),
   };
   return printJson(document);
 }
 
 /** A system's requirements without their `condition` field, because their text already includes the condition. */
-const listRequired = ({ requires }: System): Pick<System, 'requires'> | undefined =>
+const documentRequirements = ({ requires }: System): Pick<System, 'requires'> | undefined =>
   requires && { requires: requires.map(({ condition: _condition, ...entry }) => entry) };
 
 const omitInternal = ({

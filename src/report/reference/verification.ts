@@ -24,32 +24,32 @@ const columns: readonly TableColumn[] = [
 const digits = 4;
 
 /** Names the compared metric or field, followed by the inputs that distinguish this run of the case (`apart`). */
-const whatOf = ({ figure, field, apart }: Check): string =>
+const nameCheck = ({ figure, field, apart }: Check): string =>
   [figure ?? field, ...Object.entries(apart).map(([path, text]) => `${path}=${text}`)].join(', ');
 
-function row(check: Check): Cell[] {
+function tabulateCheck(check: Check): Cell[] {
   const { figure = '', expected, got, holds } = check;
   const unit = listKnownFigures().get(figure)?.unit ?? '1';
   const cell = (value: string | number | undefined): Cell =>
     typeof value === 'number' ? { value, unit, digits } : (value ?? 'missing');
-  return [holds ? '✓' : '✗', whatOf(check), cell(expected), cell(got)];
+  return [holds ? '✓' : '✗', nameCheck(check), cell(expected), cell(got)];
 }
 
 /** One section per case. Failures come last, where they stay visible in a terminal. */
-function sections({ cases }: Verification): readonly Section[] {
+function listSections({ cases }: Verification): readonly Section[] {
   return cases
     .toSorted((one, other) => Number(isFailed(one)) - Number(isFailed(other)))
     .map(({ id, source, url, about, checks }) => {
       const blocks: Block[] = [
         { kind: 'paragraph', text: about },
         { kind: 'paragraph', text: `Source: ${url ?? source}` },
-        { kind: 'table', columns, rows: checks.map(row) },
+        { kind: 'table', columns, rows: checks.map(tabulateCheck) },
       ];
       return { title: id, blocks };
     });
 }
 
-function sum({ cases, held, failed }: Verification): string {
+function summarize({ cases, held, failed }: Verification): string {
   if (failed === 0) return `All ${held} reference cases pass.`;
   const names = cases.filter(isFailed).map(({ id }) => id);
   return `${failed} of ${held + failed} reference cases failed: ${names.join(', ')}.`;
@@ -58,13 +58,13 @@ function sum({ cases, held, failed }: Verification): string {
 const isFailed = ({ checks }: Verification['cases'][number]): boolean => checks.some(({ holds }) => !holds);
 
 /** One suite per reference case and one test per check. */
-const junit = ({ cases }: Verification): string =>
+const renderVerificationJunit = ({ cases }: Verification): string =>
   renderJunit(
     'dedup-planner verify',
     cases.map(({ id, checks }) => ({
       name: id,
       cases: checks.map((check) => ({
-        name: `${whatOf(check)}: ${check.expected}`,
+        name: `${nameCheck(check)}: ${check.expected}`,
         outcome: check.holds ? 'passed' : 'failure',
         type: 'report',
         ...(!check.holds && { text: `expected ${check.expected}, got ${check.got ?? 'no value'}` }),
@@ -75,8 +75,8 @@ const junit = ({ cases }: Verification): string =>
 /** The renderer for each output format. */
 export const verificationFormats = {
   text: (verification, layout) =>
-    `${renderSections('Reference cases', sections(verification), layout)}\n${layout.color.bold(sum(verification))}\n`,
-  markdown: (verification) => markdownSections(sum(verification), sections(verification)),
-  junit,
+    `${renderSections('Reference cases', listSections(verification), layout)}\n${layout.color.bold(summarize(verification))}\n`,
+  markdown: (verification) => markdownSections(summarize(verification), listSections(verification)),
+  junit: renderVerificationJunit,
   json: printJson,
 } as const satisfies Record<string, (verification: Verification, layout: Layout) => string>;

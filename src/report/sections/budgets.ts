@@ -5,7 +5,7 @@ import { amountText, type Cell, type ListItem, printAmounts, type Section, type 
  * The label of each outcome. `unknown` means that the budget could not be evaluated, which counts as a failure. `new`
  * means that the baseline (the earlier version) does not have this profile yet, which passes.
  */
-const outcomeMarks: Readonly<Record<BudgetOutcome, string>> = {
+const outcomeLabels: Readonly<Record<BudgetOutcome, string>> = {
   met: '✓ passed',
   broken: '✗ failed',
   unknown: '✗ unknown',
@@ -30,7 +30,7 @@ export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | und
   ];
   const rows = inOrder.map((verdict): Cell[] => [
     { code: verdict.expression },
-    verdictWords(verdict),
+    labelOutcome(verdict),
     ...numbersOf(verdict, withBaseline),
   ]);
   const notes = inOrder.flatMap(noteOf);
@@ -43,14 +43,16 @@ export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | und
  */
 export function budgetSentence(verdict: BudgetVerdict): string {
   const { expression, message, reason, measured, limit, baseline } = verdict;
-  const [is, most, before] = printMeasured([measured, limit, baseline]);
+  const [actualText, limitText, baselineText] = printMeasured([measured, limit, baseline]);
   const numbers = [
-    ...(measured === undefined ? [] : [`actual ${is}`]),
-    ...(limit === undefined ? [] : [`limit ${most}`]),
-    ...(baseline === undefined ? [] : [`baseline ${before}`]),
+    ...(measured === undefined ? [] : [`actual ${actualText}`]),
+    ...(limit === undefined ? [] : [`limit ${limitText}`]),
+    ...(baseline === undefined ? [] : [`baseline ${baselineText}`]),
   ];
-  const why = [reason ?? numbers.join(', '), message, verdict.note].filter((text) => text !== undefined && text !== '');
-  return `${expression}: ${why.join('. ')}`;
+  const details = [reason ?? numbers.join(', '), message, verdict.note].filter(
+    (text) => text !== undefined && text !== '',
+  );
+  return `${expression}: ${details.join('. ')}`;
 }
 
 export function describeReplaced(verdict: BudgetVerdict): string {
@@ -70,8 +72,8 @@ function numbersOf({ measured, limit, baseline }: BudgetVerdict, withBaseline: b
   return printMeasured([measured, limit, ...(withBaseline ? [baseline] : [])]);
 }
 
-function verdictWords({ outcome, level }: BudgetVerdict): string {
-  const mark = outcomeMarks[outcome];
+function labelOutcome({ outcome, level }: BudgetVerdict): string {
+  const mark = outcomeLabels[outcome];
   return level === 'warning' && outcome !== 'met' ? `${mark} (warning)` : mark;
 }
 
@@ -80,7 +82,7 @@ function verdictWords({ outcome, level }: BudgetVerdict): string {
  */
 function noteOf(verdict: BudgetVerdict): ListItem[] {
   const { expression, message, reason } = verdict;
-  const said = isBroken(verdict) ? message : undefined;
-  const text = [reason, said, verdict.note].filter((part) => part !== undefined).join('. ');
+  const authorMessage = isBroken(verdict) ? message : undefined;
+  const text = [reason, authorMessage, verdict.note].filter((part) => part !== undefined).join('. ');
   return text === '' ? [] : [{ mark: '•', about: { code: expression }, text }];
 }

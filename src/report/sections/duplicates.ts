@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 
 /** The causes of duplicates on the producer side (`hop1`) and consumer side (`hop2`), as named in metric ids. */
-const hops = [
+const causesBySide = [
   { total: 'hop1', causes: ['producerRetry', 'upstreamResend', 'outboxRelay'] },
   { total: 'hop2', causes: ['consumerCrash', 'rebalance', 'leaseExpiry', 'fullBuffer', 'lateRun', 'handlerError'] },
 ] as const;
@@ -26,7 +26,7 @@ const nameRebalances = ({ figures }: Plan, cause: string): string | undefined =>
     : undefined;
 
 /** The default label of each cause in a summary. */
-const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>> = {
+const causeLabels: Readonly<Record<(typeof causesBySide)[number]['causes'][number], string>> = {
   producerRetry: 'producer retries',
   upstreamResend: 'resends',
   outboxRelay: 'relay crashes',
@@ -40,9 +40,9 @@ const plurals: Readonly<Record<(typeof hops)[number]['causes'][number], string>>
 
 /** Every cause of duplicates, with its label (`words`) and the ids of its mean and worst-case metrics. */
 export const listCauses = (plan: Plan): readonly { readonly words: string; readonly ids: readonly string[] }[] =>
-  hops.flatMap(({ causes }) =>
+  causesBySide.flatMap(({ causes }) =>
     causes.map((cause) => ({
-      words: nameRelays(plan, cause) ?? nameRebalances(plan, cause) ?? plurals[cause],
+      words: nameRelays(plan, cause) ?? nameRebalances(plan, cause) ?? causeLabels[cause],
       ids: idsOf(cause),
     })),
   );

@@ -4,7 +4,7 @@ import { printCount } from '../../units/index.ts';
 import type { FindingBlock, Inline, Section } from '../content.ts';
 import { paragraph, templateText } from '../template.ts';
 
-const gravestFirst = levels.toReversed();
+const levelsWorstFirst = levels.toReversed();
 
 /** The findings of a plan, the most severe first. */
 export function findingsSection(plan: Plan): Section {
@@ -32,7 +32,7 @@ export function markFor({ findings }: Plan, id: string): readonly Inline[] {
   return level === 'info' ? [] : [{ strong: `${levelMarks[level]} `, tone: level }];
 }
 
-const levelWords: Readonly<Record<Level, string>> = {
+const levelNouns: Readonly<Record<Level, string>> = {
   failure: 'failure',
   warning: 'warning',
   info: 'note',
@@ -40,9 +40,9 @@ const levelWords: Readonly<Record<Level, string>> = {
 
 /** How many findings there are of each level, in words: `1 failure, 2 warnings`. */
 export function findingCounts(plan: Pick<Plan, 'findings'>): string {
-  const counts = gravestFirst.flatMap((level) => {
+  const counts = levelsWorstFirst.flatMap((level) => {
     const count = plan.findings.filter((finding) => finding.level === level).length;
-    return count === 0 ? [] : [printCount(count, levelWords[level])];
+    return count === 0 ? [] : [printCount(count, levelNouns[level])];
   });
   return counts.length === 0 ? 'none' : counts.join(', ');
 }

@@ -26,8 +26,13 @@ export function listSpreads(plan: Plan): readonly (readonly [label: string, ...C
     const range = plan.uncertainty?.figures.get(largest ?? '');
     // Percentiles cannot be added, so every metric of the sum except one must be constant or negligible.
     if (largest === undefined || range === undefined || others.some((id) => read(id) > value / 1000)) return [];
-    const ends = [range.low, range.likely, range.high];
-    return [[label, ...ends.map((end) => printPercentile(figure, end + (value - read(largest))))] as const];
+    const percentiles = [range.low, range.likely, range.high];
+    return [
+      [
+        label,
+        ...percentiles.map((percentile) => printPercentile(figure, percentile + (value - read(largest)))),
+      ] as const,
+    ];
   });
 }
 
@@ -49,11 +54,11 @@ export function rangesSection(plan: Plan): Section | undefined {
     ...present([tableOf(columns, listSpreads(plan))]),
     ...listOf(
       'Recommended design, by percentage of samples',
-      designs.map(({ share, name }) => ({ mark: '•', text: `${shareText(share)} ${name}` })),
+      designs.map(({ share, name }) => ({ mark: '•', text: `${printFraction(share)} ${name}` })),
     ),
     ...listOf(
       'Findings that depend on the ranges',
-      findings.map(({ rule, level, share }) => ({ mark: '•', text: `${shareText(share)} ${level} ${rule}` })),
+      findings.map(({ rule, level, share }) => ({ mark: '•', text: `${printFraction(share)} ${level} ${rule}` })),
     ),
   ];
   return { title: 'Ranges', blocks };
@@ -61,7 +66,7 @@ export function rangesSection(plan: Plan): Section | undefined {
 
 /** Lists the sampled inputs. Inputs that are tied, so that they vary together, are joined by "with". */
 function inputsText({ inputs }: Uncertainty): string {
-  return inputs.map((tied) => tied.join(' with ')).join(', ');
+  return inputs.map((tiedInputs) => tiedInputs.join(' with ')).join(', ');
 }
 
-const shareText = (share: number): string => printRounded(share, 'share', 3);
+const printFraction = (share: number): string => printRounded(share, 'share', 3);

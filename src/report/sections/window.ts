@@ -30,7 +30,7 @@ export function delaysSection(plan: Plan): Section | undefined {
           ...horizons.map((horizon) => [
             horizon.label,
             amountOf(plan, horizon.figure) ?? 'unbounded',
-            verdictOf(plan, horizon),
+            describeCoverage(plan, horizon),
           ]),
           ...unknownDelays.map(({ label, input }): Cell[] => [
             label,
@@ -39,10 +39,10 @@ export function delaysSection(plan: Plan): Section | undefined {
           ]),
         ];
   // Omit the result column if the selected design has no window to compare the delays with.
-  const width = verdict === undefined ? 2 : 3;
+  const columnCount = verdict === undefined ? 2 : 3;
   const table = tableOf(
-    columns.slice(0, width),
-    rows.map((row) => row.slice(0, width)),
+    columns.slice(0, columnCount),
+    rows.map((row) => row.slice(0, columnCount)),
   );
   // If the window covers every known delay and others are unknown, the verdict would only repeat the table.
   if (hasInbox && unknownDelays.length > 0 && horizons.every(({ covered }) => covered))
@@ -56,7 +56,7 @@ export function delaysSection(plan: Plan): Section | undefined {
  * inputs; the text names those instead. `unprotectedBy` is the path of an input whose value lets these duplicates
  * through with any window.
  */
-function verdictOf(plan: Plan, { covered, assumed, unprotectedBy, proviso }: HorizonVerdict): string {
+function describeCoverage(plan: Plan, { covered, assumed, unprotectedBy, proviso }: HorizonVerdict): string {
   if (unprotectedBy !== undefined) return fillRounded(`✗ not covered: ${unprotectedBy} is {${unprotectedBy}}`, plan);
   if (!covered) return '✗ not covered';
   if (proviso !== undefined) return `covered only if ${proviso}`;

@@ -7,7 +7,7 @@ import { onOneLine, type Layout, type Word, wordsOf, wrap, wrapBeside } from './
 
 const indent = 2;
 /** Longer lines of prose are hard to read, however wide the terminal is. */
-const widestProse = 100;
+const maxProseWidth = 100;
 
 /** Renders blocks as lines, with an empty line between two blocks, except after a heading. */
 export function renderBlocks(blocks: readonly Block[], layout: Layout): string[] {
@@ -19,36 +19,38 @@ export function renderBlocks(blocks: readonly Block[], layout: Layout): string[]
 
 function renderBlock(block: Block, layout: Layout): string[] {
   const { color } = layout;
-  const prose = Math.min(layout.width, widestProse);
+  const proseWidth = Math.min(layout.width, maxProseWidth);
   switch (block.kind) {
     case 'table':
       return renderTable(block, layout, indent);
     case 'paragraph':
-      return wrap(words(block.text, color), prose, indent).map((line) => (block.strong ? color.bold(line) : line));
+      return wrap(toWords(block.text, color), proseWidth, indent).map((line) =>
+        block.strong ? color.bold(line) : line,
+      );
     case 'heading':
-      return wrap(onOneLine(block.text), prose, indent).map((line) => color.dim(line));
+      return wrap(onOneLine(block.text), proseWidth, indent).map((line) => color.dim(line));
     case 'list':
-      return block.items.flatMap((item) => renderItem(item, prose, color));
+      return block.items.flatMap((item) => renderItem(item, proseWidth, color));
     default:
-      return renderFinding(block, prose, color);
+      return renderFinding(block, proseWidth, color);
   }
 }
 
-const words = (text: Text, color: ChalkInstance): Word[] => wordsOf(piecesOf(text), color);
+const toWords = (text: Text, color: ChalkInstance): Word[] => wordsOf(piecesOf(text), color);
 
 function renderItem({ mark, about, text }: ListItem, width: number, color: ChalkInstance): string[] {
-  if (about === undefined) return wrapBeside(mark, words(text, color), width, indent);
+  if (about === undefined) return wrapBeside(mark, toWords(text, color), width, indent);
   return [
-    ...wrapBeside(mark, words(about, color), width, indent),
-    ...wrap(words(text, color), width, indent + mark.length + 1),
+    ...wrapBeside(mark, toWords(about, color), width, indent),
+    ...wrap(toWords(text, color), width, indent + mark.length + 1),
   ];
 }
 
 function renderFinding({ level, rule, message, advice }: FindingBlock, width: number, color: ChalkInstance): string[] {
   return [
     `${' '.repeat(indent)}${levelColor(level, color)(`${levelMarks[level]} ${level}`)}  ${rule}`,
-    ...wrap(words(message, color), width, indent + 2),
-    ...(advice === '' ? [] : wrapBeside('→', words(advice, color), width, indent + 2)),
+    ...wrap(toWords(message, color), width, indent + 2),
+    ...(advice === '' ? [] : wrapBeside('→', toWords(advice, color), width, indent + 2)),
   ];
 }
 

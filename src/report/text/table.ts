@@ -6,8 +6,8 @@ import { displayWidth, type Layout, lengthOf, linesOf, onOneLine, type Word, wor
 /** Spaces between two columns. */
 const gap = 2;
 /** The width to which a label column may shrink. A label that does not fit is printed on a line above its row. */
-const narrowestLabel = 14;
-const narrowestProse = 24;
+const minLabelWidth = 14;
+const minProseWidth = 24;
 
 type Words = readonly Word[];
 
@@ -24,12 +24,12 @@ interface FittedColumn {
 export function renderTable(table: Table, { width, color }: Layout, indent: number, title?: string): string[] {
   const printed = printTable(table);
   const heads = printed.heads.map((head, index) =>
-    title !== undefined && index === 0 ? painted(title, color.bold) : painted(head, color.dim),
+    title !== undefined && index === 0 ? colorWords(title, color.bold) : colorWords(head, color.dim),
   );
   // In a row that starts with an arrow, the arrow takes the place of the indent.
-  const isSetIn = (label: readonly Piece[]): boolean => title !== undefined && !hasArrow(label);
+  const isIndented = (label: readonly Piece[]): boolean => title !== undefined && !hasArrow(label);
   const rows = printed.rows.map((row) =>
-    row.map((pieces, index) => [...(index === 0 && isSetIn(pieces) ? setIn : []), ...wordsOf(pieces, color)]),
+    row.map((pieces, index) => [...(index === 0 && isIndented(pieces) ? rowIndent : []), ...wordsOf(pieces, color)]),
   );
   const omitted = listOmitted(table, heads, rows, width - indent);
   if (omitted.length > 0) {
@@ -44,7 +44,10 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   const columns = fitColumns(table, heads, rows, width - indent, title !== undefined);
   if (columns === undefined) {
     const head = title === undefined ? [] : [color.bold(title)];
-    return [...head, ...rows.flatMap((row) => stacked(row, printed.heads, width, indent, title === undefined ? 2 : 4))];
+    return [
+      ...head,
+      ...rows.flatMap((row) => renderStackedRow(row, printed.heads, width, indent, title === undefined ? 2 : 4)),
+    ];
   }
   const labelWidth = isLabelled(table) ? (columns[0]?.width ?? 0) : Infinity;
   const body = rows.flatMap(([label = [], ...cells]) => {
@@ -59,9 +62,9 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
 const hasArrow = ([first]: readonly Piece[]): boolean => first?.text === '→ ';
 
 /** Indents a row by two characters: this blank word and the space that follows every word. */
-const setIn: Words = [{ shown: ' ', width: 1 }];
+const rowIndent: Words = [{ shown: ' ', width: 1 }];
 
-const painted = (text: string, paint: ChalkInstance): Words =>
+const colorWords = (text: string, paint: ChalkInstance): Words =>
   wordsOf([{ kind: 'words', text }], paint).map(({ shown, width }) => ({ shown: paint(shown), width }));
 
 /**
@@ -70,14 +73,14 @@ const painted = (text: string, paint: ChalkInstance): Words =>
  */
 function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColumn[], isTitled: boolean): string[] {
   const drawing = new Drawing({
-    chars: borderless,
+    chars: noBorders,
     // By default, cli-table3 colours headers red and borders grey, even if the output is piped.
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
     colWidths: columns.map(({ width }) => width),
     colAligns: columns.map(({ align }) => align),
   });
   // The width of a cell that spans all columns. cli-table3 counts each gap between them as one character.
-  const across = sum(columns.map(({ width }) => width)) + columns.length - 1;
+  const spanWidth = sum(columns.map(({ width }) => width)) + columns.length - 1;
   for (const row of rows) {
     if (row.length > 1) {
       const vAlign = isTitled && row === rows[0] ? 'bottom' : 'top';
@@ -87,17 +90,17 @@ function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColum
       continue;
     }
     const [words = []] = row;
-    const inset = lengthOf(words) > across ? hanging : '';
-    const content = linesOf(words, across - inset.length).join(`\n${inset}`);
+    const inset = lengthOf(words) > spanWidth ? hangingIndent : '';
+    const content = linesOf(words, spanWidth - inset.length).join(`\n${inset}`);
     drawing.push([{ content, colSpan: columns.length, hAlign: 'left' }]);
   }
   return drawing.toString().split('\n');
 }
 
 /** The indent of the continuation lines of a cell that spans all columns. */
-const hanging = '    ';
+const hangingIndent = '    ';
 
-const borderless = {
+const noBorders = {
   top: '',
   'top-mid': '',
   'top-left': '',
@@ -119,7 +122,7 @@ const borderless = {
 const isLabelled = ({ columns }: Table): boolean =>
   columns.slice(1).every(({ align, prose }) => align === 'right' || prose);
 
-const longest = (words: Words): number => Math.max(0, ...words.map(({ width }) => width));
+const measureLongestWord = (words: Words): number => Math.max(0, ...words.map(({ width }) => width));
 
 /** The indexes of the optional columns to drop, because they would make a row wrap. Headers are allowed to wrap. */
 function listOmitted(
@@ -128,11 +131,12 @@ function listOmitted(
   rows: readonly (readonly Words[])[],
   width: number,
 ): readonly number[] {
-  const ranked = columns.map(({ priority = Infinity }, index) => ({ priority, index }));
+  const priorities = columns.map(({ priority = Infinity }, index) => ({ priority, index }));
   const omitted: number[] = [];
   let spare = width + gap;
-  for (const { priority, index } of ranked.toSorted((one, other) => other.priority - one.priority)) {
-    const needed = gap + Math.max(longest(heads[index] ?? []), ...rows.map((row) => lengthOf(row[index] ?? [])));
+  for (const { priority, index } of priorities.toSorted((one, other) => other.priority - one.priority)) {
+    const needed =
+      gap + Math.max(measureLongestWord(heads[index] ?? []), ...rows.map((row) => lengthOf(row[index] ?? [])));
     if (needed > spare && priority < Infinity) omitted.push(index);
     else spare -= needed;
   }
@@ -155,8 +159,10 @@ function fitColumns(
     const cells = rows.map((row) => row[index] ?? []);
     const head = heads[index] ?? [];
     const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
-    const unbreakable = prose ? Math.min(natural, narrowestProse) : Math.max(longest(head), ...cells.map(longest));
-    const narrowest = index === 0 && isLabelled(table) ? Math.min(narrowestLabel, natural) : unbreakable;
+    const unbreakable = prose
+      ? Math.min(natural, minProseWidth)
+      : Math.max(measureLongestWord(head), ...cells.map(measureLongestWord));
+    const narrowest = index === 0 && isLabelled(table) ? Math.min(minLabelWidth, natural) : unbreakable;
     return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
   });
   let spare = width - gap * (sizes.length - 1) - sum(sizes.map(({ narrowest }) => narrowest));
@@ -169,12 +175,14 @@ function fitColumns(
   }
   // Unwrap cells before headers. Start with the columns that need least, so that one long cell does not wrap the rest.
   for (const goal of ['body', 'natural'] as const) {
-    const lack = (size: (typeof sizes)[number]): number => Math.max(0, size[goal] - size.narrowest);
-    const wrapping = sizes.filter(({ prose }) => !prose).toSorted((one, other) => lack(one) - lack(other));
+    const measureShortfall = (size: (typeof sizes)[number]): number => Math.max(0, size[goal] - size.narrowest);
+    const nonProseColumns = sizes
+      .filter(({ prose }) => !prose)
+      .toSorted((one, other) => measureShortfall(one) - measureShortfall(other));
     // If some header must wrap anyway, widening the other headers saves no line.
-    if (goal === 'natural' && isTitled && sum(wrapping.map(lack)) > spare) break;
-    for (const [at, size] of wrapping.entries()) {
-      const added = Math.min(lack(size), Math.floor(spare / (wrapping.length - at)));
+    if (goal === 'natural' && isTitled && sum(nonProseColumns.map(measureShortfall)) > spare) break;
+    for (const [at, size] of nonProseColumns.entries()) {
+      const added = Math.min(measureShortfall(size), Math.floor(spare / (nonProseColumns.length - at)));
       size.narrowest += added;
       spare -= added;
     }
@@ -187,7 +195,7 @@ function fitColumns(
 }
 
 /** The fallback for a table that is too wide: a row's first cell, with "header: value · header: value" below it. */
-function stacked(
+function renderStackedRow(
   [first = [], ...others]: readonly Words[],
   [, ...heads]: readonly string[],
   width: number,
@@ -197,8 +205,8 @@ function stacked(
   const details = others.flatMap((words, index): Words => {
     if (words.length === 0) return [];
     const head = onOneLine(heads[index] ?? '');
-    const named = head === '' ? [] : [{ shown: `${head}:`, width: displayWidth(head) + 1 }];
-    return [{ shown: '·', width: 1 }, ...named, ...words];
+    const label = head === '' ? [] : [{ shown: `${head}:`, width: displayWidth(head) + 1 }];
+    return [{ shown: '·', width: 1 }, ...label, ...words];
   });
   return [...wrap(first, width, indent), ...wrap(details.slice(1), width, indent + inset)];
 }

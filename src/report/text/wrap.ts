@@ -15,18 +15,18 @@ export interface ReportLayout extends Layout {
 }
 
 /** Matches text in which every character is one column wide. Most text does, and avoids the slow `stringWidth`. */
-const narrow = /^[ -~\u00A0–—•…·×÷→✓✗≥≤]*$/;
+const singleWidthText = /^[ -~\u00A0–—•…·×÷→✓✗≥≤]*$/;
 
 /** The width of a text in terminal columns. */
-export const displayWidth = (text: string): number => (narrow.test(text) ? text.length : stringWidth(text));
+export const displayWidth = (text: string): number => (singleWidthText.test(text) ? text.length : stringWidth(text));
 
 /** Lists code points, because compiling a pattern with `\p{Control}` takes longer than rendering a table. */
 // oxlint-disable-next-line no-control-regex -- these are what is taken out
-const control = /[\0-\x1F\x7F-\x9F]/g;
+const allControlCharacters = /[\0-\x1F\x7F-\x9F]/g;
 
 /** Puts user-supplied text on one line. Line breaks and other control characters, such as ESC, become spaces. */
 export function onOneLine(text: string): string {
-  return text.replaceAll(control, ' ').replaceAll(/\s+/g, ' ').trim();
+  return text.replaceAll(allControlCharacters, ' ').replaceAll(/\s+/g, ' ').trim();
 }
 
 // oxlint-disable-next-line no-control-regex -- these are what is replaced
@@ -42,7 +42,7 @@ export interface Word {
 }
 
 /** Matches whitespace at which a line may break. That excludes the space before a unit, as in "5 min" or "2 GB". */
-const spaces = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b)\s+)/;
+const breakableSpace = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b)\s+)/;
 
 /**
  * Splits text into words, with the separators at odd indexes. A quoted shell argument is not split, because a line
@@ -63,13 +63,14 @@ function splitAtSpaces(text: string, separator: RegExp): readonly string[] {
 export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[] {
   const tones = color && { good: color.green, info: color.cyan, warning: color.yellow, failure: color.red };
   const words: Word[] = [];
-  let open = false;
+  let isMidWord = false;
   const add = (text: string, shown: string): void => {
     const last = words.at(-1);
     const width = displayWidth(text);
-    if (open && last !== undefined) words[words.length - 1] = { shown: last.shown + shown, width: last.width + width };
+    if (isMidWord && last !== undefined)
+      words[words.length - 1] = { shown: last.shown + shown, width: last.width + width };
     else words.push({ shown, width });
-    open = true;
+    isMidWord = true;
   };
   for (const { kind, text, tone } of pieces) {
     const paint = (tone === undefined ? color?.bold : tones?.[tone]) ?? String;
@@ -77,8 +78,8 @@ export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[]
       add(onOneLine(text), onOneLine(text));
       continue;
     }
-    for (const [index, part] of splitAtSpaces(text.replaceAll(control, ' '), spaces).entries()) {
-      if (index % 2 === 1) open = false;
+    for (const [index, part] of splitAtSpaces(text.replaceAll(allControlCharacters, ' '), breakableSpace).entries()) {
+      if (index % 2 === 1) isMidWord = false;
       else if (part !== '') add(part, kind === 'strong' ? paint(part) : part);
     }
   }
@@ -96,18 +97,18 @@ export const keepCode = (pieces: readonly Piece[], width: number): readonly Piec
 export function linesOf(words: readonly Word[], width: number, firstWidth: number = width): string[] {
   const lines: string[] = [];
   let line = '';
-  let taken = 0;
+  let lineWidth = 0;
   for (const word of words) {
-    if (taken === 0) {
+    if (lineWidth === 0) {
       line = word.shown;
-      taken = word.width;
-    } else if (taken + 1 + word.width <= (lines.length === 0 ? firstWidth : width)) {
+      lineWidth = word.width;
+    } else if (lineWidth + 1 + word.width <= (lines.length === 0 ? firstWidth : width)) {
       line += ` ${word.shown}`;
-      taken += 1 + word.width;
+      lineWidth += 1 + word.width;
     } else {
       lines.push(line);
       line = word.shown;
-      taken = word.width;
+      lineWidth = word.width;
     }
   }
   return [...lines, line];
@@ -127,24 +128,24 @@ export function wrapHanging(words: readonly Word[], width: number, first: number
   );
 }
 
-const plainWords = (text: string): Word[] =>
+const splitPlainText = (text: string): Word[] =>
   splitAtSpaces(text.replaceAll(/\s+/g, ' '), /( )/).flatMap((shown) =>
     shown.trim() === '' ? [] : [{ shown, width: displayWidth(shown) }],
   );
 
-const wordsIn = (text: string | readonly Word[]): readonly Word[] =>
-  typeof text === 'string' ? plainWords(text) : text;
+const toWords = (text: string | readonly Word[]): readonly Word[] =>
+  typeof text === 'string' ? splitPlainText(text) : text;
 
 /** Wraps text into lines of at most `width` columns, including the indent. */
 export function wrap(text: string | readonly Word[], width: number, indent: number): string[] {
   const margin = ' '.repeat(indent);
-  return linesOf(wordsIn(text), width - indent).map((line) => margin + line);
+  return linesOf(toWords(text), width - indent).map((line) => margin + line);
 }
 
 /** Wraps text after a bullet such as `→`. Continuation lines align with the start of the text. */
 export function wrapBeside(mark: string, text: string | readonly Word[], width: number, indent: number): string[] {
   const margin = ' '.repeat(indent);
   const blank = ' '.repeat(mark.length);
-  const lines = linesOf(wordsIn(text), width - indent - mark.length - 1);
+  const lines = linesOf(toWords(text), width - indent - mark.length - 1);
   return lines.map((line, index) => `${margin}${index === 0 ? mark : blank} ${line}`);
 }

@@ -17,8 +17,8 @@ import { jsonWithLines } from '../../json.ts';
  */
 export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): string {
   const heads = [
-    ...axes.map(({ path, unit }) => headOf(path, unit)),
-    ...figures.map(({ id, unit }) => headOf(id, unit)),
+    ...axes.map(({ path, unit }) => nameColumn(path, unit)),
+    ...figures.map(({ id, unit }) => nameColumn(id, unit)),
     'recommended',
     'findings',
     'changes',
@@ -36,7 +36,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
   return stringify([heads, ...lines], { record_delimiter: 'windows', escape_formulas: true });
 }
 
-const headOf = (id: string, unit: Unit): string => (unit === '1' ? id : `${id} [${unit}]`);
+const nameColumn = (id: string, unit: Unit): string => (unit === '1' ? id : `${id} [${unit}]`);
 
 /** Renders a sweep as JSON, with one cell per line. The result ends with a line break. */
 function renderSweepJson(sweep: Sweep, { version }: ReportLayout): string {

@@ -55,30 +55,30 @@ export function sweepReview(sweep: Sweep | HeadlineSweep): readonly Section[] {
   if ('headlines' in sweep) return [{ title: '', blocks: reviewHeadlines(sweep) }];
   const [first, second] = sweep.axes;
   if (first === undefined) return [];
-  return second === undefined ? [alongOne(sweep, first)] : acrossTwo(sweep, first, second);
+  return second === undefined ? [reviewOneInput(sweep, first)] : reviewTwoInputs(sweep, first, second);
 }
 
 export const sweepTitle = ({ profile, axes }: Sweep): string =>
   `${profile.name ?? 'Deduplication plan'} by ${axes.map(({ label }) => label).join(' and ')}`;
 
-const absent = '–';
+const missingValue = '–';
 
-const number = (value: number | undefined, { unit }: SweepFigure): Cell =>
-  value === undefined || Number.isNaN(value) ? absent : { value, unit };
+const toCell = (value: number | undefined, { unit }: SweepFigure): Cell =>
+  value === undefined || Number.isNaN(value) ? missingValue : { value, unit };
 
-function alongOne({ axes, figures, cells, verdicts }: Sweep, axis: SweepAxis): Section {
+function reviewOneInput({ axes, figures, cells, verdicts }: Sweep, axis: SweepAxis): Section {
   const steps = printRoundedTogether(axis.values, axis.unit);
   const changes = cells.map((cell) => cell.changes.map(changeText).join(', '));
-  const changing = changes.some((text) => text !== '');
+  const hasChanges = changes.some((text) => text !== '');
   const columns: TableColumn[] = [
     { head: nameKey(axis.path), align: 'right' },
     ...figures.map(({ id }): TableColumn => ({ head: id, align: 'right', oneUnit: true })),
-    ...(changing ? [{ head: 'changes', align: 'left' } as const] : []),
+    ...(hasChanges ? [{ head: 'changes', align: 'left' } as const] : []),
   ];
   const rows = cells.map((cell, row): Cell[] => [
     steps[row] ?? '',
-    ...figures.map((figure, index) => number(cell.numbers[index], figure)),
-    ...(changing ? [changes[row] ?? ''] : []),
+    ...figures.map((figure, index) => toCell(cell.numbers[index], figure)),
+    ...(hasChanges ? [changes[row] ?? ''] : []),
   ]);
   const [start] = verdicts;
   return {
@@ -87,23 +87,23 @@ function alongOne({ axes, figures, cells, verdicts }: Sweep, axis: SweepAxis): S
       { kind: 'table', columns, rows },
       ...(start === undefined
         ? []
-        : [paragraph(`${changing ? 'At the first step' : 'At every step'}: ${verdictText(start)}.`)]),
-      ...(changing ? [paragraph(changesLegend)] : []),
+        : [paragraph(`${hasChanges ? 'At the first step' : 'At every step'}: ${verdictText(start)}.`)]),
+      ...(hasChanges ? [paragraph(changesLegend)] : []),
     ],
   };
 }
 
-function acrossTwo(sweep: Sweep, first: SweepAxis, second: SweepAxis): Section[] {
+function reviewTwoInputs(sweep: Sweep, first: SweepAxis, second: SweepAxis): Section[] {
   const { figures, verdicts } = sweep;
   const tables = figures.map((figure, index): Section => ({
     title: `${figure.id} (${figure.label})`,
     blocks: [figureTable(sweep, first, second, figure, index)],
   }));
   const letters = verdicts.map((verdict, index) => ({ mark: verdictMark(index), text: verdictText(verdict) }));
-  const [everywhere] = verdicts;
+  const [onlyVerdict] = verdicts;
   const legend: Block[] =
-    verdicts.length === 1 && everywhere !== undefined
-      ? [paragraph(`At every step: ${verdictText(everywhere)}.`)]
+    verdicts.length === 1 && onlyVerdict !== undefined
+      ? [paragraph(`At every step: ${verdictText(onlyVerdict)}.`)]
       : listOf('The letter after each value identifies the result for those inputs.', letters);
   return [...tables, { title: 'Recommendation and findings', blocks: legend }];
 }
@@ -124,7 +124,7 @@ function figureTable(
       // `cells` has one result per combination of input values, and the first input varies fastest.
       const cell = cells[column * height + row];
       const letter = verdicts.length === 1 ? [] : [verdictMark(cell?.verdict ?? 0)];
-      return [number(cell?.numbers[index], figure), ...letter];
+      return [toCell(cell?.numbers[index], figure), ...letter];
     }),
   ]);
   const columns: TableColumn[] = [
