@@ -76,7 +76,7 @@ export function partsOf(
       const groups = parts.get(part);
       return groups === undefined
         ? []
-        : [[part, alternativesOf(part, [...groups.values()], links, findUnread, requested)]];
+        : [[part, buildAlternatives(part, [...groups.values()], links, findUnread, requested)]];
     }),
   );
 }
@@ -89,7 +89,7 @@ const readsUndeclaredStream = (section: SettingsSection, links: Links): boolean 
  * Creates the alternatives for one part. A plan can use several servers, so they are combined into one alternative. It
  * uses only one queue, client or connector, so each of those is a separate alternative.
  */
-function alternativesOf(
+function buildAlternatives(
   part: Part,
   groups: readonly Pipeline[],
   links: Links,
@@ -98,18 +98,19 @@ function alternativesOf(
 ): readonly Alternative[] {
   const isShared = ({ source }: Pipeline): boolean => links.referrers(source, 'queue').length > 1;
   const heads = groups.map((group) => (isShared(group) ? (group.consumer ?? group.source) : group.source));
-  const named = [...new Set([...heads, ...groups.map(({ source }) => source)])];
-  const distinct = nameDistinctly(named);
+  const sectionsToName = [...new Set([...heads, ...groups.map(({ source }) => source)])];
+  const distinctNames = nameDistinctly(sectionsToName);
   // Spring's keys are read in kebab case, but a user selects a binding as the file spells it.
   const respell = (name: string): string =>
-    requested.find((each) => plain(each) === plain(name) && !each.includes('+') && !distinct.includes(each)) ?? name;
+    requested.find((each) => plain(each) === plain(name) && !each.includes('+') && !distinctNames.includes(each)) ??
+    name;
   const names = new Map(
-    distinct.map((name, index) => [
-      named[index],
-      named[index]?.kind.id === 'spring-cloud-stream' && !requested.includes(name) ? respell(name) : name,
+    distinctNames.map((name, index) => [
+      sectionsToName[index],
+      sectionsToName[index]?.kind.id === 'spring-cloud-stream' && !requested.includes(name) ? respell(name) : name,
     ]),
   );
-  const all = withoutNameless(
+  const all = mergeUnnamed(
     groups.map((group, index): Alternative => ({
       part,
       name: names.get(heads[index]) ?? part,
@@ -123,7 +124,7 @@ function alternativesOf(
     return [{ part, name: part, heads: [], evaluations: all.flatMap(({ evaluations }) => evaluations) }];
   }
   // A queue that is named like a dead-letter queue is skipped, unless it has a consumer or the user selected it.
-  const read = all.filter(
+  const withoutDeadLetters = all.filter(
     ({ name, isConsumed, heads: own }) =>
       part !== 'source' ||
       isConsumed === true ||
@@ -131,7 +132,7 @@ function alternativesOf(
       requested.includes(name) ||
       own.some((section) => isRequested(section, requested)),
   );
-  const relevant = (read.length > 0 ? read : all).filter(
+  const relevant = (withoutDeadLetters.length > 0 ? withoutDeadLetters : all).filter(
     ({ evaluations, isConsumed }) =>
       isConsumed === true ||
       evaluations.some((each) => findUnread(each).length > 0) ||
@@ -174,16 +175,17 @@ export function reportFailureQueues(all: readonly SectionEvaluation[], parts: Pa
  * Merges an unnamed alternative into the named one of the same kind, if there is exactly one. For example, the
  * environment variables of a Kafka consumer are merged into the only application that has such a consumer.
  */
-function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
+function mergeUnnamed(all: readonly Alternative[]): readonly Alternative[] {
   const isNamed = ({ evaluations }: Alternative): boolean =>
     evaluations.some(({ section }) => (section.identity ?? section.name) !== undefined || section.ids.length > 0);
   const kindOf = ({ evaluations }: Alternative): string => evaluations[0]?.section.kind.id ?? '';
-  const named = countOf(all.filter(isNamed).map(kindOf));
-  const isAtHome = (alternative: Alternative): boolean => isNamed(alternative) || named.get(kindOf(alternative)) !== 1;
-  const homeless = all.filter((alternative) => !isAtHome(alternative));
+  const sectionsToName = countOf(all.filter(isNamed).map(kindOf));
+  const staysSeparate = (alternative: Alternative): boolean =>
+    isNamed(alternative) || sectionsToName.get(kindOf(alternative)) !== 1;
+  const toMerge = all.filter((alternative) => !staysSeparate(alternative));
   // A named consumer without settings of its own, such as a SmallRye channel, inherits the unnamed settings in its
   // file.
-  const general = all.filter((alternative) => !isNamed(alternative) && isAtHome(alternative));
+  const unnamedDefaults = all.filter((alternative) => !isNamed(alternative) && staysSeparate(alternative));
   const inherits = ({ part, evaluations }: Alternative, other: Alternative): boolean =>
     part === 'consumer' &&
     evaluations.every(
@@ -191,12 +193,12 @@ function withoutNameless(all: readonly Alternative[]): readonly Alternative[] {
         section.lines.every(({ setting }) => setting === undefined) &&
         section.place.file === other.evaluations[0]?.section.place.file,
     );
-  return all.filter(isAtHome).map((alternative) => ({
+  return all.filter(staysSeparate).map((alternative) => ({
     ...alternative,
     evaluations: [
       alternative,
       ...(isNamed(alternative)
-        ? [...homeless, ...general.filter((other) => inherits(alternative, other))].filter(
+        ? [...toMerge, ...unnamedDefaults.filter((other) => inherits(alternative, other))].filter(
             (other) => kindOf(other) === kindOf(alternative),
           )
         : []),
@@ -220,9 +222,12 @@ export const sectionsIn = (alternatives: readonly Alternative[]): readonly Setti
  * Whether an alternative can be in one plan with `others`. It cannot if it names a stream that is not their source, or
  * if they come from different calls of one Terraform module, which belong to different services.
  */
-function reads(consumer: Alternative, others: readonly Alternative[], links: Links): boolean {
-  const own = findCall(consumer);
-  if (own && others.map(findCall).some((call) => call?.module === own.module && call.instance !== own.instance))
+function isCompatible(consumer: Alternative, others: readonly Alternative[], links: Links): boolean {
+  const ownCall = findCall(consumer);
+  if (
+    ownCall &&
+    others.map(findCall).some((call) => call?.module === ownCall.module && call.instance !== ownCall.instance)
+  )
     return false;
   const sources = sectionsIn(others.filter(({ part }) => part === 'source'));
   return sectionsIn([consumer]).every((section) => {
@@ -244,8 +249,8 @@ export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): 
   for (const [part, all] of parts) {
     const alternatives = all.filter((alternative) =>
       part === 'source'
-        ? isNamedBy(alternative, names) || consumers.every((consumer) => reads(consumer, [alternative], links))
-        : reads(alternative, chosen, links),
+        ? isNamedBy(alternative, names) || consumers.every((consumer) => isCompatible(consumer, [alternative], links))
+        : isCompatible(alternative, chosen, links),
     );
     const among = narrow(alternatives, names);
     if (among.length > 1) open.push({ part, among });
@@ -270,10 +275,13 @@ export function combine(parts: Parts, links: Links): Combinations {
   let all: readonly Combination[] = [[]];
   let isComplete = true;
   for (const alternatives of parts.values()) {
-    const fitting = all.map((before) => ({ before, own: alternatives.filter((each) => reads(each, before, links)) }));
-    const count = fitting.reduce((sum, { own }) => sum + Math.max(1, own.length), 0);
+    const extensions = all.map((before) => ({
+      before,
+      own: alternatives.filter((each) => isCompatible(each, before, links)),
+    }));
+    const count = extensions.reduce((sum, { own }) => sum + Math.max(1, own.length), 0);
     const used = new Set<Alternative>();
-    all = fitting.flatMap(({ before, own }) => {
+    all = extensions.flatMap(({ before, own }) => {
       const kept = own.filter((each, index) => count <= mostCombinations || index === 0 || !used.has(each));
       for (const each of kept) used.add(each);
       return kept.length === 0 ? [before] : kept.map((each) => [...before, each]);

@@ -20,17 +20,17 @@ export const requestSettings = (variant: SettingsVariant | undefined): ProfileRe
  * @throws InputError with the locations of each conflict.
  */
 export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
-  const isDecided = (input: string): boolean =>
+  const isSetByUser = (input: string): boolean =>
     ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
-  const used = findEngine(String(inputs.get('inbox.store')?.written));
+  const dedupEngine = findEngine(String(inputs.get('inbox.store')?.written));
   // A conflict in the settings of a database or cache matters only if the plan uses it as the dedup store.
-  const open = conflicts.filter(
-    ({ input, store }) => !isDecided(input) && (store === undefined || findStore(store) === used),
+  const unresolvedConflicts = conflicts.filter(
+    ({ input, store }) => !isSetByUser(input) && (store === undefined || findStore(store) === dedupEngine),
   );
-  if (open.length > 0) throw new InputError(open.map(contradiction));
+  if (unresolvedConflicts.length > 0) throw new InputError(unresolvedConflicts.map(describeConflict));
 }
 
-const contradiction = ({ input, places }: SettingsVariant['conflicts'][number]): Fault => ({
+const describeConflict = ({ input, places }: SettingsVariant['conflicts'][number]): Fault => ({
   place: input,
   message: `has conflicting values at ${places.map(({ file, line }) => `${file}:${line}`).join(' and ')}`,
   expected: 'an explicit value, or only one of the files',

@@ -82,7 +82,7 @@ export interface Collection {
 }
 
 /** A decoded file with its detected syntax. */
-interface Text {
+interface SourceFile {
   readonly bytes: Uint8Array;
   readonly name: string;
   readonly text: string;
@@ -102,10 +102,10 @@ export async function collect(
   onRead?: OnRead,
 ): Promise<Collection> {
   const faults: Fault[] = [];
-  const texts = new Map<string, Text>();
+  const texts = new Map<string, SourceFile>();
   const contents = new Map<string, string>();
   for (const file of files.toSorted((left, right) => (left.name < right.name ? -1 : 1))) {
-    guarded(faults, () => {
+    collectFaults(faults, () => {
       const text = textOfFile(file);
       refuseBicep(file.name, text);
       if (text.includes('\0')) return;
@@ -114,72 +114,75 @@ export async function collect(
       if (syntax !== undefined) texts.set(file.name, { ...file, text, syntax });
     });
   }
-  const requested = names.some(isStageName) ? names : [...names, ...findNamedEnvironment(files)];
-  const parsed: TextDocument[] = [];
-  const included = new Includes(contents);
-  const relevant = wanted([...texts.values()]);
+  const selectedNames = names.some(isStageName) ? names : [...names, ...findNamedEnvironment(files)];
+  const allDocuments: TextDocument[] = [];
+  const includedContent = new Includes(contents);
+  const relevant = selectRelevantFiles([...texts.values()]);
   for (const [index, text] of relevant.entries()) {
     onRead?.(index, relevant.length);
     try {
-      parsed.push(...(await documentsOf(text, texts, requested)).map((document) => included.expand(document)));
+      allDocuments.push(
+        ...(await parseDocuments(text, texts, selectedNames)).map((document) => includedContent.expand(document)),
+      );
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
     }
   }
   for (const [name, text] of contents) {
-    if (!texts.has(name) && !included.files.has(name)) guarded(faults, () => refuseUnknown(name, text));
+    if (!texts.has(name) && !includedContent.files.has(name)) collectFaults(faults, () => refuseUnknown(name, text));
   }
-  const { documents: own, names: stages } = applyStages(
-    parsed.filter(({ file }) => !included.files.has(file)),
-    requested,
+  const { documents: stageDocuments, names: stages } = applyStages(
+    allDocuments.filter(({ file }) => !includedContent.files.has(file)),
+    selectedNames,
   );
-  const applications = inOneApplication(
-    own.filter((document) => !isTerraform(document) && isSpring(document.node)),
-    own,
+  const applications = listApplicationDocuments(
+    stageDocuments.filter((document) => !isTerraform(document) && isSpring(document.node)),
+    stageDocuments,
   );
-  const layered = new Set(listLayered(own, new Set(applications)));
-  const applied = applyEnvironments([...layered], requested);
-  const documents = [...own.filter((document) => !layered.has(document)), ...applied.documents].toSorted(
-    (left, right) => Number(left.file > right.file) - Number(left.file < right.file),
-  );
-  const terraform = readTerraform(documents.filter(isTerraform), files, requested);
+  const overridableDocuments = new Set(listOverridable(stageDocuments, new Set(applications)));
+  const environmentResult = applyEnvironments([...overridableDocuments], selectedNames);
+  const documents = [
+    ...stageDocuments.filter((document) => !overridableDocuments.has(document)),
+    ...environmentResult.documents,
+  ].toSorted((left, right) => Number(left.file > right.file) - Number(left.file < right.file));
+  const terraform = readTerraform(documents.filter(isTerraform), files, selectedNames);
   const profiles = [
     ...new Set([
       ...springProfiles(applications),
-      ...applied.names,
+      ...environmentResult.names,
       ...stages,
       ...documents.flatMap(({ node }) => (isServerless(node) ? listServiceStages(node) : [])),
       ...terraform.variables.listEnvironments(),
     ]),
   ];
-  const chosen = requested.filter((name) => isEnvironment(name, profiles));
-  const named = nameContainers([
-    ...springSections(applications, chosen, deployedProfiles(documents)),
+  const selectedEnvironments = selectedNames.filter((name) => isEnvironment(name, profiles));
+  const namedSections = nameContainers([
+    ...springSections(applications, selectedEnvironments, deployedProfiles(documents)),
     ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
-    ...(await sectionsOf(documents, texts, requested, faults)),
+    ...(await extractSections(documents, texts, selectedNames, faults)),
   ]);
-  const declared = disableOutputTopics(named, documents);
-  const { sections: configured, skipped: disabled } = skipDisabled(declared, names);
-  const enabled = new Set(configured);
+  const declaredSections = disableOutputTopics(namedSections, documents);
+  const { sections: enabledSections, skipped: disabled } = skipDisabled(declaredSections, names);
+  const enabledSet = new Set(enabledSections);
   const sections = [
-    ...configured,
+    ...enabledSections,
     ...connectionSections(
       documents.filter((each) => !isOwnProfile(each.node) && each.disabled === undefined),
-      configured,
+      enabledSections,
     ),
   ];
-  const unused = [
-    ...applied.unused.filter(({ file }) => holdsSettings(contents.get(file) ?? '')),
+  const unusedFiles = [
+    ...environmentResult.unused.filter(({ file }) => holdsSettings(contents.get(file) ?? '')),
     ...terraform.variables.listUnused().map((file) => ({ file, name: findStage(file) })),
   ];
   const scanned = files.map(({ name }) => name).toSorted();
   return {
-    files: listFiles(parsed, sections),
+    files: listFiles(allDocuments, sections),
     sections: await markOverrides(sections, {
       contents,
-      requested,
-      parse: (file) => readNodes(file, parsed, texts, requested),
+      requested: selectedNames,
+      parse: (file) => readNodes(file, allDocuments, texts, selectedNames),
       isClaimed: (file, name) => terraform.variables.claims(file, name),
     }),
     faults,
@@ -188,19 +191,19 @@ export async function collect(
       ...disabled,
       ...reportUnusedKeys(documents, sections),
       ...documents.flatMap(reportDedupTables),
-      ...(chosen.length > 0 ? [] : unused.map(reportOtherEnvironment)),
+      ...(selectedEnvironments.length > 0 ? [] : unusedFiles.map(reportOtherEnvironment)),
     ],
     unread: [
       ...terraform.unread,
       ...documents.flatMap(({ file, node }) =>
-        isServerless(node) ? listMissingParts(node, (path) => texts.has(besides(path, file))) : [],
+        isServerless(node) ? listMissingParts(node, (path) => texts.has(resolveRelativePath(path, file))) : [],
       ),
     ],
     incompleteCalls: terraform.incomplete,
     profiles,
-    unselected: unused.flatMap(({ file, name }) => (isForDevelopment(name) ? [] : file)),
-    disabled: declared.flatMap((section) => (enabled.has(section) ? [] : (section.name ?? section.kind.id))),
-    questions: [...included.missing.values()],
+    unselected: unusedFiles.flatMap(({ file, name }) => (isForDevelopment(name) ? [] : file)),
+    disabled: declaredSections.flatMap((section) => (enabledSet.has(section) ? [] : (section.name ?? section.kind.id))),
+    questions: [...includedContent.missing.values()],
     scanned,
   };
 }
@@ -208,13 +211,16 @@ export async function collect(
 /** Returns the trees of a file's enabled documents, parsing the file if necessary, or undefined if it is invalid. */
 async function readNodes(
   file: string,
-  parsed: readonly TextDocument[],
-  texts: ReadonlyMap<string, Text>,
-  requested: readonly string[],
+  allDocuments: readonly TextDocument[],
+  texts: ReadonlyMap<string, SourceFile>,
+  selectedNames: readonly string[],
 ): Promise<readonly Node[] | undefined> {
-  const [known, text] = [parsed.filter((each) => each.file === file), texts.get(file)];
+  const [parsedDocuments, text] = [allDocuments.filter((each) => each.file === file), texts.get(file)];
   try {
-    const documents = known.length > 0 || text === undefined ? known : await documentsOf(text, texts, requested);
+    const documents =
+      parsedDocuments.length > 0 || text === undefined
+        ? parsedDocuments
+        : await parseDocuments(text, texts, selectedNames);
     return documents.flatMap(({ node, disabled }) => (disabled === undefined ? node : []));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -233,15 +239,22 @@ function reportOtherEnvironment({ file, name }: { readonly file: string; readonl
  * The documents of plain keys and values, which the file of an environment can override key by key. Deployment
  * templates are excluded, and so are Spring and Terraform files, which have their own precedence rules.
  */
-function listLayered(documents: readonly TextDocument[], spring: ReadonlySet<TextDocument>): readonly TextDocument[] {
+function listOverridable(
+  documents: readonly TextDocument[],
+  spring: ReadonlySet<TextDocument>,
+): readonly TextDocument[] {
   const counts = countOf(documents.flatMap(({ file, embedded }) => (embedded === undefined ? file : [])));
   return documents.filter((document) => {
     const { file, node, embedded } = document;
-    const isComplete =
+    const isDeploymentFile =
       [isTemplate, isServerless, isCompose, isKubernetes, isAzure, isOwnProfile].some((is) => is(node)) ||
       parametersOf(node).length > 0;
     return (
-      embedded === undefined && counts.get(file) === 1 && !isComplete && !isTerraform(document) && !spring.has(document)
+      embedded === undefined &&
+      counts.get(file) === 1 &&
+      !isDeploymentFile &&
+      !isTerraform(document) &&
+      !spring.has(document)
     );
   });
 }
@@ -256,13 +269,14 @@ function listFiles(documents: readonly TextDocument[], sections: readonly Settin
   }
   for (const { place, kind, lines } of sections) {
     files.get(place.file)?.kinds.add(kind.id);
-    for (const { setting, place: own } of lines) if (setting !== undefined) files.get(own.file)?.kinds.add(kind.id);
+    for (const { setting, place: linePlace } of lines)
+      if (setting !== undefined) files.get(linePlace.file)?.kinds.add(kind.id);
   }
   return [...files].map(([file, { syntax, kinds }]) => ({ file, syntax, kinds: [...kinds] }));
 }
 
 /** Runs `work`. If it throws an `InputError`, appends the errors to `faults` instead. */
-function guarded(faults: Fault[], work: () => void): void {
+function collectFaults(faults: Fault[], work: () => void): void {
   try {
     work();
   } catch (error) {
@@ -272,7 +286,7 @@ function guarded(faults: Fault[], work: () => void): void {
 }
 
 /** The files to parse: those that mention relevant settings, and those that may define their variables or overrides. */
-function wanted(texts: readonly Text[]): readonly Text[] {
+function selectRelevantFiles(texts: readonly SourceFile[]): readonly SourceFile[] {
   const relevant = new Set(
     texts.filter(
       ({ text, syntax }) =>
@@ -290,20 +304,20 @@ function wanted(texts: readonly Text[]): readonly Text[] {
   const withConfigMaps = new Set(
     [...relevant].flatMap(({ name, text }) => (/configMap(?:Key)?Ref/.test(text) ? folderOf(name) : [])),
   );
-  const isBeside = ({ name, text, syntax }: Text): boolean =>
+  const isSupportingFile = ({ name, text, syntax }: SourceFile): boolean =>
     (usesTerraform && isTerraform({ file: name, syntax })) ||
     (usesHelm && /(?:^|\/)values[^/]*\.ya?ml$/.test(name)) ||
     (withConfigMaps.has(folderOf(name)) && /\bkind"?: *["']?ConfigMap\b/.test(text)) ||
     bases.has(findEnvironment(name).base) ||
     (folders.has(folderOf(name)) &&
       (syntax === 'env' || (syntax === 'json' && /ParameterKey|"Parameters"|deploymentParameters\.json/.test(text))));
-  return texts.filter((text) => relevant.has(text) || isBeside(text));
+  return texts.filter((text) => relevant.has(text) || isSupportingFile(text));
 }
 
 /** A file is parsed once, whichever environments and other files it is read with. */
 const parsedFiles = new WeakMap<Uint8Array, Cache<Promise<readonly Node[]>>>();
 
-function parseOnce({ name, bytes, text, syntax }: Text): Promise<readonly Node[]> {
+function parseOnce({ name, bytes, text, syntax }: SourceFile): Promise<readonly Node[]> {
   const byName = parsedFiles.get(bytes) ?? new Cache();
   parsedFiles.set(bytes, byName);
   return byName.get(name, () => readSyntax(syntax, text, name));
@@ -323,15 +337,15 @@ export async function listLocalSources(file: SettingsFile): Promise<readonly str
 }
 
 /** Parses a file and the files embedded in it, and substitutes Helm values for their `.Values` references. */
-async function documentsOf(
-  { name, bytes, text, syntax }: Text,
-  texts: ReadonlyMap<string, Text>,
-  requested: readonly string[],
+async function parseDocuments(
+  { name, bytes, text, syntax }: SourceFile,
+  texts: ReadonlyMap<string, SourceFile>,
+  selectedNames: readonly string[],
 ): Promise<TextDocument[]> {
-  const { text: plain, templates } =
+  const { text: plainText, templates } =
     syntax === 'yaml' ? withoutTemplates(unifyParameters(text)) : { text, templates: [] };
-  const nodes = await parseOnce({ name, bytes, syntax, text: plain });
-  const values = templates.length === 0 ? [] : await chartValues(name, texts, requested);
+  const nodes = await parseOnce({ name, bytes, syntax, text: plainText });
+  const values = templates.length === 0 ? [] : await readChartValues(name, texts, selectedNames);
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
   const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];
   const blocks = values.length === 0 ? [] : listDisabledBlocks(text, values);
@@ -346,52 +360,57 @@ async function documentsOf(
  * The Helm values for a template, with the selected environment applied. They come from the nearest `values.yaml` in or
  * above the template's directory.
  */
-async function chartValues(
+async function readChartValues(
   name: string,
-  texts: ReadonlyMap<string, Text>,
-  requested: readonly string[],
+  texts: ReadonlyMap<string, SourceFile>,
+  selectedNames: readonly string[],
 ): Promise<readonly Node[]> {
   for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
-    const found = texts.get(`${folder}values.yaml`) ?? texts.get(`${folder}values.yml`);
-    if (found !== undefined) {
+    const valuesFile = texts.get(`${folder}values.yaml`) ?? texts.get(`${folder}values.yml`);
+    if (valuesFile !== undefined) {
       const documents: TextDocument[] = [];
       for (const { name: file, text, syntax } of texts.values()) {
         if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
         const nodes = await readSyntax(syntax, withoutTemplates(text).text, file);
         documents.push(...nodes.map((node) => ({ file, syntax, node })));
       }
-      return applyEnvironments(documents, requested).documents.map(({ node }) => node);
+      return applyEnvironments(documents, selectedNames).documents.map(({ node }) => node);
     }
     if (folder === '' || folder === '/') return [];
   }
 }
 
 /** Extracts the sections of all documents except Terraform files and Spring applications, which `collect` handles. */
-async function sectionsOf(
+async function extractSections(
   documents: readonly TextDocument[],
-  texts: ReadonlyMap<string, Text>,
-  requested: readonly string[],
+  texts: ReadonlyMap<string, SourceFile>,
+  selectedNames: readonly string[],
   faults: Fault[],
 ): Promise<readonly SettingsSection[]> {
-  const included = await includes(documents, texts, faults);
+  const includedContent = await parseServerlessIncludes(documents, texts, faults);
   const sections: SettingsSection[] = [];
-  const folders = byFolder(documents);
+  const folders = groupByFolder(documents);
   for (const document of documents) {
     // An included template is part of its service, and not a second stack.
-    if (isTerraform(document) || (included.has(document.file) && isTemplate(document.node))) continue;
-    const own = sectionsOfDocument(document, folders.get(folderOf(document.file)) ?? [], included, requested);
-    sections.push(...disable(own, document.disabled));
+    if (isTerraform(document) || (includedContent.has(document.file) && isTemplate(document.node))) continue;
+    const documentSections = extractDocumentSections(
+      document,
+      folders.get(folderOf(document.file)) ?? [],
+      includedContent,
+      selectedNames,
+    );
+    sections.push(...disable(documentSections, document.disabled));
   }
   return sections;
 }
 
-function byFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
+function groupByFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
   const folders = new Map<string, TextDocument[]>();
   for (const document of documents) {
     const folder = folderOf(document.file);
-    const own = folders.get(folder) ?? [];
-    own.push(document);
-    folders.set(folder, own);
+    const siblings = folders.get(folder) ?? [];
+    siblings.push(document);
+    folders.set(folder, siblings);
   }
   return folders;
 }
@@ -400,32 +419,36 @@ function byFolder(documents: readonly TextDocument[]): ReadonlyMap<string, reado
  * Returns all documents of the files that have a Spring document. The document for a Spring profile may have no
  * `spring` key of its own, and is recognized only by being in such a file.
  */
-function inOneApplication(
+function listApplicationDocuments(
   spring: readonly TextDocument[],
   documents: readonly TextDocument[],
 ): readonly TextDocument[] {
-  const files = new Set(spring.map(fileOf));
-  return documents.filter((document) => files.has(fileOf(document)));
+  const files = new Set(spring.map(toFileKey));
+  return documents.filter((document) => files.has(toFileKey(document)));
 }
 
-const fileOf = ({ file, embedded = '' }: TextDocument): string => `${file}#${embedded}`;
+const toFileKey = ({ file, embedded = '' }: TextDocument): string => `${file}#${embedded}`;
 
 /**
  * Detects the format of a document and extracts its sections.
  * @param documents all documents in the same directory
  * @param included the files that Serverless Framework configurations include, by name
  */
-function sectionsOfDocument(
+function extractDocumentSections(
   document: TextDocument,
   documents: readonly TextDocument[],
-  included: ReadonlyMap<string, Node>,
-  requested: readonly string[],
+  includedContent: ReadonlyMap<string, Node>,
+  selectedNames: readonly string[],
 ): readonly SettingsSection[] {
   const { node } = document;
   if (isTemplate(node)) return templateSections(document, documents);
   if (isServerless(node))
-    return serverlessSections(document, (path, from) => included.get(besides(path, from)), requested);
-  if (isCompose(node)) return composeSections(document, environmentOf(documents));
+    return serverlessSections(
+      document,
+      (path, from) => includedContent.get(resolveRelativePath(path, from)),
+      selectedNames,
+    );
+  if (isCompose(node)) return composeSections(document, indexEnvVariables(documents));
   if (isDefinitions(node)) return definitionSections(node);
   if (isSpring(node) || isOwnProfile(node)) return [];
   const host = findHostSection(document);
@@ -434,17 +457,22 @@ function sectionsOfDocument(
   if (isKubernetes(node)) return kubernetesSections(document, documents);
   if (parametersOf(node).length > 0 && documents.some((other) => isTemplate(other.node))) return [];
   const spring = document.syntax === 'env' && node.kind === 'mapping' ? springVariables(node) : [];
-  return [...spring, ...flatSections(node, { client: clientIn(document), environment: environmentOf(documents) })];
+  return [
+    ...spring,
+    ...flatSections(node, { client: detectKafkaClient(document), environment: indexEnvVariables(documents) }),
+  ];
 }
 
 /**
  * An INI file with `[section]` headers is assumed to configure a Python or C program, whose Kafka client is librdkafka.
  */
-const clientIn = ({ node, syntax }: TextDocument): string | undefined =>
+const detectKafkaClient = ({ node, syntax }: TextDocument): string | undefined =>
   syntax === 'ini' && entriesOf(node).some(({ value }) => value.kind === 'mapping') ? 'librdkafka' : undefined;
 
 /** The variables that the `.env` files among the documents define, by name. */
-const environmentOf = (documents: readonly TextDocument[]): ReadonlyMap<string, ReturnType<typeof entriesOf>[number]> =>
+const indexEnvVariables = (
+  documents: readonly TextDocument[],
+): ReadonlyMap<string, ReturnType<typeof entriesOf>[number]> =>
   new Map(
     documents
       .filter(({ syntax }) => syntax === 'env')
@@ -452,35 +480,35 @@ const environmentOf = (documents: readonly TextDocument[]): ReadonlyMap<string, 
   );
 
 /** Parses the files that Serverless Framework configurations include. Only files in `texts` are considered. */
-async function includes(
+async function parseServerlessIncludes(
   documents: readonly TextDocument[],
-  texts: ReadonlyMap<string, Text>,
+  texts: ReadonlyMap<string, SourceFile>,
   faults: Fault[],
 ): Promise<ReadonlyMap<string, Node>> {
-  const found = new Map<string, Node>();
+  const nodesByFile = new Map<string, Node>();
   for (const { file, node } of documents) {
     if (!isServerless(node)) continue;
     for (const path of includedFiles(texts.get(file)?.text ?? '')) {
-      const name = besides(path, file);
+      const name = resolveRelativePath(path, file);
       const text = texts.get(name);
-      if (text === undefined || found.has(name)) continue;
+      if (text === undefined || nodesByFile.has(name)) continue;
       try {
         const [first] = await readSyntax(text.syntax, text.text, text.name);
-        if (first !== undefined) found.set(name, first);
+        if (first !== undefined) nodesByFile.set(name, first);
       } catch (error) {
         if (!(error instanceof InputError)) throw error;
         faults.push(...error.faults);
       }
     }
   }
-  return found;
+  return nodesByFile;
 }
 
 /** Resolves `path` against the directory of the file `from`, without accessing the file system. */
-function besides(path: string, from: string): string {
-  const words = `${folderOf(from)}${path}`.split('/');
+function resolveRelativePath(path: string, from: string): string {
+  const segments = `${folderOf(from)}${path}`.split('/');
   const parts: string[] = [];
-  for (const word of words) {
+  for (const word of segments) {
     if (word === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
     else if (word !== '.') parts.push(word);
   }

@@ -6,38 +6,38 @@ import { mappings, scalar, type SettingEntry, type TextDocument, textOf } from '
  * The keys that can hold an embedded configuration file in Terraform or CloudFormation. Other multi-line strings in
  * those languages can be scripts or policies, and are not parsed.
  */
-const ofProperties =
+const configurationKeys =
   /^(?:server_properties|properties_file_content|ServerProperties|data|Data)$|\.(?:properties|ya?ml|conf)$/;
 
 /** Parses the configuration files that are embedded as strings in other files, such as a ConfigMap or Helm values. */
 export async function embeddedDocuments(documents: readonly TextDocument[]): Promise<readonly TextDocument[]> {
-  const found: TextDocument[] = [];
-  for (const { file, node, syntax: outer } of documents) {
-    const only = outer === 'hcl' || isTemplate(node) ? ofProperties : undefined;
+  const embeddedFiles: TextDocument[] = [];
+  for (const { file, node, syntax: outerSyntax } of documents) {
+    const allowedKeys = outerSyntax === 'hcl' || isTemplate(node) ? configurationKeys : undefined;
     for (const [{ entries }] of mappings(node)) {
-      for (const { key, place, value } of entries.flatMap(withAssignments)) {
-        if (only?.test(key) === false) continue;
+      for (const { key, place, value } of entries.flatMap(expandAssignments)) {
+        if (allowedKeys?.test(key) === false) continue;
         const text = value.kind === 'scalar' ? String(value.value) : '';
         const syntax = text.includes('\n') && holdsSettings(text) ? syntaxOf(key, text) : undefined;
         if (syntax === undefined) continue;
         // The leading newlines make the line numbers match those of the outer file.
         const nodes = await readSyntax(syntax, `${'\n'.repeat(place.line)}${text}`, file);
-        found.push(...nodes.map((each) => ({ file, syntax, node: each, embedded: key })));
+        embeddedFiles.push(...nodes.map((each) => ({ file, syntax, node: each, embedded: key })));
       }
     }
   }
-  return found;
+  return embeddedFiles;
 }
 
 /**
  * Returns the entry itself, unless its value is a list. For a list, returns one entry for each item `NAME=` that is
  * followed by a multi-line value, such as the container variable `FLINK_PROPERTIES`.
  */
-function withAssignments(entry: SettingEntry): readonly SettingEntry[] {
+function expandAssignments(entry: SettingEntry): readonly SettingEntry[] {
   if (entry.value.kind !== 'list') return [entry];
   return entry.value.items.flatMap((item): SettingEntry[] => {
-    const [whole, key = ''] = /^([A-Z][A-Z0-9_]*)=(?=\s*\n)/.exec(textOf(item) ?? '') ?? [];
-    if (whole === undefined) return [];
-    return [{ key, place: item.place, value: scalar((textOf(item) ?? '').slice(whole.length), item.place) }];
+    const [prefix, key = ''] = /^([A-Z][A-Z0-9_]*)=(?=\s*\n)/.exec(textOf(item) ?? '') ?? [];
+    if (prefix === undefined) return [];
+    return [{ key, place: item.place, value: scalar((textOf(item) ?? '').slice(prefix.length), item.place) }];
   });
 }

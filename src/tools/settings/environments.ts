@@ -37,7 +37,7 @@ export const isProduction = (name: string): boolean => new RegExp(`^(?:${product
 export const isEnvironment = (name: string, available: readonly string[]): boolean =>
   available.includes(name) || (available.length > 0 && isProduction(name));
 
-const isSame = (one: string, other: string): boolean =>
+const isSameEnvironment = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase() || (isProduction(one) && isProduction(other));
 
 /** The result of choosing an environment. At most one of the lists has entries. */
@@ -57,10 +57,11 @@ export function chooseEnvironment(
   requested: readonly string[],
   declared: readonly string[] = [],
 ): EnvironmentChoice {
-  const among = (names: readonly string[]): string[] =>
-    names.flatMap((name) => available.filter((each) => isSame(each, name)));
+  const filterAvailable = (names: readonly string[]): string[] =>
+    names.flatMap((name) => available.filter((each) => isSameEnvironment(each, name)));
   // An application without a file for the requested stage runs on its base, never on the values of another stage.
-  if (among(requested).length > 0 || requested.some(isStage)) return { active: among(requested), possible: [] };
+  if (filterAvailable(requested).length > 0 || requested.some(isStage))
+    return { active: filterAvailable(requested), possible: [] };
   if (declared.length > 0) return { active: declared, possible: [] };
   const active = available.filter(isProduction);
   return { active, possible: active.length > 0 ? [] : available.filter((name) => !isForDevelopment(name)) };
@@ -72,7 +73,7 @@ export function chooseEnvironment(
  */
 export const listEnvironmentNames = (names: readonly string[], available: readonly string[]): readonly string[] =>
   names.flatMap((name) => {
-    if (isStageName(name) || available.some((each) => isSame(each, name))) return name;
+    if (isStageName(name) || available.some((each) => isSameEnvironment(each, name))) return name;
     return isStage(name) ? name.replace(/(?<=[-_.]).*/s, '') : [];
   });
 
@@ -93,7 +94,7 @@ export const describeValue = (node: Node): string =>
  * The names of environment files, such as `values-prod.yaml`. The first capture group is the path of the base file
  * without its extension, and the second is the environment.
  */
-const fileNames: readonly RegExp[] = [
+const environmentFilePatterns: readonly RegExp[] = [
   /^(.*\/(?:appsettings|application|values|\.env))[-._]([^/]+?)(?:\.(?:json|ya?ml|properties))?$/i,
   new RegExp(`^(.*/[^/]+?)[-._](${regionalStages})\\.\\w+$`, 'i'),
   new RegExp(`^(.*/)(${regionalStages})(?:[-._]values)?\\.\\w+$`, 'i'),
@@ -119,7 +120,7 @@ export function findEnvironment(file: string): FileEnvironment {
   const path = `/${file}`;
   const isBase = /\/(?:appsettings|application|values)\.\w+$/i.test(path);
   const [, base = path.replace(/(?<=[^/])\.\w+$/, ''), name] =
-    (isBase ? undefined : fileNames.map((pattern) => pattern.exec(path)).find(Boolean)) ?? [];
+    (isBase ? undefined : environmentFilePatterns.map((pattern) => pattern.exec(path)).find(Boolean)) ?? [];
   // Generic names are removed from the key, so that `prod.yaml` overrides `values.yaml` or `default.yaml`.
   return {
     base: base.replace(/(?<=\/)(?:values|default|base|common|\.env)$/, ''),
@@ -133,14 +134,14 @@ export const findStage = (file: string): string =>
 
 /** Passing the file of an environment by its path selects that environment, unless files of several are passed. */
 export function findNamedEnvironment(files: readonly Pick<SettingsFile, 'name' | 'isNamed'>[]): readonly string[] {
-  const named = files.flatMap(({ name, isNamed }) => {
+  const environments = files.flatMap(({ name, isNamed }) => {
     if (isNamed !== true) return [];
     return /(?<!terraform|\.auto)\.tfvars/.test(name) ? findStage(name) : (findEnvironment(name).name ?? []);
   });
-  return new Set(named).size === 1 ? named.slice(0, 1) : [];
+  return new Set(environments).size === 1 ? environments.slice(0, 1) : [];
 }
 
-interface Applied {
+interface EnvironmentResult {
   readonly documents: readonly TextDocument[];
   /** The files of other environments. */
   readonly unused: readonly { readonly file: string; readonly name: string }[];
@@ -149,14 +150,14 @@ interface Applied {
 }
 
 /** Merges each base file with the file of its selected environment, first by file name and then by directory. */
-export function applyEnvironments(documents: readonly TextDocument[], requested: readonly string[]): Applied {
+export function applyEnvironments(documents: readonly TextDocument[], requested: readonly string[]): EnvironmentResult {
   const byName = groupByBase(documents, findEnvironment).map((group) =>
     applyToGroup(group, requested, findEnvironment),
   );
   const byFolder = groupByBase(
     byName.flatMap((each) => each.documents),
     findFolderEnvironment,
-  ).map((group): Applied =>
+  ).map((group): EnvironmentResult =>
     // If no other directory has the same file, `demo` or `dev` may be the project's name and not an environment.
     group.length === 1
       ? { documents: group, unused: [], names: [] }
@@ -188,7 +189,7 @@ function applyToGroup(
   group: readonly TextDocument[],
   requested: readonly string[],
   find: typeof findEnvironment,
-): Applied {
+): EnvironmentResult {
   const nameOf = ({ file }: TextDocument): string | undefined => find(file).name;
   const available = group.flatMap((each) => nameOf(each) ?? []);
   const names = [...available, ...listDeclared(group)];
@@ -199,43 +200,43 @@ function applyToGroup(
   if (available.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
     return { documents: group, unused: [], names };
   const { active, possible } = chooseEnvironment(available, requested, listDeclared(group));
-  const filesOf = (wanted: readonly string[]): TextDocument[] =>
-    group.filter((each) => wanted.some((name) => isSame(nameOf(each) ?? '', name)));
+  const filesOf = (environments: readonly string[]): TextDocument[] =>
+    group.filter((each) => environments.some((name) => isSameEnvironment(nameOf(each) ?? '', name)));
   const layers = [...bases, ...filesOf(active)];
   const used = [...layers, ...filesOf(possible)];
   const unused = group.flatMap((each) => (used.includes(each) ? [] : { file: each.file, name: nameOf(each) ?? '' }));
   const [first] = used;
   if (first === undefined) return { documents: [], unused, names };
   const combine = (all: readonly TextDocument[]): Node =>
-    all.map(({ node }) => node).reduce((base, own) => override(base, own, isDotnet(first)));
+    all.map(({ node }) => node).reduce((base, overriding) => override(base, overriding, isDotnet(first)));
   if (possible.length === 0) return { documents: [{ ...first, node: combine(layers) }], unused, names };
   const outcomes = [
     ...(layers.length > 0 ? [{ name: undefined, node: combine(layers) }] : []),
     ...filesOf(possible).map((each) => ({ name: nameOf(each), node: combine([...layers, each]) })),
   ];
-  return { documents: [{ ...first, node: keepAgreed(outcomes) ?? first.node }], unused, names };
+  return { documents: [{ ...first, node: keepCommonValues(outcomes) ?? first.node }], unused, names };
 }
 
 /**
  * Merges an override into a base value. .NET compares keys case-insensitively and merges lists by index. In other
  * formats, a list replaces that of the base.
  */
-function override(base: Node, own: Node | undefined, isLoose: boolean): Node {
-  if (isLoose && base.kind === 'list' && own?.kind === 'list') {
-    const items = base.items.map((item, index) => override(item, own.items[index], isLoose));
-    return { ...base, items: [...items, ...own.items.slice(items.length)] };
+function override(base: Node, overriding: Node | undefined, usesDotnetRules: boolean): Node {
+  if (usesDotnetRules && base.kind === 'list' && overriding?.kind === 'list') {
+    const items = base.items.map((item, index) => override(item, overriding.items[index], usesDotnetRules));
+    return { ...base, items: [...items, ...overriding.items.slice(items.length)] };
   }
-  if (base.kind !== 'mapping' || own?.kind !== 'mapping') return own ?? base;
-  const keyOf = ({ key }: SettingEntry): string => (isLoose ? key.toLowerCase() : key);
-  const replacements = new Map(own.entries.map((entry) => [keyOf(entry), entry]));
+  if (base.kind !== 'mapping' || overriding?.kind !== 'mapping') return overriding ?? base;
+  const keyOf = ({ key }: SettingEntry): string => (usesDotnetRules ? key.toLowerCase() : key);
+  const replacements = new Map(overriding.entries.map((entry) => [keyOf(entry), entry]));
   const keys = new Set(base.entries.map(keyOf));
   const entries = base.entries.map((entry) => {
     const replacement = replacements.get(keyOf(entry));
     if (replacement === undefined) return entry;
-    const value = override(entry.value, replacement.value, isLoose);
+    const value = override(entry.value, replacement.value, usesDotnetRules);
     return { ...entry, value, place: value === replacement.value ? replacement.place : entry.place };
   });
-  return { ...base, entries: [...entries, ...own.entries.filter((entry) => !keys.has(keyOf(entry)))] };
+  return { ...base, entries: [...entries, ...overriding.entries.filter((entry) => !keys.has(keyOf(entry)))] };
 }
 
 /** The value that applies in one environment. `name` is undefined for the base files alone. */
@@ -245,16 +246,18 @@ interface Outcome {
 }
 
 /** Keeps the values that are the same in every possible environment, and makes the others unresolved. */
-function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
+function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
   const nodes = outcomes.flatMap(({ node }) => node ?? []);
   const [first] = nodes;
   if (first === undefined) return undefined;
   if (first.kind === 'mapping') {
     const lists = outcomes.map(({ node }) => (node?.kind === 'mapping' ? node.entries : []));
     const byKey = lists.map((list) => new Map(list.map((entry) => [entry.key, entry.value])));
-    const firsts = new Map(lists.toReversed().flatMap((list) => list.map((entry) => [entry.key, entry] as const)));
-    const entries = [...firsts.values()].map((entry) => {
-      const value = keepAgreed(outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })));
+    const firstEntries = new Map(
+      lists.toReversed().flatMap((list) => list.map((entry) => [entry.key, entry] as const)),
+    );
+    const entries = [...firstEntries.values()].map((entry) => {
+      const value = keepCommonValues(outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })));
       // In a `{ name, value }` pair, the name is kept, so that the variable is recognized and its value is reported.
       const isLabel = entry.key === 'name' && value?.kind === 'unresolved';
       return isLabel || value === undefined ? entry : { ...entry, value };
@@ -267,13 +270,13 @@ function keepAgreed(outcomes: readonly Outcome[]): Node | undefined {
   ) {
     const length = Math.max(...nodes.map((node) => itemsOf(node).length));
     const items = Array.from({ length }, (_, index) =>
-      keepAgreed(outcomes.map(({ name, node }) => ({ name, node: itemsOf(node)[index] }))),
+      keepCommonValues(outcomes.map(({ name, node }) => ({ name, node: itemsOf(node)[index] }))),
     );
     return { ...first, items: items.flatMap((item) => item ?? []) };
   }
   const differs = ({ node }: Outcome): boolean => node === undefined || describeValue(node) !== describeValue(first);
   if (!outcomes.some(differs)) return first;
-  const named = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
-  const other = named.find(differs) ?? named[0];
+  const environmentOutcomes = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
+  const other = environmentOutcomes.find(differs) ?? environmentOutcomes[0];
   return traceUnresolved(leaveOpen(other?.name ?? '', other?.node?.place ?? first.place, first.place), nodes);
 }

@@ -75,13 +75,13 @@ export interface Links {
 export function viewOf(section: SettingsSection, links: Links): SectionView {
   return {
     value: (name) => {
-      const setting = settingOf(section, name);
-      const lines = setting === undefined ? [] : linesOf(section, setting);
-      return setting === undefined ? undefined : chosenLine(setting, lines)?.value;
+      const setting = findSetting(section, name);
+      const lines = setting === undefined ? [] : listLines(section, setting);
+      return setting === undefined ? undefined : selectLine(setting, lines)?.value;
     },
     has: (name) => {
-      const setting = settingOf(section, name);
-      return setting !== undefined && linesOf(section, setting).length > 0;
+      const setting = findSetting(section, name);
+      return setting !== undefined && listLines(section, setting).length > 0;
     },
     hasKey: (pattern) => section.lines.some(({ name, node }) => pattern.test(name) && !isEmpty(node)),
     linked: (relation) => {
@@ -103,45 +103,48 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
   const dead: DeadSetting[] = [];
   const unlimited: OpenQuestion[] = [];
   for (const setting of section.kind.settings) {
-    const lines = linesOf(section, setting);
+    const lines = listLines(section, setting);
     const last = lines.at(-1);
     if (last === undefined) {
       const value = setting.absent?.(view);
-      const line = { label: spelledLike(setting.names, section), place: section.place };
-      values.push(...byDefault(setting, value, line, view));
-      const left = setting.asksWhenAbsent?.(view);
-      if (left !== undefined) questions.push(openQuestion(line, left));
-      unlimited.push(...withoutLimit(setting, value, line, view));
+      const line = { label: chooseSpelling(setting.names, section), place: section.place };
+      values.push(...convertDefault(setting, value, line, view));
+      const absenceQuestion = setting.asksWhenAbsent?.(view);
+      if (absenceQuestion !== undefined) questions.push(createQuestion(line, absenceQuestion));
+      unlimited.push(...listUnlimited(setting, value, line, view));
       continue;
     }
     // If the setting has no effect, `dead` returns the name of the setting that disables it, or an explanation.
-    const decidedBy = setting.dead?.(view);
-    if (decidedBy !== undefined) {
-      const decider = settingOf(section, decidedBy);
-      const because = (decider && linesOf(section, decider).at(-1)?.label) ?? decidedBy;
-      const isSetting = decider !== undefined;
+    const disabledBy = setting.dead?.(view);
+    if (disabledBy !== undefined) {
+      const disablingSetting = findSetting(section, disabledBy);
+      const because = (disablingSetting && listLines(section, disablingSetting).at(-1)?.label) ?? disabledBy;
+      const isSetting = disablingSetting !== undefined;
       dead.push(...lines.map(({ label, place }) => ({ setting: label, place, because, isSetting })));
-      const asked = setting.reads === undefined ? setting.asks?.('', view) : undefined;
-      if (asked !== undefined) questions.push(openQuestion(last, asked));
+      const question = setting.reads === undefined ? setting.asks?.('', view) : undefined;
+      if (question !== undefined) questions.push(createQuestion(last, question));
       continue;
     }
     dead.push(...findOverridden(section, setting, lines));
-    const chosen = chosenLine(setting, lines);
-    if (chosen === undefined) questions.push(...whyOpen(setting, last, view));
+    const selection = selectLine(setting, lines);
+    if (selection === undefined) questions.push(...explainUnusableValue(setting, last, view));
     else {
-      const read = readsOf(setting, chosen.line, chosen.value, view);
-      values.push(...(findAliasConflict(setting, lines, view) ?? read), ...flagDays(setting, chosen.line));
-      unlimited.push(...withoutLimit(setting, chosen.value, chosen.line, view));
-      const input = isNone(setting, chosen.value) ? inputOf(setting, view) : undefined;
-      if (input !== undefined) unlimited.push(openQuestion(chosen.line, { input, why: 'no limit' }));
-      const asked = input === undefined ? setting.asks?.(chosen.value, view) : undefined;
-      if (asked !== undefined) questions.push(openQuestion(chosen.line, asked));
-      else if (read.length === 0 && isUnknownWord(setting, chosen.value))
-        questions.push(...whyOpen(setting, last, view));
+      const inputValues = convertToInputs(setting, selection.line, selection.value, view);
+      values.push(
+        ...(findAliasConflict(setting, lines, view) ?? inputValues),
+        ...flagTimeSpanInDays(setting, selection.line),
+      );
+      unlimited.push(...listUnlimited(setting, selection.value, selection.line, view));
+      const input = meansNoLimit(setting, selection.value) ? findMainInput(setting, view) : undefined;
+      if (input !== undefined) unlimited.push(createQuestion(selection.line, { input, why: 'no limit' }));
+      const question = input === undefined ? setting.asks?.(selection.value, view) : undefined;
+      if (question !== undefined) questions.push(createQuestion(selection.line, question));
+      else if (inputValues.length === 0 && isInvalidEnumValue(setting, selection.value))
+        questions.push(...explainUnusableValue(setting, last, view));
     }
   }
-  for (const open of section.kind.asks?.(view) ?? [])
-    questions.push(openQuestion({ label: section.kind.name, place: section.place }, open));
+  for (const question of section.kind.asks?.(view) ?? [])
+    questions.push(createQuestion({ label: section.kind.name, place: section.place }, question));
   return { section, values, questions, dead, unlimited };
 }
 
@@ -159,13 +162,13 @@ export const listOpenInputs = (
 
 /** Turns out-of-range values into open questions, because profile validation would reject them. */
 export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
-  const impossible = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
+  const outOfRange = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
   return {
     ...evaluation,
-    values: evaluation.values.filter((value) => !impossible.includes(value)),
+    values: evaluation.values.filter((value) => !outOfRange.includes(value)),
     questions: [
       ...evaluation.questions,
-      ...impossible.map(({ input, setting, place }) => ({
+      ...outOfRange.map(({ input, setting, place }) => ({
         input,
         setting,
         place,
@@ -186,7 +189,7 @@ export function isPossible(path: string, value: InputValue): boolean {
 }
 
 /** Whether an enum value that sets no input is invalid. `ignores` matches the valid values that set no input. */
-const isUnknownWord = ({ measure, ignores }: Setting, value: SettingValue): boolean =>
+const isInvalidEnumValue = ({ measure, ignores }: Setting, value: SettingValue): boolean =>
   measure === 'word' && ignores?.test(String(value)) !== true;
 
 /** Lines that a later line with the same key replaces. */
@@ -209,33 +212,33 @@ function findAliasConflict(setting: Setting, lines: readonly Line[], view: Secti
   const aliases = new Map(lines.map((line) => [plain(line.name), line]));
   if (aliases.size < 2) return undefined;
   const values = [...aliases.values()].flatMap((line) => {
-    const value = meant(setting, line);
-    return value === undefined ? [] : readsOf(setting, line, value, view).slice(0, 1);
+    const value = parseLine(setting, line);
+    return value === undefined ? [] : convertToInputs(setting, line, value, view).slice(0, 1);
   });
   return new Set(values.map(({ value }) => String(value))).size > 1 ? values : undefined;
 }
 
 /** Flags a .NET TimeSpan that is parsed as days although it may not be meant so, such as `30` or `48:00:00`. */
-function flagDays({ isTimeSpan }: Setting, { node, label, place }: Line): ReadValue[] {
+function flagTimeSpanInDays({ isTimeSpan }: Setting, { node, label, place }: Line): ReadValue[] {
   const text = textOf(node)?.trim() ?? '';
   return startsWithDays(text) || (isTimeSpan === true && /^[1-9]\d*$/.test(text))
     ? [{ input: 'practices.timeSpanInDays', value: true, setting: label, place }]
     : [];
 }
 
-const settingOf = ({ kind }: SettingsSection, name: string): Setting | undefined =>
+const findSetting = ({ kind }: SettingsSection, name: string): Setting | undefined =>
   kind.settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
 
 /** The lines that set a setting. An empty value counts as absent, and so does a 0 that means "use the default". */
-const linesOf = (section: SettingsSection, setting: Setting): readonly Line[] =>
+const listLines = (section: SettingsSection, setting: Setting): readonly Line[] =>
   section.lines.filter(
-    ({ setting: own, node }) =>
-      own === setting &&
+    ({ setting: lineSetting, node }) =>
+      lineSetting === setting &&
       !(node.kind === 'scalar' && (node.value === null || node.value === '')) &&
       !(setting.zero === 'default' && valueOf(node, setting.measure) === 0),
   );
 
-interface Chosen {
+interface LineValue {
   readonly line: Line;
   readonly value: SettingValue;
 }
@@ -244,20 +247,22 @@ interface Chosen {
  * Picks the line that applies: the last one, or the smallest if `combine` is `least`. A negative value means "no
  * limit", so it loses to any other. Returns undefined if a value that could apply is unresolved or invalid.
  */
-function chosenLine(setting: Setting, lines: readonly Line[]): Chosen | undefined {
-  const known = lines.map((line): Chosen | undefined => {
-    const value = meant(setting, line);
+function selectLine(setting: Setting, lines: readonly Line[]): LineValue | undefined {
+  const candidates = lines.map((line): LineValue | undefined => {
+    const value = parseLine(setting, line);
     return value === undefined ? undefined : { line, value };
   });
-  if (setting.combine !== 'least') return known.at(-1);
-  if (known.some((each) => each === undefined)) return undefined;
-  const numbers = known.flatMap((each) => each ?? []);
+  if (setting.combine !== 'least') return candidates.at(-1);
+  if (candidates.some((each) => each === undefined)) return undefined;
+  const numbers = candidates.flatMap((each) => each ?? []);
   const limits = numbers.filter(({ value }) => Number(value) >= 0);
-  return (limits.length > 0 ? limits : numbers).toSorted((left, right) => Number(left.value) - Number(right.value))[0];
+  return (limits.length > 0 ? limits : numbers).toSorted(
+    (absenceQuestion, right) => Number(absenceQuestion.value) - Number(right.value),
+  )[0];
 }
 
 /** The value of a line in base units, or undefined if it is unresolved or invalid. */
-function meant(setting: Setting, { node }: Line): SettingValue | undefined {
+function parseLine(setting: Setting, { node }: Line): SettingValue | undefined {
   if (node.kind === 'unresolved') return setting.fromVariables?.(node.variables);
   if (node.kind === 'resource' && setting.fromResource) return setting.fromResource(node.id);
   const value = valueOf(node, setting.measure);
@@ -265,36 +270,36 @@ function meant(setting: Setting, { node }: Line): SettingValue | undefined {
 }
 
 /** Whether a value means "no limit". If -1 does, so does any negative value, because -1 ms is converted to -0.001 s. */
-const isNone = ({ none = [] }: Setting, value: SettingValue): boolean =>
+const meansNoLimit = ({ none = [] }: Setting, value: SettingValue): boolean =>
   typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
 
 /** Converts the value of a setting to the profile inputs in `setting.reads`. `as` is the conversion for one input. */
-function readsOf(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
-  if (isNone(setting, value)) return [];
+function convertToInputs(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
+  if (meansNoLimit(setting, value)) return [];
   return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
-    const known = as === undefined ? value : as(value, view);
-    if (known === undefined) return [];
+    const inputValue = as === undefined ? value : as(value, view);
+    if (inputValue === undefined) return [];
     const origin = line.node.kind === 'scalar' ? line.node.from : undefined;
     const from = origin?.file === line.place.file && origin.line === line.place.line ? undefined : origin;
     const excerpts = listExcerpts(line.node);
-    return [{ ...reads, value: known, setting: line.label, place: line.place, ...(from && { from }), excerpts }];
+    return [{ ...reads, value: inputValue, setting: line.label, place: line.place, ...(from && { from }), excerpts }];
   });
 }
 
 /** The name and location of a setting. For an absent setting, the location is that of its section. */
 type SourcePosition = Pick<Line, 'label' | 'place'>;
 
-function withoutLimit(
+function listUnlimited(
   setting: Setting,
   value: SettingValue | undefined,
   position: SourcePosition,
   view: SectionView,
 ): readonly OpenQuestion[] {
   const input = setting.unlimited?.(value, view);
-  return input === undefined ? [] : [openQuestion(position, { input, why: 'no limit' })];
+  return input === undefined ? [] : [createQuestion(position, { input, why: 'no limit' })];
 }
 
-function byDefault(
+function convertDefault(
   setting: Setting,
   value: SettingValue | undefined,
   { label, place }: SourcePosition,
@@ -302,22 +307,23 @@ function byDefault(
 ): ReadValue[] {
   if (value === undefined) return [];
   return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
-    const known = as === undefined ? value : as(value, view);
-    return known === undefined ? [] : [{ ...reads, value: known, setting: label, place, isDefault: true }];
+    const inputValue = as === undefined ? value : as(value, view);
+    return inputValue === undefined ? [] : [{ ...reads, value: inputValue, setting: label, place, isDefault: true }];
   });
 }
 
 /** Picks the spelling of a setting that fits the section: by its `keyCase`, or else by the style of its other keys. */
-function spelledLike(names: readonly string[], { lines, keyCase, name: own = '' }: SettingsSection): string {
-  const uses = (wanted: typeof keyCase, pattern: RegExp): boolean =>
-    keyCase === undefined ? lines.some(({ label }) => pattern.test(label)) : keyCase === wanted;
+function chooseSpelling(names: readonly string[], { lines, keyCase, name: sectionName = '' }: SettingsSection): string {
+  const uses = (style: typeof keyCase, pattern: RegExp): boolean =>
+    keyCase === undefined ? lines.some(({ label }) => pattern.test(label)) : keyCase === style;
   const isSnake = uses('snake', /_/);
   // A section without keys shows its naming convention only in its own name.
-  const isCapital = keyCase === undefined && lines.length === 0 ? /^[A-Z]/.test(own) : uses('pascal', /^[A-Z][a-z]/);
+  const isPascal =
+    keyCase === undefined && lines.length === 0 ? /^[A-Z]/.test(sectionName) : uses('pascal', /^[A-Z][a-z]/);
   const isCamel = uses('camel', /^[a-z]+[A-Z]/);
   return (
     names.find((name) => isSnake && name.includes('_')) ??
-    names.find((name) => isCapital && /^[A-Z][a-z]/.test(name)) ??
+    names.find((name) => isPascal && /^[A-Z][a-z]/.test(name)) ??
     names.find((name) => isCamel && /^[a-z]+[A-Z]/.test(name)) ??
     (isCamel ? names[0]?.replaceAll(/_([a-z])/g, (_all, letter: string) => letter.toUpperCase()) : undefined) ??
     names[0] ??
@@ -325,14 +331,14 @@ function spelledLike(names: readonly string[], { lines, keyCase, name: own = '' 
   );
 }
 
-const invalid = 'not a valid';
+const invalidPrefix = 'not a valid';
 
 /** Whether a question is about a malformed value, rather than an unresolved or missing one. */
-export const isInvalidValue = ({ why }: OpenQuestion): boolean => why.startsWith(invalid);
+export const isInvalidValue = ({ why }: OpenQuestion): boolean => why.startsWith(invalidPrefix);
 
 /** Creates the open question for a line whose value cannot be used. There is none if the setting affects no input. */
-function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[] {
-  const input = inputOf(setting, view);
+function explainUnusableValue(setting: Setting, line: Line, view: SectionView): OpenQuestion[] {
+  const input = findMainInput(setting, view);
   if (input === undefined) return [];
   const { node } = line;
   if (node.kind === 'scalar' && (node.value === null || node.value === '')) return [];
@@ -342,22 +348,22 @@ function whyOpen(setting: Setting, line: Line, view: SectionView): OpenQuestion[
       ? 'refers to a value that is known only at deployment'
       : node.kind === 'unresolved'
         ? node.why
-        : `${invalid} ${wordsOfMeasure[setting.measure] ?? 'duration'}${hint}`;
+        : `${invalidPrefix} ${typeNames[setting.measure] ?? 'duration'}${hint}`;
   return [{ setting: line.label, place: line.place, input, why, isUnread: true }];
 }
 
 /** The main profile input that a setting affects in this section. */
-function inputOf(setting: Setting, view: SectionView): SettingInput | undefined {
+function findMainInput(setting: Setting, view: SectionView): SettingInput | undefined {
   if (setting.modifies !== undefined) return setting.modifies;
   const [first, second] = setting.reads ?? [];
   // A setting can map to either of two inputs, as a retention does for a source or a dead-letter queue. The conversion
   // that applies to this section is the one that returns a value for a sample number.
-  const holds = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
-  return holds(first) || second === undefined ? first?.input : holds(second) ? second.input : first?.input;
+  const applies = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
+  return applies(first) || second === undefined ? first?.input : applies(second) ? second.input : first?.input;
 }
 
 /** What error messages call the values of each unit. Units that are not listed are durations. */
-const wordsOfMeasure: Readonly<Partial<Record<string, string>>> = {
+const typeNames: Readonly<Partial<Record<string, string>>> = {
   count: 'integer',
   share: 'fraction',
   switch: 'boolean',
@@ -369,7 +375,7 @@ const wordsOfMeasure: Readonly<Partial<Record<string, string>>> = {
   'redis bytes': 'size',
 };
 
-const openQuestion = ({ label, place }: SourcePosition, { input, why }: SettingQuestion): OpenQuestion => ({
+const createQuestion = ({ label, place }: SourcePosition, { input, why }: SettingQuestion): OpenQuestion => ({
   setting: label,
   place,
   input,

@@ -6,8 +6,8 @@ import type { Links } from './evaluate.ts';
 import { familyOf, filledBy } from './links.ts';
 
 /** The parts that must belong to the same broker. For example, a Kafka consumer cannot read an SQS queue. */
-const ofABroker: readonly Part[] = ['broker', 'source', 'consumer'];
-const readers: readonly Part[] = ['source', 'consumer'];
+const brokerParts: readonly Part[] = ['broker', 'source', 'consumer'];
+const readerParts: readonly Part[] = ['source', 'consumer'];
 
 export const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string[] =>
   evaluations.flatMap(({ section }) => familyOf(section, links) ?? []);
@@ -17,29 +17,29 @@ export const familiesIn = ({ evaluations }: Alternative, links: Links): readonly
  * imply no broker, the result is that of the first compatible server in the files.
  */
 export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
-  const all = readers.flatMap((part) => parts.get(part) ?? []);
+  const all = readerParts.flatMap((part) => parts.get(part) ?? []);
   const families = new Set(narrow(all, names).flatMap((each) => familiesIn(each, links)));
   if (families.size > 0) return [...families];
-  const kinds = kindsIn(all, links);
+  const kinds = listSourceKinds(all, links);
   const servers = (parts.get('broker') ?? []).flatMap(({ evaluations }) => evaluations);
-  const fitting = servers.flatMap(({ section }) => {
+  const compatibleBrokers = servers.flatMap(({ section }) => {
     // `source.kind` says whether the broker provides queues or logs.
     const kind = filledBy(section, links)['source.kind'];
     return kinds.length === 0 || kinds.some((each) => each === kind) ? (familyOf(section, links) ?? []) : [];
   });
   // A queue worker such as Celery must not get the settings of a Kafka server in the same files. `none` matches no
   // broker, so it excludes all such servers.
-  return fitting.length > 0 || servers.length === 0 ? fitting.slice(0, 1) : ['none'];
+  return compatibleBrokers.length > 0 || servers.length === 0 ? compatibleBrokers.slice(0, 1) : ['none'];
 }
 
-const kindsIn = (all: readonly Alternative[], links: Links): readonly string[] =>
+const listSourceKinds = (all: readonly Alternative[], links: Links): readonly string[] =>
   all.flatMap(({ evaluations }) => evaluations.flatMap(({ section }) => filledBy(section, links)['source.kind'] ?? []));
 
 /** The servers of brokers that are not in `families`. Their settings are reported, but no plan uses them. */
 export function serversApart(parts: Parts, families: readonly string[], links: Links): readonly Alternative[] {
   const servers = parts.get('broker') ?? [];
-  const others = new Set(servers.flatMap((server) => familiesIn(server, links)));
-  return [...others].flatMap((family): readonly Alternative[] =>
+  const serverBrokers = new Set(servers.flatMap((server) => familiesIn(server, links)));
+  return [...serverBrokers].flatMap((family): readonly Alternative[] =>
     families.includes(family)
       ? []
       : servers.map((server) => ({
@@ -54,8 +54,8 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
   if (family === undefined) return parts;
   return new Map(
     [...parts].flatMap(([part, alternatives]): [Part, readonly Alternative[]][] => {
-      if (!ofABroker.includes(part)) return [[part, alternatives]];
-      const own = alternatives.flatMap((alternative): Alternative[] => {
+      if (!brokerParts.includes(part)) return [[part, alternatives]];
+      const remaining = alternatives.flatMap((alternative): Alternative[] => {
         const evaluations = alternative.evaluations.filter(({ section }) =>
           [undefined, family].includes(familyOf(section, links)),
         );
@@ -64,23 +64,23 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
         const isKept = part === 'source' ? evaluations[0] === alternative.evaluations[0] : evaluations.length > 0;
         return isKept ? [{ ...alternative, evaluations }] : [];
       });
-      return own.length === 0 ? [] : [[part, own]];
+      return remaining.length === 0 ? [] : [[part, remaining]];
     }),
   );
 }
 
 /** All sources and consumers, of any broker. */
-export const readersIn = (parts: Parts): readonly Alternative[] => readers.flatMap((part) => parts.get(part) ?? []);
+export const readersIn = (parts: Parts): readonly Alternative[] => readerParts.flatMap((part) => parts.get(part) ?? []);
 
 /** The parts that do not depend on the source's broker, such as the producer and the dedup store. */
 export const besidesBrokers = (parts: Parts): Parts =>
-  new Map([...parts].filter(([part]) => !ofABroker.includes(part)));
+  new Map([...parts].filter(([part]) => !brokerParts.includes(part)));
 
 /** Appends the kind to names that are used with several brokers: `orders.sqs-queue` and `orders.kafka-consumer`. */
 export function withOwnNames(parts: Parts, links: Links): Parts {
-  const listFamilies = (some: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
+  const listFamilies = (alternatives: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
     const families = new Map<string, Set<string | undefined>>();
-    for (const each of some)
+    for (const each of alternatives)
       families.set(
         each.name,
         (families.get(each.name) ?? new Set<string | undefined>()).add(familiesIn(each, links)[0]),
@@ -89,12 +89,12 @@ export function withOwnNames(parts: Parts, links: Links): Parts {
   };
   const all = listFamilies(readersIn(parts));
   // If a resource and a Terraform module call have the same name, only the module call is renamed.
-  const declared = listFamilies(readersIn(parts).filter((each) => findCall(each) === undefined));
-  const ownName = (alternative: Alternative): Alternative => {
+  const resourceFamilies = listFamilies(readersIn(parts).filter((each) => findCall(each) === undefined));
+  const disambiguate = (alternative: Alternative): Alternative => {
     const { name, evaluations } = alternative;
-    return Number((findCall(alternative) ? all : declared).get(name)?.size) > 1
+    return Number((findCall(alternative) ? all : resourceFamilies).get(name)?.size) > 1
       ? { ...alternative, name: `${name}.${evaluations[0]?.section.kind.id}` }
       : alternative;
   };
-  return new Map([...parts].map(([part, own]) => [part, readers.includes(part) ? own.map(ownName) : own]));
+  return new Map([...parts].map(([part, own]) => [part, readerParts.includes(part) ? own.map(disambiguate) : own]));
 }

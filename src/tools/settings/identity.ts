@@ -25,7 +25,7 @@ export function identifySections(
   links: Links,
 ): ReadonlyMap<SettingsSection, string> {
   const applications = new Map<string, Set<string>>();
-  const named = sections.map((section) => {
+  const entries = sections.map((section) => {
     // An application that consumes from two brokers counts as two consumers.
     const broker = section.kind.part === 'consumer' ? familyOf(section, links) : '';
     // Spring runs a Kafka Streams topology separately from its listeners, even if they have the same name.
@@ -41,7 +41,7 @@ export function identifySections(
     return { section, key, application };
   });
   return new Map(
-    named.map(({ section, key, application }) => [
+    entries.map(({ section, key, application }) => [
       section,
       // `#` is the placeholder for a section that belongs to no application.
       (applications.get(key)?.size ?? 0) > 1 ? `${key}\n${application ?? '#'}` : key,
@@ -80,7 +80,8 @@ export function listAliases(section: SettingsSection): readonly string[] {
 }
 
 /** The full address of a section in a Terraform module, such as `billing.queue.this`. */
-const nameFully = ({ kind, block }: SettingsSection): string => safeName(block?.call?.names.at(-1) ?? '') ?? kind.id;
+const formatFullAddress = ({ kind, block }: SettingsSection): string =>
+  safeName(block?.call?.names.at(-1) ?? '') ?? kind.id;
 
 /**
  * Renames a section to its full address if its Terraform module call has the name of an environment. `#staging` then
@@ -88,18 +89,18 @@ const nameFully = ({ kind, block }: SettingsSection): string => safeName(block?.
  */
 export const avoidEnvironments = (section: SettingsSection, environments: readonly string[]): SettingsSection =>
   section.block?.call && isEnvironment(section.name ?? '', environments)
-    ? { ...section, name: nameFully(section) }
+    ? { ...section, name: formatFullAddress(section) }
     : section;
 
 /** Names for `FILE#NAME`, each qualified only as far as needed to be unique. */
 export function nameDistinctly(sections: readonly SettingsSection[]): readonly string[] {
-  const declared = new Set(sections.map(({ name, block }) => block?.labels.at(-1) ?? name));
+  const resourceNames = new Set(sections.map(({ name, block }) => block?.labels.at(-1) ?? name));
   const candidates = sections.map((section) => {
     const { kind, name = kind.id, place, block } = section;
     if (block?.call === undefined) return qualify(name, kind.id, place);
     // A resource keeps its name if a module call has the same one.
-    const isTaken = declared.has(name) && !block.labels.includes(name);
-    return qualify(isTaken ? nameFully(section) : name, kind.id, block.call.place);
+    const isTaken = resourceNames.has(name) && !block.labels.includes(name);
+    return qualify(isTaken ? formatFullAddress(section) : name, kind.id, block.call.place);
   });
   const counts = countOf(candidates.flat());
   // The instances of a Terraform `for_each` have the same line, so a number is appended if no candidate is unique.

@@ -145,7 +145,7 @@ export type SettingsSelector = (
   onRead?: OnRead,
 ) => Promise<ReadingForBroker>;
 
-interface Evaluated extends SortedSections {
+interface EvaluatedFiles extends GroupedSections {
   readonly collection: Collection;
   readonly aliases: Aliases;
   /**
@@ -156,17 +156,17 @@ interface Evaluated extends SortedSections {
 }
 
 /** How many evaluations are cached for one set of files. */
-const mostEnvironments = 16;
+const maxCachedEvaluations = 16;
 
 /**
  * Returns a function that selects queues and clients from the files. The files are evaluated once per environment,
  * however many queues are selected, and their order does not matter.
  */
 export function openSettings(files: readonly SettingsFile[], hashes = hashFiles(files)): SettingsSelector {
-  const cache = new Cache<Promise<Evaluated>>(mostEnvironments);
+  const cache = new Cache<Promise<EvaluatedFiles>>(maxCachedEvaluations);
   return async (names, paths, onRead) => {
-    const evaluateFor = (some: readonly string[]): Promise<Evaluated> =>
-      cache.get(some, () => evaluateFiles(files, some, onRead));
+    const evaluateFor = (selectedNames: readonly string[]): Promise<EvaluatedFiles> =>
+      cache.get(selectedNames, () => evaluateFiles(files, selectedNames, onRead));
     const environments = listEnvironmentNames(names, (await evaluateFor([])).collection.profiles);
     const shared = await evaluateFor(environments);
     const isShared = names
@@ -180,11 +180,11 @@ async function evaluateFiles(
   files: readonly SettingsFile[],
   names: readonly string[],
   onRead: OnRead | undefined,
-): Promise<Evaluated> {
+): Promise<EvaluatedFiles> {
   const collection = await collect(files, names, onRead);
-  const sorted = sortIntoParts(collection.sections, names);
-  const [aliases, disabled] = [new Aliases(sorted.parts, sorted.links), new Set(collection.disabled)];
-  return { ...sorted, collection, aliases, isChoice: (name) => aliases.has(name) && !disabled.has(name) };
+  const grouped = groupIntoParts(collection.sections, names);
+  const [aliases, disabled] = [new Aliases(grouped.parts, grouped.links), new Set(collection.disabled)];
+  return { ...grouped, collection, aliases, isChoice: (name) => aliases.has(name) && !disabled.has(name) };
 }
 
 const listNames = (parts: Parts): readonly string[] => [
@@ -193,39 +193,39 @@ const listNames = (parts: Parts): readonly string[] => [
 
 /** Applies the user's `PATH#NAME` selections to the evaluated files. */
 function select(
-  declared: Evaluated,
-  written: readonly string[],
+  evaluation: EvaluatedFiles,
+  selectors: readonly string[],
   paths: readonly string[],
   hashes: Evidence['files'],
 ): ReadingForBroker {
-  const { collection } = declared;
-  const aliases = written.filter((name) => declared.aliases.has(name) && !isEnvironment(name, collection.profiles));
-  const names = [...new Set([...written, ...declared.aliases.resolve(aliases)])];
+  const { collection } = evaluation;
+  const aliases = selectors.filter((name) => evaluation.aliases.has(name) && !isEnvironment(name, collection.profiles));
+  const names = [...new Set([...selectors, ...evaluation.aliases.resolve(aliases)])];
   // The names can pair a Lambda function with a queue in another stack, although no reference connects the two.
   const join =
-    joinSelected(collection.sections, declared.parts, declared.links, written) ??
-    joinSelected(collection.sections, declared.parts, declared.links, names);
-  const sorted = join === undefined ? declared : sortIntoParts(join.sections, names);
-  const all = join === undefined ? sorted.parts : keepJoined(sorted.parts, join);
+    joinSelected(collection.sections, evaluation.parts, evaluation.links, selectors) ??
+    joinSelected(collection.sections, evaluation.parts, evaluation.links, names);
+  const grouped = join === undefined ? evaluation : groupIntoParts(join.sections, names);
+  const all = join === undefined ? grouped.parts : keepJoined(grouped.parts, join);
   const skipped = [
     ...collection.skipped,
-    ...sorted.skipped,
-    ...suggestJoins(all, sorted.links, { paths, names: names.filter((name) => !name.includes('+')) }),
+    ...grouped.skipped,
+    ...suggestJoins(all, grouped.links, { paths, names: names.filter((name) => !name.includes('+')) }),
   ];
   const selected = new Set(names);
   return (broker) => {
-    const own = broker ? { parts: all, unread: [] } : keepDeclaredBrokers(all, selected, sorted.links);
+    const declaredOnly = broker ? { parts: all, unread: [] } : keepDeclaredBrokers(all, selected, grouped.links);
     const {
-      parts = own.parts,
+      parts = declaredOnly.parts,
       ignored = [],
       isMismatch,
-    } = broker ? keepBroker(all, broker, selected, sorted.links) : {};
-    const unread = [...collection.unread, ...own.unread];
+    } = broker ? keepBroker(all, broker, selected, grouped.links) : {};
+    const unread = [...collection.unread, ...declaredOnly.unread];
     // Files that describe another service do have settings, so the plan must not warn that they have none.
     const [firstFile] = isMismatch === true ? [] : collection.scanned;
     const empty = firstFile === undefined ? undefined : emptyLayer(firstFile);
     const reading = {
-      ...describe({ ...collection, skipped, unread, hashes }, parts, sorted, selected, paths, empty),
+      ...buildReading({ ...collection, skipped, unread, hashes }, parts, grouped, selected, paths, empty),
       aliases,
     };
     if (broker === undefined) return reading;
@@ -246,7 +246,7 @@ function select(
 }
 
 /** The sections grouped by their part in a plan, and the results that do not depend on the selected broker. */
-interface SortedSections {
+interface GroupedSections {
   readonly parts: Parts;
   readonly links: Links;
   readonly findUnread: UnreadFinder;
@@ -256,7 +256,7 @@ interface SortedSections {
   readonly skipped: readonly Fault[];
 }
 
-function sortIntoParts(sections: Collection['sections'], names: readonly string[]): SortedSections {
+function groupIntoParts(sections: Collection['sections'], names: readonly string[]): GroupedSections {
   const links = linksOf(sections);
   const evaluations = sections.map((section) => withoutImpossible(evaluate(section, links)));
   const findUnread = createUnreadFinder(sections, links);
@@ -275,75 +275,82 @@ function sortIntoParts(sections: Collection['sections'], names: readonly string[
  * Builds the result for the selected names, with one variant for each combination of the remaining alternatives.
  * @param empty the layer for a variant that has no relevant settings
  */
-function describe(
+function buildReading(
   collection: Collection & { readonly hashes: Evidence['files'] },
   parts: Parts,
-  { links, findUnread, misspelled, unlinked }: SortedSections,
+  { links, findUnread, misspelled, unlinked }: GroupedSections,
   names: ReadonlySet<string>,
   paths: readonly string[],
   empty: SettingsLayer | undefined,
 ): SettingsReading {
   const families = familiesOf(parts, names, links);
-  const isOne = families.length < 2;
-  const own = isOne ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
-  const choice = choose(own, names, links);
+  const isSingleBroker = families.length < 2;
+  const brokerParts = isSingleBroker ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
+  const choice = choose(brokerParts, names, links);
   const { chosen } = choice;
-  const open = isOne ? choice.open : [{ part: 'source' as const, among: readersIn(parts) }, ...choice.open];
+  const openChoices = isSingleBroker
+    ? choice.open
+    : [{ part: 'source' as const, among: readersIn(parts) }, ...choice.open];
   const merged = merge(chosen);
-  const apart = serversApart(parts, families, links).map((server) => ({ server, said: merge([server]) }));
-  const between = open.flatMap(({ among }) => among);
-  const several = between.map((alternative) => ({ alternative, merged: merge([alternative]) }));
+  const unusedServers = serversApart(parts, families, links).map((server) => ({
+    server,
+    serverSettings: merge([server]),
+  }));
+  const candidates = openChoices.flatMap(({ among }) => among);
+  const candidateSettings = candidates.map((alternative) => ({ alternative, merged: merge([alternative]) }));
   const values: ShownValue[] = [
     ...listValues(merged),
-    ...apart.flatMap(({ said }) => listValues(said)),
-    ...several.flatMap((each) => listValues(each.merged).map((value) => ({ ...value, of: each.alternative.name }))),
+    ...unusedServers.flatMap(({ serverSettings }) => listValues(serverSettings)),
+    ...candidateSettings.flatMap((each) =>
+      listValues(each.merged).map((value) => ({ ...value, of: each.alternative.name })),
+    ),
   ];
-  const servers = apart.map(({ server }) => server);
-  const evaluations = [...chosen, ...servers, ...between].flatMap((alternative) => alternative.evaluations);
-  const choices = new Map([...parts].map(([part]) => [part, choiceOf(part, parts, chosen, names)]));
-  const combined = (isOne ? [families[0]] : families).map((family) =>
+  const servers = unusedServers.map(({ server }) => server);
+  const evaluations = [...chosen, ...servers, ...candidates].flatMap((alternative) => alternative.evaluations);
+  const choices = new Map([...parts].map(([part]) => [part, listCandidates(part, parts, chosen, names)]));
+  const combinationsByBroker = (isSingleBroker ? [families[0]] : families).map((family) =>
     combine(withinFamily(choices, family, links), links),
   );
-  const together = combined.flatMap(({ all }) => all);
-  const example = suggestSelection(together, between, {
+  const combinations = combinationsByBroker.flatMap(({ all }) => all);
+  const example = suggestSelection(combinations, candidates, {
     paths,
     names: [...names].filter((name) => !name.includes('+')),
   });
-  const secondary = listSecondary(
-    readersIn(parts).filter((each) => between.includes(each)),
+  const secondaryConsumers = listSecondary(
+    readersIn(parts).filter((each) => candidates.includes(each)),
     findUnread,
   );
   const queues = (choices.get('source') ?? []).map(({ name }) => name);
-  const build = (all: readonly Alternative[], fallback?: SettingsLayer): SettingsVariant => {
-    const mixed = merge(all);
-    const unknown = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
-    const isSecondary = all.some((each) => secondary.has(each));
-    const read = layerOf(mixed, all, links, unknown);
-    const layer = isSecondary ? markRead(read) : read;
+  const buildVariant = (all: readonly Alternative[], fallback?: SettingsLayer): SettingsVariant => {
+    const variantSettings = merge(all);
+    const typos = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
+    const isSecondary = all.some((each) => secondaryConsumers.has(each));
+    const baseLayer = layerOf(variantSettings, all, links, typos);
+    const layer = isSecondary ? markRead(baseLayer) : baseLayer;
     const provenance = traceProvenance(all, links);
-    const chosenNames = all.filter((alternative) => between.includes(alternative)).map(({ name }) => name);
+    const chosenNames = all.filter((alternative) => candidates.includes(alternative)).map(({ name }) => name);
     const variant = {
       names: provenance.hasCall ? [...new Set(chosenNames)] : chosenNames,
       members: all.flatMap((each) => [each.name, ...(findCall(each)?.names ?? each.heads[0]?.block?.labels ?? [])]),
       provenance,
       isSecondary,
-      layer: layer.size + mixed.conflicts.length === 0 ? (fallback ?? layer) : layer,
-      conflicts: mixed.conflicts,
+      layer: layer.size + variantSettings.conflicts.length === 0 ? (fallback ?? layer) : layer,
+      conflicts: variantSettings.conflicts,
       evidence: {
         files: collection.hashes,
         unselected: collection.unselected,
         hasSource: declaresSource(all),
         queues,
         incompleteCalls: collection.incompleteCalls,
-        unread: [...traceSilent(all), ...unlinked.trace(all)],
+        unread: [...traceWithoutWarning(all), ...unlinked.trace(all)],
       },
-      findings: inOrder([...misspelledFindings(unknown), ...repeatFindings(findingsOf(layer), mixed)]),
+      findings: sortFindings([...misspelledFindings(typos), ...repeatFindings(findingsOf(layer), variantSettings)]),
     };
     const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
-      mixed.overridden.every(({ place }) => place !== defaultAt);
+      variantSettings.overridden.every(({ place }) => place !== defaultAt);
     return addUnread(variant, [...dropAnswered(all).flatMap(findUnread).filter(isInEffect), ...unlinked.report(all)]);
   };
-  const variants = together.map((all) => build(all, empty));
+  const variants = combinations.map((all) => buildVariant(all, empty));
   const reading: SettingsReading = {
     files: collection.files,
     filesScanned: collection.scanned.length,
@@ -351,34 +358,36 @@ function describe(
     questions: [
       ...collection.questions,
       ...merged.questions,
-      ...apart.flatMap(({ said }) => said.questions),
-      ...new Set(several.flatMap((each) => each.merged.questions)),
-      ...open.map(({ among }) => choiceQuestion(among, example)),
+      ...unusedServers.flatMap(({ serverSettings }) => serverSettings.questions),
+      ...new Set(candidateSettings.flatMap((each) => each.merged.questions)),
+      ...openChoices.map(({ among }) => createChoiceQuestion(among, example)),
     ].toSorted(byPlace),
     dead: [
       ...new Set(evaluations.flatMap(({ dead }) => dead)),
       ...merged.overridden,
-      ...several.flatMap((each) => each.merged.overridden),
+      ...candidateSettings.flatMap((each) => each.merged.overridden),
     ].toSorted(byPlace),
-    conflicts: [...merged.conflicts, ...several.flatMap((each) => each.merged.conflicts)],
-    findings: inOrder([
+    conflicts: [...merged.conflicts, ...candidateSettings.flatMap((each) => each.merged.conflicts)],
+    findings: sortFindings([
       ...misspelledFindings(misspelled),
       ...variants.flatMap(({ findings }) => findings),
-      ...apart.flatMap(({ server, said }) => repeatFindings(findingsOf(layerOf(said, [server], links, [])), said)),
+      ...unusedServers.flatMap(({ server, serverSettings }) =>
+        repeatFindings(findingsOf(layerOf(serverSettings, [server], links, [])), serverSettings),
+      ),
     ]),
     faults: collection.faults,
     skipped: collection.skipped,
     incompleteCalls: collection.incompleteCalls,
     names: [...listNames(parts), ...collection.profiles],
-    layer: build(chosen).layer,
+    layer: buildVariant(chosen).layer,
     variants,
   };
-  const unchecked = combined.every(({ isComplete }) => isComplete) ? [] : [reportUnchecked(between)];
+  const unchecked = combinationsByBroker.every(({ isComplete }) => isComplete) ? [] : [reportUnchecked(candidates)];
   return addUnreadSources(reading, [...collection.unread, ...unchecked]);
 }
 
 /** The unread settings that get no warning, but whose edits a comparison with a baseline must still detect. */
-const traceSilent = (all: readonly Alternative[]): Evidence['unread'] =>
+const traceWithoutWarning = (all: readonly Alternative[]): Evidence['unread'] =>
   dropAnswered(all).flatMap((evaluation) =>
     listSilent(evaluation).map((entry) => ({
       ...toTrace(entry),
@@ -398,39 +407,44 @@ const reportUnchecked = (among: readonly Alternative[]): UnreadSetting => ({
 const listValues = ({ values, repeats }: Merged): readonly ReadValue[] => [...values.values(), ...repeats];
 
 /** The alternatives that are still possible for a part: the chosen one, or else all that match the names. */
-function choiceOf(
+function listCandidates(
   part: Alternative['part'],
   parts: Parts,
   chosen: readonly Alternative[],
   names: ReadonlySet<string>,
 ): readonly Alternative[] {
-  const one = chosen.filter((alternative) => alternative.part === part);
-  return one.length > 0 ? one : narrow(parts.get(part) ?? [], names);
+  const chosenForPart = chosen.filter((alternative) => alternative.part === part);
+  return chosenForPart.length > 0 ? chosenForPart : narrow(parts.get(part) ?? [], names);
 }
 
-function choiceQuestion(among: readonly Alternative[], example: string): ShownQuestion {
+function createChoiceQuestion(among: readonly Alternative[], example: string): ShownQuestion {
   const names = among.map(({ name }) => name);
   const place = locate(among);
-  const what = { source: 'queues or topics', consumer: 'consumers', producer: 'producers', outbox: 'connectors' };
+  const pluralNouns = {
+    source: 'queues or topics',
+    consumer: 'consumers',
+    producer: 'producers',
+    outbox: 'connectors',
+  };
   const part = among[0]?.part ?? 'source';
   const isMixed = among.some((each) => each.part !== part || each.sourceName !== undefined);
-  const word = isMixed ? 'queues and consumers' : Object.entries(what).find(([key]) => key === part)?.[1];
+  const noun = isMixed ? 'queues and consumers' : Object.entries(pluralNouns).find(([key]) => key === part)?.[1];
   return {
     setting: '(choice)',
     place,
-    why: `the files describe several ${word ?? 'components'}; select one, for example with ${example}`,
+    why: `the files describe several ${noun ?? 'components'}; select one, for example with ${example}`,
     among: names,
     example,
   };
 }
 
 /** Sorts findings by severity and then by location. A finding that several variants share is kept once. */
-function inOrder(findings: readonly SettingsFinding[]): readonly SettingsFinding[] {
-  const found = new Map(
+function sortFindings(findings: readonly SettingsFinding[]): readonly SettingsFinding[] {
+  const uniqueFindings = new Map(
     findings.toReversed().map((each) => [`${each.rule} ${each.level} ${each.setting} ${each.file}:${each.line}`, each]),
   );
   const order = { failure: 0, warning: 1, info: 2 };
-  return [...found.values()].toSorted(
+  return [...uniqueFindings.values()].toSorted(
     (left, right) =>
       order[left.level] - order[right.level] ||
       compare(left.file, right.file) ||

@@ -24,48 +24,51 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
   const links = sections.flatMap((from): Link[] => [
     ...(from.links ?? []).map(({ relation, id }) => ({ from, relation, to: id })),
     ...from.lines.flatMap(({ setting, node }) => {
-      const to = setting?.refers === undefined ? undefined : target(node);
+      const to = setting?.refers === undefined ? undefined : readTarget(node);
       return setting?.refers === undefined || to === undefined ? [] : [{ from, relation: setting.refers, to }];
     }),
   ]);
-  const byName = namedSections(sections.filter(({ kind }) => kind !== lambdaAliasKind));
+  const byName = indexByName(sections.filter(({ kind }) => kind !== lambdaAliasKind));
   // A target that is not a known id is looked up by the name at the end of its address.
   const findTarget = ({ relation, to }: Link): SettingsSection | undefined =>
-    byId.get(to) ?? byName.get(keyOf(readName(to, relation), relation === 'function'));
+    byId.get(to) ?? byName.get(toNameKey(extractName(to, relation), relation === 'function'));
   const forward = new Map<SettingsSection, Map<string, Link>>();
   // A reference to a Lambda alias or version resolves to the function behind it.
-  const found = (link: Link): SettingsSection | undefined => {
+  const resolveLink = (link: Link): SettingsSection | undefined => {
     const section = findTarget(link);
     if (section?.kind !== lambdaAliasKind) return section;
-    const onward = forward.get(section)?.get('function');
-    const owner = onward && findTarget(onward);
-    return owner?.kind === lambdaAliasKind ? undefined : owner;
+    const functionLink = forward.get(section)?.get('function');
+    const aliasedFunction = functionLink && findTarget(functionLink);
+    return aliasedFunction?.kind === lambdaAliasKind ? undefined : aliasedFunction;
   };
   const backward = new Map<SettingsSection, Map<string, SettingsSection[]>>();
   for (const link of links) {
     const { from, relation } = link;
     forward.set(from, (forward.get(from) ?? new Map<string, Link>()).set(relation, link));
   }
-  for (const link of [...forward.values()].flatMap((own) => [...own.values()])) {
-    const other = found(link);
-    if (other === undefined) continue;
-    const own = backward.get(other) ?? new Map<string, SettingsSection[]>();
-    backward.set(other, own.set(`${link.relation} of`, [...(own.get(`${link.relation} of`) ?? []), link.from]));
+  for (const link of [...forward.values()].flatMap((byRelation) => [...byRelation.values()])) {
+    const targetSection = resolveLink(link);
+    if (targetSection === undefined) continue;
+    const byRelation = backward.get(targetSection) ?? new Map<string, SettingsSection[]>();
+    backward.set(
+      targetSection,
+      byRelation.set(`${link.relation} of`, [...(byRelation.get(`${link.relation} of`) ?? []), link.from]),
+    );
   }
   // Some relations are implied. If the files have exactly one Kafka Connect worker, every connector is assumed to run
   // on it. If they have exactly one producer, every consumer is assumed to read its messages.
-  const only = (part: string): SettingsSection | undefined => {
+  const findOnly = (part: string): SettingsSection | undefined => {
     const all = sections.filter(({ kind }) => kind.part === part);
     return all.length === 1 ? all[0] : undefined;
   };
-  const alone = { worker: only('worker'), producer: only('producer') };
+  const impliedTargets = { worker: findOnly('worker'), producer: findOnly('producer') };
   return {
     target: (section, relation) => forward.get(section)?.get(relation)?.to,
     referrers: (section, relation) => backward.get(section)?.get(`${relation} of`) ?? [],
     linked: (section, relation) => {
       const link = forward.get(section)?.get(relation);
-      if (link !== undefined) return found(link);
-      if (relation === 'worker' || relation === 'producer') return alone[relation];
+      if (link !== undefined) return resolveLink(link);
+      if (relation === 'worker' || relation === 'producer') return impliedTargets[relation];
       return backward.get(section)?.get(relation)?.at(-1);
     },
   };
@@ -75,7 +78,7 @@ export function linksOf(sections: readonly SettingsSection[]): Links {
  * Returns the resource id, name or address that a setting's value refers to. For an unresolved value, that is the first
  * variable that looks like `type.name`, other than Terraform's `var.*` and `local.*`.
  */
-function target(node: Node): string | undefined {
+function readTarget(node: Node): string | undefined {
   if (node.kind === 'resource') return node.id;
   if (node.kind === 'unresolved')
     return node.refersTo ?? node.variables.find((name) => /\w\.\w/.test(name) && !/^(?:var|local)\./.test(name));
@@ -86,45 +89,45 @@ function target(node: Node): string | undefined {
 }
 
 /** Extracts the resource name from an ARN or URL. A Lambda function's version or alias suffix is dropped. */
-const readName = (address: string, relation: string): string =>
+const extractName = (address: string, relation: string): string =>
   (relation === 'function' ? /(?:^|:function:)([\w-]+):[\w$-]+$/.exec(address)?.[1] : undefined) ??
   address.split(/[:/]/).at(-1) ??
   address;
 
 /** The key of a name in the index. Functions get a prefix, because a function often has the same name as its queue. */
-const keyOf = (name: string, isFunction: boolean): string => (isFunction ? `function ${name}` : name);
+const toNameKey = (name: string, isFunction: boolean): string => (isFunction ? `function ${name}` : name);
 
 /** Indexes sections by their name setting, such as `QueueName`. If two have the same name, the first one wins. */
-function namedSections(sections: readonly SettingsSection[]): ReadonlyMap<string, SettingsSection> {
-  const named = new Map<string, SettingsSection>();
+function indexByName(sections: readonly SettingsSection[]): ReadonlyMap<string, SettingsSection> {
+  const byName = new Map<string, SettingsSection>();
   for (const section of sections) {
     for (const { name, node, setting } of section.lines) {
       const isName = /^(?:queue_?name|name|topic_?name|function_?name)$/i.test(name) && setting?.refers === undefined;
       if (!isName || node.kind !== 'scalar' || typeof node.value !== 'string') continue;
-      const key = keyOf(node.value, section.kind.part === 'function');
-      if (!named.has(key)) named.set(key, section);
+      const key = toNameKey(node.value, section.kind.part === 'function');
+      if (!byName.has(key)) byName.set(key, section);
     }
   }
   // Kubernetes resources refer to each other by the name in their metadata.
   for (const section of sections) {
     const { kind, name, ids } = section;
-    if (name !== undefined && kind.part === 'link' && ids.includes(`${kind.id} ${name}`) && !named.has(name))
-      named.set(name, section);
+    if (name !== undefined && kind.part === 'link' && ids.includes(`${kind.id} ${name}`) && !byName.has(name))
+      byName.set(name, section);
   }
-  return named;
+  return byName;
 }
 
 /** Profile inputs by path, such as `{ 'source.system': 'rabbitmq' }`. */
-type Filled = ReturnType<NonNullable<SettingsSection['kind']['fills']>>;
+type ImpliedInputs = ReturnType<NonNullable<SettingsSection['kind']['fills']>>;
 
 /** Caches the implied inputs of each section, because its broker is looked up many times. */
-const known = new WeakMap<SettingsSection, Filled>();
+const impliedInputsCache = new WeakMap<SettingsSection, ImpliedInputs>();
 
 /** The profile inputs that the kind of a section implies. For example, an SQS queue implies `source.system`. */
-export function filledBy(section: SettingsSection, links: Links): Filled {
-  const filled = known.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
-  known.set(section, filled);
-  return filled;
+export function filledBy(section: SettingsSection, links: Links): ImpliedInputs {
+  const inputs = impliedInputsCache.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
+  impliedInputsCache.set(section, inputs);
+  return inputs;
 }
 
 /**

@@ -12,7 +12,7 @@ const bytes = { B: 1, kB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 } as
  * durations). For a duration or size, it is the unit of a bare number, such as `ms` or `kB`.
  */
 export function valueOf(node: Node, measure: SettingUnit): SettingValue | undefined {
-  if (measure === 'words' || measure === 'times ns' || measure === 'times s') return listOf(node, measure);
+  if (measure === 'words' || measure === 'times ns' || measure === 'times s') return parseList(node, measure);
   if (node.kind === 'resource') return measure === 'word' ? node.id : undefined;
   if (node.kind !== 'scalar' || node.value === null) return undefined;
   const { value } = node;
@@ -21,38 +21,38 @@ export function valueOf(node: Node, measure: SettingUnit): SettingValue | undefi
     case 'word':
       return text;
     case 'switch':
-      return switchOf(text);
+      return parseBoolean(text);
     case 'count':
       return /^[+-]?\d+(?:\.0+)?$/.test(text) ? Number(text) : undefined;
     case 'share':
       return /^\+?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : undefined;
     case 'redis bytes':
-      return redisBytes(text);
+      return parseRedisSize(text);
     case 'B':
     case 'kB':
     case 'MB':
-      return sizeOf(text, measure);
+      return parseSize(text, measure);
     default:
-      return timeOf(text, measure);
+      return parseDuration(text, measure);
   }
 }
 
-function listOf(node: Node, measure: 'words' | 'times ns' | 'times s'): SettingValue | undefined {
+function parseList(node: Node, measure: 'words' | 'times ns' | 'times s'): SettingValue | undefined {
   const items = node.kind === 'list' ? node.items : [node];
   if (measure === 'words') {
     const texts = items.map((item) => (item.kind === 'scalar' && item.value !== null ? String(item.value) : undefined));
-    const known = texts.filter((text) => text !== undefined);
-    if (known.length < texts.length) return undefined;
-    return known.flatMap((text) => text.split(',').map((word) => word.trim())).filter((word) => word !== '');
+    const strings = texts.filter((text) => text !== undefined);
+    if (strings.length < texts.length) return undefined;
+    return strings.flatMap((text) => text.split(',').map((word) => word.trim())).filter((word) => word !== '');
   }
   const unit = measure === 'times ns' ? 'ns' : 's';
   const parts = node.kind === 'scalar' ? String(node.value).split(/,\s*|\s+(?=\d)/) : undefined;
-  const times = parts?.map((part) => timeOf(part, unit)) ?? items.map((item) => valueOf(item, unit));
-  const known = times.filter((time) => typeof time === 'number');
-  return known.length === times.length && known.length > 0 ? known : undefined;
+  const times = parts?.map((part) => parseDuration(part, unit)) ?? items.map((item) => valueOf(item, unit));
+  const durations = times.filter((time) => typeof time === 'number');
+  return durations.length === times.length && durations.length > 0 ? durations : undefined;
 }
 
-function switchOf(text: string): boolean | undefined {
+function parseBoolean(text: string): boolean | undefined {
   if (/^(?:true|yes|on|1|enabled?)$/i.test(text)) return true;
   return /^(?:false|no|off|0|disabled?)$/i.test(text) ? false : undefined;
 }
@@ -63,8 +63,8 @@ const decimal = '[+-]?\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?';
  * Converts a duration to seconds. Accepts `3s`, `1h30m`, `15min`, ISO 8601 (`PT30S`, `P14D`), a .NET TimeSpan
  * (`1.00:30:00`), or a bare number in `unit`.
  */
-function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
-  if (new RegExp(`^${decimal}$`, 'i').test(text)) return exact(Number(text) * seconds[unit], Number(text), unit);
+function parseDuration(text: string, unit: keyof typeof seconds): number | undefined {
+  if (new RegExp(`^${decimal}$`, 'i').test(text)) return toSeconds(Number(text) * seconds[unit], Number(text), unit);
   const iso =
     /^P(?:(\d+(?:\.\d+)?)W)?(?:(\d+(?:\.\d+)?)D)?(?:T(?:(\d+(?:\.\d+)?)H)?(?:(\d+(?:\.\d+)?)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(
       text,
@@ -73,11 +73,11 @@ function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
     const [, weeks = 0, days = 0, hours = 0, minutes = 0, rest = 0] = iso;
     return Number(weeks) * 604_800 + Number(days) * 86_400 + Number(hours) * 3600 + Number(minutes) * 60 + Number(rest);
   }
-  const clock = /^(?:(\d+)\.)?(\d{1,2}):(\d{1,2})(?::(\d{1,2}(?:\.\d+)?))?$/.exec(
+  const timeSpan = /^(?:(\d+)\.)?(\d{1,2}):(\d{1,2})(?::(\d{1,2}(?:\.\d+)?))?$/.exec(
     startsWithDays(text) || text.split(':').length === 4 ? text.replace(':', '.') : text,
   );
-  if (clock !== null) {
-    const [, days = 0, hours = 0, minutes = 0, rest = 0] = clock;
+  if (timeSpan !== null) {
+    const [, days = 0, hours = 0, minutes = 0, rest = 0] = timeSpan;
     if (Number(hours) > 23 || Number(minutes) > 59 || Number(rest) >= 60) return undefined;
     return Number(days) * 86_400 + Number(hours) * 3600 + Number(minutes) * 60 + Number(rest);
   }
@@ -87,17 +87,17 @@ function timeOf(text: string, unit: keyof typeof seconds): number | undefined {
     ),
   ];
   if (parts.length === 0 || parts.map(([whole]) => whole).join('') !== text) return undefined;
-  return parts.reduce((sum, [, amount, name = 's']) => sum + Number(amount) * unitOf(name.toLowerCase()), 0);
+  return parts.reduce((sum, [, amount, name = 's']) => sum + Number(amount) * secondsPerUnit(name.toLowerCase()), 0);
 }
 
 /**
  * Converts `amount` to seconds. Units below a second are divided, because multiplying by a factor such as 0.001 can add
  * a rounding error. For other units, `product` is already the result.
  */
-const exact = (product: number, amount: number, unit: keyof typeof seconds): number =>
+const toSeconds = (product: number, amount: number, unit: keyof typeof seconds): number =>
   seconds[unit] < 1 ? amount / Math.round(1 / seconds[unit]) : product;
 
-function unitOf(name: string): number {
+function secondsPerUnit(name: string): number {
   if (name === 'ns') return 1e-9;
   if (name === 'us' || name === 'µs') return 1e-6;
   if (name === 'ms') return 1e-3;
@@ -105,20 +105,20 @@ function unitOf(name: string): number {
 }
 
 /** Converts a size to bytes. Prefixes are powers of 1024, as in PostgreSQL and most brokers. */
-function sizeOf(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
-  const found = new RegExp(`^(${decimal})\\s*(B|[kKmMgGtT]i?B?)?$`).exec(text);
-  if (found === null) return undefined;
-  const [, amount = '', written] = found;
-  if (written === undefined) return Number(amount) < 0 ? Number(amount) : Number(amount) * bytes[unit];
-  const power = ['b', 'k', 'm', 'g', 't'].indexOf((written[0] ?? 'b').toLowerCase());
+function parseSize(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
+  const match = new RegExp(`^(${decimal})\\s*(B|[kKmMgGtT]i?B?)?$`).exec(text);
+  if (match === null) return undefined;
+  const [, amount = '', suffix] = match;
+  if (suffix === undefined) return Number(amount) < 0 ? Number(amount) : Number(amount) * bytes[unit];
+  const power = ['b', 'k', 'm', 'g', 't'].indexOf((suffix[0] ?? 'b').toLowerCase());
   return Number(amount) * 1024 ** power;
 }
 
 /** Converts a Redis size to bytes: `1k` is 1000 and `1kb` is 1024. The unit is case-insensitive. */
-function redisBytes(text: string): number | undefined {
-  const found = /^(\d+)(b|[kmg]b?)?$/i.exec(text);
-  if (found === null) return undefined;
-  const [, amount = '', unit = 'b'] = found;
+function parseRedisSize(text: string): number | undefined {
+  const match = /^(\d+)(b|[kmg]b?)?$/i.exec(text);
+  if (match === null) return undefined;
+  const [, amount = '', unit = 'b'] = match;
   const power = ['b', 'k', 'm', 'g'].indexOf((unit[0] ?? 'b').toLowerCase());
   return Number(amount) * (unit.length === 2 ? 1024 : 1000) ** power;
 }

@@ -65,7 +65,7 @@ export function merge(alternatives: readonly Alternative[]): Merged {
   const byInput = new Map<SettingInput, { value: ReadValue; rank: number }[]>();
   const evaluations = alternatives.flatMap((alternative) => alternative.evaluations);
   // The default of a server does not replace a value that is unlimited or unknown.
-  const open = new Set(
+  const unknownInputs = new Set(
     evaluations
       .filter(({ section }) => rankSection(section) > ranks.server)
       .flatMap(({ unlimited, questions }) => [...unlimited, ...questions.filter(({ isUnread }) => isUnread)])
@@ -75,7 +75,7 @@ export function merge(alternatives: readonly Alternative[]): Merged {
     const rank = rankSection(section);
     const { store } = section.kind;
     for (const each of values) {
-      if (rank === ranks.server && open.has(each.input)) continue;
+      if (rank === ranks.server && unknownInputs.has(each.input)) continue;
       const value = store === undefined ? each : { ...each, store };
       byInput.set(value.input, [...(byInput.get(value.input) ?? []), { value, rank }]);
     }
@@ -85,27 +85,31 @@ export function merge(alternatives: readonly Alternative[]): Merged {
   const repeats: ReadValue[] = [];
   const overridden = new Map<Place, DeadSetting>();
   for (const [input, all] of byInput) {
-    const prevailing = findPrevailing(all.map(({ value }) => value));
-    const stated = all.some(({ value }) => value.isDefault !== true)
+    const brokerChoice = findBrokerChoice(all.map(({ value }) => value));
+    const candidates = all.some(({ value }) => value.isDefault !== true)
       ? all.filter(({ value }) => value.isDefault !== true)
       : all;
-    const highest = Math.max(...stated.map(({ rank }) => rank));
-    const counting = prevailing ?? stated.filter(({ rank }) => rank === highest).map(({ value }) => value);
-    const [first] = counting;
+    const highestRank = Math.max(...candidates.map(({ rank }) => rank));
+    const winners = brokerChoice ?? candidates.filter(({ rank }) => rank === highestRank).map(({ value }) => value);
+    const [first] = winners;
     if (first === undefined) continue;
-    for (const { value, rank } of stated) {
+    for (const { value, rank } of candidates) {
       const { setting, place, isDefault } = value;
-      if (rank !== ranks.application || counting.includes(value) || isDefault === true) continue;
+      if (rank !== ranks.application || winners.includes(value) || isDefault === true) continue;
       const because = `overridden by ${first.setting} (${first.place.file}:${first.place.line})`;
       overridden.set(place, { setting, place, because, isSetting: false });
     }
-    if (counting.every(({ value }) => isSame(value, first.value))) {
+    if (winners.every(({ value }) => isSame(value, first.value))) {
       values.set(input, first);
       repeats.push(
-        ...counting.filter(({ place }) => place.file !== first.place.file || place.line !== first.place.line),
+        ...winners.filter(({ place }) => place.file !== first.place.file || place.line !== first.place.line),
       );
     } else
-      conflicts.push({ input, places: placesOf(counting), ...(first.store !== undefined && { store: first.store }) });
+      conflicts.push({
+        input,
+        places: listDistinctPlaces(winners),
+        ...(first.store !== undefined && { store: first.store }),
+      });
   }
   // A setting can fill several inputs, and has an effect if any of them is used.
   for (const { place } of values.values()) overridden.delete(place);
@@ -123,7 +127,7 @@ export function merge(alternatives: readonly Alternative[]): Merged {
  * For some inputs, the broker applies the smallest or largest value of a topic and its subscription, even if that value
  * is a default. Returns the winning values for such an input, and undefined for any other.
  */
-function findPrevailing(all: readonly ReadValue[]): readonly ReadValue[] | undefined {
+function findBrokerChoice(all: readonly ReadValue[]): readonly ReadValue[] | undefined {
   const rule = all[0]?.prevails;
   if (rule === undefined || all.some(({ prevails }) => prevails !== rule)) return undefined;
   const best = (rule === 'least' ? Math.min : Math.max)(...all.map(({ value }) => Number(value)));
@@ -132,7 +136,7 @@ function findPrevailing(all: readonly ReadValue[]): readonly ReadValue[] | undef
 
 const isSame = (left: SettingValue, right: SettingValue): boolean => JSON.stringify(left) === JSON.stringify(right);
 
-function placesOf(values: readonly ReadValue[]): readonly Place[] {
+function listDistinctPlaces(values: readonly ReadValue[]): readonly Place[] {
   const places = new Map(values.map(({ place }) => [`${place.file}:${place.line}`, place]));
   return [...places.values()];
 }

@@ -14,14 +14,14 @@ export interface Misspelled {
 }
 
 /** Shorter setting names are never suggested, because a key that resembles one often belongs to another program. */
-const shortest = 8;
-const mostEdits = 2;
+const minNameLength = 8;
+const maxEditDistance = 2;
 
 /** Finds the keys that are misplaced, or are unknown but resemble a known setting. Each is reported once. */
 export function misspelledIn(sections: readonly SettingsSection[]): readonly Misspelled[] {
   // `kind.others` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
-  const closed = sections.filter(({ kind }) => kind.others !== undefined);
-  const known = new Set(
+  const checkableSections = sections.filter(({ kind }) => kind.others !== undefined);
+  const validKeys = new Set(
     sections.flatMap((section) =>
       section.lines.flatMap((line) => (isKnown(section, line) ? [keyOf(line.place, line.label)] : [])),
     ),
@@ -31,34 +31,34 @@ export function misspelledIn(sections: readonly SettingsSection[]): readonly Mis
       belongs === undefined ? [] : [{ setting: label, meant: belongs, place, section }],
     ),
   );
-  const found = closed.flatMap((section) =>
+  const typos = checkableSections.flatMap((section) =>
     section.lines.flatMap(({ setting, name, label, place }): Misspelled[] => {
-      if (setting !== undefined || known.has(keyOf(place, label))) return [];
+      if (setting !== undefined || validKeys.has(keyOf(place, label))) return [];
       const meant = findNearestSetting(section.kind, name);
       return meant === undefined ? [] : [{ setting: label, meant, place, section }];
     }),
   );
-  const all = [...misplaced, ...found];
-  const first = new Map(all.toReversed().map((each) => [keyOf(each.place, each.setting), each]));
-  return all.filter((each) => first.get(keyOf(each.place, each.setting)) === each);
+  const all = [...misplaced, ...typos];
+  const firstByKey = new Map(all.toReversed().map((each) => [keyOf(each.place, each.setting), each]));
+  return all.filter((each) => firstByKey.get(keyOf(each.place, each.setting)) === each);
 }
 
 const keyOf = ({ file, line }: Place, label: string): string => `${file}:${line}:${label}`;
 
-const othersOf = new Map<SettingsKind, ReadonlySet<string>>();
+const ignoredKeysByKind = new Map<SettingsKind, ReadonlySet<string>>();
 
 /** Whether a key is valid for the configured program, even if the planner does not use it. */
 function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
   if (setting !== undefined) return true;
-  const others = othersOf.get(kind) ?? new Set((kind.others ?? []).map(plain));
-  othersOf.set(kind, others);
-  return others.has(plain(name));
+  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.others ?? []).map(plain));
+  ignoredKeysByKind.set(kind, ignoredKeys);
+  return ignoredKeys.has(plain(name));
 }
 
 function isNear(name: string, candidate: string): boolean {
-  if (Math.abs(name.length - candidate.length) > mostEdits || name.length > 100) return false;
+  if (Math.abs(name.length - candidate.length) > maxEditDistance || name.length > 100) return false;
   const distance = editDistance(normalize(name), normalize(candidate));
-  return distance > 0 && distance <= mostEdits;
+  return distance > 0 && distance <= maxEditDistance;
 }
 
 const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]/g, '.');
@@ -67,4 +67,4 @@ const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]/
 export const findNearestSetting = (kind: SettingsKind, name: string): string | undefined =>
   kind.settings
     .flatMap(({ names }) => names)
-    .find((candidate) => candidate.length >= shortest && isNear(name, candidate));
+    .find((candidate) => candidate.length >= minNameLength && isNear(name, candidate));

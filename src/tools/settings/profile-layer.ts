@@ -51,20 +51,20 @@ export function layerOf(
   const layer = new Map<string, SettingsValue>();
   for (const { input, value, setting, place, isDefault, store, excerpts = [] } of merged.values.values()) {
     const origin: Origin = { kind: 'setting', setting, ...place, ...(isDefault && { isDefault }) };
-    put(layer, input, value, origin, { excerpts, ...limitToStore(store) });
+    setInput(layer, input, value, origin, { excerpts, ...limitToStore(store) });
   }
-  const [wrong] = misspelled;
-  if (wrong !== undefined) {
-    const origin: Origin = { kind: 'setting', setting: wrong.setting, ...wrong.place };
+  const [firstTypo] = misspelled;
+  if (firstTypo !== undefined) {
+    const origin: Origin = { kind: 'setting', setting: firstTypo.setting, ...firstTypo.place };
     const names = misspelled.map(({ setting, meant }) => `${setting} (${meant}?)`);
-    put(layer, 'practices.misspelled', names, origin);
+    setInput(layer, 'practices.misspelled', names, origin);
   }
   for (const [path, all] of listOpenInputs(merged.questions, merged.unlimited)) {
-    const open = all.filter(({ input }) => !layer.has(input));
-    const [first] = open;
+    const unsetInputs = all.filter(({ input }) => !layer.has(input));
+    const [first] = unsetInputs;
     if (first === undefined) continue;
     const origin: Origin = { kind: 'setting', setting: first.setting, ...first.place };
-    put(layer, path, [...new Set(open.map(({ input }) => input))].toSorted(), origin);
+    setInput(layer, path, [...new Set(unsetInputs.map(({ input }) => input))].toSorted(), origin);
   }
   const implied = listImplied(chosen, links);
   // If the sections imply both a broker and a client library for it, the client is the source system.
@@ -74,10 +74,10 @@ export function layerOf(
     ({ word }) => word,
   );
   for (const { path, word, origin } of client ? [client, ...implied] : implied)
-    if (!layer.has(path)) put(layer, path, word, origin);
+    if (!layer.has(path)) setInput(layer, path, word, origin);
   const source = layer.get('source.system');
   // `practices.sourceRead: false` records that the files name a broker, but do not declare the queue or topic.
-  if (source !== undefined && !declaresSource(chosen)) put(layer, 'practices.sourceRead', false, source.origin);
+  if (source !== undefined && !declaresSource(chosen)) setInput(layer, 'practices.sourceRead', false, source.origin);
   return layer;
 }
 
@@ -93,7 +93,7 @@ export const declaresSource = (chosen: readonly Alternative[]): boolean =>
 export const limitToStore = (store: string | undefined): Pick<SettingsValue, 'onlyWhen'> =>
   store === undefined ? {} : { onlyWhen: { path: 'inbox.store', is: [store, ...(findStore(store)?.aliases ?? [])] } };
 
-interface Implied {
+interface ImpliedInput {
   readonly path: string;
   readonly word: string;
   readonly origin: Origin;
@@ -103,7 +103,7 @@ interface Implied {
  * The inputs that the kinds of the sections imply, most specific first: those of a consumer, then those of a queue or
  * other section, then those of a framework that supports many brokers.
  */
-function listImplied(chosen: readonly Alternative[], links: Links): readonly Implied[] {
+function listImplied(chosen: readonly Alternative[], links: Links): readonly ImpliedInput[] {
   const rank = (section: SettingsSection): number =>
     'consumer.framework' in filledBy(section, links) ? 2 : Number(section.kind.part !== 'consumer');
   return (
@@ -113,7 +113,7 @@ function listImplied(chosen: readonly Alternative[], links: Links): readonly Imp
       .flatMap(({ section, isDeadLetter }) => (isDeadLetter === true ? [] : section))
       .toSorted((one, other) => rank(one) - rank(other))
       .flatMap((section) =>
-        Object.entries(filledBy(section, links)).map(([path, word]): Implied => ({
+        Object.entries(filledBy(section, links)).map(([path, word]): ImpliedInput => ({
           path,
           word,
           origin: { kind: 'setting', setting: section.kind.name, ...section.place },
@@ -123,7 +123,7 @@ function listImplied(chosen: readonly Alternative[], links: Links): readonly Imp
 }
 
 /** Adds an input to the layer, unless its value is out of range. */
-function put(
+function setInput(
   layer: Map<string, SettingsValue>,
   path: string,
   value: InputValue,
@@ -161,7 +161,7 @@ export interface SettingsFinding {
 }
 
 /** The rules of a full plan that can also be checked from settings alone. */
-const alsoRules = new Set<RuleId>([
+const planRuleIds = new Set<RuleId>([
   'transaction.random-id',
   'transaction.shared-id',
   'transaction.readers-uncommitted',
@@ -173,7 +173,7 @@ const alsoRules = new Set<RuleId>([
   'lease.below-time-limit',
 ]);
 
-const others = rules.filter(({ id }) => alsoRules.has(id));
+const planRules = rules.filter(({ id }) => planRuleIds.has(id));
 const misspelledRule: RuleId = 'settings.misspelled';
 
 /** Creates a finding for each misspelled or misplaced key. */
@@ -195,13 +195,13 @@ export function misspelledFindings(misspelled: readonly Misspelled[]): readonly 
  */
 function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   // `producer.idempotent` gets no default, because its default depends on the producer's other settings.
-  const unknown = ['producer.idempotent', layer.get('practices.unknown')?.value].flat();
+  const withoutDefault = ['producer.idempotent', layer.get('practices.unknown')?.value].flat();
   const source = findSystem(layer.get('source.system')?.written ?? '', 'source');
   // `source.lease` is the visibility timeout. For Service Bus, its default is safe to use without the queue's settings,
   // because no lock duration can exceed the client's default lock renewal time.
   const lease = source?.traits?.includes('five-minute-lock') === true ? [] : ['source.lease'];
   if (layer.has('practices.sourceRead'))
-    unknown.push(...lease, 'source.retention', 'source.deliveries', 'source.transactionMaximum');
+    withoutDefault.push(...lease, 'source.retention', 'source.deliveries', 'source.transactionMaximum');
   const { layers } = systemDefaults((path) => {
     const input = layer.get(path);
     return input && { ...input, place: path };
@@ -209,7 +209,7 @@ function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   const defaults = layers
     .toReversed()
     .flatMap((each) => [...each])
-    .filter(([path]) => !unknown.includes(path));
+    .filter(([path]) => !withoutDefault.includes(path));
   return new Map([...defaults, ...layer]);
 }
 
@@ -222,15 +222,18 @@ const frameworkRule: SettingsRule = {
     const { inputs } = context.profile;
     const hasOwnRule = (input: string): boolean =>
       settingsRules.some((rule) => runRule(rule, context)?.inputs?.some((path) => path === input));
-    const broken = findFramework(inputs.get('consumer.framework')?.written)?.requires?.find(({ metBy }) => {
+    const unmetRequirement = findFramework(inputs.get('consumer.framework')?.written)?.requires?.find(({ metBy }) => {
       const stated = metBy && inputs.get(metBy.path);
       return stated !== undefined && !metBy?.is.includes(stated.written) && !hasOwnRule(stated.path);
     });
     return (
-      broken && {
-        message: `This condition is not met: ${broken.text}.`,
-        inputs: [broken.metBy?.path ?? ''].filter(isInputPath),
-        advice: broken.setting === undefined ? 'Change the setting as that condition says.' : `Set ${broken.setting}.`,
+      unmetRequirement && {
+        message: `This condition is not met: ${unmetRequirement.text}.`,
+        inputs: [unmetRequirement.metBy?.path ?? ''].filter(isInputPath),
+        advice:
+          unmetRequirement.setting === undefined
+            ? 'Change the setting as that condition says.'
+            : `Set ${unmetRequirement.setting}.`,
       }
     );
   },
@@ -238,34 +241,34 @@ const frameworkRule: SettingsRule = {
 
 /** Runs the rules that need only settings. Rules that need computed metrics are left to the plan. */
 export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
-  const own = settingsRules.filter(({ id }) => id !== misspelledRule);
-  const asked: ResolvedInput[] = [];
-  const known = addClientDefaults(layer);
-  const profile = watched(known, asked);
+  const rulesForSettings = settingsRules.filter(({ id }) => id !== misspelledRule);
+  const accessedInputs: ResolvedInput[] = [];
+  const layerWithDefaults = addClientDefaults(layer);
+  const profile = trackAccess(layerWithDefaults, accessedInputs);
   const system = findSystem(layer.get('source.system')?.written ?? '', 'source');
   const source = system && { ...system, settings: findSettingNames(system.id, 'source') };
-  const runner = layer.get('consumer.framework');
-  const framework = findFramework(runner?.written, source?.id);
+  const frameworkInput = layer.get('consumer.framework');
+  const framework = findFramework(frameworkInput?.written, source?.id);
   const context = { profile: { ...profile, ...(source && { systems: { source } }), ...(framework && { framework }) } };
-  return [...own, ...others.map(withoutFigures), frameworkRule].flatMap((rule): SettingsFinding[] => {
-    asked.length = 0;
+  return [...rulesForSettings, ...planRules.map(adaptToSettings), frameworkRule].flatMap((rule): SettingsFinding[] => {
+    accessedInputs.length = 0;
     const found = runRule(rule, context);
     if (found === undefined) return [];
     // A framework decides when a message is acknowledged, so its default is reported where the framework is declared.
-    const named = (found.inputs ?? []).flatMap(
-      (path) => layer.get(path) ?? (path === 'practices.progress' ? runner : undefined) ?? [],
+    const ruleInputs = (found.inputs ?? []).flatMap(
+      (path) => layer.get(path) ?? (path === 'practices.progress' ? frameworkInput : undefined) ?? [],
     );
     // The finding is located at the first input that comes from a file, among those that the rule names or reads.
-    const deciding = [...named, ...asked].find(({ origin }) => origin.kind === 'setting');
-    if (deciding?.origin.kind !== 'setting') return [];
-    const { setting, file, line, isDefault } = deciding.origin;
+    const cause = [...ruleInputs, ...accessedInputs].find(({ origin }) => origin.kind === 'setting');
+    if (cause?.origin.kind !== 'setting') return [];
+    const { setting, file, line, isDefault } = cause.origin;
     // A server such as Redis is more often a cache than the dedup store, so its findings are only notes here. A plan
     // that uses it as the dedup store reports them at the rule's own level.
-    const isConditional = layer.get(deciding.path)?.onlyWhen !== undefined;
-    const advice = filled(found.advice, known) ?? '';
+    const isConditional = layer.get(cause.path)?.onlyWhen !== undefined;
+    const advice = fillPlaceholders(found.advice, layerWithDefaults) ?? '';
     // The other rules adjust their level to the effect of a message, which settings do not describe, so they keep their
     // declared level.
-    const level = alsoRules.has(rule.id) ? (found.level ?? rule.level) : rule.level;
+    const level = planRuleIds.has(rule.id) ? (found.level ?? rule.level) : rule.level;
     return [
       {
         rule: rule.id,
@@ -274,7 +277,7 @@ export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
         file,
         line,
         message:
-          filled(found.message, known) ??
+          fillPlaceholders(found.message, layerWithDefaults) ??
           `Setting ${setting} (${file}:${line})${isDefault === true ? ' is not set' : ''}: ${rule.when}`,
         advice: isConditional ? `This applies only if the server is your dedup store, not a cache. ${advice}` : advice,
       },
@@ -305,12 +308,12 @@ export function repeatFindings(
 /** The layer for files without any relevant setting. It makes the plan warn about them. */
 export function emptyLayer(file: string): SettingsLayer {
   const layer = new Map<string, SettingsValue>();
-  put(layer, 'practices.settingsFound', false, { kind: 'setting', setting: '--from', file, line: 1 });
+  setInput(layer, 'practices.settingsFound', false, { kind: 'setting', setting: '--from', file, line: 1 });
   return layer;
 }
 
 /** Adapts a rule of a full plan to run on settings alone. Metrics that need a plan evaluate to NaN. */
-function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
+function adaptToSettings(rule: (typeof rules)[number]): SettingsRule {
   const check = ({ profile }: { readonly profile: Profile }): Found | undefined => {
     // `lease.heldAtMost` is the longest time that a handler may hold a message. These rules need it, and settings alone
     // determine it.
@@ -324,18 +327,18 @@ function withoutFigures(rule: (typeof rules)[number]): SettingsRule {
  * Substitutes input values for the placeholders in a message. Returns undefined if a placeholder is not in the layer,
  * such as a metric that needs a plan.
  */
-function filled(template: string, layer: SettingsLayer): string | undefined {
+function fillPlaceholders(template: string, layer: SettingsLayer): string | undefined {
   if (listPlaceholders(template).some((path) => !layer.has(path))) return undefined;
   return template.replaceAll(placeholder, (_hole, path: string) => layer.get(path)?.written ?? '');
 }
 
 /** Wraps a layer as a profile that appends each input that a rule reads to the given array. */
-function watched(layer: SettingsLayer, asked: ResolvedInput[]): Profile {
+function trackAccess(layer: SettingsLayer, accessedInputs: ResolvedInput[]): Profile {
   const inputs = new Map(layer);
   const get = inputs.get.bind(inputs);
   inputs.get = (path) => {
     const input = get(path);
-    if (input !== undefined) asked.push(input);
+    if (input !== undefined) accessedInputs.push(input);
     return input;
   };
   return { inputs };

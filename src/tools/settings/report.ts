@@ -13,7 +13,7 @@ import { renderSections } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 
 /** A file or resource that was not read. `message` gives the reason. */
-interface Unread {
+interface UnreadSource {
   readonly place: string;
   readonly position?: SourcePosition;
   readonly message: string;
@@ -22,7 +22,7 @@ interface Unread {
 /** Converts the result of reading configuration files to the JSON document from which every format is rendered. */
 export function settingsDocument(
   reading: SettingsReading,
-  unread: readonly Unread[],
+  unread: readonly UnreadSource[],
   version: string,
 ): SettingsDocument {
   return {
@@ -34,7 +34,7 @@ export function settingsDocument(
     ...(reading.filesScanned !== undefined && { filesScanned: reading.filesScanned }),
     values: reading.values.map(({ input, value, setting, place, from, isDefault, of }) => ({
       input,
-      value: plainValue(value),
+      value: toJsonValue(value),
       setting,
       ...place,
       ...(from && { from }),
@@ -59,14 +59,16 @@ export function settingsDocument(
   };
 }
 
-const plainValue = (value: SettingsReading['values'][number]['value']): SettingsDocument['values'][number]['value'] => {
+const toJsonValue = (
+  value: SettingsReading['values'][number]['value'],
+): SettingsDocument['values'][number]['value'] => {
   if (typeof value !== 'object') return value;
   const numbers = value.filter((item) => typeof item === 'number');
   return numbers.length === value.length ? numbers : value.map(String);
 };
 
 /** The maximum number of rows in each list or table of the report. The JSON format has no limit. */
-const mostRows = 200;
+const maxRows = 200;
 
 /** The one-line summary, such as `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
 export function settingsTitle({
@@ -78,20 +80,20 @@ export function settingsTitle({
   findings,
   unread,
 }: SettingsDocument): string {
-  const telling = files.filter(({ kinds }) => kinds.length > 0);
-  const notRead = unread.length === 0 ? '' : `; ${counted(unread.length, 'source')} not read`;
-  if (telling.length + questions.length === 0) return `No relevant settings found${notRead}`;
+  const relevantFiles = files.filter(({ kinds }) => kinds.length > 0);
+  const notRead = unread.length === 0 ? '' : `; ${formatCount(unread.length, 'source')} not read`;
+  if (relevantFiles.length + questions.length === 0) return `No relevant settings found${notRead}`;
   const parts = [
-    `${counted(values.length, 'setting')} read`,
-    ...(questions.length === 0 ? [] : [counted(questions.length, 'question')]),
+    `${formatCount(values.length, 'setting')} read`,
+    ...(questions.length === 0 ? [] : [formatCount(questions.length, 'question')]),
     ...(dead.length === 0 ? [] : [`${dead.length} without effect`]),
-    ...(conflicts.length === 0 ? [] : [counted(conflicts.length, 'conflict')]),
-    findings.length === 0 ? 'no findings' : counted(findings.length, 'finding'),
+    ...(conflicts.length === 0 ? [] : [formatCount(conflicts.length, 'conflict')]),
+    findings.length === 0 ? 'no findings' : formatCount(findings.length, 'finding'),
   ];
-  return `${counted(telling.length, 'file')}: ${parts.join(', ')}${notRead}`;
+  return `${formatCount(relevantFiles.length, 'file')}: ${parts.join(', ')}${notRead}`;
 }
 
-const counted = (count: number, word: string): string =>
+const formatCount = (count: number, word: string): string =>
   `${count.toLocaleString('en')} ${word}${count === 1 ? '' : 's'}`;
 
 interface SourcePosition {
@@ -99,7 +101,7 @@ interface SourcePosition {
   readonly line?: number | undefined;
 }
 
-const at = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
+const formatPosition = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
 
 /** The sections of the text and Markdown reports. */
 export function settingsReview(document: SettingsDocument): Section[] {
@@ -109,7 +111,7 @@ export function settingsReview(document: SettingsDocument): Section[] {
     listSection(
       'Open questions',
       questions.map(({ setting, why, input, among, ...place }) => ({
-        about: among === undefined ? `${setting} (${at(place)})` : among.join(', '),
+        about: among === undefined ? `${setting} (${formatPosition(place)})` : among.join(', '),
         text: `${why}${input === undefined ? '' : ` (input: ${nameKey(input)})`}`,
       })),
     ),
@@ -117,19 +119,19 @@ export function settingsReview(document: SettingsDocument): Section[] {
       'Conflicts',
       conflicts.map(({ input, places }) => ({
         about: nameKey(input),
-        text: `conflicting values at ${places.map(at).join(' and ')}`,
+        text: `conflicting values at ${places.map(formatPosition).join(' and ')}`,
       })),
     ),
     listSection(
       'Settings without effect',
       dead.map(({ setting, because, isSetting, ...place }) => ({
-        about: `${setting} (${at(place)})`,
+        about: `${setting} (${formatPosition(place)})`,
         text: isSetting ? `ignored because of ${because}` : because,
       })),
     ),
     listSection(
       'Not read',
-      unread.map(({ why, ...place }) => ({ about: at(place), text: why })),
+      unread.map(({ why, ...place }) => ({ about: formatPosition(place), text: why })),
     ),
     ...files.map((file) => fileSection(file, values)),
     otherFilesSection(document),
@@ -142,13 +144,13 @@ function describeChecked({ values, questions, conflicts }: SettingsDocument): Se
   const text =
     values.length === 0
       ? 'No value could be read, so none was checked.'
-      : `None in the ${counted(values.length, 'setting')} below. Application code was not read. Rules that need a message rate run in plan --from.`;
+      : `None in the ${formatCount(values.length, 'setting')} below. Application code was not read. Rules that need a message rate run in plan --from.`;
   return { title: 'Findings', blocks: [{ kind: 'paragraph', text }] };
 }
 
 /** A finding's message without its location and setting name, for comparing the messages of one rule. */
 const omitSubject = (finding: SettingsDocument['findings'][number]): string =>
-  finding.message.replace(at(finding), '').replace(finding.setting, '');
+  finding.message.replace(formatPosition(finding), '').replace(finding.setting, '');
 
 /** One block per rule, followed by the other places where the rule applies. */
 function groupByRule(findings: SettingsDocument['findings']): Block[] {
@@ -156,14 +158,16 @@ function groupByRule(findings: SettingsDocument['findings']): Block[] {
     const [first, ...others] = findings.filter((finding) => finding.rule === rule);
     if (first === undefined) return [];
     const { level, advice } = first;
-    const message = first.message.includes(at(first)) ? first.message : `${at(first)}: ${first.message}`;
+    const message = first.message.includes(formatPosition(first))
+      ? first.message
+      : `${formatPosition(first)}: ${first.message}`;
     const block: Block = { kind: 'finding', level, rule, message, advice: shortenPaths(advice) };
-    const items = others.slice(0, mostRows).map((other) => ({
+    const items = others.slice(0, maxRows).map((other) => ({
       mark: '•',
-      about: `Also at ${at(other)}`,
+      about: `Also at ${formatPosition(other)}`,
       text: omitSubject(other) === omitSubject(first) ? other.setting : other.message,
     }));
-    return items.length === 0 ? [block] : [block, { kind: 'list', items }, ...hidden(others.length)];
+    return items.length === 0 ? [block] : [block, { kind: 'list', items }, ...noteOmittedRows(others.length)];
   });
 }
 
@@ -186,7 +190,7 @@ function otherFilesSection(document: SettingsDocument): Section | undefined {
   const note = detected.size === 0 ? '' : ` Detected: ${[...detected].join(', ')}.`;
   return {
     title: 'Other files',
-    blocks: [{ kind: 'paragraph', text: `${counted(count, 'file')} without relevant values.${note}` }],
+    blocks: [{ kind: 'paragraph', text: `${formatCount(count, 'file')} without relevant values.${note}` }],
   };
 }
 
@@ -195,17 +199,19 @@ function fileSection(
   { file, kinds }: SettingsDocument['files'][number],
   values: SettingsDocument['values'],
 ): Section | undefined {
-  const own = values.filter((value) => value.file === file);
-  if (own.length === 0) return undefined;
-  const rows = own.slice(0, mostRows).map(({ line, setting, value, input, from, default: isDefault, of }): Cell[] => {
-    const notes = [
-      ...(of === undefined ? [] : [`for ${of}`]),
-      ...(isDefault ? ['default'] : []),
-      ...(from === undefined ? [] : [`from ${at(from)}`]),
-    ];
-    const name = notes.length === 0 ? setting : `${setting} (${notes.join(', ')})`;
-    return [String(line), name, inputText({ path: input, value }, printExact), { code: nameKey(input) }];
-  });
+  const fileValues = values.filter((value) => value.file === file);
+  if (fileValues.length === 0) return undefined;
+  const rows = fileValues
+    .slice(0, maxRows)
+    .map(({ line, setting, value, input, from, default: isDefault, of }): Cell[] => {
+      const notes = [
+        ...(of === undefined ? [] : [`for ${of}`]),
+        ...(isDefault ? ['default'] : []),
+        ...(from === undefined ? [] : [`from ${formatPosition(from)}`]),
+      ];
+      const name = notes.length === 0 ? setting : `${setting} (${notes.join(', ')})`;
+      return [String(line), name, inputText({ path: input, value }, printExact), { code: nameKey(input) }];
+    });
   const table: Table = {
     kind: 'table',
     columns: ['line', 'setting', 'value', 'input'].map((head) => ({ head, align: 'left' })),
@@ -213,7 +219,7 @@ function fileSection(
   };
   return {
     title: `${file} (${kinds.join(', ')})`,
-    blocks: [table, ...hidden(own.length)],
+    blocks: [table, ...noteOmittedRows(fileValues.length)],
   };
 }
 
@@ -222,18 +228,18 @@ function listSection(
   items: readonly { readonly about: string; readonly text: string }[],
 ): Section | undefined {
   if (items.length === 0) return undefined;
-  const shown = items.slice(0, mostRows).map((item) => ({ mark: '•', ...item }));
-  return { title, blocks: [{ kind: 'list', items: shown }, ...hidden(items.length)] };
+  const shown = items.slice(0, maxRows).map((item) => ({ mark: '•', ...item }));
+  return { title, blocks: [{ kind: 'list', items: shown }, ...noteOmittedRows(items.length)] };
 }
 
 /** The note about omitted rows, if a list of `count` rows exceeds the limit. */
-const hidden = (count: number): readonly Block[] =>
-  count <= mostRows
+const noteOmittedRows = (count: number): readonly Block[] =>
+  count <= maxRows
     ? []
     : [
         {
           kind: 'paragraph',
-          text: `${(count - mostRows).toLocaleString('en')} more not shown. Use --format json to list all.`,
+          text: `${(count - maxRows).toLocaleString('en')} more not shown. Use --format json to list all.`,
         },
       ];
 

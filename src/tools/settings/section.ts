@@ -163,18 +163,18 @@ export const kindById = (id: string): SettingsKind | undefined => settingsKinds.
 /** Creates a section from the mapping that holds its settings. */
 export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionParts = {}): SettingsSection {
   const { name, client, keyCase, links } = parts;
-  const label = parts.label ?? ((path) => bare(path.at(-1) ?? ''));
-  const lines = linesOf(body, []).map(({ path, shown, node, place }): Line => {
-    const inside = withoutGroup(path, kind.groups ?? []);
-    return { setting: settingNamed(kind, inside), name: inside, label: label(shown), node, place };
+  const label = parts.label ?? ((path) => stripBrackets(path.at(-1) ?? ''));
+  const lines = listLeaves(body, []).map(({ path, labelPath, node, place }): Line => {
+    const inside = stripGroupPrefix(path, kind.groups ?? []);
+    return { setting: settingNamed(kind, inside), name: inside, label: label(labelPath), node, place };
   });
-  const readable = name === undefined ? undefined : safeName(name);
+  const printableName = name === undefined ? undefined : safeName(name);
   return {
     kind,
     place: parts.place ?? body.place,
     lines,
     ids: parts.ids ?? [],
-    ...(readable !== undefined && { name: readable }),
+    ...(printableName !== undefined && { name: printableName }),
     ...(client !== undefined && { client }),
     ...(keyCase && { keyCase }),
     ...(links && { links }),
@@ -182,57 +182,57 @@ export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: Secti
 }
 
 /** A value in a nested mapping that is not itself a mapping. */
-interface Found {
+interface Leaf {
   readonly path: readonly string[];
   /** The key path from which the label is built. */
-  readonly shown: readonly string[];
+  readonly labelPath: readonly string[];
   readonly node: Node;
   readonly place: Place;
 }
 
-function linesOf(body: SettingMapping, above: readonly string[]): Found[] {
-  return body.entries.flatMap(({ key, place, value }): Found[] => {
-    const path = [...above, bare(key)];
-    const inner = value.kind === 'scalar' ? jsonIn(value) : value;
+function listLeaves(body: SettingMapping, parentPath: readonly string[]): Leaf[] {
+  return body.entries.flatMap(({ key, place, value }): Leaf[] => {
+    const path = [...parentPath, stripBrackets(key)];
+    const inner = value.kind === 'scalar' ? parseEmbeddedJson(value) : value;
     if (inner.kind === 'mapping') {
-      const inside = linesOf(inner, path);
+      const inside = listLeaves(inner, path);
       // A value inside a JSON string is reported under the key and location of that string.
       return value.kind === 'scalar' ? inside.map((line) => ({ ...line, shown: path, place })) : inside;
     }
-    return [{ path, shown: path, node: inner, place }];
+    return [{ path, labelPath: path, node: inner, place }];
   });
 }
 
 /** Parses a string that holds a JSON object, as environment variables and policies do. Other nodes are unchanged. */
-function jsonIn(node: Node): Node {
+function parseEmbeddedJson(node: Node): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !/^\s*\{[\s\S]*\}\s*$/.test(node.value)) return node;
   try {
-    return inheritDefaults(plainNode(JSON.parse(node.value), node.place, 0), [node]);
+    return inheritDefaults(convertJsonValue(JSON.parse(node.value), node.place, 0), [node]);
   } catch {
     return node;
   }
 }
 
 /** Converts a parsed JSON value to a tree whose nodes all have the location `place`. */
-function plainNode(value: unknown, place: Place, depth: number): Node {
+function convertJsonValue(value: unknown, place: Place, depth: number): Node {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return scalar(value, place);
   if (value === null || typeof value !== 'object') return scalar(null, place);
   if (depth > deepest) return unresolved(`nests deeper than ${deepest} levels`, place);
   if (Array.isArray(value)) {
-    return { kind: 'list', items: value.map((item: unknown) => plainNode(item, place, depth + 1)), place };
+    return { kind: 'list', items: value.map((item: unknown) => convertJsonValue(item, place, depth + 1)), place };
   }
   const entries = Object.entries(value).map(([key, item]): SettingEntry => ({
     key,
     place,
-    value: plainNode(item, place, depth + 1),
+    value: convertJsonValue(item, place, depth + 1),
   }));
   return mapping(entries, place);
 }
 
 /** A key without the brackets that Spring puts around names with dots. */
-const bare = (key: string): string => key.replace(/^\[(.*)\]$/, '$1');
+const stripBrackets = (key: string): string => key.replace(/^\[(.*)\]$/, '$1');
 
-const loose = (text: string): string => text.toLowerCase().replaceAll(/[-_]/g, '');
+const normalizeKey = (text: string): string => text.toLowerCase().replaceAll(/[-_]/g, '');
 
 const groupPatterns = new Map<string, RegExp>();
 
@@ -240,22 +240,22 @@ const groupPatterns = new Map<string, RegExp>();
  * Joins a key path with dots, and removes the first of `groups` that is a prefix of it. With the group `spec.config`,
  * `spec.config.retention.ms` becomes `retention.ms`. In a group, `*` matches any one key.
  */
-function withoutGroup(path: readonly string[], groups: readonly string[]): string {
-  const whole = path.join('.');
+function stripGroupPrefix(path: readonly string[], groups: readonly string[]): string {
+  const dottedPath = path.join('.');
   for (const group of groups) {
     const pattern =
       groupPatterns.get(group) ??
       new RegExp(
         `^${group
           .split('.')
-          .map((word) => (word === '*' ? '[^.]+' : loose(word)))
+          .map((word) => (word === '*' ? '[^.]+' : normalizeKey(word)))
           .join('\\.')}\\.`,
       );
     groupPatterns.set(group, pattern);
-    const found = pattern.exec(loose(whole));
-    if (found !== null) return whole.split('.').slice(group.split('.').length).join('.');
+    const match = pattern.exec(normalizeKey(dottedPath));
+    if (match !== null) return dottedPath.split('.').slice(group.split('.').length).join('.');
   }
-  return whole;
+  return dottedPath;
 }
 
 /** Returns the name if it is safe to print, or undefined if it could be a URL or a credential. */

@@ -31,10 +31,10 @@ export function textOfFile({ name, bytes }: SettingsFile): string {
     );
   }
   const text = unicodeText(bytes);
-  if (text !== undefined) return lines(text);
-  if (readsBytes.test(name)) return lines(new TextDecoder('latin1').decode(bytes));
-  const before = new TextDecoder().decode(bytes).split('\uFFFD', 1).join('');
-  const line = lines(before).split('\n').length;
+  if (text !== undefined) return normalizeNewlines(text);
+  if (latin1Files.test(name)) return normalizeNewlines(new TextDecoder('latin1').decode(bytes));
+  const validPrefix = new TextDecoder().decode(bytes).split('\uFFFD', 1).join('');
+  const line = normalizeNewlines(validPrefix).split('\n').length;
   return refuse({ file: name, line }, 'is not valid UTF-8', 'UTF-8, or UTF-16 with a byte order mark');
 }
 
@@ -42,26 +42,26 @@ export function textOfFile({ name, bytes }: SettingsFile): string {
  * Formats that do not require an encoding. Their non-ASCII characters are normally in comments, so decoding them as
  * Latin-1 does not affect the settings.
  */
-const readsBytes = /\.(?:properties|conf|cnf|cfg|ini|env)$|(?:^|\/)\.env[^/]*$/;
+const latin1Files = /\.(?:properties|conf|cnf|cfg|ini|env)$|(?:^|\/)\.env[^/]*$/;
 
-const lines = (text: string): string => text.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
+const normalizeNewlines = (text: string): string => text.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
 
-const redisWords =
+const redisKeywords =
   /^\s*(?:maxmemory(?:-policy|-samples)?|appendonly|appendfsync|requirepass|save|protected-mode|tcp-backlog|replica-\w+)\s+\S/m;
-const postgresWords =
+const postgresKeywords =
   /^\s*(?:listen_addresses|max_connections|shared_buffers|wal_level|checkpoint_timeout|max_wal_size|autovacuum\w*|max_slot_wal_keep_size|idle_in_transaction_session_timeout|max_replication_slots)\s*(?:=|\s)\s*\S/m;
-const hclWords = /^\s*(?:resource|variable|locals|module|provider|terraform|output|data)\b[^=:\n]*\{/m;
+const hclKeywords = /^\s*(?:resource|variable|locals|module|provider|terraform|output|data)\b[^=:\n]*\{/m;
 
 /** The properties of a file from which its syntax is detected. */
-interface Seen {
+interface FileSample {
   /** The file name in lower case, without its directory. */
   readonly base: string;
-  readonly ending: string;
+  readonly extension: string;
   readonly text: string;
   /** The text without its byte order mark, leading whitespace and leading C-style comments. */
   readonly content: string;
   /** The fraction of lines that match a pattern, from 0 to 1. Blank lines and comments are not counted. */
-  readonly share: (pattern: RegExp) => number;
+  readonly fractionMatching: (pattern: RegExp) => number;
 }
 
 /** A supported file syntax. */
@@ -69,11 +69,11 @@ interface Syntax {
   /** The name of the syntax in `--help` and in error messages. */
   readonly title: string;
   /** File extensions that select this syntax, unless the content is unmistakably in another one. */
-  readonly endings?: readonly string[];
+  readonly extensions?: readonly string[];
   /** Whether the content is unmistakably in this syntax. This test takes precedence over the file extension. */
-  readonly isSurely?: (seen: Seen) => boolean;
+  readonly isUnmistakable?: (sample: FileSample) => boolean;
   /** A heuristic for files whose extension selects no syntax. The first match in `syntaxes` wins. */
-  readonly looksLikeIt?: (seen: Seen) => boolean;
+  readonly isLikely?: (sample: FileSample) => boolean;
   /** Parses a text into one tree per document. The parser is imported on first use. */
   readonly read: (text: string, file: string) => Promise<readonly Node[]>;
 }
@@ -82,56 +82,59 @@ interface Syntax {
 const syntaxes: Readonly<Record<string, Syntax>> = {
   hcl: {
     title: 'HCL',
-    endings: ['tf', 'tfvars', 'hcl'],
-    looksLikeIt: ({ text }) => hclWords.test(text),
+    extensions: ['tf', 'tfvars', 'hcl'],
+    isLikely: ({ text }) => hclKeywords.test(text),
     read: async (text, file) => (await import('./readers/hcl.ts')).readHcl(text, file),
   },
   json: {
     title: 'JSON',
-    isSurely: ({ content }) =>
+    isUnmistakable: ({ content }) =>
       /^\[?\s*[{[]/.test(content) && !content.startsWith('{{') && !/^\[[\w .-]+\]\s*\n/.test(content),
     read: async (text, file) => (await import('./readers/json.ts')).readJson(text, file),
   },
   redis: {
     title: 'redis.conf',
-    looksLikeIt: ({ base, text, share }) =>
-      base === 'redis.conf' || (redisWords.test(text) && share(/^\s*[a-z-]+\s+[^=:\s]/) > 0.6),
+    isLikely: ({ base, text, fractionMatching }) =>
+      base === 'redis.conf' || (redisKeywords.test(text) && fractionMatching(/^\s*[a-z-]+\s+[^=:\s]/) > 0.6),
     read: async (text, file) => (await import('./readers/lines.ts')).readRedisConf(text, file),
   },
   postgresql: {
     title: 'postgresql.conf',
-    looksLikeIt: ({ base, text, share }) =>
-      base === 'postgresql.conf' || (postgresWords.test(text) && share(/^\s*[a-z_.]+\s*(?:=|\s)/) > 0.6),
+    isLikely: ({ base, text, fractionMatching }) =>
+      base === 'postgresql.conf' || (postgresKeywords.test(text) && fractionMatching(/^\s*[a-z_.]+\s*(?:=|\s)/) > 0.6),
     read: async (text, file) => (await import('./readers/lines.ts')).readPostgresConf(text, file),
   },
   env: {
     title: '.env',
-    looksLikeIt: ({ base, share }) => /^\.env|\.env$/.test(base) || share(/^\s*(?:export\s+)?[A-Z_][A-Z0-9_]*=/) > 0.8,
+    isLikely: ({ base, fractionMatching }) =>
+      /^\.env|\.env$/.test(base) || fractionMatching(/^\s*(?:export\s+)?[A-Z_][A-Z0-9_]*=/) > 0.8,
     read: async (text, file) => (await import('./readers/lines.ts')).readEnvironment(text, file),
   },
   ini: {
     title: 'INI',
-    looksLikeIt: ({ text, ending, share }) =>
-      (/^\[[^\]\n]+\]\s*$/m.test(text) || ['ini', 'conf', 'cfg', 'cnf', 'config'].includes(ending)) &&
-      share(/^\s*[\w.-]+\s*=|^\s*\[[^\]]+\]\s*$/) > 0.6,
+    isLikely: ({ text, extension, fractionMatching }) =>
+      (/^\[[^\]\n]+\]\s*$/m.test(text) || ['ini', 'conf', 'cfg', 'cnf', 'config'].includes(extension)) &&
+      fractionMatching(/^\s*[\w.-]+\s*=|^\s*\[[^\]]+\]\s*$/) > 0.6,
     read: async (text, file) => (await import('./readers/lines.ts')).readIni(text, file),
   },
   properties: {
     title: 'Java properties',
-    endings: ['properties'],
-    looksLikeIt: ({ ending, share }) => !isJsonName(ending) && share(/^[\w.-]+\s*=/) > 0.6,
+    extensions: ['properties'],
+    isLikely: ({ extension, fractionMatching }) =>
+      !isJsonExtension(extension) && fractionMatching(/^[\w.-]+\s*=/) > 0.6,
     read: async (text, file) => (await import('./readers/properties.ts')).readProperties(text, file),
   },
   yaml: {
     title: 'YAML',
-    endings: ['yaml', 'yml'],
-    looksLikeIt: ({ ending, share }) => !isJsonName(ending) && share(/^\s*(?:- )?["\w./-]+:(?:\s|$)|^\s*- |^---/) > 0.8,
+    extensions: ['yaml', 'yml'],
+    isLikely: ({ extension, fractionMatching }) =>
+      !isJsonExtension(extension) && fractionMatching(/^\s*(?:- )?["\w./-]+:(?:\s|$)|^\s*- |^---/) > 0.8,
     read: async (text, file) => (await import('./readers/yaml.ts')).readYaml(text, file),
   },
 };
 
 /** A `.json` file that does not start like JSON must not be mistaken for Java properties or YAML. */
-const isJsonName = (ending: string): boolean => ending === 'json' || ending === 'jsonc';
+const isJsonExtension = (extension: string): boolean => extension === 'json' || extension === 'jsonc';
 
 /** The names of the supported syntaxes, for `--help` and error messages. */
 export const syntaxTitles: readonly string[] = Object.values(syntaxes).map(({ title }) => title);
@@ -142,23 +145,25 @@ export const syntaxTitles: readonly string[] = Object.values(syntaxes).map(({ ti
  */
 export function syntaxOf(name: string, text: string): string | undefined {
   const base = name.slice(name.lastIndexOf('/') + 1).toLowerCase();
-  let said: readonly string[] | undefined;
-  const seen: Seen = {
+  let significantLines: readonly string[] | undefined;
+  const sample: FileSample = {
     base,
-    ending: base.slice(base.lastIndexOf('.') + 1),
+    extension: base.slice(base.lastIndexOf('.') + 1),
     text,
     content: text.replace(/^\uFEFF/, '').replace(/^(?:\s|\/\/[^\n]*\n|\/\*[\s\S]*?\*\/)+/, ''),
-    share: (pattern) => {
-      said ??= text.split('\n').filter((line) => /\S/.test(line) && !/^\s*[#!;]/.test(line));
-      return said.length === 0 ? 0 : said.filter((line) => pattern.test(line)).length / said.length;
+    fractionMatching: (pattern) => {
+      significantLines ??= text.split('\n').filter((line) => /\S/.test(line) && !/^\s*[#!;]/.test(line));
+      return significantLines.length === 0
+        ? 0
+        : significantLines.filter((line) => pattern.test(line)).length / significantLines.length;
     },
   };
-  const first = (isIt: (syntax: Syntax) => boolean | undefined): string | undefined =>
-    Object.entries(syntaxes).find(([, syntax]) => isIt(syntax) === true)?.[0];
+  const findSyntax = (matches: (syntax: Syntax) => boolean | undefined): string | undefined =>
+    Object.entries(syntaxes).find(([, syntax]) => matches(syntax) === true)?.[0];
   return (
-    first(({ isSurely }) => isSurely?.(seen)) ??
-    first(({ endings }) => endings?.includes(seen.ending)) ??
-    first(({ looksLikeIt }) => looksLikeIt?.(seen))
+    findSyntax(({ isUnmistakable }) => isUnmistakable?.(sample)) ??
+    findSyntax(({ extensions }) => extensions?.includes(sample.extension)) ??
+    findSyntax(({ isLikely }) => isLikely?.(sample))
   );
 }
 
@@ -177,7 +182,7 @@ export const anySeparator = (name: string): string =>
     .join('[^A-Za-z0-9]{0,40}');
 
 /** Matches the resource types and keys that identify a supported queue, client or server. */
-const marks = new RegExp(
+const settingsMarkers = new RegExp(
   [
     'spring[._:]',
     // The events of a function in the Serverless Framework.
@@ -204,7 +209,7 @@ const marks = new RegExp(
 );
 
 /** Whether a text may contain relevant settings. Most files in a repository do not, and need not be parsed. */
-export const holdsSettings = (text: string): boolean => marks.test(text);
+export const holdsSettings = (text: string): boolean => settingsMarkers.test(text);
 
 /**
  * Rejects a file of unknown syntax if it mentions relevant settings. If the file were skipped silently, the user would
@@ -212,16 +217,17 @@ export const holdsSettings = (text: string): boolean => marks.test(text);
  */
 export function refuseUnknown(name: string, text: string): void {
   if (!holdsSettings(text)) return;
-  refuse({ file: name, line: lineOfMark(text) }, 'has an unsupported syntax', syntaxTitles.join(', '));
+  refuse({ file: name, line: findFirstMarkerLine(text) }, 'has an unsupported syntax', syntaxTitles.join(', '));
 }
 
-const lineOfMark = (text: string): number => text.slice(0, marks.exec(text)?.index).split('\n').length;
+const findFirstMarkerLine = (text: string): number =>
+  text.slice(0, settingsMarkers.exec(text)?.index).split('\n').length;
 
 /** Rejects a Bicep file with relevant settings. Bicep is not parsed, but the JSON that its compiler emits is. */
 export function refuseBicep(name: string, text: string): void {
   if (!name.endsWith('.bicep') || !holdsSettings(text)) return;
   refuse(
-    { file: name, line: lineOfMark(text) },
+    { file: name, line: findFirstMarkerLine(text) },
     'is a Bicep file, which must be compiled first',
     `the JSON output of \`bicep build ${quoteForShell(name)}\``,
   );

@@ -141,22 +141,22 @@ export const traceUnresolved = (result: Node, sources: readonly (Node | undefine
 
 /** Returns the value at a path of keys. If a key is repeated, the last value applies, as in every supported syntax. */
 export function at(node: Node | undefined, ...path: readonly string[]): Node | undefined {
-  let here = node;
+  let current = node;
   for (const key of path) {
-    if (here?.kind !== 'mapping') return undefined;
-    here = here.entries.findLast((entry) => entry.key === key)?.value;
+    if (current?.kind !== 'mapping') return undefined;
+    current = current.entries.findLast((entry) => entry.key === key)?.value;
   }
-  return here;
+  return current;
 }
 
 /** Returns the value at a path of keys, ignoring case and separators: `QueueName` matches `queue_name`. */
 export function loosely(node: Node | undefined, ...path: readonly string[]): Node | undefined {
-  let here = node;
+  let current = node;
   for (const key of path) {
-    if (here?.kind !== 'mapping') return undefined;
-    here = here.entries.findLast((entry) => plain(entry.key) === plain(key))?.value;
+    if (current?.kind !== 'mapping') return undefined;
+    current = current.entries.findLast((entry) => plain(entry.key) === plain(key))?.value;
   }
-  return here;
+  return current;
 }
 
 /** Converts a name to lower case and removes its separators, so that its different spellings compare equal. */
@@ -177,21 +177,21 @@ export const itemsOf = (node: Node | undefined): readonly Node[] => {
 /** Yields every mapping in a tree, parents first, with its key path and the location of its key or list item. */
 export function* mappings(
   node: Node,
-  above: readonly string[] = [],
+  keyPath: readonly string[] = [],
   place: Place = node.place,
 ): Generator<readonly [SettingMapping, readonly string[], Place]> {
   if (node.kind === 'list') {
-    for (const item of node.items) yield* mappings(item, above, item.place);
+    for (const item of node.items) yield* mappings(item, keyPath, item.place);
   }
   if (node.kind !== 'mapping') return;
-  yield [node, above, place];
-  for (const entry of node.entries) yield* mappings(entry.value, [...above, entry.key], entry.place);
+  yield [node, keyPath, place];
+  for (const entry of node.entries) yield* mappings(entry.value, [...keyPath, entry.key], entry.place);
 }
 
 /** The maximum file size. It is far above that of a hand-written configuration, and larger files are rejected. */
 export const mostBytes = 4 * 1024 * 1024;
 /** The maximum number of keys and list items in a file, after YAML aliases are expanded. */
-const mostNodes = 100_000;
+const maxNodes = 100_000;
 /** The maximum nesting depth of mappings, lists and expressions. */
 export const deepest = 64;
 
@@ -213,7 +213,7 @@ export class NodeLimit {
 
   spend(line: number, depth: number): void {
     this.#nodes += 1;
-    if (this.#nodes > mostNodes) refuse({ file: this.#file, line }, `has more than ${mostNodes} values`);
+    if (this.#nodes > maxNodes) refuse({ file: this.#file, line }, `has more than ${maxNodes} values`);
     if (depth > deepest) refuse({ file: this.#file, line }, `nests deeper than ${deepest} levels`);
   }
 }

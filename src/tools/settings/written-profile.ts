@@ -9,7 +9,7 @@ import type { SettingsLayer } from './profile-layer.ts';
 import type { Place } from './tree.ts';
 import { findSourceKind } from '../../profile/short-values.ts';
 
-const opening = ` A dedup-planner profile generated from configuration files. Comments give the source of each value.
+const headerComment = ` A dedup-planner profile generated from configuration files. Comments give the source of each value.
  Configuration files do not contain the message rate. Add it before planning:
  throughput: 2000 msg/s`;
 
@@ -19,24 +19,26 @@ const opening = ` A dedup-planner profile generated from configuration files. Co
  */
 export function writtenProfile({ layer, questions, conflicts }: SettingsReading): string {
   const root = new YAMLMap();
-  const known = knownIn(layer);
-  for (const input of known) if (counts(layer, input.path)) put(root, input.path.split('.'), input);
+  const inputs = listDeclaredInputs(layer);
+  for (const input of inputs) if (applies(layer, input.path)) insertValue(root, input.path.split('.'), input);
   const document = new Document(root);
   document.commentBefore = layer.has('workload.throughput')
     ? ' A dedup-planner profile. Comments give the source of each value.'
-    : opening;
-  const open = [
-    ...known.filter(({ path }) => !counts(layer, path)).map(unused),
-    ...conflicts.map(({ input, places }) => `${input}: conflicting values at ${places.map(at).join(' and ')}`),
+    : headerComment;
+  const openQuestions = [
+    ...inputs.filter(({ path }) => !applies(layer, path)).map(describeInapplicable),
+    ...conflicts.map(({ input, places }) => `${input}: conflicting values at ${places.map(formatPlace).join(' and ')}`),
     ...questions.map(({ setting, place, why, input, among }) =>
       among === undefined
-        ? `${input === undefined ? '' : `${input}: `}${setting} (${at(place)}): ${why}`
+        ? `${input === undefined ? '' : `${input}: `}${setting} (${formatPlace(place)}): ${why}`
         : `one of ${among.join(', ')}: ${why}`,
     ),
   ];
   const text = document.toString({ lineWidth: 0 }).replace(/^\{\}\n/m, '');
   const comments =
-    open.length === 0 ? [] : ['', '# Open questions:', ...open.map((line) => `# - ${onOneLine(line)}`), ''];
+    openQuestions.length === 0
+      ? []
+      : ['', '# Open questions:', ...openQuestions.map((line) => `# - ${collapseWhitespace(line)}`), ''];
   return `${text.trimEnd()}\n${comments.join('\n')}`;
 }
 
@@ -44,62 +46,67 @@ export function writtenProfile({ layer, questions, conflicts }: SettingsReading)
 export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsReading): string {
   const sourceKind = findSourceKind((path) => layer.get(path));
   // A new key is inserted at the top of its YAML mapping, so the inputs are written in reverse order.
-  return knownIn(layer)
-    .filter(({ path }) => counts(layer, path))
+  return listDeclaredInputs(layer)
+    .filter(({ path }) => applies(layer, path))
     .toReversed()
-    .reduce((sofar, input) => {
+    .reduce((profileText, input) => {
       const { path, written, origin } = input;
       const value =
         inputAt(path)?.kind === 'records'
           ? JSON.stringify(input.value)
-          : stringify(plain(input), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
+          : stringify(toYamlValue(input), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
       // `writeValue` replaces an existing comment if it starts with this text, and keeps any other.
-      const kind = origin.kind === 'setting' ? onOneLine(origin.setting) : written;
-      return writeValue(name, sofar, { path, value, comment: sourceOf(input) ?? written, kind }, sourceKind);
+      const kind = origin.kind === 'setting' ? collapseWhitespace(origin.setting) : written;
+      return writeValue(
+        name,
+        profileText,
+        { path, value, comment: describeSource(input) ?? written, kind },
+        sourceKind,
+      );
     }, text);
 }
 
 /** The values whose path is a declared profile input. */
-const knownIn = (layer: SettingsLayer): readonly SettingsValue[] =>
+const listDeclaredInputs = (layer: SettingsLayer): readonly SettingsValue[] =>
   [...layer.values()].filter(({ path }) => inputAt(path) !== undefined);
 
 /**
  * Whether an input applies. Some apply only if another input has a certain value, such as `inbox.store: redis`. That
  * condition is checked against the layer, or else against the default of the other input.
  */
-function counts(layer: SettingsLayer, path: string): boolean {
+function applies(layer: SettingsLayer, path: string): boolean {
   const condition = conditionOf(layer.get(path), path);
   if (condition === undefined) return true;
   const declaration = inputAt(condition.path);
-  const standard = declaration !== undefined && 'default' in declaration ? declaration.default : undefined;
-  const value = layer.get(condition.path)?.value ?? standard;
+  const defaultValue = declaration !== undefined && 'default' in declaration ? declaration.default : undefined;
+  const value = layer.get(condition.path)?.value ?? defaultValue;
   return typeof value === 'string' && condition.is.includes(value);
 }
 
 const conditionOf = (input: SettingsValue | undefined, path: string) => input?.onlyWhen ?? inputAt(path)?.onlyWhen;
 
 /** Describes a value that is left out of the profile because its condition is not met. */
-function unused(input: SettingsValue): string {
+function describeInapplicable(input: SettingsValue): string {
   const { path, written, origin } = input;
   const { path: other = '', is = [] } = conditionOf(input, path) ?? {};
-  const from = origin.kind === 'setting' ? ` (${origin.setting}, ${at(origin)})` : '';
+  const from = origin.kind === 'setting' ? ` (${origin.setting}, ${formatPlace(origin)})` : '';
   return `${path}: ${written}${from} applies only with ${other}: ${is.join(' or ')}`;
 }
 
-function put(section: YAMLMap, [key = '', ...rest]: readonly string[], input: ResolvedInput): void {
+function insertValue(section: YAMLMap, [key = '', ...rest]: readonly string[], input: ResolvedInput): void {
   if (rest.length === 0) {
-    section.set(new Scalar(key), valueOf(input));
+    section.set(new Scalar(key), createYamlNode(input));
     return;
   }
   const existing = section.items.find((item: Pair) => isScalar(item.key) && item.key.value === key)?.value;
   const inner = isMap(existing) ? existing : new YAMLMap();
   if (inner !== existing) section.set(new Scalar(key), inner);
-  put(inner, rest, input);
+  insertValue(inner, rest, input);
 }
 
-function valueOf(input: ResolvedInput): unknown {
-  const node = new Document(plain(input)).contents;
-  const source = sourceOf(input);
+function createYamlNode(input: ResolvedInput): unknown {
+  const node = new Document(toYamlValue(input)).contents;
+  const source = describeSource(input);
   if (isSeq(node) && node.items.every(isMap)) {
     for (const item of node.items) item.flow = true;
     node.commentBefore = ` ${source ?? ''}`;
@@ -111,18 +118,18 @@ function valueOf(input: ResolvedInput): unknown {
 }
 
 /** The value to serialize: a boolean or list of objects as it is, and anything else as text, such as `30 s`. */
-function plain({ path, value, written }: ResolvedInput): ResolvedInput['value'] {
+function toYamlValue({ path, value, written }: ResolvedInput): ResolvedInput['value'] {
   if (typeof value === 'boolean' || inputAt(path)?.kind === 'records') return value;
   return Array.isArray(value) ? written.slice(1, -1).split(', ') : written;
 }
 
 /** The setting that a value comes from, and its place. */
-function sourceOf({ origin }: ResolvedInput): string | undefined {
+function describeSource({ origin }: ResolvedInput): string | undefined {
   if (origin.kind !== 'setting') return undefined;
-  return `${onOneLine(origin.setting)}${origin.isDefault === true ? ' is not set (default)' : ''}, ${at(origin)}`;
+  return `${collapseWhitespace(origin.setting)}${origin.isDefault === true ? ' is not set (default)' : ''}, ${formatPlace(origin)}`;
 }
 
-const at = ({ file, line }: Place): string => `${onOneLine(file)}:${line}`;
+const formatPlace = ({ file, line }: Place): string => `${collapseWhitespace(file)}:${line}`;
 
 /** Collapses whitespace and control characters, because a line break in a file name would end the YAML comment. */
-const onOneLine = (text: string): string => text.replaceAll(/[\p{Control}\s]+/gu, ' ');
+const collapseWhitespace = (text: string): string => text.replaceAll(/[\p{Control}\s]+/gu, ' ');

@@ -22,7 +22,7 @@ export const noSettings = new RegExp(
  * Directories of dependencies and generated files that no search enters. `.dedup-planner-*` holds the baseline and the
  * cache of the CI job.
  */
-const neverBelow = [
+const excludedDirectories = [
   'node_modules',
   '.git',
   '.terraform',
@@ -33,7 +33,12 @@ const neverBelow = [
   '.dedup-planner-*',
 ].map((folder) => `**/${folder}/**`);
 /** Build output and test configuration. A directory search skips them, but a glob does not. */
-const copies = ['**/target/classes/**', '**/build/resources/**', '**/target/test-classes/**', '**/src/test/**'];
+const buildAndTestPaths = [
+  '**/target/classes/**',
+  '**/build/resources/**',
+  '**/target/test-classes/**',
+  '**/src/test/**',
+];
 
 /** Test source sets of Maven, Gradle and sbt, .NET test projects, and common fixture directories. */
 const testDirectories = [
@@ -47,7 +52,7 @@ const isTestFile = (path: string): boolean =>
   !/\.tf(?:vars)?$/.test(path) && testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
 
 /** A directory with more files than this is probably a mistake, such as the root of a disk. */
-const mostFiles = 200_000;
+const maxFiles = 200_000;
 
 export interface Found {
   readonly path: string;
@@ -59,35 +64,35 @@ export interface Found {
 
 /** Splits an argument such as `main.tf#orders` into a path and a name, unless a file with that whole name exists. */
 export function partsOf(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
-  const sign = operand.lastIndexOf('#');
-  if (sign <= 0 || existsSync(resolve(cwd, operand))) return { path: operand };
-  return { path: operand.slice(0, sign), name: operand.slice(sign + 1) };
+  const hashIndex = operand.lastIndexOf('#');
+  if (hashIndex <= 0 || existsSync(resolve(cwd, operand))) return { path: operand };
+  return { path: operand.slice(0, hashIndex), name: operand.slice(hashIndex + 1) };
 }
 
-const glob = { dot: true, ignore: neverBelow, followSymbolicLinks: false };
-const directory = { ...glob, pattern: '**/*', ignore: [...neverBelow, ...copies] };
+const globOptions = { dot: true, ignore: excludedDirectories, followSymbolicLinks: false };
+const directoryOptions = { ...globOptions, pattern: '**/*', ignore: [...excludedDirectories, ...buildAndTestPaths] };
 
 /** Lists the files for one command-line argument, which is a file, a directory or a glob. */
 export function filesOf(operand: string, cwd: string): readonly Found[] {
-  const found = expandOperand(operand, cwd, { directory, glob });
-  if (found.kind === 'file') return [{ path: found.path, isNamed: true }];
-  const { kind, root, paths } = found;
-  if (paths.length > mostFiles) {
+  const expansion = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });
+  if (expansion.kind === 'file') return [{ path: expansion.path, isNamed: true }];
+  const { kind, root, paths } = expansion;
+  if (paths.length > maxFiles) {
     throw new InputError([
       {
         place: root,
         message: `contains ${paths.length} files`,
-        expected: `a directory with at most ${mostFiles} files`,
+        expected: `a directory with at most ${maxFiles} files`,
       },
     ]);
   }
-  const couldConfigure = (file: string): boolean =>
+  const isCandidate = (file: string): boolean =>
     // Infrastructure code, such as a CDK project, and migrations written in code are kept to be reported as not read.
     (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
     !isTestFile(relative(root, file));
   const realRoot = realpathSync(root);
   return paths
-    .filter((file) => (kind === 'glob' || couldConfigure(file)) && staysIn(realRoot, file))
+    .filter((file) => (kind === 'glob' || isCandidate(file)) && isFileInside(realRoot, file))
     .map((path) => ({ path, isNamed: false, ...(kind === 'directory' && { root }) }));
 }
 
@@ -95,7 +100,7 @@ export function filesOf(operand: string, cwd: string): readonly Found[] {
  * Whether a path is a regular file, or a symbolic link to one inside `root`. A link that leads outside is not followed,
  * because the user asked only for that directory.
  */
-function staysIn(root: string, file: string): boolean {
+function isFileInside(root: string, file: string): boolean {
   const status = lstatSync(file, { throwIfNoEntry: false });
   if (status?.isSymbolicLink() !== true) return status?.isFile() === true;
   const target = statSync(file, { throwIfNoEntry: false });

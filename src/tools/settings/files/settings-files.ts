@@ -34,7 +34,7 @@ import { addLocalModules } from './local-modules.ts';
 import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
 /** A file that a search found but could not read is reported only if it has one of these extensions. */
-const couldConfigure = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
+const configurationExtensions = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
 
 /** Whether a file is SQL. A dump on standard input or from a pipe has no extension, so its content is checked. */
 const isSql = ({ name, bytes }: SettingsFile): boolean =>
@@ -42,7 +42,8 @@ const isSql = ({ name, bytes }: SettingsFile): boolean =>
   (/^standard input$|\/fd\/\d+$/.test(name) && /^create table /im.test(new TextDecoder().decode(bytes)));
 
 /** Whether this is the file in which Prisma or Drizzle records the SQL dialect of its migrations. */
-const isDeclaration = ({ name }: SettingsFile): boolean => /(?:migration_lock\.toml|meta._journal\.json)$/.test(name);
+const declaresSqlDialect = ({ name }: SettingsFile): boolean =>
+  /(?:migration_lock\.toml|meta._journal\.json)$/.test(name);
 
 interface Progress {
   /** Reports how many files are done. */
@@ -51,14 +52,14 @@ interface Progress {
 }
 
 /** How many sets of opened files are cached. Each retains all its evaluated queues, so the number is small. */
-const mostFileSets = 8;
+const maxCachedFileSets = 8;
 
 /** Caches directory listings, file contents and parse results for one run of the program. */
 export class FileCache {
   readonly #listings = new Cache<readonly Found[]>();
   readonly #neighbours = new Cache<readonly Neighbour[]>();
   readonly contents = new Cache<Promise<Uint8Array>>();
-  readonly opened = new Cache<Promise<OpenedFiles>>(mostFileSets);
+  readonly opened = new Cache<Promise<OpenedFiles>>(maxCachedFileSets);
   readonly tables = new Cache<Promise<FoundTables>>();
 
   listFiles(path: string, cwd: string): readonly Found[] {
@@ -70,15 +71,15 @@ export class FileCache {
    * file of one environment is passed, the files of other environments are left out unless they are selected.
    */
   listOverrides(paths: readonly string[], cwd: string, selected: readonly string[]): readonly string[] {
-    const named = paths
+    const explicitPaths = paths
       .flatMap((path) => (path === '-' ? [] : this.listFiles(path, cwd)))
       .flatMap(({ path, isNamed }) => (isNamed ? path : []));
-    const all = named.flatMap((path) => this.#neighbours.get(path, () => listNeighbours(path)));
-    const hasEnvironment = findNamedEnvironment(named.map((name) => ({ name, isNamed: true }))).length > 0;
-    const open = all.filter(
+    const all = explicitPaths.flatMap((path) => this.#neighbours.get(path, () => listNeighbours(path)));
+    const hasEnvironment = findNamedEnvironment(explicitPaths.map((name) => ({ name, isNamed: true }))).length > 0;
+    const candidates = all.filter(
       ({ environment }) => !hasEnvironment || environment === undefined || selected.includes(environment),
     );
-    return selectNeighbours(open, selected);
+    return selectNeighbours(candidates, selected);
   }
 }
 
@@ -114,7 +115,7 @@ export interface ReadOperands {
 interface OpenedFiles extends Omit<ReadOperands, 'reading' | 'forBroker'> {
   readonly files: readonly SettingsFile[];
   /** The names of the files that the user passed by their own path. */
-  readonly named: ReadonlySet<string>;
+  readonly explicitNames: ReadonlySet<string>;
   readonly select: SettingsSelector;
 }
 
@@ -132,8 +133,8 @@ async function openFiles(
   const faults: Fault[] = [];
   const unread: Fault[] = [];
   const skipped: Fault[] = [];
-  const found = new Map<string, Found>();
-  const given: SettingsFile[] = [];
+  const filesByPath = new Map<string, Found>();
+  const loadedFiles: SettingsFile[] = [];
   const codeMigrations: string[] = [];
   const open = async (path: string, name: string, isNamed = false): Promise<SettingsFile | undefined> => {
     try {
@@ -141,7 +142,7 @@ async function openFiles(
       noteRead(path, io.cwd, io.filesRead);
       return { name, bytes, isNamed };
     } catch (error) {
-      (isNamed ? faults : unread).push(unreadable(name, error));
+      (isNamed ? faults : unread).push(reportUnreadable(name, error));
       return undefined;
     }
   };
@@ -150,18 +151,18 @@ async function openFiles(
       const bytes = await cache.contents.get(path, async () =>
         new TextEncoder().encode(await boundedText(openStdin(), mostBytes)),
       );
-      given.push({ name: 'standard input', bytes });
+      loadedFiles.push({ name: 'standard input', bytes });
       continue;
     }
-    const named = cache.listFiles(path, io.cwd);
-    if (named.length === 0) faults.push(nothingNamed(path));
-    for (const each of named) if (found.get(each.path)?.isNamed !== true) found.set(each.path, each);
+    const matches = cache.listFiles(path, io.cwd);
+    if (matches.length === 0) faults.push(reportNoMatch(path));
+    for (const each of matches) if (filesByPath.get(each.path)?.isNamed !== true) filesByPath.set(each.path, each);
   }
-  for (const path of overrides) if (!found.has(path)) found.set(path, { path, isNamed: false });
-  const forTests = findTestEnvironments([...found.keys()], tests);
-  const opened = io.startProgress?.(found.size, 'files');
-  for (const { path, isNamed, root } of found.values()) {
-    opened?.at(given.length);
+  for (const path of overrides) if (!filesByPath.has(path)) filesByPath.set(path, { path, isNamed: false });
+  const testFiles = findTestEnvironments([...filesByPath.keys()], tests);
+  const progress = io.startProgress?.(filesByPath.size, 'files');
+  for (const { path, isNamed, root } of filesByPath.values()) {
+    progress?.at(loadedFiles.length);
     // A file such as `cdk.json` shows that infrastructure is declared in code, which is reported as not read.
     if (marksProgram(path) && existsSync(path)) {
       skipped.push(...reportProgram(displayName(path, io.cwd)));
@@ -175,25 +176,27 @@ async function openFiles(
     if (file === undefined) continue;
     const reasons =
       (isNamed ? undefined : leaveOutCopy(file, path, root ?? dirname(path))) ??
-      (root === undefined ? undefined : leaveOut(file, relative(root, path), forTests.has(path)));
+      (root === undefined ? undefined : leaveOut(file, relative(root, path), testFiles.has(path)));
     skipped.push(...(reasons ?? []));
     // A skipped file is kept with empty content, so that a plan still warns if no other file has settings.
-    given.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
+    loadedFiles.push(reasons === undefined ? file : { ...file, bytes: new Uint8Array() });
   }
-  opened?.end();
+  progress?.end();
   if (faults.length > 0) throw new InputError(faults);
-  const files = await addLocalModules(given, io.cwd, open);
-  const followed = new Set(files.flatMap(({ name, isFollowed }) => (isFollowed === true ? name : [])));
-  const leftOut = skipped.filter(({ place }) => !followed.has(place));
-  const named = new Set([...found.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])));
-  const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: named.has(file.name) }));
+  const files = await addLocalModules(loadedFiles, io.cwd, open);
+  const moduleFiles = new Set(files.flatMap(({ name, isFollowed }) => (isFollowed === true ? name : [])));
+  const leftOut = skipped.filter(({ place }) => !moduleFiles.has(place));
+  const explicitNames = new Set(
+    [...filesByPath.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])),
+  );
+  const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: explicitNames.has(file.name) }));
   const hashes = hashFiles(files);
   const select = openSettings(
     files.filter((file) => !isSql(file)),
     hashes,
   );
-  const declarations = files.filter(isDeclaration);
-  return { files, hashes, named, select, sqlFiles, declarations, codeMigrations, leftOut, unread };
+  const declarations = files.filter(declaresSqlDialect);
+  return { files, hashes, explicitNames, select, sqlFiles, declarations, codeMigrations, leftOut, unread };
 }
 
 /**
@@ -209,7 +212,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];
   const tests = selected.filter(isTestEnvironment);
   const overrides = io.cache.listOverrides(paths, io.cwd, selected);
-  const { files, named, select, ...opened } = await io.cache.opened.get([io.cwd, paths, overrides, tests], () =>
+  const { files, explicitNames, select, ...opened } = await io.cache.opened.get([io.cwd, paths, overrides, tests], () =>
     openFiles(paths, overrides, tests, io),
   );
   let progress: Progress | undefined;
@@ -223,7 +226,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const unread = [...opened.unread];
   for (const fault of reading.faults) {
     const file = fault.position?.file ?? fault.place;
-    (named.has(file) || file === 'standard input' ? faults : unread).push(fault);
+    (explicitNames.has(file) || file === 'standard input' ? faults : unread).push(fault);
   }
   // Production often has no file of its own and runs on the base files, so it can be selected if any stage exists.
   const isKnown = (name: string): boolean =>
@@ -231,22 +234,22 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
     reading.aliases?.includes(name) === true ||
     (isProduction(name) && reading.names.some(isStageName));
   const unknown = [...names].flatMap(([name, operand]) =>
-    isKnown(name) || splitNames(name).every(isKnown) ? [] : [unknownName(operand, name, reading.names)],
+    isKnown(name) || splitNames(name).every(isKnown) ? [] : [reportUnknownName(operand, name, reading.names)],
   );
-  const failed = unread.filter(({ place, position }) => couldConfigure.test(position?.file ?? place));
+  const failures = unread.filter(({ place, position }) => configurationExtensions.test(position?.file ?? place));
   // The name may be in a file that could not be parsed, or be that of a module that was not read.
   const modules = selected.flatMap((name) => reading.incompleteCalls?.get(name.replace(/\..*/, '')) ?? []);
-  if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...modules, ...failed.slice(0, 3)]);
+  if (unknown.length > 0) throw new InputError([...faults, ...unknown, ...modules, ...failures.slice(0, 3)]);
   if (faults.length > 0) throw new InputError(faults);
-  const missed = failed
+  const unreadFiles = failures
     .map((fault) => describeUnreadFile('a file', fault, opened.hashes))
     .filter(({ place }) => !files.some((file) => file.name === place.file && !couldAffectPlan(file)));
   return {
     ...opened,
-    reading: addUnreadSources(reading, missed),
-    forBroker: (broker) => addUnreadSources(broker ? forBroker(broker) : reading, missed),
+    reading: addUnreadSources(reading, unreadFiles),
+    forBroker: (broker) => addUnreadSources(broker ? forBroker(broker) : reading, unreadFiles),
     leftOut: [...opened.leftOut, ...reading.skipped],
-    unread: failed,
+    unread: failures,
   };
 }
 
@@ -255,26 +258,26 @@ const splitNames = (name: string): readonly string[] => name.split('+');
 
 const example = 'dedup-planner settings src/main/resources infra/';
 
-const unreadable = (name: string, error: unknown): Fault => ({
+const reportUnreadable = (name: string, error: unknown): Fault => ({
   place: name,
   message: `cannot be read: ${reasonOf(error)}`,
   expected: 'a configuration file',
   example,
 });
 
-const nothingNamed = (operand: string): Fault => ({
+const reportNoMatch = (operand: string): Fault => ({
   place: operand,
   message: 'matches no configuration files',
   expected: 'a configuration file, directory or glob',
   example,
 });
 
-function unknownName(operand: string, name: string, names: readonly string[]): Fault {
-  const meant = nearest(name, names);
+function reportUnknownName(operand: string, name: string, names: readonly string[]): Fault {
+  const suggestion = nearest(name, names);
   return {
     place: operand,
     message: `no queue, client or environment is named "${name}"`,
     expected: names.length === 0 ? 'a file that describes a queue or a consumer' : `one of ${names.join(', ')}`,
-    ...(meant !== undefined && { suggestion: meant }),
+    ...(suggestion !== undefined && { suggestion }),
   };
 }

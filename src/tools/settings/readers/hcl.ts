@@ -21,54 +21,54 @@ export async function readHcl(text: string, file: string): Promise<readonly Node
   const tree = parser.parse(text);
   if (tree === null) return [];
   try {
-    if (tree.rootNode.hasError) refuse({ file, line: faultLine(tree.rootNode) }, 'is not valid HCL');
+    if (tree.rootNode.hasError) refuse({ file, line: findErrorLine(tree.rootNode) }, 'is not valid HCL');
     const body = tree.rootNode.namedChildren.find((child) => child?.type === 'body');
-    const maker = new TreeMaker(file);
-    return body === undefined || body === null ? [] : [maker.body(body, 0)];
+    const builder = new TreeBuilder(file);
+    return body === undefined || body === null ? [] : [builder.readBody(body, 0)];
   } finally {
     tree.delete();
   }
 }
 
-let loading: Promise<Parser> | undefined;
+let parserPromise: Promise<Parser> | undefined;
 
-const loadParser = (): Promise<Parser> => (loading ??= makeParser());
+const loadParser = (): Promise<Parser> => (parserPromise ??= makeParser());
 
 async function makeParser(): Promise<Parser> {
   await Parser.init();
   return new Parser().setLanguage(await Language.load(Buffer.from(hclGrammarBase64, 'base64')));
 }
 
-function faultLine(node: Parsed): number {
+function findErrorLine(node: Parsed): number {
   const faulty = node.children.find((child) => child !== null && (child.hasError || child.isError || child.isMissing));
   if (faulty === undefined || faulty === null || faulty.isError || faulty.isMissing) {
     return (faulty ?? node).startPosition.row + 1;
   }
-  return faultLine(faulty);
+  return findErrorLine(faulty);
 }
 
-const namedOf = (node: Parsed): Parsed[] =>
+const listNamedChildren = (node: Parsed): Parsed[] =>
   node.namedChildren.filter((child) => child !== null && child.type !== 'comment');
 
 /** Converts a tree-sitter syntax tree to settings nodes. Expressions are recorded, but not evaluated. */
-class TreeMaker {
+class TreeBuilder {
   readonly #file: string;
-  readonly #budget: NodeLimit;
+  readonly #nodeLimit: NodeLimit;
 
   constructor(file: string) {
     this.#file = file;
-    this.#budget = new NodeLimit(file);
+    this.#nodeLimit = new NodeLimit(file);
   }
 
-  body(body: Parsed, depth: number): Node {
-    const entries = namedOf(body).flatMap((child) => this.#entry(child, depth + 1));
+  readBody(body: Parsed, depth: number): Node {
+    const entries = listNamedChildren(body).flatMap((child) => this.#readEntry(child, depth + 1));
     return mapping(entries, this.#placeOf(body));
   }
 
-  #entry(node: Parsed, depth: number): SettingEntry[] {
+  #readEntry(node: Parsed, depth: number): SettingEntry[] {
     const place = this.#placeOf(node);
-    this.#budget.spend(place.line, depth);
-    const children = namedOf(node);
+    this.#nodeLimit.spend(place.line, depth);
+    const children = listNamedChildren(node);
     const key = children[0]?.text ?? '';
     if (node.type === 'attribute') {
       const value = children[1];
@@ -77,15 +77,15 @@ class TreeMaker {
     if (node.type !== 'block') return [];
     const labels = children.slice(1).filter(({ type }) => type === 'string_lit' || type === 'identifier');
     const body = children.find(({ type }) => type === 'body');
-    let value: Node = body === undefined ? mapping([], place) : { ...this.body(body, depth), place };
-    for (const label of labels.toReversed()) value = mapping([{ key: unquoted(label.text), place, value }], place);
+    let value: Node = body === undefined ? mapping([], place) : { ...this.readBody(body, depth), place };
+    for (const label of labels.toReversed()) value = mapping([{ key: unquote(label.text), place, value }], place);
     return [{ key, place, value }];
   }
 
   value(node: Parsed, depth: number): Node {
     const place = this.#placeOf(node);
-    this.#budget.spend(place.line, depth);
-    const children = namedOf(node);
+    this.#nodeLimit.spend(place.line, depth);
+    const children = listNamedChildren(node);
     const inner = (child: Parsed | undefined): Node =>
       child === undefined ? scalar(null, place) : this.value(child, depth + 1);
     const expression = (operation: string, operands: readonly Node[], path: readonly string[] = []): Expression => ({
@@ -98,10 +98,10 @@ class TreeMaker {
     switch (node.type) {
       case 'expression':
         return children.length > 1 || children[0]?.type === 'variable_expr'
-          ? this.#traversal(children, place, depth)
+          ? this.#readTraversal(children, place, depth)
           : inner(children[0]);
       case 'variable_expr':
-        return this.#traversal([node], place, depth);
+        return this.#readTraversal([node], place, depth);
       case 'literal_value':
       case 'template_expr':
       case 'collection_value':
@@ -110,7 +110,7 @@ class TreeMaker {
         return inner(children[0]);
       case 'for_tuple_expr':
       case 'for_object_expr':
-        return this.#loop(node, place, depth);
+        return this.#readFor(node, place, depth);
       case 'numeric_lit':
         return scalar(Number(node.text), place);
       case 'bool_lit':
@@ -120,7 +120,7 @@ class TreeMaker {
       case 'string_lit':
       case 'quoted_template':
       case 'heredoc_template':
-        return this.#template(node, place, depth);
+        return this.#readTemplate(node, place, depth);
       case 'tuple':
         return {
           kind: 'list',
@@ -129,12 +129,12 @@ class TreeMaker {
         };
       case 'object':
         return mapping(
-          children.flatMap((child) => this.#element(child, depth)),
+          children.flatMap((child) => this.#readObjectElement(child, depth)),
           place,
         );
       case 'function_call': {
         const args = children.find(({ type }) => type === 'function_arguments');
-        const operands = args === undefined ? [] : namedOf(args).map((child) => this.value(child, depth + 1));
+        const operands = args === undefined ? [] : listNamedChildren(args).map((child) => this.value(child, depth + 1));
         return expression(`call ${children[0]?.text ?? ''}`, operands);
       }
       case 'conditional':
@@ -147,11 +147,11 @@ class TreeMaker {
         const sign = node.children.find((child) => child !== null && !child.isNamed)?.text ?? '?';
         return expression(
           `operator ${sign}`,
-          operandsOf(children).map((operand) => this.#traversal(operand, place, depth)),
+          groupOperands(children).map((operand) => this.#readTraversal(operand, place, depth)),
         );
       }
       default:
-        return this.#unknown([node], place);
+        return this.#readUnsupported([node], place);
     }
   }
 
@@ -159,11 +159,11 @@ class TreeMaker {
    * Converts a traversal such as `var.a.b` or `aws_sqs_queue.orders["eu"].arn`. The constant keys form a `reference`.
    * The first computed key and all later ones become the operands of an `index` expression.
    */
-  #traversal(children: readonly Parsed[], place: Place, depth: number): Node {
+  #readTraversal(children: readonly Parsed[], place: Place, depth: number): Node {
     const [first, ...steps] = children;
     if (first === undefined) return scalar(null, place);
     const splat = steps.findLastIndex(({ type }) => type === 'splat');
-    const keys = steps.slice(splat + 1).map((step) => this.#key(step, place, depth));
+    const keys = steps.slice(splat + 1).map((step) => this.#readKey(step, place, depth));
     const isReference = splat < 0 && first.type === 'variable_expr';
     const computed = isReference ? keys.findIndex(({ kind }) => kind !== 'scalar') : 0;
     const rest = computed < 0 ? [] : keys.splice(computed);
@@ -172,26 +172,26 @@ class TreeMaker {
       ? { kind: 'expression', operation: 'reference', path, operands: [], place }
       : splat < 0
         ? this.value(first, depth + 1)
-        : this.#splat(children.slice(0, splat + 2), place, depth + 1);
+        : this.#readSplat(children.slice(0, splat + 2), place, depth + 1);
     return rest.length === 0
       ? root
       : { kind: 'expression', operation: 'index', path: [], operands: [root, ...rest], place };
   }
 
   /** Converts a splat such as `a.b[*].c`. The operands are the collection and the keys to read from each item. */
-  #splat(children: readonly Parsed[], place: Place, depth: number): Node {
-    this.#budget.spend(place.line, depth);
-    const steps = children.slice(-1).flatMap(namedOf).flatMap(namedOf);
-    const keys = steps.map((step) => this.#key(step, place, depth));
-    const operands = [this.#traversal(children.slice(0, -1), place, depth), ...keys];
+  #readSplat(children: readonly Parsed[], place: Place, depth: number): Node {
+    this.#nodeLimit.spend(place.line, depth);
+    const steps = children.slice(-1).flatMap(listNamedChildren).flatMap(listNamedChildren);
+    const keys = steps.map((step) => this.#readKey(step, place, depth));
+    const operands = [this.#readTraversal(children.slice(0, -1), place, depth), ...keys];
     return { kind: 'expression', operation: 'splat', path: [], operands, place };
   }
 
-  #key(step: Parsed, place: Place, depth: number): Node {
-    const [inner] = namedOf(step);
+  #readKey(step: Parsed, place: Place, depth: number): Node {
+    const [inner] = listNamedChildren(step);
     if (step.type === 'get_attr') return scalar(inner?.text ?? '', place);
-    if (step.type !== 'index') return this.#unknown([step], place);
-    const [key] = inner === undefined ? [] : namedOf(inner);
+    if (step.type !== 'index') return this.#readUnsupported([step], place);
+    const [key] = inner === undefined ? [] : listNamedChildren(inner);
     return key === undefined ? scalar(step.text.replaceAll(/\D/g, ''), place) : this.value(key, depth + 1);
   }
 
@@ -199,12 +199,14 @@ class TreeMaker {
    * Converts a `for` expression. `path` holds the loop variables. The operands are the collection, the condition, and
    * then either the result item or the result key and value.
    */
-  #loop(loop: Parsed, place: Place, depth: number): Node {
-    const children = namedOf(loop);
+  #readFor(loop: Parsed, place: Place, depth: number): Node {
+    const children = listNamedChildren(loop);
     const listParts = (parent: string, type: string): readonly Parsed[] =>
-      children.flatMap((child) => (child.type === parent ? namedOf(child) : [])).filter((part) => part.type === type);
+      children
+        .flatMap((child) => (child.type === parent ? listNamedChildren(child) : []))
+        .filter((part) => part.type === type);
     // Grouping by key, written as `...`, is not supported.
-    if (children.some(({ type }) => type === 'ellipsis')) return this.#unknown([loop], place);
+    if (children.some(({ type }) => type === 'ellipsis')) return this.#readUnsupported([loop], place);
     const read = (parts: readonly Parsed[]): Node[] => parts.map((part) => this.value(part, depth + 1));
     const [condition = scalar(true, place)] = read(listParts('for_cond', 'expression'));
     const results = read(children.filter(({ type }) => type === 'expression'));
@@ -221,7 +223,7 @@ class TreeMaker {
    * Converts an unsupported expression. Its text and variable references are kept, so that a comparison with a baseline
    * detects edits to them.
    */
-  #unknown(parts: readonly Parsed[], place: Place): Node {
+  #readUnsupported(parts: readonly Parsed[], place: Place): Node {
     const text = parts.map((part) => part.text).join('');
     const operands = [...text.matchAll(/\b(?:var|local|each)\.[\w-]+/g)].map(([name]): Node => ({
       kind: 'expression',
@@ -233,18 +235,19 @@ class TreeMaker {
     return { kind: 'expression', operation: 'unknown', path: [text.replaceAll(/\s/g, '')], operands, place };
   }
 
-  #element(element: Parsed, depth: number): SettingEntry[] {
-    const [key, value] = namedOf(element);
+  #readObjectElement(element: Parsed, depth: number): SettingEntry[] {
+    const [key, value] = listNamedChildren(element);
     if (element.type !== 'object_elem' || key === undefined || value === undefined) return [];
-    return [{ key: unquoted(key.text), place: this.#placeOf(element), value: this.value(value, depth + 1) }];
+    return [{ key: unquote(key.text), place: this.#placeOf(element), value: this.value(value, depth + 1) }];
   }
 
-  #template(node: Parsed, place: Place, depth: number): Node {
-    const parts = namedOf(node).flatMap((child): Node[] => {
-      if (child.type === 'template_literal') return [scalar(unescaped(child.text, node.type), this.#placeOf(child))];
+  #readTemplate(node: Parsed, place: Place, depth: number): Node {
+    const parts = listNamedChildren(node).flatMap((child): Node[] => {
+      if (child.type === 'template_literal')
+        return [scalar(unescapeLiteral(child.text, node.type), this.#placeOf(child))];
       if (child.type !== 'template_interpolation')
-        return child.type === 'template_directive' ? [this.#unknown([child], place)] : [];
-      return namedOf(child)
+        return child.type === 'template_directive' ? [this.#readUnsupported([child], place)] : [];
+      return listNamedChildren(child)
         .filter(({ type }) => type === 'expression')
         .map((inner) => this.value(inner, depth + 1));
     });
@@ -256,16 +259,16 @@ class TreeMaker {
   #placeOf = (node: Parsed): Place => ({ file: this.#file, line: node.startPosition.row + 1 });
 }
 
-const unquoted = (text: string): string => text.replace(/^\(?"?/, '').replace(/"?\)?$/, '');
+const unquote = (text: string): string => text.replace(/^\(?"?/, '').replace(/"?\)?$/, '');
 
-const unescaped = (text: string, type: string): string =>
+const unescapeLiteral = (text: string, type: string): string =>
   type === 'heredoc_template' ? text : text.replaceAll(/\\(["\\])/g, '$1').replaceAll('\\n', '\n');
 
 /**
  * Groups the children of an operation by operand. tree-sitter lists them flat, so each attribute access, index or splat
  * is attached to the expression before it.
  */
-function operandsOf(children: readonly Parsed[]): Parsed[][] {
+function groupOperands(children: readonly Parsed[]): Parsed[][] {
   const operands: Parsed[][] = [];
   for (const child of children) {
     if (child.type === 'get_attr' || child.type === 'index' || child.type === 'splat') operands.at(-1)?.push(child);

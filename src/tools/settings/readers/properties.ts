@@ -3,7 +3,7 @@ import { NodeLimit, type SettingEntry, LineStarts, mapping, type Node, scalar } 
 
 /** Parses Java properties. As in Spring, the comment `#---` separates documents. */
 export function readProperties(text: string, file: string): readonly Node[] {
-  const budget = new NodeLimit(file);
+  const nodeLimit = new NodeLimit(file);
   const lines = new LineStarts(text);
   const documents: Node[] = [];
   let entries: SettingEntry[] = [];
@@ -17,7 +17,7 @@ export function readProperties(text: string, file: string): readonly Node[] {
     const place = { file, line: lines.lineAt(node.range?.[0] ?? 0) };
     if ('comment' in node && /^[#!]---\s*$/.test(String(node.comment))) finish(place.line + 1);
     if (!('key' in node) || !('value' in node)) continue;
-    budget.spend(place.line, 1);
+    nodeLimit.spend(place.line, 1);
     entries.push({ key: String(node.key), place, value: scalar(String(node.value), place) });
   }
   finish(0);

@@ -14,7 +14,7 @@ const fenceMessage = 'contains a Markdown code fence; keep only the lines inside
 
 /** Parses YAML, including multiple documents, aliases, merge keys and CloudFormation tags such as `!Ref`. */
 export function readYaml(text: string, file: string): readonly Node[] {
-  refuseDeep(text, file);
+  rejectDeepNesting(text, file);
   const lineCounter = new LineCounter();
   const documents = parseAllDocuments(text, {
     lineCounter,
@@ -23,7 +23,7 @@ export function readYaml(text: string, file: string): readonly Node[] {
     uniqueKeys: false,
     strict: false,
   });
-  const budget = new NodeLimit(file);
+  const nodeLimit = new NodeLimit(file);
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document): Node[] => {
     // Build placeholders such as `@project.version@` are invalid YAML until they are substituted, so that error is
@@ -38,44 +38,44 @@ export function readYaml(text: string, file: string): readonly Node[] {
       );
     }
     if (document.contents === null) return [];
-    return [new TreeMaker(document, file, lineCounter, budget).nodeOf(document.contents, 0)];
+    return [new TreeBuilder(document, file, lineCounter, nodeLimit).convertNode(document.contents, 0)];
   });
 }
 
-class TreeMaker {
+class TreeBuilder {
   readonly #document: Document;
   readonly #file: string;
   readonly #lines: LineCounter;
-  readonly #budget: NodeLimit;
+  readonly #nodeLimit: NodeLimit;
 
-  constructor(document: Document, file: string, lines: LineCounter, budget: NodeLimit) {
+  constructor(document: Document, file: string, lines: LineCounter, nodeLimit: NodeLimit) {
     this.#document = document;
     this.#file = file;
     this.#lines = lines;
-    this.#budget = budget;
+    this.#nodeLimit = nodeLimit;
   }
 
-  nodeOf(parsed: Parsed, depth: number): Node {
+  convertNode(parsed: Parsed, depth: number): Node {
     const place = this.#placeOf(parsed);
-    this.#budget.spend(place.line, depth);
+    this.#nodeLimit.spend(place.line, depth);
     if (isAlias(parsed)) {
       const target = parsed.resolve(this.#document);
-      return target === undefined ? scalar(null, place) : this.nodeOf(target, depth + 1);
+      return target === undefined ? scalar(null, place) : this.convertNode(target, depth + 1);
     }
-    const plain = this.#plain(parsed, place, depth);
+    const untagged = this.#convertUntagged(parsed, place, depth);
     const tag = parsed.tag;
-    if (tag === undefined || !tag.startsWith('!') || tag.startsWith('!!')) return plain;
-    const operands = plain.kind === 'list' ? plain.items : [plain];
+    if (tag === undefined || !tag.startsWith('!') || tag.startsWith('!!')) return untagged;
+    const operands = untagged.kind === 'list' ? untagged.items : [untagged];
     return { kind: 'expression', operation: `call ${tag.slice(1)}`, path: [], operands, place };
   }
 
-  #plain(parsed: Parsed, place: Place, depth: number): Node {
+  #convertUntagged(parsed: Parsed, place: Place, depth: number): Node {
     if (isSeq(parsed)) {
-      const items = parsed.items.flatMap((item) => (isParsed(item) ? [this.nodeOf(item, depth + 1)] : []));
+      const items = parsed.items.flatMap((item) => (isYamlNode(item) ? [this.convertNode(item, depth + 1)] : []));
       return { kind: 'list', items, place };
     }
     if (isMap(parsed)) {
-      const entries = parsed.items.flatMap(({ key, value }) => this.#entries(key, value, place, depth));
+      const entries = parsed.items.flatMap(({ key, value }) => this.#convertEntry(key, value, place, depth));
       return mapping(entries, place);
     }
     if (!isScalar(parsed)) return scalar(null, place);
@@ -95,10 +95,10 @@ class TreeMaker {
    * Converts one key and value. The merge key `<<` expands to the entries of the merged mappings. The last duplicate of
    * a key applies, so the mappings are reversed to give the first one precedence.
    */
-  #entries(key: unknown, value: unknown, place: Place, depth: number): readonly SettingEntry[] {
-    const keyPlace = isParsed(key) ? this.#placeOf(key) : place;
+  #convertEntry(key: unknown, value: unknown, place: Place, depth: number): readonly SettingEntry[] {
+    const keyPlace = isYamlNode(key) ? this.#placeOf(key) : place;
     const name = isScalar(key) ? String(key.value) : '';
-    const child = isParsed(value) ? this.nodeOf(value, depth + 1) : scalar(null, keyPlace);
+    const child = isYamlNode(value) ? this.convertNode(value, depth + 1) : scalar(null, keyPlace);
     if (name !== '<<') return [{ key: name, place: keyPlace, value: child }];
     const merged = child.kind === 'list' ? child.items : [child];
     return merged.toReversed().flatMap((node) => (node.kind === 'mapping' ? node.entries : []));
@@ -110,10 +110,11 @@ class TreeMaker {
   }
 }
 
-const isParsed = (value: unknown): value is Parsed => isScalar(value) || isMap(value) || isSeq(value) || isAlias(value);
+const isYamlNode = (value: unknown): value is Parsed =>
+  isScalar(value) || isMap(value) || isSeq(value) || isAlias(value);
 
 /** Rejects deep indentation and brackets before parsing, because they could overflow the recursive parser's stack. */
-function refuseDeep(text: string, file: string): void {
+function rejectDeepNesting(text: string, file: string): void {
   let brackets = 0;
   for (const [index, line] of text.split('\n').entries()) {
     const dashes = /^[\s-]*/.exec(line)?.[0] ?? '';
