@@ -9,7 +9,7 @@ describe.each(caseNames)('%s', (name) => {
   const expected = expectedOfCase(name);
   const read = () => readSettings(filesOfCase(name));
 
-  test('gives every value with its setting and line, and where it stands', async () => {
+  test('reports every value with its setting, its line and the place of its definition', async () => {
     const values = (await read()).values.map(({ input, value, setting, place, from, isDefault }) => ({
       input,
       value,
@@ -24,20 +24,20 @@ describe.each(caseNames)('%s', (name) => {
     expect(ofThose).toHaveLength(expected.values.length);
   });
 
-  test('asks what no file says, and nothing else', async () => {
+  test('reports exactly the expected open questions', async () => {
     const questions = (await read()).questions.map(({ setting, place, input }) => ({ setting, ...place, input }));
     expect(questions).toEqual(
       expected.questions.map(({ setting, file, line, input }) => ({ setting, file, line, input })),
     );
   });
 
-  test('names the settings without effect, and what decides', async () => {
+  test('lists the settings without effect, with the reason for each', async () => {
     const dead = (await read()).dead.map(({ setting, place, because }) => ({ setting, ...place, because }));
     expect(dead).toEqual(expected.dead.map(({ setting, file, line, because }) => ({ setting, file, line, because })));
     expect((await read()).conflicts).toEqual(expected.conflicts);
   });
 
-  test('finds what is wrong where it stands, and nothing else', async () => {
+  test('reports exactly the expected findings, each at its line', async () => {
     const { findings } = await read();
     for (const each of expected.findings) {
       const found = findings.filter((finding) => isAt(finding, each) || isAt(finding, each.with));
@@ -50,7 +50,7 @@ describe.each(caseNames)('%s', (name) => {
   });
 
   if (expected.secrets.length > 0)
-    test('never repeats a secret', async () => {
+    test('never outputs a secret', async () => {
       const text = printable(await read());
       for (const secret of expected.secrets) expect(text).not.toContain(secret);
     });

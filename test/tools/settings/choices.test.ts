@@ -10,7 +10,7 @@ const read = (files: Readonly<Record<string, string>>, ...names: readonly string
 const queue = (name: string, seconds: number): string =>
   `resource "aws_sqs_queue" "${name}" {\n  visibility_timeout_seconds = ${seconds}\n}\n`;
 
-test('queues of one name in two folders of Terraform are two queues', async () => {
+test('queues with the same name in two Terraform directories stay separate', async () => {
   const files = { 'prod/main.tf': queue('orders', 60), 'test/main.tf': queue('orders', 5) };
   const { conflicts, questions } = await read(files);
   expect(conflicts).toEqual([]);
@@ -19,7 +19,7 @@ test('queues of one name in two folders of Terraform are two queues', async () =
   expect(layer.get('source.lease')?.value).toBe(60);
 });
 
-test('a stream brings its own consumer', async () => {
+test('selecting a JetStream stream also selects its consumer', async () => {
   const stream = (name: string) =>
     `apiVersion: jetstream.nats.io/v1beta2\nkind: Stream\nmetadata: {name: ${name}}\nspec: {name: ${name}, maxAge: 1h}\n`;
   const consumer = (name: string, of: string) =>
@@ -36,7 +36,7 @@ test('a stream brings its own consumer', async () => {
   expect(layer.get('source.lease')?.origin).toMatchObject({ line: 19 });
 });
 
-test('what has no name belongs to the only consumer that has one', async () => {
+test('unnamed consumer settings apply to the only named consumer', async () => {
   const { questions, layer } = await read({
     'application.yml': 'spring:\n  kafka:\n    consumer:\n      group-id: orders\n      max-poll-records: 10\n',
     'deploy.yaml':
@@ -47,7 +47,7 @@ test('what has no name belongs to the only consumer that has one', async () => {
   expect(layer.get('consumer.fetch')?.value).toBe(90);
 });
 
-test('each turn of for_each is a queue, with its own queue for what failed', async () => {
+test('each for_each instance is a queue with its own dead-letter queue', async () => {
   const text = `variable "queues" {
   default = {
     orders  = { visibility = 60, keep = 86400 }
@@ -76,7 +76,7 @@ resource "aws_sqs_queue" "main" {
   expect(said).toEqual([30, 4, 172_800]);
 });
 
-test('each binding of Spring Cloud Stream is a consumer, and its binder speaks for all', async () => {
+test('each Spring Cloud Stream binding is a consumer that inherits the settings of the binder', async () => {
   const text = `spring.cloud.stream.bindings.orders-in-0.consumer.concurrency=3
 spring.cloud.stream.bindings.payments-in-0.consumer.concurrency=10
 spring.cloud.stream.kafka.binder.consumer-properties.isolation.level=read_committed
@@ -87,7 +87,7 @@ spring.cloud.stream.kafka.bindings.orders-in-0.consumer.configuration.max.poll.r
   expect(said.map((path) => layer.get(path)?.value)).toEqual([3, 100, 'read-committed', 'spring-kafka']);
 });
 
-test('a queue of SQS is not read by a consumer of Kafka, nor kept like a topic', async () => {
+test('an SQS queue gets neither the settings of a Kafka consumer nor the retention of a Kafka broker', async () => {
   const files = {
     'queue.tf': queue('jobs', 45),
     'consumer.properties': 'group.id=billing\nmax.poll.records=20\nauto.offset.reset=none\n',
@@ -111,7 +111,7 @@ test('a queue of SQS is not read by a consumer of Kafka, nor kept like a topic',
   expect(layer.has('source.lease')).toBe(false);
 });
 
-test('a worker on queues takes nothing from a server of logs beside it', async () => {
+test('a Celery worker gets no settings from a Kafka broker in the same files', async () => {
   const { layer, values } = await read({
     '.env': 'CELERY_TASK_ACKS_LATE=true\nCELERY_WORKER_CONCURRENCY=4\n',
     'server.properties': 'process.roles=broker\nlog.retention.hours=24\n',
@@ -136,7 +136,7 @@ spring.rabbitmq.listener.simple.concurrency=5
   expect([layer.get('source.system')?.value, layer.get('consumer.concurrency')?.value]).toEqual(['rabbitmq', 5]);
 });
 
-test('a queue of one broker and a consumer of another with the same name are told apart by their kinds', async () => {
+test('a queue of one broker and a consumer of another with the same name are qualified by their kinds', async () => {
   const files = { 'queue.tf': queue('orders', 60), 'consumer.properties': 'group.id=orders\nmax.poll.records=200\n' };
   const { questions } = await read(files);
   const names = questions.flatMap(({ among = [] }) => among);
@@ -147,13 +147,13 @@ test('a queue of one broker and a consumer of another with the same name are tol
   expect(layer.has('consumer.fetch')).toBe(false);
 });
 
-describe('the profiles of an application of Spring Boot', () => {
+describe('Spring Boot profiles', () => {
   const profile = (records: number): string => `spring:\n  kafka:\n    consumer:\n      max-poll-records: ${records}\n`;
   const base = { 'application.yml': `${profile(500)}      group-id: orders\n` };
   const fetched = async (files: Readonly<Record<string, string>>, ...names: readonly string[]) =>
     (await read(files, ...names)).layer.get('consumer.fetch')?.value;
 
-  test('what production says counts, also where a file says dev to whoever starts it at home', async () => {
+  test('the production profile applies, even if a file activates dev', async () => {
     const files = { ...base, 'application-dev.yml': profile(1), 'application-prod.yml': profile(50) };
     expect(await fetched(files)).toBe(50);
     expect(await fetched({ ...files, 'application.properties': 'spring.profiles.active=dev\n' })).toBe(50);
@@ -173,19 +173,19 @@ describe('the profiles of an application of Spring Boot', () => {
       'services:\n  orders:\n    image: orders\n    environment:\n      - SPRING_PROFILES_ACTIVE=eu\n',
     ],
     ['an argument of Java', 'values.yaml', 'javaOpts: -Xmx1g -Dspring.profiles.active=eu\n'],
-  ])('the one that %s starts it with counts', async (_, name, text) => {
+  ])('the profile that %s activates applies', async (_, name, text) => {
     const files = { ...base, 'application-eu.yml': profile(50), 'application-prod.yml': profile(90), [name]: text };
     expect(await fetched(files)).toBe(50);
   });
 
-  test('a Compose file with a profile of its own does not stand for production', async () => {
+  test('a docker profile that a Compose file activates is not taken for production', async () => {
     const compose = 'services:\n  orders:\n    image: orders\n    environment:\n      SPRING_PROFILES_ACTIVE: docker\n';
     const files = { ...base, 'application-docker.yml': profile(1), 'compose.yaml': compose };
     expect(await fetched({ ...files, 'application-prod.yml': profile(90) })).toBe(90);
     expect((await read(files)).questions).toMatchObject([{ input: 'consumer.fetch' }]);
   });
 
-  test('where no file says which one runs, what they differ in is asked, and a name chooses one', async () => {
+  test('without an active profile, values that differ are open questions until a profile is selected', async () => {
     const files = { ...base, 'application-eu.yml': profile(50), 'application-us.yml': profile(90) };
     const { questions, layer } = await read(files);
     expect(questions).toMatchObject([{ place: { file: 'application.yml', line: 4 }, input: 'consumer.fetch' }]);
@@ -194,7 +194,7 @@ describe('the profiles of an application of Spring Boot', () => {
     expect(await fetched(files, 'us')).toBe(90);
   });
 
-  test('a server of configuration holds several applications, and what all of them share', async () => {
+  test('a config server directory has several applications, which share application.yml', async () => {
     const files = {
       'config/application.yml': 'spring.kafka.consumer.isolation-level: read_committed\n',
       'config/order-service.yml': profile(10),
@@ -208,7 +208,7 @@ describe('the profiles of an application of Spring Boot', () => {
     expect(layer.get('practices.readers')?.value).toBe('read-committed');
   });
 
-  test('services of one repository that do not say who they are go by their folders', async () => {
+  test('unnamed services in one repository are named after their directories', async () => {
     const files = {
       'services/orders/src/main/resources/application.yml': profile(10),
       'services/orders/src/main/resources/config/application.yml': profile(15),

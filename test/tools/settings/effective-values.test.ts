@@ -147,7 +147,7 @@ test.each<[string, Files]>([
         'apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  containers:\n    - env:\n        - { name: KAFKA_BOOTSTRAP_SERVERS, value: "k:9092" }\n        - { name: KAFKA_GROUP_ID, value: a }',
     },
   ],
-])('files that only name %s say so', async (name, files) => {
+])('the plan reports that the files only name the broker %s', async (name, files) => {
   const { text } = await runWith(files, planFrom);
   expect(text).toContain(name);
   expect(text).toContain('only name the broker');

@@ -38,11 +38,11 @@ describe.each<[string, Format]>([
     expect((await read(all, '.', ...Object.keys(format(4, 'dev')))).values).toMatchObject([{ value: 4 }]);
   });
 
-  test('development does not apply by itself', async () => {
+  test('a development file does not apply unless it is selected', async () => {
     expect((await read(format(4, 'dev'), '.')).values).toMatchObject([{ value: 1 }]);
   });
 
-  test('what differs between possible environments is a question', async () => {
+  test('a value that differs between possible environments is an open question', async () => {
     const { values, questions } = await read({ ...format(2, 'prod-eu'), ...format(3, 'prod-us') }, '.');
     expect(values).toEqual([]);
     expect(questions).toMatchObject([{ why: expect.stringContaining('#prod-eu') }]);

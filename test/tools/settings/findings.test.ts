@@ -177,11 +177,11 @@ describe.each(reviews)('$rule finds $what', ({ rule, file, wrong, line, right })
     return findings.filter((finding) => finding.rule === rule);
   };
 
-  test('at its line', async () => {
+  test('reports the line of the setting', async () => {
     expect(await found(wrong)).toEqual([expect.objectContaining({ file, line })]);
   });
 
-  test('and is silent where it is right', async () => {
+  test('reports nothing for the corrected file', async () => {
     expect(await found(right)).toEqual([]);
   });
 });
@@ -198,7 +198,7 @@ test.each([
     ['execution.checkpointing.interval'],
   ],
   ['a consumer alone, which has nothing to ask', { 'consumer.properties': consumer('max.poll.records=50') }, []],
-])('%s is a question and no finding', async (_what, files, settings) => {
+])('%s gives the expected open questions and no finding', async (_what, files, settings) => {
   const reading = await readSettings(
     Object.entries(files).map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) })),
   );

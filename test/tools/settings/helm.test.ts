@@ -57,7 +57,7 @@ test.each([
   ['persistence', true],
   ['kafka', true],
   ['streams', false],
-])('enabled in the block %s of the values leaves the application in the plan: %s', async (block, isRead) => {
+])('with enabled: false in the Helm values block %s, the application is planned: %s', async (block, isRead) => {
   const { layer } = await read({
     'values.yaml': `${block}:\n  enabled: false\n  applicationId: a\n  processingGuarantee: at_least_once\n`,
   });

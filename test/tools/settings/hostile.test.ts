@@ -31,7 +31,7 @@ const longFiles = [
 ] as const;
 
 test.each(sampleCases(longFiles, 2))(
-  '%s with more than 100,000 keys ends at the line where it gets too long',
+  '%s with more than 100,000 keys is rejected at the line that exceeds the limit',
   async (name, line) => {
     expect(
       await faultOf(
@@ -42,7 +42,7 @@ test.each(sampleCases(longFiles, 2))(
   },
 );
 
-test('a file of Bicep is refused with the command that makes JSON of it', async () => {
+test('a Bicep file is rejected with the command that compiles it to JSON', async () => {
   const text = "param name string\nresource q 'Microsoft.ServiceBus/namespaces/queues@2022-10-01-preview' = {\n}\n";
   const folder = folderWith({ 'main.bicep': text });
   const { code, stderr } = await runInMemory(['plan', '--from', 'main.bicep', '--throughput', '5/s'], { cwd: folder });
@@ -56,7 +56,7 @@ test.each([
   ['cluster.yml', 'node.id: 3\npath.data: /var/lib/search\n'],
   ['settings.json', '{"applicationId": "shop", "theme": "dark"}'],
   ['service.yaml', 'name: shop\nconsumer:\n  fetch: 5 msg\npractices:\n  transactionalId: random-per-start\n'],
-])('%s of another program is left alone', async (name, text) => {
+])('%s of an unrelated program gives no settings', async (name, text) => {
   const { files, variants } = await read(name, text);
   expect(files.flatMap(({ kinds }) => kinds)).toEqual([]);
   expect(variants.flatMap(({ layer }) => [...layer.keys()])).toEqual(['practices.settingsFound']);
@@ -68,7 +68,7 @@ test('100,000 keys are read', async () => {
   expect(values.map(({ input }) => input)).toEqual(['consumer.fetch']);
 });
 
-test('a file of 50 MB is refused before it is read', async () => {
+test('a file of 50 MB is rejected before it is read', async () => {
   const folder = folderWith({});
   writeFileSync(join(folder, 'big.yaml'), Buffer.alloc(50 * 1024 * 1024, 'max.poll.records: 5\n'));
   const { code, stderr } = await runInMemory(['settings', 'big.yaml'], { cwd: folder });
@@ -77,7 +77,7 @@ test('a file of 50 MB is refused before it is read', async () => {
   expect(stderr).toContain('4 MiB');
 });
 
-test('aliases that multiply are followed up to a limit', async () => {
+test('YAML aliases that expand exponentially are rejected at the value limit', async () => {
   const levels = Array.from({ length: 12 }, (_, index) => {
     const items = Array.from({ length: 10 }, () => `*a${index}`).join(', ');
     return `a${index + 1}: &a${index + 1} [${items}]`;
@@ -91,14 +91,14 @@ test.each([
   ['deep.yaml', `max.poll.records: ${'['.repeat(50_000)}`],
   ['deep.tf', `resource "aws_sqs_queue" "a" {\n  x = ${'['.repeat(20_000)}${']'.repeat(20_000)}\n}`],
   ['deep.tf', `resource "aws_sqs_queue" "a" {\n  x = ${'('.repeat(20_000)}1${')'.repeat(20_000)}\n}`],
-])('%s that nests without end is refused with its line', async (name, text) => {
+])('%s with extreme nesting is rejected with a line number', async (name, text) => {
   expect(await faultOf(name, text)).toMatch(new RegExp(`^${name}:\\d+ `));
 });
 
 test.each([
   ['a.tf', 'variable "a" { default = var.b }\nvariable "b" { default = var.a }\n'.concat(queueOf('var.a'))],
   ['b.tf', `locals {\n  a = local.b\n  b = local.a\n}\n${queueOf('local.a')}`],
-])('%s with variables in a circle is a question', async (name, text) => {
+])('%s with circular variables gives an open question', async (name, text) => {
   const { questions, values } = await read(name, text);
   expect(questions.map(({ setting }) => setting)).toEqual(['visibility_timeout_seconds']);
   expect(values.map(({ input }) => input)).not.toContain('source.lease');
@@ -108,13 +108,13 @@ function queueOf(value: string): string {
   return `resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = ${value}\n}\n`;
 }
 
-test('placeholders of Spring in a circle are a question', async () => {
+test('circular Spring placeholders give an open question', async () => {
   const text = 'spring.kafka.consumer.max-poll-records=${a}\na=${b}\nb=${a}\n';
   const { questions } = await read('application.properties', text);
   expect(questions.map(({ place }) => place.line)).toEqual([1]);
 });
 
-test('encodings are known by their marks, and what is none is refused', async () => {
+test('UTF-16 and Latin-1 properties files are read, and Latin-1 YAML is rejected', async () => {
   const utf16 = new Uint8Array(Buffer.from('\uFEFFmax.poll.records=7\n', 'utf16le'));
   expect((await read('a.properties', utf16)).values[0]?.value).toBe(7);
   const latin = new Uint8Array(Buffer.from('# größe\nmax.poll.records=8\n', 'latin1'));
@@ -122,7 +122,7 @@ test('encodings are known by their marks, and what is none is refused', async ()
   expect(await faultOf('a.yaml', latin)).toContain('a.yaml:1 is not valid UTF-8');
 });
 
-test('links out of a folder and includes outside of it are not followed', async () => {
+test('symbolic links and includes that lead outside the directory are not followed', async () => {
   const outside = folderWith({ 'secret.properties': 'max.poll.records=66\n', 'x.yml': 'timeout: 99\n' });
   const folder = folderWith({
     'inside.properties': 'group.id=a\nmax.poll.records=5\n',
@@ -165,7 +165,7 @@ test.each([
   ['redis.conf', `requirepass ${secret}\nmaxmemory ${secret}\nmaxmemory-policy ${secret}\n`],
   ['appsettings.json', `{"Kafka": {"EnableAutoCommit": "${secret}", "GroupId": "Password=${secret};Host=x"}}`],
   ['c.json', `{"name": "x", "config": {"connector.class": "io.debezium.X", "snapshot.mode": "${secret}"}}`],
-])('%s never gives a secret away, whatever key it stands in', async (name, text) => {
+])('a secret in %s is never printed, whichever key holds it', async (name, text) => {
   const folder = folderWith({ [name]: text });
   const runs = [
     ['settings', name],
@@ -183,13 +183,13 @@ test.each([
   expect(printable(await read(name, text))).not.toContain(secret);
 });
 
-test('a file in a syntax that nobody reads here says so, and does not pass for one without settings', async () => {
+test('a file in an unsupported syntax is reported if it mentions settings', async () => {
   const text = '# Akka\nakka.kafka.consumer {\n  kafka-clients {\n    max.poll.records = 5\n  }\n}\n';
   expect(await faultOf('reference.conf', text)).toBe('reference.conf:4 has an unsupported syntax');
   expect(await faultOf('notes.conf', 'shopping {\n  milk\n}\n')).toBe('');
 });
 
-test('an accent in another encoding is refused at its line, or read where the program itself looks at bytes only', async () => {
+test('a Latin-1 character is rejected at its line in YAML, but accepted in a .env file', async () => {
   const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
   expect(await faultOf('a.yaml', latin('a: 1\nb: 2 # café\nmax.poll.records: 5\n'))).toBe(
     'a.yaml:2 is not valid UTF-8',

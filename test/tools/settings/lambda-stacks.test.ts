@@ -69,7 +69,7 @@ describe.each([
     });
   });
 
-  test(`lacks ${key}`, async () => {
+  test(`gets a finding for the missing ${key}`, async () => {
     expect((await readFolder({ [name]: text })).findings).toContainEqual(
       expect.objectContaining({ rule: 'consumer.batch-comes-back-whole', setting: key }),
     );
@@ -121,16 +121,19 @@ test('suggests the queue that the variable names', async () => {
 
 const planWorker = 'plan --from .#worker --throughput 200/s --window 7d --ack-timeout 10min --source-retention 4d';
 
-test('an unread queue gets no tick while its dead letters are unknown', async () => {
+test('a plan for an undeclared queue has no ✓ while its dead-letter retention is unknown', async () => {
   const { text } = await runWith(stacks, planWorker);
   expect(text).toContain('dead-letter retention is unknown');
   expect(text).not.toContain('✓');
   expect(text).not.toContain('redrive after 4 d');
 });
 
-test.each(['--redrive none', '--set source.deadLetterRetention=5d'])('%s settles the dead letters', async (flags) => {
-  expect((await runWith(stacks, `${planWorker} ${flags}`)).text).toContain('✓ Recommended');
-});
+test.each(['--redrive none', '--set source.deadLetterRetention=5d'])(
+  '%s restores the ✓ of a plan with an unknown dead-letter queue',
+  async (flags) => {
+    expect((await runWith(stacks, `${planWorker} ${flags}`)).text).toContain('✓ Recommended');
+  },
+);
 
 test.each([
   [1_209_600, 1_209_600, 'Shorten the retention of the source queue to less than 14 d.'],

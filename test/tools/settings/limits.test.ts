@@ -16,7 +16,7 @@ const writeConsumer = (name: string, timeout: number): string =>
     `function_name = aws_lambda_function.${name}.arn`,
   );
 
-test('a failure of the 51st consumer fails both gates', async () => {
+test('a failure of the 51st consumer fails both check and settings', async () => {
   const files = { 'main.tf': repeat(51, (index) => writeConsumer(`q${index}`, index < 50 ? 600 : 10)).join('') };
   expect(await runWith(files, 'check --from . --fail-on failure')).toMatchObject({
     code: 1,
@@ -25,7 +25,7 @@ test('a failure of the 51st consumer fails both gates', async () => {
   expect(await runWith(files, 'settings . --fail-on failure')).toMatchObject({ code: 1 });
 });
 
-test('with too many combinations, every client is checked and a finding says what is not', async () => {
+test('with too many combinations, every client is checked and a finding reports the unchecked combinations', async () => {
   const { findings } = await readFolder({
     't.yaml': repeat(40, (index) => writeTopic(`t${index}`, 'partitions: 3')).join('---\n'),
     'p.yaml': repeat(40, (index) => `p${index}: { linger.ms: 1, acks: ${index < 39 ? 'all' : 1} }`).join('\n'),
@@ -60,7 +60,7 @@ test.each<[string, () => Files]>([
     'a complex policy',
     () => writeDefinitions({ a: {} }, { policies: [{ pattern: '(a+)+', definition: { 'message-ttl': 5 } }] }),
   ],
-])('the gate sees that %s was not read', async (_name, write) => {
+])('check --fail-on warning fails because %s was not read', async (_name, write) => {
   const result = await runWith(
     { ...write(), 'c.properties': 'max.poll.records=5' },
     'check --from . --fail-on warning',

@@ -32,7 +32,7 @@ test.each<[Files, string]>([
   [{ 'Pulumi.yaml': 'name: a' }, 'Pulumi resources'],
   [{ 'serverless.ts': '' }, 'serverless print'],
   [{ 'values-prod.yaml': 'a: 1', 'values-qa.yaml': 'max.poll.records: 1' }, 'append #qa'],
-])('both commands name what they did not read in %o', async (files, text) => {
+])('settings and plan report what they did not read in %o', async (files, text) => {
   const all = { ...files, 'c.properties': 'group.id=a\nmax.poll.records=5\n' };
   const { text: report } = await run(all, 'settings', '.');
   expect(report).toContain(text);

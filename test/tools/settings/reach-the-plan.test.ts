@@ -167,7 +167,7 @@ const filling = settingsKinds.flatMap((kind) =>
   ),
 );
 
-describe('a file with a setting gives a profile its input', () => {
+describe('each setting in a file sets its profile input', () => {
   test.each(filling)('%s gives %s', async (_name, input, kind, setting) => {
     expect(await isFilled(kind, setting, input)).toBe(true);
   });
@@ -330,11 +330,11 @@ function changesAPlan(path: string): boolean {
 
 const filled = [...new Set(filling.map(([, input]) => input))].toSorted();
 
-test.each(sampleCases(filled, 16))('%s changes what a plan says', (path) => {
+test.each(sampleCases(filled, 16))('the input %s affects the plan', (path) => {
   expect(changesAPlan(path)).toBe(true);
 });
 
-test('a dead letter of a FIFO queue can be as old as both queues keep messages together', async () => {
+test('the maximum age of a FIFO dead letter is the sum of the retentions of both queues', async () => {
   const text = `
 resource "aws_sqs_queue" "orders" {
   fifo_queue     = true
@@ -352,7 +352,7 @@ resource "aws_sqs_queue" "failed" {
   expect(figures.get('horizon.deadLetter')?.value).toBe(18 * 86_400);
 });
 
-test('a rule that needs a plan names the setting that it is about', async () => {
+test('a finding of a full plan names the setting and line that caused it', async () => {
   const text = 'resource "aws_sqs_queue" "jobs" {\n  visibility_timeout_seconds = 30\n}\n';
   const { layer } = await readSettings([{ name: 'main.tf', bytes: new TextEncoder().encode(text) }]);
   const flags = [

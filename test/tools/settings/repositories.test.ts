@@ -271,11 +271,11 @@ describe('Terraform locals nested 40 deep', () => {
 test.each<Files>([
   { 'app.yaml': 'topics:\n  orders:\n    numPartitions: 6\n' },
   { 'application.yml': 'spring.application.name: a\napp:\n  numPartitions: 6\n  replicationFactor: 3\n' },
-])('the partition count of an application is no broker setting: %o', async (files) => {
+])('the partition count of an application is not read as a broker setting: %o', async (files) => {
   expect((await read(files)).files.flatMap(({ kinds }) => kinds)).not.toContain('kafka-broker');
 });
 
-test('names a Markdown fence around YAML', async () => {
+test('reports a Markdown code fence around YAML', async () => {
   const { faults } = await read({ 'application.yml': '```yaml\nspring:\n  kafka:\n    consumer: {}\n```\n' });
   expect(faults).toMatchObject([{ position: { line: 1 }, message: expect.stringContaining('Markdown code fence') }]);
 });

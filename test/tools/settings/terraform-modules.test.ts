@@ -129,14 +129,14 @@ describe('a local module', () => {
       'for_each = { a = 10, b = 20 }',
       'visibility_timeout_seconds = each.value',
     ) + writeMapping('m', 'module.q["b"].queue_arn', 'batch_size = 2'),
-  ])('is no exception: a key leads to its own instance of any block (%#)', async (text) => {
+  ])('is not required for a for_each key to resolve to its own instance (%#)', async (text) => {
     expect(await tabulate({ 'main.tf': `locals {\nk = "b"\n}\n${text}` }, [lease, 'consumer.batch'])).toEqual({
       'q.a': [10, undefined],
       'q.b': [20, 2],
     });
   });
 
-  test('lends the timeout of its function to no consumer of another broker', async () => {
+  test('does not apply the timeout of its function to a consumer of another broker', async () => {
     const files = {
       ...withRoot(callQueue('q'), callWorker('w', 'queue = module.q.arn')),
       'a.properties': 'group.id=a\nmax.poll.records=5',
@@ -144,7 +144,7 @@ describe('a local module', () => {
     expect(await tabulate(files, [timeout, 'consumer.fetch'])).toEqual({ q: [30, undefined], a: [undefined, 5] });
   });
 
-  test('takes no value from a file of variables', async () => {
+  test('takes no value from a .tfvars file', async () => {
     const files = {
       ...withRoot(callQueue('a')),
       'terraform.tfvars': 'visibility = 1',

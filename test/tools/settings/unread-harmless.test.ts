@@ -69,12 +69,15 @@ describe.each(Object.entries(healthy).filter(([key]) => key !== 'outboxAlone'))(
   test.each([
     ['replay', ['horizons.replay']],
     ['duplicates', ['horizons.redelivery', 'horizons.producerRetry']],
-  ])('has no tick with an unread %s that a stated delay of years would cost', (only, inputs) => {
-    const unread = plan(
-      loadProfile({ values: { ...service, 'practices.unread': [{ setting: 'a', only }] } }),
-      unprinted,
-    );
-    const stated = planQuickly({ ...service, ...Object.fromEntries(inputs.map((input) => [input, '3650 d'])) });
-    expect(unread.verdict.safe && !stated.verdict.safe).toBe(false);
-  });
+  ])(
+    'is not safe with an unread setting that can cause %s, if a stated delay of 10 years is not safe',
+    (only, inputs) => {
+      const unread = plan(
+        loadProfile({ values: { ...service, 'practices.unread': [{ setting: 'a', only }] } }),
+        unprinted,
+      );
+      const stated = planQuickly({ ...service, ...Object.fromEntries(inputs.map((input) => [input, '3650 d'])) });
+      expect(unread.verdict.safe && !stated.verdict.safe).toBe(false);
+    },
+  );
 });

@@ -47,7 +47,7 @@ test.each<[string, Files]>([
   ],
   ['resources:3', { 'serverless.yml': 'service: a\nprovider: { name: aws }\nresources: ${file(sqs.yml)}' }],
   ['cleanup.policy:5', { 'a.yaml': writeTopic('a', 'config: { cleanup.policy: compact, retention.ms: 86400000 }') }],
-])('%s is named, and the plan has no tick', async (expected, files) => {
+])('%s is reported as not read, and the plan has no ✓', async (expected, files) => {
   expect(await listUnread(files)).toEqual([expected]);
   const { text } = await runWith(files, planFrom);
   expect(text).toContain(`adds no delay or loss: ${expected.split(':')[0]} (`);
@@ -90,7 +90,7 @@ test.each<Files>([
 
 const files = { 'c.properties': 'max.poll.records=5\nretry.delay.ms=9' };
 
-test('the requirement stays open in a written profile and a saved plan', async () => {
+test('an unread setting is still reported from a written profile and a saved plan', async () => {
   const cwd = folderWith(files);
   const run = (command: string) => runInMemory(command.split(' '), { cwd });
   await run('settings c.properties --write p.yaml');
@@ -116,7 +116,7 @@ test('a written profile does not hide a key that was added later', async () => {
   expect(text).toMatch(/retry\.delay\.ms.*x-older/s);
 });
 
-test('only --fail-on warning rejects it, until its input is set', async () => {
+test('an unread setting fails only with --fail-on warning, and only until its input is set', async () => {
   const check = 'check --from . --set workload.throughput=5/s --fail-on';
   expect(await runWith(files, `${check} warning`)).toMatchObject({
     code: 1,
@@ -127,7 +127,7 @@ test('only --fail-on warning rejects it, until its input is set', async () => {
   expect((await runWith(files, `${planFrom} --set horizons.redelivery=1h`)).text).toContain('✓');
 });
 
-test('a key of one queue leaves the others alone', async () => {
+test('an unread key of one queue is not reported for the others', async () => {
   const queues = writeDefinitions({ a: { 'x-expires': 9 }, b: { 'x-queue-type': 'quorum' } });
   expect((await runWith(queues, 'plan --from .#a --throughput 5/s')).text).toContain('x-expires');
   expect(await runWith(queues, 'plan --from .#b --throughput 5/s')).toEqual({
@@ -161,7 +161,7 @@ test.each<[string, string, boolean]>([
   [`${retry}.max-attempts=\${N}`, '7d', false],
   [`${retry}.multiplier=1000\n${retry}.max-interval=1h`, '7d', false],
   [`${binding}.max-attempts=3\nspring.cloud.stream.default.consumer.back-off-initial-interval=3600000`, '7d', false],
-])('%j under a window of %s keeps the tick: %s', async (properties, window, hasTick) => {
+])('%j under a window of %s keeps the ✓: %s', async (properties, window, hasTick) => {
   // Without any value that is read, another warning withholds the tick.
   const read = `${properties.startsWith(binding) ? binding : 'spring.rabbitmq.listener.simple'}.concurrency=2`;
   const { text } = await runWith(
@@ -182,7 +182,7 @@ test.each<[string, string, boolean]>([
   ['a.yaml', 'apiVersion: kafka.strimzi.io/v1beta2\nspec: [', false],
   ['functions.yml', 'a:\n  events:\n    - sqs: [', false],
   ['App.config', '<configuration><add key="max.poll.records" value="5" /></configuration>', false],
-])('the invalid %s with %j keeps the tick: %s', async (name, content, hasTick) => {
+])('the invalid %s with %j keeps the ✓: %s', async (name, content, hasTick) => {
   const { text } = await runWith({ 'c.properties': 'max.poll.records=5', [name]: content }, planFrom);
   expect([text.includes('✓'), text.includes('Not read: a file')]).toEqual([hasTick, !hasTick]);
 });

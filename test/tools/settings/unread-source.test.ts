@@ -56,7 +56,7 @@ test('slow transactions fail only once the partitions are known', async () => {
   expect(await check(consumer, ...slow, 'source.partitions=1')).toMatchObject({ code: 1 });
 });
 
-test('a failure that rests on no default still fails', async () => {
+test('a failure that does not depend on a default of the queue is still a failure', async () => {
   expect(await check(consumer, 'producer.upstreamHorizon=1h', 'inbox.shortWindow.length=1min')).toMatchObject({
     code: 1,
   });

@@ -136,7 +136,7 @@ test('the assigned value is not printed', async () => {
 
 const overridden = { ...terraform, 'env/prod.tfvars': 'keep = 1209600' };
 
-test('the plan has no tick until the advised input is set', async () => {
+test('the plan has no ✓ until the advised input is set', async () => {
   const plan = `${planFrom} --window 7d`;
   const { text } = await runWith(overridden, plan);
   expect(text).not.toContain('✓');

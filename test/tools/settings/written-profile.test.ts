@@ -49,7 +49,7 @@ const all: readonly (readonly [name: string, files: readonly SettingsFile[]])[] 
   ...spellings.map(({ name, files }) => [name, filesOf(files)] as const),
 ];
 
-describe('a written profile gives the same plan as the files that it was made of', () => {
+describe('a written profile gives the same plan as the files that it was generated from', () => {
   test.each(sampleCases(all, 3))('%s', async (_name, files) => {
     const reading = await readSettings(files);
     const text = writtenProfile(reading);

@@ -12,7 +12,7 @@ describe.each(all)('$name', ({ files, values, questions = [], dead = [], finding
   const read = () =>
     readSettings(Object.entries(files).map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) })));
 
-  test('is read as its program reads it, and nothing else is made of it', async () => {
+  test('gives exactly the expected values, open questions and findings', async () => {
     const reading = await read();
     expect(reading.faults).toEqual([]);
     expect(Object.fromEntries(reading.values.map(({ input, value, place }) => [input, [value, place.line]]))).toEqual(

@@ -10,7 +10,7 @@ test.each([
   ['text', 'create index hashed on inbox using hash (lower(body))', 'md5(n::text)'],
   ['text', 'alter table inbox add constraint hashed exclude using hash (body with =)', 'md5(n::text)'],
   ['timestamptz', 'create index hashed on inbox using hash (body)', 'to_timestamp(n)'],
-])('PostgreSQL within 10 percent: %s, %s', async (type, index, value) => {
+])('the hash index estimate is within 10% of PostgreSQL: %s, %s', async (type, index, value) => {
   const definition = [`create unlogged table inbox (message_id bigint primary key, body ${type} not null)`, index];
   // Below 160,000 rows, the index doubles its buckets in one step.
   const { url, query, remove } = await createDecoys('postgres', {}, [

@@ -152,7 +152,7 @@ describe('services with the same table', () => {
     expect(notes).toMatch(/^Found the inbox table inbox in billing\S+, mail\S+, search\S+$/m);
   });
 
-  test('each is planned with its own copy', async () => {
+  test('each is planned with its own definition of the table', async () => {
     const { variants } = (await planTable(files)).reading;
     const owners = variants.map(({ findings }) => findings.find(({ rule }) => rule === 'table.no-unique-key')?.file);
     expect(owners.map((file) => file?.split('/')[0])).toEqual(services);

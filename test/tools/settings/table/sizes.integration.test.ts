@@ -80,22 +80,25 @@ async function compare(definition: string, store: string, rows: number, bytes: u
   return (figure('inbox.freshBytesPerRow') * rows) / Number(bytes) - 1;
 }
 
-test.for(postgresShapes)('PostgreSQL within 5 percent: %s', async ([, definition, values], { annotate }) => {
-  const database = await createDecoys('postgres', {}, [
-    `create unlogged table inbox ${definition}`,
-    `insert into inbox select ${values} from generate_series(1, 50000) n`,
-  ]);
-  onTestFinished(database.remove);
-  // The free space map starts at 24 kB: 0.6% of a table this small, and negligible in a real one.
-  const { rows } = await database.query(
-    `select pg_total_relation_size('inbox') - pg_relation_size('inbox', 'fsm') as bytes`,
-  );
-  const error = await compare(definition, 'postgres', 50_000, rows[0]?.['bytes']);
-  await annotate(`error ${(100 * error).toFixed(1)}%`);
-  expect(Math.abs(error)).toBeLessThan(0.05);
-});
+test.for(postgresShapes)(
+  'the size estimate is within 5% of PostgreSQL: %s',
+  async ([, definition, values], { annotate }) => {
+    const database = await createDecoys('postgres', {}, [
+      `create unlogged table inbox ${definition}`,
+      `insert into inbox select ${values} from generate_series(1, 50000) n`,
+    ]);
+    onTestFinished(database.remove);
+    // The free space map starts at 24 kB: 0.6% of a table this small, and negligible in a real one.
+    const { rows } = await database.query(
+      `select pg_total_relation_size('inbox') - pg_relation_size('inbox', 'fsm') as bytes`,
+    );
+    const error = await compare(definition, 'postgres', 50_000, rows[0]?.['bytes']);
+    await annotate(`error ${(100 * error).toFixed(1)}%`);
+    expect(Math.abs(error)).toBeLessThan(0.05);
+  },
+);
 
-test.for(mysqlShapes)('InnoDB within 5 percent: %s', async ([, definition, values], { annotate }) => {
+test.for(mysqlShapes)('the size estimate is within 5% of InnoDB: %s', async ([, definition, values], { annotate }) => {
   const database = await createDecoys('mariadb', {}, [
     `create table inbox ${definition}`,
     `insert into inbox select ${values} from (select seq as n from seq_1_to_150000) s`,

@@ -59,7 +59,7 @@ test.each(
     [service, 'no recent rows', load(service, [[3500, 67, 60]]), 500, 'inactive'] as const,
     [service, 'epoch milliseconds', load(service, [[3500, 7, 0]], true), 500, 'cleanup-keeps-up'] as const,
   ]),
-)('%s with %s', async (service, _name, statements, rowsPerDay, rule) => {
+)('%s with %s gives the expected insert rate and finding', async (service, _name, statements, rowsPerDay, rule) => {
   const { value, findings, plan } = await planLoaded(service, statements);
   expect(Math.abs((Number(value('inbox.measured.insertRate')) * day) / rowsPerDay - 1)).toBeLessThan(0.02);
   expect(Object.keys(findings)).toEqual([`table.${rule}`]);
