@@ -17,7 +17,7 @@ const changes = [
 ];
 
 describe.each(presetNames())('a profile loaded from %s', (preset) => {
-  it.each(changes)('and changed later is the one that is loaded with the changes at once: %s %s', (...settings) => {
+  it.each(changes)('and changed later equals one that is loaded with the same changes: %s %s', (...settings) => {
     const flags = settings
       .filter((setting) => typeof setting === 'string')
       .map((setting) => {
@@ -28,7 +28,7 @@ describe.each(presetNames())('a profile loaded from %s', (preset) => {
     expect(loadProfile({ base, flags }, sources)).toEqual(loadProfile({ preset, flags }, sources));
   });
 
-  it('comes out of the page as it went in', () => {
+  it('has the same inputs after it is embedded in the page and parsed', () => {
     const base = loadProfile(
       { preset, flags: [{ flag: '--set', path: 'producer.retryRate', text: '0.1%..1%' }] },
       sources,

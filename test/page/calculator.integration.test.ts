@@ -39,7 +39,7 @@ it('selects a source, a database and a cloud as the flags do', async () => {
   await close();
 });
 
-it('starts again from a preset, which the link carries', async () => {
+it('resets the inputs to a preset, and stores the preset in the link', async () => {
   const { page, close } = await openForm(browser, webhook, { fragment: '#set=inbox.window%3D1+d' });
   await page.getByLabel('Preset').selectOption('payments-ledger-queue');
   await page.getByLabel('Cloud').selectOption('gcp');

@@ -57,7 +57,7 @@ it('the card opens with a warning and its fix', () => {
   expect(stripTags(renderCard(planned, answerOf(planned)))).toMatch(/Warning: Keys in Redis.*Fix: .*Recommended/);
 });
 
-it('a number that the fix changes does not lead to the formula of the stated plan', () => {
+it('a number that the fix changes does not open the formula of the stated plan', () => {
   const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
   const { text } = renderCard(planned, answerOf(planned));
   expect(text).toMatch(/Keep keys for 9 d/);
@@ -78,7 +78,7 @@ it('a design without state has no comparison and no window', () => {
   ]);
 });
 
-it("the comparison counts the producer's outbox for no design", () => {
+it("the comparison excludes the producer's outbox from every design", () => {
   const planned = planPreset('outbox-to-broker');
   const words = drawComparison(planned);
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
@@ -94,18 +94,18 @@ it('keys that commit separately do not look safer than a claim', () => {
   );
 });
 
-it("stored results claim no margin beyond the provider's key", () => {
+it("the timeline for stored results shows no margin beyond the provider's idempotency key", () => {
   const words = drawTimeline(planPreset('pubsub-to-payment-api'));
   expect(words).toContain('key, which lasts 1 d');
   expect(words).not.toContain('to spare');
 });
 
-it('the size of an alternative leads to its formula', () => {
+it('the size of an alternative opens its formula', () => {
   const planned = planPreset('payments-ledger');
   expect(renderCard(planned, answerOf(planned)).text).toMatch(/<button[^>]*>145 GB</);
 });
 
-it('the large figures are those with the fix, and say so', () => {
+it('the headline figures include the fix, and are labelled accordingly', () => {
   const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
   // 2,000 msg/s × 9 d × 120 B
   expect(stripTags(renderCard(planned, answerOf(planned)))).toMatch(
@@ -128,7 +128,7 @@ it.each([
   expect(stripTags(linkFields(planPreset('telemetry'), text))).toBe(words);
 });
 
-it('a flag with a time reads as the subject of a sentence', () => {
+it('a flag with a duration becomes a phrase that can be the subject of a sentence', () => {
   const saving = [{ code: '--window 4d' }, ' lowers the size.'];
   expect(stripTags(linkFields(planPreset('telemetry'), saving))).toBe('an inbox window of 4 d lowers the size.');
 });
@@ -157,7 +157,7 @@ it('the chart reaches ten times the rate', () => {
   expect(stripTags(renderSizeChart(planned, answerOf(planned)))).toContain('1M messages per second');
 });
 
-it('the chart has the rows of the comparison, also one whose window misses replays', () => {
+it('the chart shows every design of the comparison, including one whose window misses replays', () => {
   const values = { source: 'kafka', database: 'postgres', partitions: '12', throughput: '800/s' };
   const planned = plan(loadProfile({ values: { ...values, 'row-size': '150B', window: '3d' } }, presetSources));
   const { text } = renderSizeChart(planned, answerOf(planned));

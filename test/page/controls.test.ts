@@ -15,7 +15,7 @@ const inputs = mainInputs.flatMap((group) => group.inputs);
 const sliders = inputs.flatMap(({ path, stops }) => (stops === undefined ? [] : { path, stops }));
 const selectors = inputs.filter(({ stops }) => stops === undefined).map(({ path }) => path);
 
-it.each(sliders)('$path has stops that read back as what they are', ({ path, stops }) => {
+it.each(sliders)('the slider stops of $path ascend, and parse back to the same values', ({ path, stops }) => {
   const declaration = inputAt(path);
   if (declaration?.kind !== 'quantity') throw new Error(`${path} is no quantity`);
   expect(stops).toEqual([...stops].toSorted((a, b) => a - b));
@@ -27,7 +27,7 @@ it.each(sliders)('$path has stops that read back as what they are', ({ path, sto
   if (declaration.positive) expect(stops[0]).toBeGreaterThan(0);
 });
 
-it.each(selectors)('%s offers only values that a profile accepts, each in words of its own', (path) => {
+it.each(selectors)('%s offers only values that a profile accepts, each with a distinct label', (path) => {
   const options = [...(listOptions(path) ?? [])];
   expect(options.length).toBeGreaterThan(1);
   expect(new Set(options.map(([, words]) => words)).size).toBe(options.length);

@@ -43,7 +43,7 @@ describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
     await close();
   });
 
-  it('takes another time, and shows the fault of an invalid one', async () => {
+  it('accepts a custom duration, and shows an error for an invalid one', async () => {
     const { page, close } = await openPlan(browser, six, { viewport });
     const field = page.getByLabel('or another time');
     await field.fill('soon');

@@ -74,7 +74,7 @@ it('places the present rate, the threshold and the sizes on their axes', async (
   await close();
 });
 
-it('draws the window with its fix, and the stated one short of the delay that it misses', async () => {
+it('draws the fixed window, and shows that the stated one ends before the delay that it misses', async () => {
   const { page, close } = await openPlan(browser, [...preset, '--design=inbox-table', '--window=1d']);
   const ends = [];
   for (const hasText of ['outage', 'Window as stated', 'replay', 'with the fix'])

@@ -11,14 +11,14 @@ import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures, shownNumbers } from './figures.ts';
 import { openPlan } from './opened-page.ts';
 
-describe('the figures of the page', () => {
+describe('the metrics on the page', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await startBrowser();
   });
   afterAll(() => browser.close());
 
-  it.each(sampleCases(presetNames(), 11))('are those of the command line, of %s', async (preset) => {
+  it.each(sampleCases(presetNames(), 11))('equal those of the command line for %s', async (preset) => {
     const plan = await commandLinePlan(['--preset', preset]);
     const opened = await openPlan(browser, ['--preset', preset]);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
@@ -37,7 +37,7 @@ describe('the figures of the page', () => {
     await opened.close();
   });
 
-  it('are those of the built program', () => {
+  it('equal those of the built CLI', () => {
     const html = runBuilt(['plan', '--preset', 'payments-ledger', '--format', 'html']);
     const { figures } = v.parse(
       v.object({ figures: v.record(v.string(), v.object({ value: v.number() })) }),
@@ -51,7 +51,7 @@ describe('the figures of the page', () => {
     expect(html.stdout).not.toMatch(/(?:src|href)=["']?https?:/);
   });
 
-  it('read as the numbers that they are', async () => {
+  it('are displayed as text that parses back to their values', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger']);
     const { figures } = await commandLinePlan(['--preset', 'payments-ledger']);
     for (const { id, value, text: shown } of await shownNumbers(opened.page)) {
@@ -72,14 +72,14 @@ describe('the figures of the page', () => {
     await opened.close();
   });
 
-  it('are in the file before any program runs', async () => {
+  it('are in the HTML file before any script runs', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { javaScriptEnabled: false });
     expect(await opened.page.locator('#answer').innerText()).toContain('145 GB');
     expect(await opened.page.locator('noscript').innerText()).toContain('Enable JavaScript');
     await opened.close();
   });
 
-  it('keep the words of a hostile profile as words', async () => {
+  it('come with a profile name and description in which HTML is escaped', async () => {
     const name = '</script><script>document.title="taken"</script><img src=x onerror=alert(1)>&amp;';
     const opened = await openPlan(browser, [
       '--throughput=2000/s',

@@ -12,7 +12,7 @@ describe('with the keyboard alone', () => {
   });
   afterAll(() => browser.close());
 
-  it('one skips to the plan, opens a formula, follows it down and back, and is where one was', async () => {
+  it('the user can skip to the plan, open nested formulas, go back, and regain the previous focus', async () => {
     const { page, close } = await openPlan(browser, preset);
     const focused = () =>
       page.evaluate(() => {
@@ -48,7 +48,7 @@ describe('with the keyboard alone', () => {
     await close();
   });
 
-  it('one reaches every control and number, and sees where one is', async () => {
+  it('the user can reach every control and number, with a visible focus outline', async () => {
     const { page, close } = await openPlan(browser, preset);
     const reachable = await page
       .locator('a, button, input, select, summary')

@@ -30,7 +30,7 @@ describe('the page', () => {
 
   // The test of a narrow screen also checks the light colours.
   it.each(sampleCases(['dark', 'light'] as const, 2))(
-    'can be read and used by everybody, when it is %s',
+    'has no accessibility violations with the %s theme',
     async (colorScheme) => {
       const opened = await openPlan(browser, ['--preset', 'payments-ledger', '--window=1d'], { colorScheme });
       await opened.page
@@ -47,7 +47,7 @@ describe('the page', () => {
     },
   );
 
-  it('takes the colours that the reader chooses over those of the system', async () => {
+  it('prefers the theme that the user selects to the system theme', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { colorScheme: 'light' });
     const layout = () => opened.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     const light = await layout();
@@ -59,7 +59,7 @@ describe('the page', () => {
     await opened.close();
   });
 
-  it('fits a narrow screen: what is wide scrolls by itself', async () => {
+  it('fits a narrow screen, with wide content in its own scroll area', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { viewport: { width: 380, height: 800 } });
     const width = await opened.page.evaluate(() => document.documentElement.scrollWidth);
     expect(width).toBe(380);
@@ -67,7 +67,7 @@ describe('the page', () => {
     await opened.close();
   });
 
-  it('prints light, with the inputs and the unfolded sections, and without the controls', async () => {
+  it('prints in the light theme, with the inputs and the expanded sections, and without the controls', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { colorScheme: 'dark' });
     await opened.page.emulateMedia({ media: 'print' });
     for (const id of ['controls', 'tools']) {
@@ -84,7 +84,7 @@ describe('the page', () => {
     await opened.close();
   });
 
-  it('moves nothing for a reader who wants no motion', async () => {
+  it('has no animation if the user prefers reduced motion', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { reducedMotion: 'reduce' });
     const behavior = await opened.page.evaluate(() => getComputedStyle(document.documentElement).scrollBehavior);
     expect(behavior).toBe('auto');
@@ -108,7 +108,7 @@ describe('the page', () => {
       ] as const,
       2,
     ),
-  )('of an event log has drawings that can be read, when it is %s', async (_name, frame, options) => {
+  )('for an event log has legible charts when it is %s', async (_name, frame, options) => {
     const file = join(folderWith({ 'events.csv': csvOf(eventsOf(log)) }), 'events.csv');
     const argv = ['observe', file, '--key', 'event_id', '--time', 'received_at', '--window', '6h'];
     const { page, close } = await openAnswer(browser, argv, options);

@@ -15,14 +15,14 @@ const wordsIn = (text: string): string =>
     .replaceAll('&#39;', "'")
     .replaceAll('&quot;', '"');
 
-it('text is escaped, HTML is not escaped twice, and what is absent leaves nothing', () => {
+it('text is escaped, HTML is not escaped twice, and undefined is omitted', () => {
   const inner = html`<b>${'<&>"\''}</b>`;
   expect(html`<p title="${'"'}">${inner}${undefined}${[inner]}${3}</p>`.text).toBe(
     '<p title="&quot;"><b>&lt;&amp;&gt;&quot;&#39;</b><b>&lt;&amp;&gt;&quot;&#39;</b>3</p>',
   );
 });
 
-it('data of a script cannot end it', () => {
+it('embedded JSON cannot close its script element', () => {
   const data = { text: '</script><!-- \u2028' };
   expect(scriptData(data).text).not.toContain('<');
   expect(JSON.parse(scriptData(data).text)).toEqual(data);
@@ -32,11 +32,11 @@ it.each([
   'The inbox ({inbox.rows}, {inbox.bytes}): {inbox.window}.',
   '{inbox.rows}{inbox.bytes} ({nothing}) (',
   '(): no numbers',
-])('a sentence with linked numbers reads as the one without: %s', (template) => {
+])('a sentence with linked numbers has the same text as the plain sentence: %s', (template) => {
   expect(wordsIn(textHtml(planned, templateText(template, planned)).text)).toBe(fillRounded(template, planned));
 });
 
-it('the numbers of a sentence lead to their formulas', () => {
+it('the numbers in a sentence link to their formulas', () => {
   const reason = planned.recommendation.reasons[0] ?? '';
   expect(textHtml(planned, templateText(reason, planned)).text).toContain('data-explain="inbox.coveringRows"');
 });

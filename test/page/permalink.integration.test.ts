@@ -13,7 +13,7 @@ describe('a link to the page', () => {
   });
   afterAll(() => browser.close());
 
-  it('carries the inputs: whoever opens it sees the same plan', async () => {
+  it('stores the inputs, so that anyone who opens it sees the same plan', async () => {
     const first = await openForm(browser, preset);
     await first.page.locator('[id="input-inbox.window"]').fill('36 h');
     await first.page.locator('[id="input-workload.throughput"]').fill('5k msg/s');
@@ -31,21 +31,21 @@ describe('a link to the page', () => {
     await second.close();
   });
 
-  it('that was made for other inputs says so', async () => {
+  it('shows a warning if it was created for other inputs', async () => {
     const opened = await openForm(browser, preset, { fragment: '#set=inbox.window%3D1+d&of=other' });
     expect(await opened.page.locator('.fault.general').innerText()).toContain('other inputs');
     expect((await shownFigures(opened.page))['window.requested']).toBe(86_400);
     await opened.close();
   });
 
-  it('with a fault in it shows the plan of the file and the fault', async () => {
+  it('with an invalid value shows the original plan and the error', async () => {
     const opened = await openForm(browser, preset, { fragment: '#set=inbox.windw%3D1+d&set=nonsense' });
     expect(await opened.page.locator('.fault.general').innerText()).toMatch(/did you mean window/i);
     expect(await shownFigures(opened.page)).toEqual(numbersOf(await commandLinePlan(preset)));
     await opened.close();
   });
 
-  it('is copied', async () => {
+  it('can be copied to the clipboard', async () => {
     const opened = await openForm(browser, preset, { permissions: ['clipboard-read', 'clipboard-write'] });
     await opened.page.locator('[id="input-inbox.window"]').fill('1 d');
     await opened.page.locator('[id="input-inbox.window"]').press('Enter');
@@ -55,7 +55,7 @@ describe('a link to the page', () => {
     await opened.close();
   });
 
-  it('is shown where the browser does not let a page copy', async () => {
+  it('is displayed if the browser denies clipboard access', async () => {
     const { page, close } = await openForm(browser, preset, { permissions: [] });
     await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
     await page.getByRole('button', { name: 'Copy link' }).click();
@@ -74,7 +74,7 @@ describe('a link to the page', () => {
     await close();
   });
 
-  it('with an unknown preset shows the plan of the file and the fault', async () => {
+  it('with an unknown preset shows the original plan and the error', async () => {
     const { page, close } = await openForm(browser, preset, { fragment: '#preset=telemetri' });
     expect(await page.locator('.fault.general').innerText()).toContain('Did you mean "telemetry"?');
     expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(preset)));

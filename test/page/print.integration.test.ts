@@ -30,10 +30,10 @@ it.each(sampleCases(presetNames(), 11))('%s prints on two pages and folds at mos
   expectShortReport(['--preset', preset]),
 );
 
-it('so does a priced report with a warning and two designs', () =>
+it('a priced report with a warning and two designs prints on two pages', () =>
   expectShortReport(['--preset=redis-dedup-set', '--cost=aws']));
 
 it.each(sampleCases(['--cost=aws --design=inbox-table --window=1h', '--cost=aws', ''], 3))(
-  'Kafka at 20,000 msg/s does the same with "%s"',
+  'the report for Kafka at 20,000 msg/s prints on two pages with "%s"',
   (flags) => expectShortReport([writeBusyProfile(), ...flags.split(' ').filter(Boolean)]),
 );

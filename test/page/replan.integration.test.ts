@@ -32,7 +32,7 @@ describe('a changed input', () => {
     ['producer.retryRate', 'End'],
     ['consumer.commitInterval', 'Home'],
     ['consumer.rebalanceRate', 'PageUp'],
-  ])('moves every figure as a new plan would, when the slider of %s goes %s', async (path, key) => {
+  ])('updates every metric to match the command line when the slider of %s gets the key %s', async (path, key) => {
     const opened = await openForm(browser, preset);
     const before = await field(opened.page, path).inputValue();
     const slider = opened.page.locator('.field', { has: field(opened.page, path) }).locator('input[type=range]');
@@ -107,7 +107,7 @@ describe('a changed input', () => {
     await close();
   });
 
-  it('that is wrong is told where it stands, and the plan stays as it was', async () => {
+  it('that is invalid gets an error at its field, and the plan does not change', async () => {
     const opened = await openForm(browser, preset);
     await write(opened.page, 'inbox.window', '7 dayz');
     const control = field(opened.page, 'inbox.window');
@@ -128,7 +128,7 @@ describe('a changed input', () => {
     ['effect.kind', 'external-call'],
     ['inbox.store', 'mysql'],
     ['design', 'inbox-table'],
-  ])('gives the very report that the command line would write: %s = %s', async (path, text) => {
+  ])('gives the same report as the command line: %s = %s', async (path, text) => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
     const changed = await openForm(browser, preset, { fragment: `#${setting}` });
     const made = await openForm(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
@@ -139,7 +139,7 @@ describe('a changed input', () => {
     await made.close();
   });
 
-  it('plans with the formulas of the log that the profile names', async () => {
+  it("is planned with the formulas of the profile's source, Kinesis", async () => {
     const stream = [...preset, '--set', 'source.system=kinesis', '--set', 'producer.system=kinesis'];
     const opened = await openForm(browser, stream);
     await write(opened.page, 'workload.throughput', '4000 msg/s');
@@ -149,7 +149,7 @@ describe('a changed input', () => {
     await opened.close();
   });
 
-  it('leaves the budgets as they were checked, and says so', async () => {
+  it('leaves the budget results unchanged, with a note', async () => {
     const opened = await openForm(browser, [...preset, '--budget', 'inbox.bytes <= 200 GB']);
     const budgets = opened.page.locator('#budgets');
     expect(await budgets.innerText()).toContain('✓ pass');
@@ -160,7 +160,7 @@ describe('a changed input', () => {
     await opened.close();
   });
 
-  it('says aloud what came of it', async () => {
+  it('announces the new result to screen readers', async () => {
     const opened = await openForm(browser, preset);
     await write(opened.page, 'inbox.window', '1 d');
     await opened.page.waitForFunction(() => document.querySelector('[role=status]')?.textContent !== '');

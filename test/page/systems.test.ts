@@ -3,7 +3,7 @@ import { trimForPage } from '../../scripts/generate/page-systems.ts';
 import { pageAsset } from '../../src/generated/page-asset.ts';
 import { systemRecords } from '../../src/generated/systems.ts';
 
-test('the records of the page keep every fact that they cite', () => {
+test('the system catalogue entries in the page keep every fact that they cite', () => {
   for (const { facts, asSource, ...record } of [...systemRecords.values()].map((read) => trimForPage(read()))) {
     const cited = Array.from(JSON.stringify([record, asSource?.costs]).matchAll(/"fact":"(.*?)"/g), ([, id]) => id);
     expect(

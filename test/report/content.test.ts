@@ -13,7 +13,7 @@ test.each<[Text, string]>([
   [[perDay(3), ', ', { value: 8, unit: 'row/s' }], '3 rows/day, 8 rows/s'],
   [{ ...perDay(4320), bare: true }, '0.05'],
   [[{ value: 25 / 36, unit: '1' }, ' and ', { value: 25 / 36 - 1e-16, unit: '1' }], '0.694 and 0.694'],
-])('%j reads "%s"', (text, expected) => {
+])('%j is printed as "%s"', (text, expected) => {
   expect(plainText(text)).toBe(expected);
 });
 

@@ -16,7 +16,7 @@ describe('fillTemplate', () => {
     expect(fillTemplate(template, planFixture())).toBe(text);
   });
 
-  it('never prints two different values of one sentence alike', () => {
+  it('never prints two different values in one sentence identically', () => {
     const plan = planFixture({
       figures: figuresById([figure('a.one', 138.888_888_1, 'row/s'), figure('a.two', 138.888_888_2, 'row/s')]),
     });
@@ -24,7 +24,7 @@ describe('fillTemplate', () => {
     expect(one?.trim()).not.toBe(two?.trim());
   });
 
-  it('does not fill what a value says', () => {
+  it('does not expand a placeholder inside a substituted value', () => {
     const plan = planFixture();
     const inputs = new Map([
       [

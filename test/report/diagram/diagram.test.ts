@@ -21,7 +21,7 @@ const ledger = (values: Record<string, string> = {}): Plan => planWith(values, '
 const hopsOf = (planned: Plan): string[] => renderMarkdown(planned).match(/^ {2}\w+Hop.*/gm) ?? [];
 
 describe('the message flow', () => {
-  it('gives the duplicates of each hop and the part that removes them', () => {
+  it('shows the duplicates on the producer and consumer sides, and what removes them', () => {
     const [publish, deliver, apply] = hopsOf(ledger());
     expect(publish).toMatch(/86,400 msg\/day<br><i>Removed by idempotent producer.* broker$/);
     expect(deliver).toMatch(/100,000 msg\/day<br><i>Removed by stored offsets.* consumer$/);
@@ -39,7 +39,7 @@ describe('the message flow', () => {
     expect(hops.slice(0, 3).filter((hop) => hop.includes('<b>unknown</b>'))).toHaveLength(3);
   });
 
-  it('credits the claims, and not a provider without idempotency keys', () => {
+  it('attributes removed duplicates to the claims, and not to a provider without idempotency keys', () => {
     const [, deliver, outcome] = hopsOf(ledger({ 'effect.kind': 'external-call' }));
     expect(deliver).toContain('Removed by claimed keys');
     expect(outcome).toContain('An effect that a crash interrupts is repeated');

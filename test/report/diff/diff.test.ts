@@ -20,7 +20,7 @@ const text = (values: Readonly<Record<string, string>>, width = 80): string =>
   renderDiffText({ ...diff(values), full: true }, { ...layout, width });
 
 describe('the text of a diff', () => {
-  it('gives both sides, the change and its share', () => {
+  it('shows the old and new values, with the absolute and relative change', () => {
     const printed = text({ 'inbox.window': '14 d' });
     expect(printed).toContain('main.yaml → service.yaml');
     expect(printed).toMatch(/window +7 d +14 d +--set inbox\.window/);
@@ -28,12 +28,12 @@ describe('the text of a diff', () => {
     expect(printed).toMatch(/The design \(stored offsets.*figures stay the same/s);
   });
 
-  it('says why the answer changed', () => {
+  it('says why the recommendation changed', () => {
     const printed = text({ 'source.kind': 'queue' }).replaceAll(/\s+/g, ' ');
     expect(printed).toContain('The cause is source.kind (log → queue).');
   });
 
-  it('never prints two values that differ alike', () => {
+  it('never prints two different values identically', () => {
     const printed = text({ 'workload.throughput': '2002.5 msg/s' }, 200);
     const [, before, after] = /mean throughput +(\S+ msg\/s) +(\S+ msg\/s)/.exec(printed) ?? [];
     expect(before).toBeDefined();
@@ -44,13 +44,13 @@ describe('the text of a diff', () => {
     expect(text({ 'workload.throughput': '2000.000001 msg/s' }, 200)).not.toContain('mean throughput');
   });
 
-  it('of nothing says so', () => {
+  it('says "No changes." for identical plans', () => {
     expect(text({}).match(/No changes\./g)).toHaveLength(1);
   });
 });
 
 describe('the Markdown of a diff', () => {
-  it('folds the figures of designs away', () => {
+  it('collapses the per-design metrics', () => {
     const printed = renderDiffMarkdown({ ...diff({ 'inbox.window': '14 d' }), full: true });
     expect(printed).toContain('| inbox size | 145 GB | 290 GB | +145 GB | +100% |');
     expect(printed).toContain('<summary>Metrics by design</summary>');
@@ -68,7 +68,7 @@ describe('the JSON of a diff', () => {
     },
   );
 
-  it('gives the cause in a word and in a sentence', () => {
+  it('gives the cause as a kind and as a sentence', () => {
     expect(JSON.parse(renderDiffJson(diff({ 'source.kind': 'queue' }), layout))).toMatchObject({
       schema: 'dedup-planner/diff/v1',
       base: { name: 'main.yaml' },

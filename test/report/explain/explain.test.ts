@@ -14,7 +14,7 @@ describe('the explanation of a figure', () => {
     expect(explain('inbox.bytes')).toMatchSnapshot();
   });
 
-  it('gives the expression and the same with numbers and units', () => {
+  it('shows the formula with names, and with values and units', () => {
     expect(explain('inbox.rows', planFixture(), 120)).toContain(
       [
         '  traffic.perSecond * inbox.window * workload.handlers * rowPerMessage',
@@ -33,7 +33,7 @@ describe('the explanation of a figure', () => {
     expect(text).toMatch(/rowPerMessage +1 row\/msg +an inbox has one/);
   });
 
-  it('explains each figure that it reads once', () => {
+  it('explains each metric that it depends on only once', () => {
     const plan = planFixture({
       figures: figuresById([
         figure('a.sum', 4, 'msg', { expression: 'a.one + a.two', reads: ['a.one', 'a.two'] }),
@@ -49,28 +49,28 @@ describe('the explanation of a figure', () => {
     expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(width);
   });
 
-  it('colours heads only', () => {
+  it('has the same text with and without colour', () => {
     const text = renderExplanation(planFixture(), 'inbox.rows', { width: 80, color: new Chalk({ level: 1 }) }, true);
     expect(stripVTControlCharacters(text ?? '')).toBe(explain('inbox.rows'));
   });
 });
 
-describe('the explanation of a figure that does not apply', () => {
-  it('names the input that nobody gave, with an example', () => {
+describe('the explanation of a metric that has no value', () => {
+  it('names the missing input, with an example', () => {
     const growth = figure('inbox.growthPerSecond', 240_000, 'B/s');
     const text = explain('inbox.timeToFull', planFixture({ figures: figuresById([growth]) }));
     expect(text).toMatch(/^inbox\.timeToFull = n\/a\n/);
     expect(text).toContain("• inbox.freeDisk: not set (example: inbox.freeDisk='200 GB')");
   });
 
-  it('names the choice that rules an input out', () => {
+  it('names the choice that makes an input inapplicable', () => {
     const { profile } = planFixture();
     const queue = new Map([...profile.inputs, ['source.kind', input('source.kind', 'queue', 'queue')] as const]);
     const text = explain('position.rows', planFixture({ figures: new Map(), profile: { inputs: queue } }));
     expect(text).toContain('• partitions: applies only when source.kind is log');
   });
 
-  it('says that a value has no bound when nothing is missing', () => {
+  it('says that the value is unbounded if no input is missing', () => {
     const { profile } = planFixture();
     const inputs = new Map([
       ...profile.inputs,
@@ -85,14 +85,14 @@ describe('the explanation of a figure that does not apply', () => {
 });
 
 describe('the explanation of an input', () => {
-  it('gives value, meaning, origin and readers', () => {
+  it('gives its value, meaning and origin, and the metrics that use it', () => {
     const text = explain('inbox.window');
     expect(text).toContain('window = 7 d (inbox.window)\nDedup window. How long the dedup store retains a key.');
     expect(text).toContain('\nSet to 168h by service.yaml:7.\n');
     expect(text).toMatch(/Used by\n(?:.*\n)* {2}window\.configured +stated or chosen window\n/);
   });
 
-  it('names the fact of a system', () => {
+  it("cites the fact behind a system's default", () => {
     expect(explain('horizons.redelivery')).toContain('The default for kafka is 5 min (poll; its manual).');
   });
 
@@ -100,16 +100,16 @@ describe('the explanation of an input', () => {
     expect(explain('workload.handlers')).toContain('Not set. The default is 1.');
   });
 
-  it('says when nobody gave it, and when no figure reads it', () => {
+  it('says when it is not set, and when no formula uses it', () => {
     expect(explain('inbox.freeDisk')).toMatch(/^inbox\.freeDisk = n\/a\nFree disk\..*\nNot set\.\n/);
     expect(explain('source.order')).toContain('No formula uses this input');
   });
 
-  it('finds readers through what is derived from it', () => {
+  it('lists metrics that use it through a derived input', () => {
     expect(explain('horizons.retryDelays')).toContain('horizon.producerRetry');
   });
 });
 
-it('explains nothing for a name that is neither', () => {
+it('is undefined for a name that is neither a metric nor an input', () => {
   expect(renderExplanation(planFixture(), 'no.such', { width: 80, color })).toBeUndefined();
 });

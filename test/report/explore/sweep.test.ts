@@ -32,7 +32,7 @@ const endless = sweepProfile(
 );
 
 describe('the table of a sweep', () => {
-  it('has a row a step, and says where a verdict changes', () => {
+  it('has one row per step, and shows where the verdict changes', () => {
     const text = sweepFormats.text(one, options);
     expect(text).toMatchInlineSnapshot(`
       "ranged by window
@@ -59,7 +59,7 @@ describe('the table of a sweep', () => {
     `);
   });
 
-  it('of two inputs has a table a figure, with a letter for what the plan comes to', () => {
+  it('over two inputs is printed once per metric, with a letter for each verdict', () => {
     expect(sweepFormats.text({ ...two, figures: two.figures.slice(0, 1) }, options)).toMatchInlineSnapshot(`
       "ranged by window and throughput
 
@@ -86,7 +86,7 @@ describe('the table of a sweep', () => {
     `);
   });
 
-  it('says "never" for what has no end', () => {
+  it('says "never" for an infinite duration', () => {
     expect(sweepFormats.text(endless, options)).toMatch(/1,000 msg\/s +never/);
   });
 
@@ -98,7 +98,7 @@ describe('the table of a sweep', () => {
 });
 
 describe('the CSV of a sweep', () => {
-  it('reads back, with exact numbers, an empty cell for what does not apply, and nothing that runs as a formula', () => {
+  it('parses back with exact numbers, empty cells for inapplicable metrics, and no spreadsheet formulas', () => {
     const rows: string[][] = parse(sweepFormats.csv(one));
     expect(rows[0]).toEqual([
       'inbox.window [s]',
@@ -123,7 +123,7 @@ describe('the CSV of a sweep', () => {
 });
 
 describe('the JSON of a sweep', () => {
-  it('has every place in base units, without what has no end', () => {
+  it('has every cell in base units, and omits infinite values', () => {
     const document: unknown = JSON.parse(sweepFormats.json(endless, options));
     expect(document).toMatchObject({
       schema: 'dedup-planner/sweep/v1',
@@ -142,14 +142,14 @@ describe('the JSON of a sweep', () => {
 describe('the chart of a sweep', () => {
   const text = sweepFormats.chart(one, options);
 
-  it('is as wide as the page and no wider, with its ends below it', () => {
+  it('fills the terminal width without exceeding it, and labels both ends of the horizontal axis', () => {
     const lines = text.split('\n');
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(options.width);
     expect(text).toMatch(/^ +1 h +30 d$/m);
     expect(lines.some((line) => line.length > options.width - 5)).toBe(true);
   });
 
-  it('draws a straight line where both scales are logarithmic: every row has its part of the curve', () => {
+  it('spreads the curve over every row if both scales are logarithmic', () => {
     const curve = text.split('\n').slice(3, 14);
     for (const line of curve) expect(line).toMatch(/[┤┼].*[─╭╯╰╮]/);
   });
@@ -169,27 +169,27 @@ describe('the chart of a sweep', () => {
     expect(text).toMatch(/▲ [\d.]+ d[^\n]*: − window\.not-covered/);
   });
 
-  it('draws what has no end at the top, and says so', () => {
+  it('draws infinite values at the top, with a note', () => {
     expect(sweepFormats.chart(endless, options)).toContain(
       '1 of 3 steps have no finite value and are drawn at the top',
     );
   });
 
-  it('draws one chart for each value of the second input, and a level line for what does not change', () => {
+  it('draws one chart for each value of the second input, and a flat line for a constant metric', () => {
     const charts = sweepFormats.chart(two, options);
     expect(charts.match(/^inbox\.bytes .* at throughput/gm)).toHaveLength(3);
     const level = sweepFormats.chart(sweepProfile(ranged({}), [rates], ['position.rows']), options);
     expect(level).toMatch(/24 rows ┼─+/);
   });
 
-  it('fits a narrow page', () => {
+  it('fits a narrow terminal', () => {
     for (const line of sweepFormats.chart(one, { ...options, width: 40 }).split('\n'))
       expect(line.length).toBeLessThanOrEqual(40);
   });
 });
 
 describe('the letters of verdicts', () => {
-  it('go on after z', () => {
+  it('continue after z', () => {
     expect([0, 25, 26, 27, 51, 52].map(verdictMark)).toEqual(['a', 'z', 'aa', 'ab', 'az', 'ba']);
   });
 });

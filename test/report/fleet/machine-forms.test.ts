@@ -30,7 +30,7 @@ const fleetSaying = (text: string) =>
     }),
   ]);
 
-describe('the JSON form', () => {
+describe('the JSON output of check', () => {
   it('fits its schema', () => {
     const validate = new Ajv2020({ strict: true, allErrors: true, strictTypes: false }).compile(
       jsonSchemaOf(checkSchema),
@@ -42,16 +42,16 @@ describe('the JSON form', () => {
     }
   });
 
-  it('has a profile a line, so that two checks compare well', () => {
+  it('has one profile per line, so that two results can be diffed', () => {
     const lines = renderFleetJson(fleet(), layout).split('\n');
     expect(lines.filter((line) => line.startsWith('    {"profile":'))).toHaveLength(4);
   });
 });
 
-describe('the CSV form', () => {
+describe('the CSV output of check', () => {
   const read = (text: string): Record<string, string>[] => parse(text, { columns: true });
 
-  it('reads back as it was, a profile a line, with numbers in the unit of their column', () => {
+  it('parses back with one profile per line, and numbers in the unit of their column', () => {
     const rows = read(renderFleetCsv(fleet()));
     expect(rows.map(({ profile, status, passes }) => [profile, status, passes])).toEqual([
       ['services/fine.yaml', 'ok', 'true'],
@@ -78,7 +78,7 @@ describe('the CSV form', () => {
     },
   );
 
-  it('reads back whatever the text, and begins no cell with the sign of a formula', () => {
+  it('parses back for any text, and starts no cell with a formula character', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         const rows = read(renderFleetCsv(fleetSaying(text)));
@@ -91,7 +91,7 @@ describe('the CSV form', () => {
   });
 });
 
-it('lets no text of a stranger steer a terminal, in any form', () => {
+it('contains no terminal escape from user text, as in the other machine-readable formats', () => {
   const said = fleetSaying('a\u001B[2Jb');
   const forms = [
     renderFleetCsv(said),
@@ -103,7 +103,7 @@ it('lets no text of a stranger steer a terminal, in any form', () => {
   for (const form of forms) expect(form).not.toContain('\u001B');
 });
 
-describe('the JUnit form', () => {
+describe('the JUnit output of check', () => {
   const parser = new XMLParser({
     ignoreAttributes: false,
     attributeNamePrefix: '',
@@ -112,7 +112,7 @@ describe('the JUnit form', () => {
 
   const read = (xml: string): unknown => parser.parse(xml);
 
-  it('reads back with a suite a profile, and with the counts of what it holds', () => {
+  it('parses back with one suite per profile and correct counts', () => {
     const text = renderFleetJunit(fleet());
     expect(complaintsAbout(text)).toEqual([]);
     expect(read(text)).toMatchObject({
@@ -151,7 +151,7 @@ describe('the JUnit form', () => {
     });
   });
 
-  it('is well formed whatever the text', () => {
+  it('is well-formed XML for any text', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         const xml = renderFleetJunit(fleetSaying(text));
@@ -162,8 +162,8 @@ describe('the JUnit form', () => {
   });
 });
 
-describe('the form of GitHub', () => {
-  it('has a command for each thing at its line, the gravest first', () => {
+describe('the GitHub output of check', () => {
+  it('has an annotation at the line of each problem, with errors first', () => {
     const lines = renderFleetGithub(fleet()).trimEnd().split('\n');
     expect(lines).toEqual([
       '::error file=services/broken.yaml,line=3,col=15,title=dedup-planner%3A budget::inbox.bytes <= 50 GB: actual 145 GB, limit 50 GB. The disk has 60 GB.',
@@ -173,7 +173,7 @@ describe('the form of GitHub', () => {
     ]);
   });
 
-  it('lets no text begin a command or a property of its own', () => {
+  it('escapes text so that it cannot start a command or a property', () => {
     fc.assert(
       fc.property(
         fc.oneof(anyText, fc.constant('x\n::error::y'), fc.constant('a,line=9::b\r\n::set-env::')),

@@ -17,11 +17,11 @@ describe('the text of a fleet', () => {
     }
   });
 
-  it('gives the design in words', () => {
+  it('names the design', () => {
     expect(text(80)).toMatch(/services\/fine.yaml +stored offsets/);
   });
 
-  it('of very many profiles shows the gravest, and says how many it leaves out', () => {
+  it('shows the worst of very many profiles, and says how many it omits', () => {
     const rows = Array.from({ length: 5000 }, (_, index) => row(`services/${index}.yaml`));
     const printed = text(
       80,
@@ -39,7 +39,7 @@ describe('the Markdown of a fleet', () => {
     expect(renderFleetMarkdown(fleet())).toMatchSnapshot();
   });
 
-  it('stays under what GitHub takes as a comment, whatever is in it, and says what it left out', () => {
+  it("stays within GitHub's comment size limit for any content, and says what it omitted", () => {
     const long = 'x'.repeat(4000);
     const rows = Array.from({ length: 3000 }, (_, index) =>
       row(`${long}/${index}.yaml`, {
@@ -57,7 +57,7 @@ describe('the Markdown of a fleet', () => {
     }
   });
 
-  it('shows the text of a stranger and never runs it', () => {
+  it('escapes HTML and Markdown in user text', () => {
     const hostile = '<img src=x> | [a](http://b) `c` \n# d';
     const printed = renderFleetMarkdown(fleetOf([row(hostile)]));
     expect(printed).not.toContain('<img');

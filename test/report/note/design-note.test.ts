@@ -19,7 +19,7 @@ async function writeNote(flags: string, files: Record<string, string> = {}): Pro
 
 const readSection = (note: string, title: string) => note.split('### ').find((each) => each.startsWith(title)) ?? '';
 
-it('opens with the parts of the summary, and has no heading before what it adds', async () => {
+it('opens with the parts of the summary, before the first section heading', async () => {
   const [opening = ''] = (await writeNote(six)).split('### ');
   expect(opening.match(/^(?:Workload|✓ \*\*Recommended|\| D[\w ]+|\*\*[\w ]+)/gm)).toEqual([
     'Workload',
@@ -62,7 +62,7 @@ it('names the designs that do not apply in one sentence, without the names of in
   expect(section).not.toMatch(/--|[a-z]\.[a-z]/);
 });
 
-it('leads from the size to the disk through an outage and a peak', async () => {
+it('derives the disk from the size, an outage and the peak', async () => {
   const flags = '--throughput 1000/s --row-size 100B --design offsets --resend-window 1h --peak 3x';
   // An outage of 1 h takes another hour to drain at twice the rate.
   expect(listCalculations(await writeNote(`${flags} --outage 1h --set consumer.drainRate=2000/s`)).slice(-2)).toEqual([
@@ -74,7 +74,7 @@ it('leads from the size to the disk through an outage and a peak', async () => {
 it.each([
   ['a claim', '--source sqs --database postgres --effect call'],
   ['keys in another store', `${kafka} --design inbox --store redis`],
-])('draws no count of 0 for what an unknown number of crashes repeats with %s', async (_, flags) => {
+])('shows missed duplicates as unknown, not 0, if the crash rate is unknown with %s', async (_, flags) => {
   expect(await writeNote(`${flags} --throughput 15/s`)).toContain('Missed duplicates</b><br><b>unknown');
 });
 
@@ -101,7 +101,7 @@ it('names the limit that ten times the load exceeds', async () => {
   expect(readSection(note, 'Alternatives')).not.toContain('**inbox table:');
 });
 
-it("does not hold ten times the load against today's measurements", async () => {
+it('does not apply the measured size of the current table to ten times the load', async () => {
   const note = await writeNote(
     `${kafka} --throughput 100/s --design inbox --window 7d --set inbox.measured.rows=60480000 --set inbox.measured.bytes=12GB`,
   );
@@ -109,7 +109,7 @@ it("does not hold ten times the load against today's measurements", async () => 
   expect(readSection(note, 'Thresholds')).toMatch(/takes 120 GB for a window of 7 d\.\s*$/);
 });
 
-it('draws no cap as a cause', async () => {
+it('does not show a cap on duplicates as a cause in the message flow', async () => {
   const note = await writeNote(
     '--source sqs --database postgres --throughput 120/s --crash-rate 4/day --processing-time 40ms --instances 8',
   );
@@ -145,7 +145,7 @@ describe('the profile in the note', () => {
     expect(listWrongLines(note)).toEqual([]);
   });
 
-  it('keeps the figures, and says what it cannot reproduce', async () => {
+  it('says which findings the printed profile cannot reproduce', async () => {
     const note = await writeNote('measured.yaml --row-size 100B', files);
     expect(note).toContain('not exact: it drops the warning store.row-far-above-model.');
   });

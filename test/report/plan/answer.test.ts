@@ -94,7 +94,7 @@ describe.each([
     expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
   });
 
-  it('names no rule but one to accept, and at most two assumptions', () => {
+  it('names no rule id except one to accept, and at most two assumptions', () => {
     const rest = text.replace(/list\s+\S+\s+under\s+accept/, '');
     expect(planned.findings.filter(({ rule }) => rest.includes(rule))).toEqual([]);
     expect(
@@ -225,7 +225,7 @@ describe('the summary', () => {
     expect(lineOf(`${yaml}, rowRetention: 1 d}`, 'Outbox')).toContain('Its load is not estimated (outbox.store).');
   });
 
-  it("judges the provider's window, which is shorter than that of the results", () => {
+  it("checks the provider's window, which is shorter than that of the stored results", () => {
     expect(prose('extends: pubsub-to-payment-api')).toContain(
       'retains a key for 1 d, and a redelivery can come that late',
     );
@@ -262,7 +262,7 @@ describe('the summary', () => {
 describe('the summary of a profile with a problem', () => {
   const queue = 'workload: {throughput: 100/s}\nsource: {system: sqs}\neffect: {system: postgres}\n';
 
-  it('sizes the window of the fix, next to the stated one', () => {
+  it('gives the size with the fixed window next to the size with the stated one', () => {
     const text = prose(`${queue}inbox: {window: 1 h}`);
     // 100 msg/s × 1 h, and × 5 d, which is the retention of SQS with a margin
     expect(text).toMatch(

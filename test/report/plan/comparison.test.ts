@@ -19,7 +19,7 @@ const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const say = (values: Given): string => unwrap(renderText(planWith(values), { width: 120 }));
 const kafka = { source: 'kafka', database: 'postgres' };
 
-describe('six numbers', () => {
+describe('the six basic inputs', () => {
   const services: readonly Given[] = [{}, kafka, { source: 'kinesis', database: 'mysql' }];
   const windows = [
     ['1 h', 3600],
@@ -109,7 +109,7 @@ describe('the summary', () => {
   });
 });
 
-describe('a table has the size that it has as the stated design', () => {
+describe('a design in the comparison has the same size as when it is the stated design', () => {
   const services: readonly Given[] = [
     { ...kafka, throughput: '9000/s' },
     { source: 'kinesis', database: 'dynamodb' },
@@ -149,7 +149,7 @@ it.each<[Given, string, string[]]>([
   expect(rows.find((row) => row.name === name)?.misses.map(({ text }) => text)).toEqual(expected);
 });
 
-it('says what became of the stated window, and can keep ids for that long', () => {
+it('says why the stated window is not used, and can keep ids for that long on request', () => {
   const service = { ...kafka, throughput: '3000/s', window: '1 d' };
   expect(say(service)).toMatch(
     /Delete ids after 6 h.* inbox table, your 1 d .* your window of 1 d, an inbox misses replays/,
@@ -179,7 +179,7 @@ describe('a plain inbox', () => {
     expect(chosen.verdict.safe && isLeftAlone).toBe(isOffered);
   });
 
-  it('comes with what it adds', () => {
+  it('is offered with the disk space that it needs', () => {
     // 200 msg/s × 200 B × 7 d, and 20% of headroom
     expect(say({ ...kafka, throughput: '200/s', 'row-size': '200 B', cost: 'aws' })).toMatch(
       /Can you afford 29 GB of disk/,
@@ -276,7 +276,7 @@ it.each<[Given, string]>([
   expect(say({ ...kafka, throughput: '3000/s', ...values })).toContain(words);
 });
 
-it('gives nearly equal limits of delays as one', () => {
+it('merges nearly equal delay limits into one condition', () => {
   const text = say({ source: 'sqs', effect: 'call', store: 'redis', throughput: '50/s', outage: '15min' });
   expect(text).toContain('No duplicate arrives more than 6.99 d late');
   expect(text).not.toContain('callers stop resending');
@@ -289,7 +289,7 @@ it('names in the design note the delay that a stated window misses', () => {
   expect(note).not.toContain('longest resend delay (10 min)');
 });
 
-it('keeps a likely outage among three limits', () => {
+it('keeps the condition on outages when three limits compete for space', () => {
   const values = {
     source: 'event-hubs',
     database: 'cassandra',
@@ -302,11 +302,14 @@ it('keeps a likely outage among three limits', () => {
 });
 
 describe.each(['kafka', 'sqs'])('a table on %s that is never cleaned', (source) => {
-  it.each(['10/s', '100/s', '1000/s'])("is the user's row and not the fixed one at %s", (throughput) => {
-    const text = say({ ...kafka, source, throughput, design: 'inbox', window: 'forever' });
-    expect(text).toContain('yours: inbox table in a year');
-    expect(text).toMatch(/(?:→|fixed:) inbox table [^:→]*? 7 d/);
-  });
+  it.each(['10/s', '100/s', '1000/s'])(
+    "is shown as the user's design, separately from the fixed one, at %s",
+    (throughput) => {
+      const text = say({ ...kafka, source, throughput, design: 'inbox', window: 'forever' });
+      expect(text).toContain('yours: inbox table in a year');
+      expect(text).toMatch(/(?:→|fixed:) inbox table [^:→]*? 7 d/);
+    },
+  );
 });
 
 it('promises a saving from a unique key only if its rows are deleted', () => {

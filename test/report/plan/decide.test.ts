@@ -92,12 +92,15 @@ const grid = selectPairs(combine(['kafka', 'kinesis', 'sqs', 'rabbitmq'], stores
   ([source, store, rate, extra]) => `--source ${source} --database ${store} --throughput ${rate}/s ${extra}`.trim(),
 );
 
-it.each(grid)('each answer gives what its question promised, and none leads back: %s', async (line) => {
-  expect((await followQuestions(line.split(' '))).faults).toEqual([]);
-});
+it.each(grid)(
+  'each answer gives the result that its question promised, and the questions do not loop: %s',
+  async (line) => {
+    expect((await followQuestions(line.split(' '))).faults).toEqual([]);
+  },
+);
 
 it.each(Array.from({ length: byEffort(1, 20) }, (_, group) => 40 * group))(
-  'the same holds for 40 random services from seed %i',
+  'each answer gives the promised result without loops for 40 random services from seed %i',
   async (first) => {
     const results = [];
     for (let seed = first; seed < first + 40; seed++) {
@@ -142,7 +145,7 @@ describe('the question', () => {
     expect(readPart(await run(line.split(' ')), 'Decide')).toMatch(pattern);
   });
 
-  it('is preceded by what ordered ids would do for the plain inbox', async () => {
+  it('follows a note on what time-ordered ids would save for the plain inbox', async () => {
     const words = '--source sqs --database postgres --throughput 10000/s --cost aws'.split(' ');
     const { cost } = await readJson([...words, '--design', 'inbox', '--set', 'inbox.key.order=time-ordered']);
     expect(readPart(await run(words), 'Why')).toContain(

@@ -11,13 +11,13 @@ const run = async (flags: string) => (await runInMemory(['plan', ...flags.split(
 const kafka = '--source kafka --database postgres --throughput';
 const sqs = '--source sqs --database postgres --throughput';
 
-describe('the key', () => {
+describe('the dedup key', () => {
   it.each([
     [`${kafka} 10/s`, 'Do not use the record key'],
     [`${kafka} 2000/s`, 'Do not use the record key'],
     [`${sqs} 10/s --effect email`, 'Do not use the MessageId'],
     ['--source stripe --database postgres --throughput 1/s --effect insert', "As the key, use Stripe's event id"],
-  ])('of %s', async (flags, words) => {
+  ])('is named specifically for %s', async (flags, words) => {
     const text = await run(flags);
     expect(text).toContain(words);
     expect(text).not.toContain('message key');
@@ -43,7 +43,7 @@ describe('the window for an unknown resend delay', () => {
     expect(text).toContain(`Safe if A resend keeps the event's id, and comes within ${window}`);
   });
 
-  it('gives way to a stated delay', async () => {
+  it('is replaced once the delay is stated', async () => {
     expect(await run(`${kafka} 500/s --set producer.upstreamHorizon=10min`)).toContain('Delete ids after 12 min');
   });
 
@@ -85,7 +85,7 @@ describe('an insert', () => {
     expect(await run(`${flags} --set inbox.rowRetention=10d`)).toMatch(/unique index.* add 165 GB /);
   });
 
-  it.each(['inbox.rowRetention', 'producer.keyLifetime'])('gets no tick if %s is below a delay', async (input) => {
+  it.each(['inbox.rowRetention', 'producer.keyLifetime'])('gets no ✓ if %s is below a delay', async (input) => {
     const flags = `${sqs} 5/s --effect insert --set horizons.deadLetter=3d --set ${input}=1d`;
     for (const more of ['', ' --design natural-idempotence'])
       expect(await run(flags + more)).toMatch(/^[^✓]*PostgreSQL [✗!][^✓]*$/);
@@ -118,7 +118,7 @@ it.each([
   expect(await run(`${flags} ${flag} 10/day`)).toContain(`Duplicates ${daily} per day`);
 });
 
-describe('a reader can check', () => {
+describe('the summary lets a reader check', () => {
   it.each([
     ['--source sqs --database dynamodb --throughput 1/s --window 4d --full', /345,600 rows.* 2 d of expired rows/],
     ['--source sqs --database dynamodb --effect email --throughput 1/s --full', /604,800 rows.* 2 d of expired rows/],
@@ -165,7 +165,7 @@ describe('the fix for a window', () => {
     [`${kafka} 10/s`, '7d'],
     ['--source pubsub --database postgres --throughput 10/s', '7d'],
     ['--source stripe --database postgres --throughput 1/s', '30d'],
-  ])('of %s is %s, which earns the tick', async (flags, window) => {
+  ])('of %s is %s, which gets a ✓', async (flags, window) => {
     const text = await run(`${flags} --window 10min`);
     expect(text).toContain(`plan again with --window ${window} in place of your value.`);
     expect(text).not.toContain('is for an inbox');
@@ -183,13 +183,13 @@ describe('a large service', () => {
     [`${sqs} 1000/s`, 86],
     [`${kafka} 1000/s --partitions 96`, 86],
     [`${kafka} 1000/s --partitions 64`, 64],
-  ])('%s keeps its tick with the %i handlers that it names', async (service, count) => {
+  ])('%s keeps its ✓ with the %i handlers that the summary asks for', async (service, count) => {
     const flags = `${service} --effect update --peak 3 --set consumer.workTime=20ms`;
     expect(await run(flags)).toContain(`You run at least ${count} handlers`);
     expect(await run(`${flags} --set consumer.instances=${count}`)).toContain('✓');
   });
 
-  it('needs room below the quota of DynamoDB', async () => {
+  it('needs headroom below the DynamoDB quota', async () => {
     const flags = '--source sqs --database dynamodb --throughput';
     expect(await run(`${flags} 18000/s`)).toContain('✓');
     expect(await run(`${flags} 19000/s --set provision.utilization=95%`)).toContain('a quota of 50,000');

@@ -89,7 +89,7 @@ function listFaults(given: Given): readonly string[] {
 }
 
 it.each(Array.from({ length: byEffort(3, 30) }, (_, group) => 50 * group))(
-  'the summaries of 50 random services from seed %i have the form, and every condition',
+  'the summaries of 50 random services from seed %i follow the layout rules and list every condition',
   (first) => {
     expect(Array.from({ length: 50 }, (_, at) => listFaults(drawVariant(first + at))).flat()).toEqual([]);
   },
@@ -100,7 +100,7 @@ describe('an unknown count', () => {
   const call = { source: 'sqs', database: 'postgres', effect: 'call', throughput: '15/s' };
 
   it.each([call, { ...call, source: 'kafka' }, { ...call, source: 'rabbitmq' }])(
-    'of repeated calls is not drawn as 0 for %j',
+    'of repeated calls is shown as unknown, not 0, for %j',
     (values) => {
       expect(renderMarkdown(planOf(values))).toMatch(/Missed duplicates.{1,12}unknown/);
     },
@@ -117,7 +117,7 @@ describe('an unknown count', () => {
   });
 });
 
-describe('what leaves the summary', () => {
+describe('a detail that the summary omits', () => {
   const flags = '--source kafka --database postgres --throughput 2000/s --partitions 24 --row-size 120B';
 
   it.each([

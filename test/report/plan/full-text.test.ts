@@ -51,7 +51,7 @@ describe('the text report', () => {
     expect(titles(text(emptyPlan()))).toEqual(['Findings']);
   });
 
-  it('names a horizon without end', () => {
+  it('shows an infinite maximum delay as unbounded', () => {
     expect(text()).toMatch(/a message held up by an outage +unbounded/);
   });
 });
@@ -65,7 +65,7 @@ describe('inputs', () => {
     expect(report).toMatch(/Defaults of kafka: horizons\.redelivery 5 min/);
   });
 
-  it('drops control characters that a profile smuggles in', () => {
+  it('removes control characters that come from a profile', () => {
     const { profile } = planFixture();
     const inputs = new Map([['source.system', input('source.system', `${escapeCharacter}[31mred\u0007`, 'red')]]);
     const report = text(planFixture({ profile: { ...profile, description: `a${escapeCharacter}[2Jb`, inputs } }));
@@ -79,7 +79,7 @@ describe('colour', () => {
     expect(text()).not.toContain(escapeCharacter);
   });
 
-  it('is on heads and levels, and not on the text of a finding', () => {
+  it('is used for headings and levels, and not for the text of a finding', () => {
     const report = renderFullText(planFixture(), { width: 80, color: new Chalk({ level: 1 }) });
     const colored = report.split('\n').filter((line) => line.includes(escapeCharacter));
     const plain = colored.map(stripVTControlCharacters);

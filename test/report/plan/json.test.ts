@@ -25,7 +25,7 @@ describe('the JSON document', () => {
   it.each([
     ['a full plan', planFixture()],
     ['an empty plan', emptyPlan()],
-  ])('of %s fits its schema, with no key beside it', (_, plan) => {
+  ])('of %s matches its schema, with no extra keys', (_, plan) => {
     expect(validate(parsed(plan)), JSON.stringify(validate.errors)).toBe(true);
     expect(validateClosed(parsed(plan)), JSON.stringify(validateClosed.errors)).toBe(true);
   });
@@ -63,7 +63,7 @@ describe('the JSON document', () => {
     expect(parsed()).toEqual(planDocument(planFixture(), '1.2.3'));
   });
 
-  it('gives numbers plain, in base units', () => {
+  it('has plain numbers in base units', () => {
     const { figures, profile } = planDocument(planFixture(), '1.2.3');
     expect(figures['inbox.bytes']).toEqual({
       value: 145_152_000_000,
@@ -84,7 +84,7 @@ describe('the JSON document', () => {
     expect(profile.inputs['source.kind']).not.toHaveProperty('unit');
   });
 
-  it('says what a design leaves and stores, and leaves out what does not apply', () => {
+  it('gives the missed duplicates and storage of each design, and omits what does not apply', () => {
     const [inbox, position] = planDocument(planFixture(), '1.2.3').designs;
     expect(inbox).toMatchObject({ leaves: { hop1: 0 }, stores: { rows: 1_209_600_000 }, possible: false });
     expect(inbox?.conditions).toEqual([{ id: 'window', text: 'The window is 7 d.', holds: false }]);
@@ -110,7 +110,7 @@ describe('the JSON document', () => {
     expect(findings[0]?.advice).toBe('Drain faster than 2,000 msg/s.');
   });
 
-  it.each([Infinity, -Infinity, Number.NaN])('has nothing where a number is %d', (value) => {
+  it.each([Infinity, -Infinity, Number.NaN])('omits a number that is %d', (value) => {
     const figures = figuresById([
       figure('outage.drainTime', value, 's'),
       figure('design.keyedInbox.rows', value, 'row'),

@@ -3,7 +3,7 @@ import { loadProfile, plan, renderText } from '../../../src/index.ts';
 import { drawService } from '../../model/soundness/services.ts';
 import { countLines, isOrdinary, summaryLines } from './length.ts';
 
-it('the summaries of random services keep their length, with every line counted', () => {
+it('the summaries of random services stay within their line limits', () => {
   const lengths = Array.from({ length: 300 }, (_, seed) => drawService(seed).given)
     .flatMap((values) => {
       const planned = plan(loadProfile({ values }), { details: false, trials: false });

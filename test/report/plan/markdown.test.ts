@@ -42,7 +42,7 @@ describe('the Markdown report', () => {
     expect(renderMarkdown(planFixture(), undefined, full)).toMatchSnapshot();
   });
 
-  it('has as many cells in each row of a table as in its head', () => {
+  it('has as many cells in each row of a table as in its header', () => {
     const plan = planFixture();
     const inputs = new Map([['effect.system', input('effect.system', 'a|b <i> `c`', 'a|b')]]);
     const figures = figuresById([figure('brand.new', 1, 'msg', { label: 'a|b', expression: 'a | b', source: '|' })]);

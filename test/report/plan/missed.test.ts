@@ -19,10 +19,15 @@ it.each<[string, Given, number | undefined]>([
   ['keyedInbox', {}, 0],
   ['keyedInbox', { 'inbox.window': '5 min', 'horizons.outage': 'none', 'consumer.pollInterval': '1 min' }, undefined],
   ['storedPosition', {}, undefined],
-])('counts a cause of unknown rate only where it gets through: %s with %j', (key, given, missed) => {
-  const flags = Object.entries({ ...service, ...given }).map(([path, text]) => ({ flag: '--set', path, text }));
-  const plan = model.plan(loadProfile({ flags }, nothing));
-  const counts = plan.designs.filter((design) => design.key === key).map((design) => countMissed(plan, design)?.value);
-  expect(plan.unknownCauses).not.toEqual([]);
-  expect(counts).toEqual([missed]);
-});
+])(
+  'a cause with an unknown rate affects missed duplicates only if the design does not remove it: %s with %j',
+  (key, given, missed) => {
+    const flags = Object.entries({ ...service, ...given }).map(([path, text]) => ({ flag: '--set', path, text }));
+    const plan = model.plan(loadProfile({ flags }, nothing));
+    const counts = plan.designs
+      .filter((design) => design.key === key)
+      .map((design) => countMissed(plan, design)?.value);
+    expect(plan.unknownCauses).not.toEqual([]);
+    expect(counts).toEqual([missed]);
+  },
+);

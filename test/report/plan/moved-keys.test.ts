@@ -18,7 +18,7 @@ describe.each(databases)('the advice to move the keys to %s', (database) => {
   const elsewhere = moves.filter(([target]) => target === database).map(([, pair]) => pair.split(' '));
 
   test.each(elsewhere)(
-    'with --cost %s for %s has the price of the next run, or drops that flag',
+    'with --cost %s for %s quotes the price of the suggested run, or says to remove that flag',
     async (cost, store) => {
       const text = await say(`${service} --cost ${cost} --store ${store}`);
       const before = await run(`${service} --cost ${cost} --store ${store} --format json`);
@@ -37,7 +37,7 @@ describe.each(databases)('the advice to move the keys to %s', (database) => {
     expect(text).toMatch(/Fix: .* ! Keys in Redis .* and remove --cost or set it to a service that runs/);
   });
 
-  test('leads to a tick if the priced service selected the store', async () => {
+  test('leads to a ✓ if the store was implied by --cost', async () => {
     const text = await say(`${service} --cost aws-elasticache`);
     expect(text).toContain(`set --store to ${database}, and remove --cost`);
     expect(text).toContain(`plan again with --store ${database}, and without --cost.`);
@@ -66,7 +66,7 @@ test.each([
 });
 
 test.each(['--cost aws-rds --window 1h --redrive 3d', '--cost aws-elasticache'])(
-  'with %s, the table has no second service to name',
+  'with %s, the summary does not name a second service for the price before the fix',
   async (flags) => {
     const text = await say(`plan --source sqs --throughput 20/s --database mysql ${flags}`);
     expect(text).toMatch(/(?:as stated|as is): /);

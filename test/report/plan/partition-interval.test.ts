@@ -79,7 +79,7 @@ const readArrow = (text: string): string | undefined =>
   /→ (?:hourly partitioned inbox|inbox, hourly) (.*?\*)/.exec(text)?.[1];
 const readLoad = (text: string): string | undefined => / Provision (.*? IOPS)/.exec(text)?.[1];
 
-test('the grid has services on both sides of the rule', () => {
+test('the test cases include services with and without a large saving from hourly partitions', () => {
   const count = grid.filter(deservesHours).length;
   expect([count > 10, grid.length - count > 10]).toEqual([true, true]);
 });
@@ -168,7 +168,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
     expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).toContain('partition-interval: 1 d');
   });
 
-  test('says that its ranges have daily partitions, and speaks of no fix', async () => {
+  test('says that its ranges assume daily partitions, and mentions no fix', async () => {
     const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 100`;
     expect((await run(line)).stdout).toMatch(/Ranges [^:]* TB with daily partitions\./);
     const planned = planWith({ source: 'sqs', database: 'postgres', throughput: '10000/s' });
@@ -177,7 +177,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
     expect(texts.join(' ')).not.toMatch(/the fix/i);
   });
 
-  test('is told of the interval before a larger database', async () => {
+  test('is advised to use hourly partitions before a larger database', async () => {
     const line = `plan ${queue} --set provision.existing.iops=3000`;
     expect((await run(line)).stdout).toMatch(/Fix: Use hourly partitions, or .*Next: .*--partition-interval 1h/);
     expect((await run(`${line} --partition-interval 1h --fail-on warning`)).code).toBe(0);
@@ -211,19 +211,26 @@ describe('next to stored offsets', () => {
   const log = { source: 'kafka', database: 'postgres', partitions: '12', 'row-size': '150B' };
   const cases = selectPairs(combine(['postgres', 'mysql'], [400, 800, 2000, 10_000], ['1d', '3d', '7d']));
 
-  test.each(cases)('%s at %i msg/s and %s has a safe inbox with the figures of its flags', (database, rate, window) => {
-    const values = { ...log, database, throughput: `${rate}/s`, window };
-    const row = summarize(planWith(values)).comparison.findLast(({ partitionInterval }) => partitionInterval !== null);
-    // Kafka retains 7 d, and a replay can go back that far.
-    expect(row).toMatchObject({ window: 7 * day, rows: rate * 7 * day, misses: [] });
-    const stated = { ...values, design: 'time-partitioned-inbox', window: '7d' };
-    const [daily, hourly] = ['1d', '1h'].map((each) => summarize(planWith({ ...stated, 'partition-interval': each })));
-    const saving = Number(daily?.iops) - Number(hourly?.iops);
-    const isHourly = database === 'postgres' && saving >= Math.max(1000, Number(daily?.iops) / 3);
-    const { size, iops, safe } = (isHourly ? hourly : daily) ?? {};
-    expect([row?.size, row?.iops, safe]).toEqual([size, iops, true]);
-    expect(say(values)).toMatch(/ (?:hourly partitioned inbox|partitioned inbox) [^→]* 7 d 7 d\*/);
-  });
+  test.each(cases)(
+    '%s at %i msg/s and %s lists a safe inbox, with the same metrics as when it is stated',
+    (database, rate, window) => {
+      const values = { ...log, database, throughput: `${rate}/s`, window };
+      const row = summarize(planWith(values)).comparison.findLast(
+        ({ partitionInterval }) => partitionInterval !== null,
+      );
+      // Kafka retains 7 d, and a replay can go back that far.
+      expect(row).toMatchObject({ window: 7 * day, rows: rate * 7 * day, misses: [] });
+      const stated = { ...values, design: 'time-partitioned-inbox', window: '7d' };
+      const [daily, hourly] = ['1d', '1h'].map((each) =>
+        summarize(planWith({ ...stated, 'partition-interval': each })),
+      );
+      const saving = Number(daily?.iops) - Number(hourly?.iops);
+      const isHourly = database === 'postgres' && saving >= Math.max(1000, Number(daily?.iops) / 3);
+      const { size, iops, safe } = (isHourly ? hourly : daily) ?? {};
+      expect([row?.size, row?.iops, safe]).toEqual([size, iops, true]);
+      expect(say(values)).toMatch(/ (?:hourly partitioned inbox|partitioned inbox) [^→]* 7 d 7 d\*/);
+    },
+  );
 
   test('the plain inbox covers the replays if a resend can have a new event time', () => {
     const text = say({ ...log, throughput: '800/s', window: '3d', 'producer.stableEventTime': 'no' });

@@ -18,7 +18,7 @@ const endless = withUncertainty(
   plan(ranged({ 'horizons.outage': '1 h', 'consumer.drainRate': '1000..2500..4000 msg/s' })),
 );
 
-describe('a plan of ranges', () => {
+describe('a plan with input ranges', () => {
   it('says if designs are counted in only some of the samples', () => {
     const many = withUncertainty(plan(ranged(inputs)), { samples: 10_001, seed: 1 });
     expect(renderMarkdown(many, undefined, { full: true })).toContain('counted in the first 10,000.');
@@ -28,12 +28,15 @@ describe('a plan of ranges', () => {
   it.each([
     ['text', renderFullText(varying, page)],
     ['Markdown', renderMarkdown(varying, undefined, { full: true })],
-  ])('says in %s how far the headline figures spread, which design wins, and which findings come and go', (_, text) => {
-    expect(text).toContain('1,000 samples (seed 1) of workload.throughput, inbox.window.');
-    expect(text).toMatch(/ size[ |]+[\d.]+ GB[ |]+[\d.]+ GB[ |]+[\d.]+ [GT]B/);
-    expect(text).toMatch(/100% stored offsets/);
-    expect(text).toMatch(/[45]\d\.\d% failure window\.not-covered/);
-  });
+  ])(
+    'shows in %s the ranges of the headline figures, the recommended designs, and the findings that vary',
+    (_, text) => {
+      expect(text).toContain('1,000 samples (seed 1) of workload.throughput, inbox.window.');
+      expect(text).toMatch(/ size[ |]+[\d.]+ GB[ |]+[\d.]+ GB[ |]+[\d.]+ [GT]B/);
+      expect(text).toMatch(/100% stored offsets/);
+      expect(text).toMatch(/[45]\d\.\d% failure window\.not-covered/);
+    },
+  );
 
   it('prints the likely value between the ends', () => {
     // Triangular between 10 and 20 days with its peak at 12, of 172.8 million rows each: 5% lie below 11 d, half below
@@ -50,16 +53,16 @@ describe('a plan of ranges', () => {
     }
   });
 
-  it('rounds nothing away that is not zero', () => {
+  it('does not round a non-zero value to zero', () => {
     expect(printRounded(1.234_56e-9, 'share')).toMatch(/[1-9]/);
     expect(printRounded(1.234_56e-7, 'msg', 2)).toMatch(/[1-9]/);
   });
 
-  it('tells an endless end in words', () => {
+  it('reports the failure if the backlog never drains in some samples', () => {
     expect(renderFullText(endless, page)).toContain('failure drain.never-ends');
   });
 
-  it('carries ends and spreads in JSON, and leaves out what has no end', () => {
+  it('has input ranges and percentiles in JSON, and omits infinite values', () => {
     const { profile, figures, uncertainty } = planDocument(varying, '0');
     expect(profile.inputs['inbox.window']).toMatchObject({ value: 604_800, range: { low: 302_400, high: 907_200 } });
     expect(profile.inputs['inbox.rowSize']).not.toHaveProperty('range');
@@ -79,21 +82,21 @@ describe('a plan of ranges', () => {
 });
 
 describe('a plan without ranges', () => {
-  it('says nothing of them', () => {
+  it('does not mention ranges', () => {
     const planned = withUncertainty(plan(ranged({})));
     expect(renderFullText(planned, page)).not.toMatch(/\bRanges\b|samples/);
     expect(planDocument(planned, '0')).not.toHaveProperty('uncertainty');
   });
 });
 
-describe('a number that is known to few digits', () => {
-  it('is printed with those, counts as well', () => {
+describe('an approximate number', () => {
+  it('is printed with few significant digits, even if it is a count', () => {
     expect(printRounded(1_234_567_890, 'row')).toBe('1,230,000,000 rows');
     expect(printRounded(12_345, 's')).toBe('3.43 h');
     expect(printRounded(Infinity, 's')).toBe('never');
   });
 
-  it('gets more digits where two would read alike, but not where they are equal', () => {
+  it('gets more digits if two different values would print identically, but not if they are equal', () => {
     expect(printRoundedTogether([1000.01, 1000.02], '1')).toEqual(['1,000.01', '1,000.02']);
     expect(printRoundedTogether([5, 5], '1')).toEqual(['5', '5']);
   });

@@ -17,7 +17,7 @@ const redis = '--source kinesis --database redis --throughput 2000/s --cost aws'
 const sqs = '--source sqs --database postgres --throughput';
 const profile = 'source: kafka\ndatabase: postgres\nthroughput: 800/s\nwindow: 7d\n';
 
-describe('the rows', () => {
+describe('the rows of the design comparison', () => {
   it.each(['text', 'markdown', 'html'])('have both inboxes, IOPS and the end of each window in %s', async (format) => {
     const text = (await run(`plan ${kafka} 2000/s --format ${format}`)).replaceAll(/(?:<[^<>]*>|[|\s])+/g, ' ');
     expect(text).toContain('hourly partitioned inbox 1,209,600,000 185 GB 580 7 d 7 d');
@@ -28,7 +28,7 @@ describe('the rows', () => {
   it.each([
     ['', []],
     [' --window 7d', [{ kind: 'late', id: 'window', text: 'resends after 6 h' }]],
-  ])('gain a miss in JSON only below a stated window: "%s"', async (flag, misses) => {
+  ])('list missed causes in JSON only if the stated window is too short: "%s"', async (flag, misses) => {
     const { summary } = await readJson(`${kafka} 2000/s${flag}`);
     const inbox = { misses: [] };
     expect(summary.comparison).toMatchObject([inbox, {}, { recommended: true, misses }, inbox, inbox]);
@@ -54,13 +54,13 @@ describe('the rows', () => {
   });
 });
 
-describe('a correct design', () => {
+describe('a stated design that is correct', () => {
   it.each([
     [`${kafka} 2000/s --resend-delay 5d --design time-partitioned-inbox --window 7d`, 'partitioned inbox'],
     [`${kafka} 2.4/s --design offsets --window 14d`, 'offsets + dedup table'],
     [`${mysql} --design time-partitioned-inbox`, 'partitioned inbox'],
     ['--preset small-webhooks', 'inbox table'],
-  ])('keeps the arrow, and gets no second recommendation: %s', async (flags, name) => {
+  ])('is marked with the arrow, and no other design is recommended: %s', async (flags, name) => {
     const text = (await run(`plan ${flags}`)) + (await run(`plan ${flags} --format markdown`));
     expect(text).toContain(`→ ${name} `);
     expect(text).not.toMatch(/Recommended|--design/);
@@ -69,7 +69,7 @@ describe('a correct design', () => {
     );
   });
 
-  it('yields to one that needs no table', async () => {
+  it('gets a suggestion to change if another design needs no table', async () => {
     expect(await run(`plan ${kafka} 2000/s --effect upsert --design inbox`)).toMatch(
       /Decide Can you change the design\? .* needs no table: --design natural-idempotence/,
     );
@@ -105,7 +105,7 @@ describe('resend-window', () => {
   });
 
   it.each(['diff a.yaml b.yaml', 'sweep a.yaml --vary throughput=800/s..8000/s'])(
-    'is named by %s if it hides growth',
+    'is mentioned by %s if a shorter window hides growth',
     async (line) => {
       const warns = async (text: string) =>
         (await run(line, { 'a.yaml': text, 'b.yaml': text.replace('800', '8000') })).includes(
@@ -121,7 +121,7 @@ describe('a large saving', () => {
     [mysql, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
     [`${redis} --window 7d`, '--window 1d', '--window 1d'],
     [`${sqs} 3000/s --design inbox --cost aws`, '(UUIDv7)', '--set inbox.key.order=time-ordered'],
-  ])('of %s is the bill of a safe plan with that change', async (flags, words, change) => {
+  ])('for %s quotes the bill of a safe plan with that change', async (flags, words, change) => {
     const { summary, cost } = await readJson(`${flags} ${change}`);
     const text = await run(`plan ${flags}`);
     expect(summary.safe).toBe(true);

@@ -31,7 +31,7 @@ const lowerCase = (planned: Plan): readonly string[] =>
     .map((sentence) => fillTemplate(sentence, planned))
     .filter((sentence) => /^[a-z]/.test(sentence));
 
-describe('a plan of what is known reads as sentences, with', () => {
+describe('a plan with missing inputs has only complete sentences, for', () => {
   const starts = [...presets.map((preset) => ({ preset })), ...brokers.map((system) => ({ system }))];
   test.each(sampleCases(starts, 4))('%o', (start) => {
     const values = { workload: { throughput: '100/s' }, consumer: { crashRate: '1/day', unacked: '10 msg' } };
@@ -44,14 +44,14 @@ describe('a plan of what is known reads as sentences, with', () => {
   });
 });
 
-test('a total of nothing that is known is no row', () => {
+test('a report has no total row if none of its parts is known', () => {
   const values = { workload: { throughput: '300/s' }, source: { kind: 'queue', lease: '1 min' } };
   const consumer = { instances: 3, prefetch: '50 msg', workTime: '5 ms', receive: 'refill' };
   const planned = plan(loadProfile({ values: { ...values, consumer } }, sources));
   for (const full of [true, false]) expect(renderText(planned, { full })).not.toMatch(/^ {2}total /m);
 });
 
-test('a system that stands in two roles is named once where its defaults disagree', () => {
+test('a system with two roles is named once in the finding about its conflicting defaults', () => {
   const system = 'service-bus';
   const planned = plan(loadProfile({ values: { source: { system }, producer: { system } } }, sources));
   const finding = planned.findings.find(({ rule }) => rule === 'inputs.state-window');
@@ -63,7 +63,7 @@ describe('no sentence names a number that the plan does not have', () => {
     expect(unsayable(plan(loadProfile({ preset }, sources)))).toEqual([]);
   });
 
-  test.each(sampleCases(brokers, 4))('a profile that says only a rate and %s', (system) => {
+  test.each(sampleCases(brokers, 4))('a profile with only a rate and %s', (system) => {
     const values = { workload: { throughput: '100/s' }, source: { system } };
     expect(unsayable(plan(loadProfile({ values }, sources)))).toEqual([]);
   });
