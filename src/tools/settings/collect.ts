@@ -432,7 +432,7 @@ const toFileKey = ({ file, embedded = '' }: TextDocument): string => `${file}#${
 /**
  * Detects the format of a document and extracts its sections.
  * @param documents all documents in the same directory
- * @param included the files that Serverless Framework configurations include, by name
+ * @param includedContent the files that Serverless Framework configurations include, by name
  */
 function extractDocumentSections(
   document: TextDocument,

@@ -108,7 +108,8 @@ function indexByName(sections: readonly SettingsSection[]): ReadonlyMap<string, 
       if (!byName.has(key)) byName.set(key, section);
     }
   }
-  // Kubernetes resources refer to each other by the name in their metadata.
+  // Kubernetes resources refer to each other by their `metadata.name`. The part `link` marks a supporting resource that
+  // a queue or subscription refers to, such as a Pub/Sub topic.
   for (const section of sections) {
     const { kind, name, ids } = section;
     if (name !== undefined && kind.part === 'link' && ids.includes(`${kind.id} ${name}`) && !byName.has(name))

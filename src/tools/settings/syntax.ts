@@ -64,7 +64,7 @@ interface FileSample {
   readonly fractionMatching: (pattern: RegExp) => number;
 }
 
-/** A supported file syntax. */
+/** A supported file syntax, with its detection rules and its parser. */
 interface Syntax {
   /** The name of the syntax in `--help` and in error messages. */
   readonly title: string;
