@@ -28,14 +28,14 @@ test.each(sampleCases(commandLines, 3))(
   },
 );
 
-test('a reader that stops reading is no error', () => {
+test('a reader that closes the pipe early causes no error', () => {
   for (const command of ['plan --preset payments-ledger', 'schema', 'plan --help']) {
     const { status, stderr } = shell(`${program} ${command} | head -1`);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   }
 });
 
-test('a pipe that nobody reads from the start is an error of one line', () => {
+test('a pipe that is closed before the first write gives a one-line error and exit code 3', () => {
   const { status, stderr } = shell(`(sleep 1; ${program} plan --preset payments-ledger) | true`);
   expect({ status, stderr }).toEqual({
     status: 3,
@@ -43,13 +43,13 @@ test('a pipe that nobody reads from the start is an error of one line', () => {
   });
 });
 
-test('a pipe gets everything, however much it is', () => {
+test('large output reaches a slow pipe in full', () => {
   const { stdout } = shell(`${program} schema | (sleep 0.3; cat)`);
   expect(stdout.length).toBeGreaterThan(20_000);
   expect(() => JSON.parse(stdout) as unknown).not.toThrow();
 });
 
-test('a pipe that takes no more for now gets the rest later', () => {
+test('output to a full non-blocking pipe is delivered in full', () => {
   // Another program at the same pipe may have asked it never to wait.
   const unwilling = `perl -MFcntl -e 'fcntl(STDOUT, F_SETFL, O_WRONLY | O_NONBLOCK) or die; exec @ARGV or die'`;
   const page = `${program} plan --preset payments-ledger --format html`;
@@ -63,13 +63,13 @@ test('a closed standard output does not hide the exit code', () => {
   expect(shell(line).status).toBe(2);
 });
 
-test('reads a profile from a pipe that has a name', () => {
+test('reads a profile from a process substitution', () => {
   const { status, stdout } = shell(`${program} plan <(${program} presets show payments-ledger)`);
   expect(status).toBe(0);
   expect(stdout).toContain('145 GB');
 });
 
-test('an interrupt ends it as a shell expects: 130', async () => {
+test('SIGINT ends the program with the conventional status 130', async () => {
   const child = spawn(process.execPath, [starter, 'plan', '-'], { stdio: ['pipe', 'ignore', 'ignore'] });
   setTimeout(() => child.kill('SIGINT'), 500);
   const [code, signal]: unknown[] = await once(child, 'exit');

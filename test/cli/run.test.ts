@@ -32,7 +32,7 @@ async function* nothing(): AsyncIterable<string> {
   // Standard input is empty.
 }
 
-test('a fault of the tool exits with 70, asks to report it and shows no stack', async () => {
+test('an internal error exits with 70, asks for a bug report and shows no stack trace', async () => {
   const { io, errors } = brokenIo({});
   expect(await run(['presets'], io)).toBe(70);
   expect(errors.join('')).toMatch(/^dedup-planner failed: the paper is gone\n.*bug in dedup-planner \d/);

@@ -11,7 +11,7 @@ const exitCodeOf = (findings: readonly Finding[], failOn: (typeof failOnLevels)[
   planVerdict(findings, undefined, failOn).code;
 const all = [finding('info'), finding('warning'), finding('failure')];
 
-test('the documented numbers do not change', () => {
+test('the documented exit codes do not change', () => {
   expect(exitCodes).toMatchObject({ fine: 0, limitBroken: 1, inputWrong: 2, toolFailed: 70 });
 });
 
@@ -19,11 +19,11 @@ test.each([
   ['warning', ['test.warning', 'test.failure']],
   ['failure', ['test.failure']],
   ['never', []],
-] as const)('--fail-on %s refuses %j', (failOn, rules) => {
+] as const)('--fail-on %s fails on %j', (failOn, rules) => {
   expect(listRefusals(all, choosePolicy(failOn)).map(({ rule }) => rule)).toEqual(rules);
 });
 
-test('an information never fails a run', () => {
+test('a finding of level info never fails a run', () => {
   for (const failOn of failOnLevels) expect(exitCodeOf([finding('info')], failOn)).toBe(0);
 });
 

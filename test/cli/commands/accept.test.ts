@@ -30,7 +30,7 @@ describe('an accepted finding', () => {
     for (const words of ['The window of', 'Redrives are reviewed']) expect(onOneLine(stdout)).toContain(words);
   });
 
-  it('is written as the manual shows', async () => {
+  it('works as in the example of docs/profiles.md', async () => {
     const page = readFileSync(new URL('../../../docs/profiles.md', import.meta.url), 'utf8');
     const example = /## Accepted findings.*?```yml\n(.*?)```/s.exec(page)?.[1] ?? '';
     const { code, stdout } = await run(example, 'plan a.yaml --fail-on failure');
@@ -43,7 +43,7 @@ describe('an accepted finding', () => {
     expect(stdout).not.toContain('Resolved');
   });
 
-  it('stays accepted in a saved plan and in the page', async () => {
+  it('stays accepted in a saved plan and in the HTML report', async () => {
     const profile = accepting('window.not-covered');
     const cwd = folderWith({
       'a.yaml': profile,
@@ -74,7 +74,7 @@ describe('an accepted finding', () => {
   });
 });
 
-describe('an entry that matches nothing', () => {
+describe('an accept entry that matches no finding', () => {
   it.each(reports.filter((line) => !line.endsWith('json')))('is listed by %s, and hides nothing', async (line) => {
     const { code, stdout } = await run(accepting('window.far-too-long'), `${line} --fail-on failure`);
     expect(code).toBe(1);
@@ -89,18 +89,21 @@ describe('an entry that matches nothing', () => {
   });
 });
 
-describe('the reason', () => {
+describe('the reason of an accept entry', () => {
   const profile = accepting('window.not-covered', '{inbox.bytes} <img src=x> **b** @team\n::error::x');
 
-  it.each(reports)('is no template in %s', async (line) => {
+  it.each(reports)('is not expanded as a template in %s', async (line) => {
     expect((await run(profile, line)).stdout).toMatch(/(?:Accepted:\s+|"reason": ?")\{inbox.bytes\}/);
   });
 
-  it.each(['plan a.yaml --format markdown', 'check a.yaml --format markdown'])('is no markup in %s', async (line) => {
-    expect((await run(profile, line)).stdout).toContain(String.raw`&lt;img src=x> \*\*b\*\* @&#8203;team ::error::x`);
-  });
+  it.each(['plan a.yaml --format markdown', 'check a.yaml --format markdown'])(
+    'has its Markdown escaped in %s',
+    async (line) => {
+      expect((await run(profile, line)).stdout).toContain(String.raw`&lt;img src=x> \*\*b\*\* @&#8203;team ::error::x`);
+    },
+  );
 
-  it('is no element in HTML or JUnit, and no command in a log', async () => {
+  it('cannot inject an element into HTML or JUnit, or a workflow command into a CI log', async () => {
     for (const line of ['plan a.yaml --format html', 'check a.yaml --format junit']) {
       expect((await run(profile, line)).stdout).not.toContain('<img src=x>');
     }
@@ -108,13 +111,13 @@ describe('the reason', () => {
   });
 });
 
-describe('an invalid entry', () => {
+describe('an invalid accept entry', () => {
   it.each([
     [accepting('window.not-coverd'), /^a.yaml:4:11 accept\[1\].rule: unknown rule.*did you mean "window.not-covered/s],
     [accepting('window.not-covered', ' '), /^a.yaml:5:13 accept\[1\].reason: is empty/],
     [`${unsafe}accept:\n  - rule: window.not-covered\n`, /^a.yaml:4:5 accept\[1\]: has no reason/],
     [`${unsafe}accept: [window.not-covered]\n`, /^a.yaml:3:10 accept\[1\]: .*rule, reason/s],
-  ])('is an error with its place: %#', async (profile, message) => {
+  ])('is reported with its line and column: %#', async (profile, message) => {
     const { code, stderr } = await run(profile, 'plan a.yaml');
     expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
   });

@@ -26,7 +26,7 @@ describe('the planner chooses', () => {
   const stripe = '--source stripe --database postgres --throughput 3000/day';
   const kafka = '--source kafka --database postgres --throughput 20000/s --partitions 48';
 
-  test('the 30 days in which Stripe can resend, for the plan and for its SQL', async () => {
+  test('a window of 30 days for Stripe resends, in both the plan and its SQL', async () => {
     const document = await planned(stripe);
     expect(decided(document)['inbox.window']).toBe(30 * day);
     expect(document.figures['inbox.rows']?.value).toBeCloseTo(30 * 3000);
@@ -35,7 +35,7 @@ describe('the planner chooses', () => {
     expect((await run(`plan ${stripe} --budget window.required<=window.effective`)).code).toBe(0);
   });
 
-  test('a batch where 48 partitions cannot commit each message, with a size, a machine and a price', async () => {
+  test('a batch if 48 partitions cannot commit each message, and still reports size, instance and cost', async () => {
     const document = await planned(`${kafka} --cost aws`);
     expect(decided(document)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'inbox.shortWindow.length': 3600 });
     expect(document.figures['position.updatesPerSecond']?.value).toBe(20_000 / 50);
@@ -119,7 +119,7 @@ test.each([
 });
 
 describe('a stated value', () => {
-  test('that is wrong keeps its metrics, next to the corrected plan', async () => {
+  test('that is unsafe is used for the metrics, and a corrected plan is reported too', async () => {
     const flags = '--source sqs --database postgres --throughput 5000/s --cost aws-rds';
     const [short, long] = [await planned(`${flags} --window 1h`), await planned(`${flags} --window 5d`)];
     expect(short.figures['inbox.rows']?.value).toBe(5000 * 3600);
@@ -207,7 +207,7 @@ test('observed duplicates are attributed to the cause whose worst case explains 
   });
 });
 
-test('an assumed retry of one message is named with the other answer', async () => {
+test('if retries of single messages are assumed, the summary also gives the duplicates for batch retries', async () => {
   const flags =
     '--source sqs --throughput 1000/day --set source.deliveries=5 --set consumer.batch=10 --set consumer.errorRate=1% --set effect.kind=external-call';
   const other =
@@ -240,7 +240,7 @@ test('the fix for slow consumers leaves the room that a backlog needs', async ()
   expect(problems(document)).toEqual(['failure consumer.below-load']);
 });
 
-test('a backlog that never drains leaves the window to the other delays, and is the only problem', async () => {
+test('a backlog that never drains is the only problem reported, and the other delays determine the window', async () => {
   const flags =
     '--source sqs --database postgres --throughput 100/s --set consumer.drainRate=90/s --set horizons.outage=1h --set horizons.replay=20d';
   const document = await planned(flags);
@@ -254,7 +254,7 @@ test('a backlog that never drains leaves the window to the other delays, and is 
   ]);
 });
 
-test('a quota that every design exceeds does not keep the planner from the much smaller one', async () => {
+test('the much smaller design is recommended even if every design exceeds a quota', async () => {
   // Write units are most of the price, so only a long replay makes the inbox clearly dearer.
   const document = await planned(
     '--source kinesis --database dynamodb --throughput 120000/s --partitions 200 --set source.retention=365d --set inbox.key.length=200B',
@@ -265,7 +265,7 @@ test('a quota that every design exceeds does not keep the planner from the much 
   expect(problems(document)).toEqual(['warning store.near-capacity']);
 });
 
-test('the assumed partition is named where it decides against stored offsets', async () => {
+test('the summary mentions the assumed single shard only if it rules out stored offsets', async () => {
   const line = 'plan --source kinesis --database dynamodb --throughput 120000/s';
   // With the usual retention, the inbox wins at any partition count.
   expect((await run(line)).text).not.toContain('one shard');
@@ -336,7 +336,7 @@ test.each([
   expect(await print('300/s')).not.toContain('provision.shards');
 });
 
-describe('below the worst problem', () => {
+describe('when the summary leads with a more serious problem', () => {
   const worst = '--source kafka --database postgres --set practices.acks=leader';
 
   test('the recommendation follows the fix of a warning too', async () => {
@@ -345,7 +345,7 @@ describe('below the worst problem', () => {
     expect(text).not.toContain('maxmemory-policy');
   });
 
-  test('the load is given, whether it is light or heavy', async () => {
+  test('the database load is still shown, whether it is light or heavy', async () => {
     const hasLoad = async (rate: string) => (await run(`plan ${worst} --throughput ${rate}`)).text.includes('vCPU');
     expect([await hasLoad('200/s'), await hasLoad('4000/s')]).toEqual([true, true]);
   });
@@ -376,14 +376,14 @@ test('terabytes of RAM lead the summary, with a window that covers the delays', 
   expect(problems(await planned(`${flags} --window 1h`))).toEqual([]);
 });
 
-test('a larger database is advised for calls, at a size that clears the warning too', async () => {
+test('for external calls, the fix is a larger database, sized so that no warning remains', async () => {
   const flags = '--source kafka --effect call --set inbox.store=postgres --throughput 2800/s';
   const { text } = await run(`plan ${flags} --set provision.existing.vcpus=2`);
   expect(text).toMatch(/Fix: Use a database with \d+ vCPUs\./);
   expect(text).not.toMatch(/per transaction|After that/);
 });
 
-test('endless retries on unknown handlers are not counted', async () => {
+test('the duplicates of unlimited retries are not quantified if the number of handlers is unknown', async () => {
   const flags = '--source pubsub --throughput 4700/s --set consumer.batch=10 --set consumer.errorRate=1%';
   const { text } = await run(`plan ${flags} --set consumer.functionTimeout=1min`);
   expect(text).toContain('This removes these duplicates');

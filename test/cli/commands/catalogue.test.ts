@@ -5,14 +5,14 @@ import { complete } from '../../../src/cli/help/completion.ts';
 import { runInMemory } from '../program.ts';
 
 describe('systems', () => {
-  test('lists every system with what it does about each hop', async () => {
+  test('lists every system within 80 columns', async () => {
     const { code, stdout, stderr } = await runInMemory(['systems']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     for (const id of systemIds) expect(stdout).toContain(id);
     for (const line of stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
   });
 
-  test('lists them for programs', async () => {
+  test('prints the list as JSON', async () => {
     const { stdout } = await runInMemory(['systems', '--format', 'json']);
     const document: { schema: string; systems: { id: string }[] } = JSON.parse(stdout);
     expect(document.schema).toBe('dedup-planner/systems/v1');
@@ -50,13 +50,13 @@ describe('systems', () => {
     expect(await show('rabbitmq')).toContain('drop-head (unverified)');
   });
 
-  test('an unknown name is answered with the one that was meant', async () => {
+  test('suggests the closest match for an unknown name', async () => {
     const { code, stdout, stderr } = await runInMemory(['systems', 'show', 'sqs-fif']);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain('did you mean sqs-fifo?');
   });
 
-  test('no name is answered with the list', async () => {
+  test('show without a name is a usage error', async () => {
     const { code, stderr } = await runInMemory(['systems', 'show']);
     expect(code).toBe(2);
     expect(stderr).toContain('missing system name');
@@ -64,7 +64,7 @@ describe('systems', () => {
 });
 
 describe('rules', () => {
-  test('lists every rule with its level and when it speaks', async () => {
+  test('lists every rule with its level and trigger', async () => {
     const { code, stdout } = await runInMemory(['rules', '--width', '400']);
     expect(code).toBe(0);
     for (const { id, level, when } of rules) {
@@ -74,7 +74,7 @@ describe('rules', () => {
     }
   });
 
-  test('lists them for programs', async () => {
+  test('prints the list as JSON', async () => {
     const { stdout } = await runInMemory(['rules', '--format', 'json']);
     const document: { schema: string; rules: { id: string }[] } = JSON.parse(stdout);
     expect(document.schema).toBe('dedup-planner/rules/v1');
@@ -91,7 +91,7 @@ describe('rules', () => {
     ]);
   });
 
-  test('shows one, and why it matters', async () => {
+  test('shows one rule with its level and rationale', async () => {
     const { code, stdout } = await runInMemory(['rules', 'show', 'key.random-per-attempt']);
     expect(code).toBe(0);
     expect(stdout).toContain('Level: failure.');
@@ -105,14 +105,14 @@ describe('rules', () => {
     [['rules', 'show'], 'missing rule id'],
     [['rules', 'list'], 'expected rules [show] [ID]\n  for example: dedup-planner rules show window.not-covered'],
     [['rules', 'shw'], 'did you mean show?'],
-  ])('%j is wrong use', async (argv, words) => {
+  ])('%j is a usage error', async (argv, words) => {
     const { code, stderr } = await runInMemory(argv);
     expect(code).toBe(2);
     expect(stderr).toContain(words);
   });
 });
 
-test('completion knows the systems, the rules, the numbers and the figures', async () => {
+test('completion offers systems, rules, numeric inputs and metrics', async () => {
   expect(await complete(['systems', ''])).toEqual(['show']);
   expect(await complete(['systems', 'show', 'sqs-f'])).toEqual(['sqs-fifo', 'sqs-fifo-high-throughput']);
   expect(await complete(['rules', 'show', 'key.r'])).toEqual(['key.random-per-attempt']);

@@ -101,7 +101,7 @@ describe('prices', () => {
     expect(budget?.outcome).toBe('met');
   });
 
-  it('in the profile directory are no profile, and editing them is a change', async () => {
+  it('in the profile directory are not checked as a profile, and editing them counts as a change', async () => {
     const profile = `${unpriced}cost: { service: aws-rds, prices: prices.yaml }\n`;
     const cwd = createChange(profile, profile, {
       '.base/services/prices.yaml': 'discount: 0.1\n',
@@ -177,7 +177,7 @@ describe('the changes', () => {
     { profile: 'services/newer.yaml', status: 'added' },
   ];
 
-  it('never fold away a failure, even an old one', async () => {
+  it('show every failure outside the collapsed section, even an existing one', async () => {
     const cwd = createChange(priced, priced + grown, others);
     const [open] = (await run(cwd, `${gate} --fail-on failure --format markdown`)).stdout.split('<details>');
     expect(open).toMatch(
@@ -185,7 +185,7 @@ describe('the changes', () => {
     );
   });
 
-  it('fit into one comment', async () => {
+  it('fit into one pull request comment', async () => {
     const names = Array.from({ length: 80 }, (_, index) => `services/${'x'.repeat(200)}${index}.yaml`);
     const cwd = createChange(priced, priced, Object.fromEntries(names.map((name) => [name, unpriced + unsafe])));
     const { stdout } = await run(cwd, 'check services --baseline .base --fail-on failure --format markdown');

@@ -30,7 +30,7 @@ const withPrices = (text: string): Files => ({
 const accept = (...rules: readonly string[]): string =>
   `accept: [${rules.map((rule) => `{ rule: ${rule}, reason: Intended }`).join(', ')}]`;
 
-describe('differs', () => {
+describe('the JSON field "differs"', () => {
   it.each<readonly [boolean, string, Files, Files]>([
     [false, 'a comment', withLine(), withLine('# Orders')],
     [false, 'another unit', withLine('throughput: 1/s'), withLine('throughput: 60/min')],
@@ -86,7 +86,7 @@ const kafka = 'extends: kafka-to-postgres, design: stored-offsets, window: 30 d'
 const calls = 'extends: pubsub-to-payment-api, window: 30 d';
 const redis = 'extends: redis-dedup-set, window: 30 d';
 
-describe('a cause', () => {
+describe('the cause of a failed check', () => {
   it.each<readonly [string, string, number]>([
     ...rotateCases(
       combine(
@@ -124,7 +124,7 @@ describe('a cause', () => {
     expect((await judge(readInputs(accept(...rules)))).code, comment).toBe(0);
   });
 
-  it('appears once for people, and with every finding for programs', async () => {
+  it('appears once in text, Markdown and GitHub output, and with every finding in JSON, JUnit and SARIF', async () => {
     const read = async (format: string): Promise<string> =>
       (await check(withLine(), withProfile(service.replace('30 d', '1 h')), format)).stdout;
     for (const format of ['markdown', 'text', 'github']) {
@@ -145,7 +145,7 @@ const createMany = (count: number, window: (at: number) => string): Files =>
     ]),
   );
 
-describe('the comment', () => {
+describe('the pull request comment', () => {
   it('has one entry for the same edit at different rates', async () => {
     const comment = readOpen(
       await check(

@@ -33,7 +33,7 @@ async function run(command: string, cwd: string) {
   return { ...rest, stdout: stdout.replaceAll(/\s+/g, ' ') };
 }
 
-describe('what the change cannot read', () => {
+describe('a change with settings that cannot be read', () => {
   const spring = 'spring.kafka.consumer.auto-offset-reset=${RESET:none}\nspring.kafka.listener.ack-mode=record\n';
   const application: Files = { [profile]: `${service('../app')}replay: 1 d\n`, 'app/application.properties': spring };
   const overridden: Files = {
@@ -118,7 +118,7 @@ describe('what the change cannot read', () => {
     expect((await check(literal, head)).code).toBe(0);
   });
 
-  it('names a deleted key from, also if the profile states every value', async () => {
+  it('reports a deleted "from" key, even if the profile states every value', async () => {
     const values = 'source: sqs\nmax-deliveries: 5\nsource.deadLetterRetention: 5 d\nredrive: 5 d';
     const { code, comment } = await check(literal, edit(literal, profile, 'from: ../infra#billing', values));
     expect({ code, comment }).toMatchObject({
@@ -127,7 +127,7 @@ describe('what the change cannot read', () => {
     });
   });
 
-  it('passes a renamed file or directory, and a new key from, whatever it cannot read', async () => {
+  it('passes a renamed file or directory, and a new "from" key even with unreadable settings', async () => {
     const moved = { [profile]: service('../terraform#billing'), 'terraform/sqs.tf': queue('billing', days5) };
     expect(await check(literal, moved)).toMatchObject({ code: 0, comment: '' });
     const unread = edit(literal, 'infra/queues.tf', '{\n', '{\n  visibility_timeout_seconds = var.x\n');
@@ -241,7 +241,7 @@ describe('what the change cannot read', () => {
       (value) => ({ 'infra/a.tf': queue('a', days5), 'infra/b.tf': `a = ${value} {{\n` }),
       'infra/b.tf',
     ],
-  ])('names an edit behind %s', async (_name, write, place) => {
+  ])('reports as not checked an edit that is hidden by %s', async (_name, write, place) => {
     const [base, head] = ['600', '700'].map((value) => ({ [profile]: service('../infra'), ...write(value) }));
     const { comment, json } = await review(base ?? {}, head ?? {});
     expect(comment).toContain(`Not checked: An edit to ${place}`);
@@ -255,14 +255,14 @@ describe('a stated value that hides a setting', () => {
   const copied = add(literal, profile, 'source.deadLetterRetention: 5 d\nredrive: 5 d\n');
   const unsafe = edit(copied, 'infra/queues.tf', days5, days14);
 
-  it('keeps its precedence, but loses the tick if the setting is less safe', async () => {
+  it('keeps its precedence, but the plan gets no ✓ if the setting is less safe', async () => {
     const { code, stdout } = await run(`plan ${profile} --fail-on failure`, folderWith(unsafe));
     expect(code).toBe(0);
     expect(stdout).toMatch(/stated as 5 d, but message_retention_seconds \(infra\/queues.tf:5\) gives 14 d/);
     expect(stdout).not.toContain('✓');
   });
 
-  it('keeps its warning when the page plans again, and no output has a hash of the files', async () => {
+  it('keeps its warning when the HTML report recalculates, and no output has a hash of the files', async () => {
     const print = async (format: string): Promise<string> =>
       (await runInMemory(['plan', profile, `--format=${format}`], { cwd: folderWith(unsafe) })).stdout;
     const [page, json] = [await print('html'), await print('json')];
@@ -272,7 +272,7 @@ describe('a stated value that hides a setting', () => {
     expect(again.ok && again.plan.findings.map(({ rule }) => rule)).toContain('settings.hidden');
   });
 
-  it('keeps the tick if the setting differs without harm', async () => {
+  it('passes if the setting differs but is still safe', async () => {
     const head = edit(copied, 'infra/queues.tf', days5, '518400');
     expect((await run(`plan ${profile} --fail-on warning`, folderWith(head))).code).toBe(0);
     expect(await check(copied, head)).toMatchObject({
@@ -318,7 +318,7 @@ resource "aws_lambda_event_source_mapping" "m" {
   });
 });
 
-describe('a file that overrides a named one', () => {
+describe('a file that overrides a file listed under "from"', () => {
   const ack = (mode: string): string => `spring.rabbitmq.listener.simple.acknowledge-mode=${mode}\n`;
   const stack = `Parameters: { N: { Type: Number, Default: 600 } }\nResources:\n  Q: { Type: AWS::SQS::Queue, Properties: { MessageRetentionPeriod: !Ref N } }\n`;
 
@@ -435,7 +435,7 @@ describe('a variant that selects an environment', () => {
     expect({ code, stdout }).toMatchObject({ code: 2, stdout: expect.stringContaining(message) });
   });
 
-  it('leaves the defaults to a production that has no file', async () => {
+  it('uses the default values for a production environment that has no file', async () => {
     const files = { ...without(base, 'infra/prod.tfvars'), [profile]: service('../infra#billing+prod') };
     expect(await listFailed(files, 'infra/staging.tfvars')).toEqual(['services/billing-staging.yaml']);
     expect(await listFailed(files, 'infra/queues.tf')).toEqual([profile]);

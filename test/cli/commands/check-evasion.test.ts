@@ -164,7 +164,7 @@ describe('intended growth', () => {
   });
 });
 
-it('passes an accepted failure without a tick, and without its guarantee', async () => {
+it('passes an accepted failure, but shows no ✓ and marks the guarantee as broken', async () => {
   const cwd = folderWith({
     'a.yaml': `${refunds}practices: {marker: before-effect}\n${accept('inbox.marker-before-effect')}`,
   });
@@ -174,7 +174,7 @@ it('passes an accepted failure without a tick, and without its guarantee', async
   expect(stdout).not.toContain('✓');
 });
 
-it('does not take a counter for an upsert because its design says so', async () => {
+it('does not treat a non-idempotent update as idempotent because the stated design says so', async () => {
   const upsert = refunds.replace('inbox-table', 'natural-idempotence');
   expect((await edit(refunds, upsert)).rules).toEqual(['baseline.weaker-guarantee']);
   expect((await edit(refunds, upsert.replace('relative', 'versioned'))).code).toBe(0);

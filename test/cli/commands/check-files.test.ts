@@ -50,11 +50,11 @@ describe('the profiles of a check', () => {
       ['preset:payments-ledger', 'services/b.yaml'],
     ],
     [['-'], ['standard input']],
-  ])('%j are %j', async (operands, names) => {
+  ])('given as %j expand to %j', async (operands, names) => {
     expect(await planned(folderWith(files), ...operands)).toEqual(names);
   });
 
-  it('are refused when a folder holds more than any fleet has', async () => {
+  it('are rejected if a directory has more than 50,000 files', async () => {
     const cwd = folderWith({ 'a/0.yaml': '' });
     for (let index = 1; index <= 50_000; index++) linkSync(join(cwd, 'a/0.yaml'), join(cwd, `a/${index}.yaml`));
     const { code, stderr } = await runInMemory(['check', 'a'], { cwd });
@@ -62,14 +62,14 @@ describe('the profiles of a check', () => {
     expect(stderr).toContain('contains 50,001 possible profiles');
   });
 
-  it('lie in any folder, and are then named in full', async () => {
+  it('may be outside the current directory, and are then reported by absolute path', async () => {
     const [here, there] = [folderWith(), folderWith(files)];
     expect(await planned(here, join(there, 'services'))).toHaveLength(3);
     expect((await planned(here, join(there, 'services/b.yaml')))[0]).toContain(join(there, 'services/b.yaml'));
   });
 
   it.each([['nowhere.yaml'], ['nowhere/*.yaml'], ['empty'], ['preset:payments-leger']])(
-    'that %s does not name are a fault, and do not hide the others',
+    'are still checked if the argument %s matches nothing, which is an error',
     async (operand) => {
       const cwd = folderWith(files);
       mkdirSync(join(cwd, 'empty'));
@@ -81,7 +81,7 @@ describe('the profiles of a check', () => {
     },
   );
 
-  it('must be named', async () => {
+  it('are a required argument', async () => {
     const { code, stderr } = await runInMemory(['check'], { cwd: folderWith() });
     expect(code).toBe(2);
     expect(stderr).toContain('missing PROFILE argument');
@@ -94,7 +94,7 @@ describe('the profiles of a check', () => {
     expect(await planned(cwd, ...argv)).toHaveLength(3);
   });
 
-  it('in a folder whose links lead in a circle are found once', async () => {
+  it('are found once in a directory with a symbolic link cycle', async () => {
     const cwd = folderWith(files);
     symlinkSync('..', join(cwd, 'services/deep/up'));
     const names = await planned(cwd, 'services');

@@ -18,8 +18,8 @@ const check = async (args: string, cwd: string) =>
   v.parse(checkSchema, JSON.parse((await run(`check ${args} --format json`, cwd)).stdout));
 const service = 'extends: ../shared/company.yaml\nthroughput: 100/s\n';
 
-describe('the key from', () => {
-  it('gives the plan of the flag', async () => {
+describe('the profile key "from"', () => {
+  it('gives the same plan as --from', async () => {
     const cwd = repository({
       ...changedQueue,
       'services/a.yaml': service,
@@ -150,7 +150,7 @@ describe('the key from', () => {
     expect(loadProfile({ file, settings }).inputs.get('source.deadLetterRetention')?.value).toBe(14 * 86_400);
   });
 
-  it('is not followed by a page or a saved profile, and they say so', async () => {
+  it('is not followed by an HTML report or a saved profile, and both say so', async () => {
     const cwd = repository({});
     expect((await run('plan services/billing.yaml --format html', cwd)).stdout).toContain(
       'cannot read those files again',

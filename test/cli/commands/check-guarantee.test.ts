@@ -210,7 +210,7 @@ describe('an intended regression', () => {
   });
 });
 
-describe('the comment', () => {
+describe('the pull request comment', () => {
   const listRows = (comment: string): string[] =>
     [...comment.replaceAll('`', '').matchAll(/^\| (\w[\w. ()]*?) \|/gm)].map(([, name = '']) => name);
 

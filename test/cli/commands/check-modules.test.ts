@@ -20,7 +20,7 @@ async function check(before: Files, after: Files) {
   return { ...result, failed: failed.map(({ profile, subject = profile }) => subject.replace(/^.*[/#]|\.yaml/g, '')) };
 }
 
-describe('an edit to one call', () => {
+describe('an edit to one call of a Terraform module', () => {
   it.each([
     ['a visibility timeout below that of the function', '6000', '60', 'billing', `(${root}:3)`],
     ['a longer function timeout', 'module.shipping.arn', 'module.shipping.arn\ntimeout = 6000', 'shipping', root],
@@ -112,7 +112,7 @@ it.each<[string, Files, Files]>([
     unselected,
     edit(unselected, root, /module "audit"[^}]*\}/.exec(base[root] ?? '')?.[0] ?? '-', ''),
   ],
-])('has no comment for %s', async (_what, before, after) => {
+])('produces no pull request comment for %s', async (_what, before, after) => {
   expect(await check(before, after)).toMatchObject({ code: 0, comment: '' });
 });
 

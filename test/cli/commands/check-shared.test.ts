@@ -81,7 +81,7 @@ describe('the table of check', () => {
   const text = `${company}throughput: 400/s\ncost: aws-rds\n`;
   const files = { 'services/notifications/staging.yaml': text, 'services/orders/prod.yaml': text };
 
-  it('has one line for each profile, and the figures of its summary, as does the CSV', async () => {
+  it('has one line for each profile with the metrics of its summary, as does the CSV', async () => {
     const { cost, disk, iops } = summarize(plan(loadProfile({ text })));
     const { stdout } = await run('check services', files, 80);
     expect(stdout.match(/services\/.*/g)).toEqual(

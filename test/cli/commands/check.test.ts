@@ -31,12 +31,12 @@ const files = {
 
 const check = async (cwd: string, ...argv: string[]) => runInMemory(['check', ...argv], { cwd });
 
-it('counts one profile as one in the form for GitHub', async () => {
+it('uses the singular for one profile in the github format', async () => {
   const { stdout } = await runInMemory(['check', 'preset:telemetry', '--format', 'github']);
   expect(stdout).toContain('1 profile checked: 1 pass');
 });
 
-it('gives each profile one line in 80 columns, beside two budgets', async () => {
+it('fits each profile on one line of 80 columns, even with two budgets', async () => {
   const cwd = folderWith({
     'services/orders.yaml': 'extends: payments-ledger\n',
     'services/mail.yaml': 'extends: telemetry\n',
@@ -69,14 +69,14 @@ describe('the exit code of a check', () => {
     expect(found).toEqual(codes);
   });
 
-  it.each(table)('of a fleet with %s in it is as of it alone', async (file, ...codes) => {
+  it.each(table)('is the same for %s alone and together with a passing profile', async (file, ...codes) => {
     const cwd = folderWith(files);
     const found = [];
     for (const flags of Object.values(failOn)) found.push((await check(cwd, 'fine.yaml', file, ...flags)).code);
     expect(found).toEqual(codes);
   });
 
-  it('is 2 for wrong input before 1 for a broken limit, and both are told', async () => {
+  it('is 2 if one profile is invalid and another fails a budget, and both are reported', async () => {
     const { code, stdout } = await check(folderWith(files), 'wrong.yaml', 'budget-failure.yaml', 'fine.yaml');
     expect(code).toBe(2);
     expect(stdout).toContain('3 profiles checked: 1 passed, 1 failed, 1 invalid');
@@ -98,20 +98,20 @@ describe('the exit code of a check', () => {
 });
 
 describe('budgets of a check', () => {
-  it('given as flags and in a file hold for every profile', async () => {
+  it('given as flags and in a file apply to every profile', async () => {
     const cwd = folderWith({ ...files, 'budgets.yaml': '- expression: inbox.rows < 5\n  message: five\n' });
     const { stdout } = await check(cwd, 'fine.yaml', '--budgets', 'budgets.yaml', '--budget', 'inbox.bytes > 1 B');
     expect(stdout).toContain('inbox.rows < 5: actual 6,048,000 rows, limit 5 rows. five');
     expect(stdout).toContain('1 of 2');
   });
 
-  it('of a whole profile are found under its key', async () => {
+  it('are read from the budgets key if --budgets names a profile', async () => {
     const { code, stdout } = await check(folderWith(files), 'fine.yaml', '--budgets', 'budget-failure.yaml');
     expect(code).toBe(1);
     expect(stdout).toContain('1 of 2');
   });
 
-  it('that are wrong are told before any work, all at once, with their lines', async () => {
+  it('that are invalid are all reported with their lines, before any profile is planned', async () => {
     const cwd = folderWith({
       ...files,
       'budgets.yaml': '- expression: inbox.byts < 5 GB\n- expression: inbox.rows < 5 GB\n',
@@ -132,7 +132,7 @@ describe('budgets of a check', () => {
     );
   });
 
-  it('that are wrong in one profile are faults of that one', async () => {
+  it('that are invalid in one profile make only that profile invalid', async () => {
     const cwd = folderWith({
       ...files,
       'bad.yaml': `${fine}budgets:\n  - expression: inbox.rows > 1\n  - expression: f(x) = 1\n`,
@@ -144,7 +144,7 @@ describe('budgets of a check', () => {
   });
 
   it.each(['- 5\n', '{}\n', 'budgets: 5\n', '- {expresion: inbox.rows < 5}\n', '[', ''])(
-    'in the file %j are refused',
+    'in the file %j are rejected',
     async (text) => {
       const cwd = folderWith({ ...files, 'budgets.yaml': text });
       expect(await check(cwd, 'fine.yaml', '--budgets', 'budgets.yaml')).toMatchObject({ code: 2, stdout: '' });
@@ -156,7 +156,7 @@ describe('budgets of a check', () => {
     expect(stdout).toContain('::error file=budget-failure.yaml,line=8,col=5,');
   });
 
-  it('of a flag are annotated at the line of the input that decides', async () => {
+  it('given as a flag are annotated at the line of the input that determines the metric', async () => {
     const { stdout } = await check(
       folderWith(files),
       'fine.yaml',
@@ -184,7 +184,7 @@ describe('a baseline of a check', () => {
     expect(fresh.stdout.replaceAll(/\s+/g, ' ')).toContain('there is no main/services/new.yaml to compare with yet');
   });
 
-  it('is one saved plan, profile or preset for all', async () => {
+  it('can be a saved plan, a profile or a preset', async () => {
     const cwd = folderWith({ 'a.yaml': grown, 'fine.yaml': fine });
     await runInMemory(['plan', 'fine.yaml', '--format', 'json', '--output', 'main.json'], { cwd });
     for (const [baseline, code] of [
@@ -197,24 +197,24 @@ describe('a baseline of a check', () => {
     }
   });
 
-  it('that nobody named fails the budget', async () => {
+  it('is required by a growth budget, which fails without one', async () => {
     const { code, stdout } = await check(folderWith({ 'a.yaml': grown }), 'a.yaml');
     expect(code).toBe(1);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('pass --baseline');
   });
 
-  it('that is wrong itself does not keep its repair from passing', async () => {
+  it('that is invalid does not fail the change that repairs it', async () => {
     const cwd = folderWith({ 'a.yaml': grown, 'main/a.yaml': wrong });
     expect((await check(cwd, 'a.yaml', '--baseline', 'main')).code).toBe(0);
   });
 
-  it('that does not exist is wrong input', async () => {
+  it('that does not exist exits with 2', async () => {
     expect((await check(folderWith({ 'a.yaml': grown }), 'a.yaml', '--baseline', 'nowhere.json')).code).toBe(2);
   });
 });
 
-describe('the forms of a check', () => {
-  it('are written into several files at once, beside standard output', async () => {
+describe('the reports of a check', () => {
+  it('are written to several files at once, in addition to standard output', async () => {
     const cwd = folderWith(files);
     const forms = ['json', 'markdown', 'csv', 'junit', 'github', 'text'];
     const outputs = forms.flatMap((form) => ['--output', `${form}=out/${form}`]);
@@ -236,19 +236,19 @@ describe('the forms of a check', () => {
     ['junt=x', 'did you mean junit?'],
     ['junit=nowhere/x', 'cannot be written'],
     ['junit=.', 'cannot be written'],
-  ])('refuse the output %s before any work', async (output, message) => {
+  ])('reject --output %s before any profile is planned', async (output, message) => {
     const { code, stdout, stderr } = await check(folderWith(files), 'fine.yaml', '--output', output);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toContain(message);
   });
 
-  it('never go two into one file', async () => {
+  it('cannot share one output file', async () => {
     const { code, stderr } = await check(folderWith(files), 'fine.yaml', '--output', 'csv=x', '--output', 'json=./x');
     expect(code).toBe(2);
     expect(stderr).toContain('two reports would be written to this file');
   });
 
-  it('say on standard error what is wrong when standard output is for a machine', async () => {
+  it('list errors and failures on standard error if standard output is JSON', async () => {
     const cwd = folderWith(files);
     const { stderr } = await check(cwd, 'wrong.yaml', 'budget-failure.yaml', '--format', 'json');
     expect(stderr).toContain('wrong.yaml:1:12 workload.througput');
@@ -258,7 +258,7 @@ describe('the forms of a check', () => {
 });
 
 describe('progress of a check', () => {
-  it('is shown on no pipe', async () => {
+  it('is not shown if standard error is a pipe', async () => {
     const cwd = folderWith();
     for (let index = 0; index < 50; index++) writeFileSync(join(cwd, `${index}.yaml`), fine);
     expect((await check(cwd, '.')).stderr).toBe('');

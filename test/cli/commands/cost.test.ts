@@ -42,7 +42,7 @@ test('the JSON plan has the bill and the resources', async () => {
   expect(provisioning?.designs[0]?.diskBytes).toBe(145.152e9 * 1.2);
 });
 
-test('without a stated instance, the share leads in a plan, in check and in diff', async () => {
+test('without a stated instance, plan, check and diff lead with the cost of the resources used', async () => {
   const [day, week, busy] = await Promise.all(
     ['team/day.yaml', 'week.yaml', 'busy.yaml'].map(async (file) => {
       const { cost } = v.parse(planSchema, JSON.parse((await run(`plan ${file} --format json`)).stdout));
@@ -56,7 +56,7 @@ test('without a stated instance, the share leads in a plan, in check and in diff
   expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
 });
 
-test('a plan without a service has a hint and no money', async () => {
+test('a plan without --cost suggests the flag and shows no prices', async () => {
   const { stdout } = await run('plan --preset payments-ledger --full');
   expect(stdout).toContain('--cost');
   expect(stdout).not.toMatch(/\$|USD/);

@@ -18,7 +18,7 @@ describe('diff', () => {
     ['main.json', 'service.yaml'],
     ['main.json', '-'],
     ['preset:payments-ledger', '-'],
-  ])('of %s and %s tells what changed', async (base, head) => {
+  ])('of %s and %s reports what changed', async (base, head) => {
     const { code, stdout, stderr } = await diff(await withSaved(), base, head);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toMatch(/window \(input\) +7 d +14 d/);
@@ -47,7 +47,7 @@ describe('diff', () => {
     expect(stdout).toContain('main.json (saved by ');
   });
 
-  it.each(['json', 'markdown', 'text'])('has the form %s, also in a file', async (format) => {
+  it.each(['json', 'markdown', 'text'])('supports the format %s, on standard output and in a file', async (format) => {
     const cwd = await withSaved();
     const { stdout } = await diff(cwd, 'main.json', 'service.yaml', '--format', format);
     expect(stdout).toContain('window');
@@ -67,7 +67,7 @@ describe('diff', () => {
       'the plan uses a newer format (v2, written by version 9.9.9); this version reads v1',
     ],
     [['main.json', 'service.yaml', '--output', 'service.yaml'], 'it is an input of this command'],
-  ])('of %j is refused with the reason', async (argv, message) => {
+  ])('of %j is rejected with the reason', async (argv, message) => {
     const cwd = folderWith({
       'service.yaml': service,
       'main.json': service,
@@ -78,7 +78,7 @@ describe('diff', () => {
     expect(stderr).toContain(message);
   });
 
-  it('tells the faults of both sides at once', async () => {
+  it('reports the errors of BASE and HEAD together', async () => {
     const cwd = folderWith({ 'a.yaml': 'inbox: {window: 3 rows}', 'b.yaml': 'a: b' });
     const { stderr } = await diff(cwd, 'a.yaml', 'b.yaml');
     expect(stderr).toContain('a.yaml:1:17 inbox.window');

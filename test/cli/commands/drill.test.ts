@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drillVerdict } from '../../../src/cli/commands/drill/drill.ts';
 
-test('a drill fails when a design that promises each effect once repeated or lost one, and says how to repeat it', () => {
+test('a drill fails if an effect was applied twice or lost, and prints the command to reproduce it', () => {
   const repeat = 'dedup-planner drill --preset payments-ledger --seed 7';
   const design = { id: 'stored-position', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
   expect(drillVerdict({ design, repeat })).toEqual({ code: 0 });

@@ -37,7 +37,7 @@ const files = {
   'events.csv': 'id,at\na,2026-11-01T10:00:00Z\nb,2026-11-01T10:00:01Z\na,2026-11-01T10:00:05Z\n',
 };
 
-test('every command has a run', () => {
+test('every command has a test case in this file', () => {
   expect(Object.keys(runs).toSorted()).toEqual(Object.keys(commands).toSorted());
 });
 

@@ -19,7 +19,7 @@ test.each([
   expect(suggestPaths(path)).toContain(meant);
 });
 
-test('a shared section does not make unrelated keys look alike', () => {
+test('a key is not suggested merely because it is in the same section', () => {
   expect(suggestPaths('inbox.backlog')).not.toContain('inbox.cuckoo');
   expect(suggestPaths('consumer.zebra')).toEqual([]);
 });
@@ -70,7 +70,7 @@ async function print(line: string): Promise<string> {
 }
 
 test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throughput 500/s --cost aws'])(
-  'the headline figures of %s are those of the summary',
+  'explain gives the same headline metrics for %s as the plan summary',
   async (flags) => {
     const summary = await print(`plan ${flags}`);
     for (const word of ['size', 'window', 'rows', 'cost']) {
@@ -96,18 +96,18 @@ test.each([
   expect(await print(`explain ${line}`)).toMatch(expected);
 });
 
-test('a step that is cut names a metric with the same value', async () => {
+test('an abbreviated step refers to a metric with the same value', async () => {
   const [, value, id] = /: (.+?)\s+\(explain (\S+)\)/.exec(await print(`explain size ${kafka}`)) ?? [];
   expect(await print(`explain ${id} ${kafka}`)).toContain(`: ${value} (${id})`);
 });
 
-test('the JSON of a headline figure has its metrics and still the search results', async () => {
+test('the JSON for a headline metric has both the metric values and the search results', async () => {
   const document: unknown = JSON.parse(await print(`explain rows ${kafka} --json`));
   expect(document).toMatchObject(JSON.parse(await print('explain rows --json')));
   expect(document).toHaveProperty(['figures', 'narrowCheck.rows', 'value'], 2000 * 6 * 3600);
 });
 
-test('a profile in place of the figure gets the right usage', async () => {
+test('a profile in place of the metric gets an error with the correct usage', async () => {
   expect(await runInMemory(['explain', 'service.yaml'])).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('dedup-planner explain size service.yaml'),

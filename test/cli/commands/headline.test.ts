@@ -17,14 +17,14 @@ test.each([
   '--source sqs --database dynamodb --throughput 500/s --cost aws',
   '--source sqs --database mysql --effect call --throughput 1M/day',
   failing,
-])('the full report for %s starts with the summary, is short and ticks no other design', async (flags) => {
+])('the full report for %s starts with the summary, is short and gives no alternative a ✓', async (flags) => {
   const [summary, full] = [await run(`plan ${flags}`), await run(`plan ${flags} --full`)];
   expect(full.split('\n').slice(0, 4)).toEqual(summary.split('\n').slice(0, 4));
   expect(countLines(full)).toBeLessThanOrEqual(200);
   expect(/\nAlternatives.*?\n\n/s.exec(full)?.[0]).toMatch(/^[^✓]+$/);
 });
 
-test('a failing review names the problem, counts no zero, and draws the design with its fix', async () => {
+test('a failing review names the problem, shows missed duplicates as unknown, and draws the fixed design', async () => {
   const [yours, recommended] = (await run(`plan ${failing} --format md`)).split('**Your design, with the fix');
   expect(yours).toContain('<b>Missed duplicates</b><br><b>unknown</b><br><i>The window of 1 h is too short');
   expect(recommended).toContain('inbox table (window 5 d)');
@@ -62,7 +62,7 @@ test('CSV keeps its 20 points and its metrics', async () => {
   expect([countLines(csv), csv.split(',')[1]]).toEqual([21, 'inbox.bytes [B]']);
 });
 
-test('sensitivity gives the range of the design that is built', async () => {
+test('sensitivity gives the size range of the selected design', async () => {
   const text = await run(`sensitivity ${ledger} --throughput 1000/s..3000/s --retry-rate 0.02%..0.2%`);
   const [, low, high] = /size: 190 MB \((\d+) MB to (\d+) MB\), due to throughput\./.exec(text) ?? [];
   // The 5th and 95th percentiles are 1,100 and 2,900 msg/s, and each takes 12 min × 1.1 × 120 B.

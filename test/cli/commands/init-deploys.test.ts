@@ -34,7 +34,7 @@ test('a deploy restarts every instance', () => {
 test.each([
   ['"not sure"', ''],
   ['the end of the input', '\u0004'],
-])('%s leaves the rate as a comment', async (_name, keys) => {
+])('%s leaves the rebalance rate commented out in the profile', async (_name, keys) => {
   const { code, stdout } = await runInit({ 'consumer.rebalanceRate': keys });
   expect(code).toBe(0);
   expect(stdout).toContain('# rebalance-rate:');

@@ -71,7 +71,7 @@ test('an invalid answer is asked again', async () => {
   expect(written).toHaveProperty('peak', '3x');
 });
 
-test('a source that is not on the list is asked for its kind, and a queue for no partitions', async () => {
+test('init asks whether an unlisted source is a log or a queue, and asks no partition count for a queue', async () => {
   const { asked, written } = await runInit({ 'source.system': 'homegrown' });
   expect(asked).not.toContain('source.partitions');
   expect(written).toHaveProperty('source', 'queue');
@@ -83,7 +83,7 @@ test('a library is written in place of a design', async () => {
   expect(written).not.toHaveProperty('design');
 });
 
-test('keys in Redis are an inbox in another store', async () => {
+test('the answer "dedup keys in Redis" is saved as an inbox table with the store redis', async () => {
   const { written } = await runInit({ 'workload.throughput': '5/s', design: down.repeat(3), 'inbox.window': '7d' });
   expect(written).toMatchObject({ design: 'inbox-table', database: 'postgres', store: 'redis' });
 });
@@ -93,7 +93,7 @@ test.each([
   ['stripe', { database: 'stripe' }],
   ['http', { database: 'idempotency-key-api', 'provider-window': '2 h' }],
 ])(
-  'a call to the provider "%s" is asked for a store, and for a key retention that is not known',
+  'for calls to the provider "%s", init asks for a dedup store, and for the key retention if unknown',
   async (provider, effect) => {
     const { written } = await runInit({
       'source.system': 'webhook',
@@ -113,7 +113,7 @@ test.each([
   },
 );
 
-test('a key that is sent to an unnamed provider is asked for its retention', async () => {
+test('init asks how long an unnamed provider retains idempotency keys', async () => {
   const { written, stdout } = await runInit({
     'source.system': 'sqs',
     'effect.kind': down.repeat(2),
@@ -138,7 +138,7 @@ test('with - the profile alone goes to standard output', async () => {
   expect(stderr).toBe(`\n${(await runInMemory(['plan', '-'], { stdin: stdout })).stdout}`);
 });
 
-test('init says in a pipe what to do instead', async () => {
+test('without a terminal, init suggests an alternative', async () => {
   const { code, stdout, stderr } = await runInMemory(['init'], { cwd: folderWith({}) });
   expect([code, stdout]).toEqual([2, '']);
   expect(stderr).toContain('presets show payments-ledger > dedup-planner.yaml');
@@ -172,13 +172,16 @@ test.each([
   ['prices: app:hunter2@host/prices.yaml\nwindow: 1h', '--source sqs', 'window: 1h and 1 more'],
   [mine, '--full', undefined],
   [mine, 'dedup-planner.yaml --throughput 9/s', undefined],
-])('the profile %j in the folder, with %s, passes on %s', async (text, flags, inherited) => {
-  const cwd = folderWith({ 'dedup-planner.yaml': text });
-  const { stderr } = await runInMemory(['plan', ...flags.split(' ')], { cwd });
-  expect(/^Inherited from dedup-planner.yaml: (.*)/m.exec(stderr)?.[1]).toBe(inherited);
-});
+])(
+  'with the default profile %j and the flags %s, the values reported as inherited are %s',
+  async (text, flags, inherited) => {
+    const cwd = folderWith({ 'dedup-planner.yaml': text });
+    const { stderr } = await runInMemory(['plan', ...flags.split(' ')], { cwd });
+    expect(/^Inherited from dedup-planner.yaml: (.*)/m.exec(stderr)?.[1]).toBe(inherited);
+  },
+);
 
-test('a profile that is named wins over the one in the folder', async () => {
+test('a named profile takes precedence over the default profile in the current directory', async () => {
   const cwd = folderWith({ 'dedup-planner.yaml': 'name: mine\nworkload: {throughput: 1/s}\n' });
   const { stdout, stderr } = await runInMemory(['plan', '--preset', 'payments-ledger', '--json'], { cwd });
   expect(stderr).toBe('');
@@ -269,7 +272,7 @@ test.each([
 test.each([
   ['2h', { design: 'stored-offsets', 'resend-window': '2h' }],
   ['none', { design: 'stored-offsets-only' }],
-])('existing stored offsets keep keys for %s', async (window, saved) => {
+])('for existing stored offsets, the dedup table window "%s" is saved', async (window, saved) => {
   const { written } = await runInit({ design: down.repeat(4), 'inbox.shortWindow.length': window });
   expect(written).toMatchObject(saved);
 });

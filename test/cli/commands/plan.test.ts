@@ -30,7 +30,7 @@ test.each([
   [['diff', 'payments-ledger', 'preset:telemetry'], 'did you mean preset:payments-ledger?'],
   [['explain', 'inbx.bytes', '--preset', 'payments-ledger'], 'did you mean inbox.bytes?'],
   [['solve', 'windw', '--preset', 'payments-ledger', '--such-that', 'inbox.bytes < 1 GB'], 'did you mean window?'],
-])('%j is told how the name is written there', async (argv, words) => {
+])('%j suggests the correct name or syntax', async (argv, words) => {
   const { code, stderr } = await runInMemory(argv);
   expect(code).toBe(2);
   expect(stderr).toContain(words);
@@ -89,7 +89,7 @@ test('the note on a repeated setting has no password', async () => {
   expect(stderr).not.toContain('hunter');
 });
 
-test('colours on a terminal that wants it', async () => {
+test('uses colours on a terminal unless NO_COLOR is set, and with --color always', async () => {
   expect((await runInMemory(preset, { terminal: 80 })).stdout).toContain(escape);
   expect((await runInMemory(preset, { terminal: 80, env: { NO_COLOR: '1' } })).stdout).not.toContain(escape);
   expect((await runInMemory([...preset, '--color', 'always'])).stdout).toContain(escape);
@@ -136,7 +136,7 @@ test('--output - is standard output', async () => {
   expect((await runInMemory([...preset, '--output', '-'])).stdout).toBe((await runInMemory(preset)).stdout);
 });
 
-test('refuses an output before it reads the profile', async () => {
+test('rejects an unwritable output before it reads the profile', async () => {
   const { stderr } = await runInMemory(['plan', 'nowhere.yaml', '--output', 'no/plan.md'], { cwd: folderWith() });
   expect(stderr).toContain('--output no/plan.md');
   expect(stderr).not.toContain('nowhere.yaml');

@@ -16,12 +16,12 @@ describe('plan with ranges', () => {
     }
   });
 
-  test('without ranges the flags of sampling change nothing', async () => {
+  test('--samples and --seed have no effect if no input is a range', async () => {
     const once = await runInMemory(['plan', ...preset, '--format', 'json']);
     expect(await runInMemory(['plan', ...preset, '--format', 'json', '--samples', '500', '--seed', '9'])).toEqual(once);
   });
 
-  test('ties in a file move inputs together', async () => {
+  test('inputs listed under ties are sampled together', async () => {
     const file = 'service.yaml';
     const text = 'extends: payments-ledger\nworkload: {peakFactor: 1..3}\nproducer: {retryRate: 0.02%..0.2%}\n';
     const tied = `${text}ties: [[workload.peakFactor, producer.retryRate]]\n`;
@@ -36,7 +36,7 @@ describe('plan with ranges', () => {
 });
 
 describe('sensitivity', () => {
-  test('ranks the guess that matters more first', async () => {
+  test('ranks the input with the larger effect first', async () => {
     const { code, stdout, stderr } = await runInMemory([
       'sensitivity',
       ...preset,
@@ -50,14 +50,14 @@ describe('sensitivity', () => {
     expect(stdout).toMatch(/retry-rate +8\d\.\d%[^\n]*\n +commit-interval +1\d\.\d%/);
   });
 
-  test('shows the headline figures that the ranges move when nobody says which', async () => {
+  test('without --of, shows only the default metrics that the ranges affect', async () => {
     const { stdout } = await runInMemory(['sensitivity', ...preset, ...spread, '--format', 'json', '--samples', '200']);
     expect(JSON.parse(stdout)).toMatchObject({ figures: { 'duplicates.total': {}, 'duplicates.shareOfUnique': {} } });
     expect(stdout).not.toContain('"inbox.bytes"');
   });
 });
 
-describe('what is wrong exits with 2', () => {
+describe('invalid arguments exit with 2', () => {
   test.each([
     [['sensitivity', ...preset], 'no input is a range'],
     [['sensitivity', ...preset, ...spread, '--of', 'duplicats.total'], 'did you mean duplicates.total?'],

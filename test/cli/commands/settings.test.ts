@@ -17,7 +17,7 @@ resource "aws_sqs_queue" "returns" {
 }
 `;
 
-test('shows what the files say, what they leave open and what is wrong, each with its line', async () => {
+test('shows the settings, the unknown values and the findings, each with its line', async () => {
   const { code, stdout } = await runInMemory(['settings', '.'], { cwd: terraform, terminal: 120 });
   expect(code).toBe(0);
   expect(stdout).toMatch(/infra\/queue\.tf \(sqs-queue\)/);
@@ -26,14 +26,14 @@ test('shows what the files say, what they leave open and what is wrong, each wit
   expect(stdout).toContain('lease.below-function');
 });
 
-test('fails a pipeline only where it is told to', async () => {
+test('exits with 1 only if a finding reaches the --fail-on level', async () => {
   const { code, stderr } = await runInMemory(['settings', '.', '--fail-on', 'warning'], { cwd: terraform });
   expect((await runInMemory(['settings', '.', '--fail-on', 'failure'], { cwd: terraform })).code).toBe(0);
   expect(code).toBe(1);
   expect(stderr).toContain('lease.below-function');
 });
 
-test('prints a document that its own schema describes', async () => {
+test('prints JSON that is valid against the settings schema', async () => {
   const { stdout } = await runInMemory(['settings', '.', '--format', 'json'], { cwd: terraform });
   const schema = await runInMemory(['schema', 'settings']);
   const validate = new Ajv2020().compile(JSON.parse(schema.stdout));
@@ -45,7 +45,7 @@ test('annotates the line of the setting', async () => {
   expect(stdout).toMatch(/^::warning file=infra\/queue\.tf,line=7,title=dedup-planner%3A lease\.below-function::/);
 });
 
-test('plans with settings below the profile and above the preset', async () => {
+test('--from settings override the preset, and the profile overrides them', async () => {
   const cwd = folderWith({
     'queue.tf': twoQueues.slice(0, twoQueues.indexOf('resource "aws_sqs_queue" "returns"')),
     'service.yaml': 'workload:\n  throughput: 500 msg/s\nsource:\n  retention: 3 d\n',
@@ -80,7 +80,7 @@ test('asks which of several queues is meant, and takes the one that is named', a
   expect(unknown.code).toBe(2);
 });
 
-test('checks each queue of the files, and fails on a failure without being told', async () => {
+test('check --from checks each queue, and defaults to --fail-on failure', async () => {
   const cwd = folderWith({
     'a/main.tf': twoQueues,
     'b/consumer.properties': 'group.id=b\nenable.auto.commit=true\nauto.commit.interval.ms=1000\n',
@@ -93,7 +93,7 @@ test('checks each queue of the files, and fails on a failure without being told'
   });
 });
 
-test('names both places of a contradiction, until somebody decides', async () => {
+test('rejects conflicting settings with both locations, unless --set overrides them', async () => {
   const cwd = folderWith({
     'a/consumer.properties': 'group.id=orders\nmax.poll.records=100\n',
     'b/consumer.properties': 'group.id=orders\nmax.poll.records=200\n',
@@ -122,7 +122,7 @@ test('writes a profile that names its sources, and never over a file that it rea
   expect(readFileSync(join(cwd, 'app/consumer.yaml'), 'utf8')).toContain('max.poll.records: 50');
 });
 
-test('brings a profile up to date, and keeps what else it says', async () => {
+test('--write updates an existing profile and keeps its other values', async () => {
   const cwd = folderWith({
     'consumer.properties': 'group.id: a\nmax.poll.records: 50\n',
     'service.yaml':
@@ -144,7 +144,7 @@ const slowQueue = 'workload: {throughput: 5/s}\nsource: {system: sqs-standard, l
 const hidden = (seconds: number): string =>
   `resource "aws_sqs_queue" "a" {\n  visibility_timeout_seconds = ${seconds}\n}\n`;
 
-test('diff holds a profile against what the files say', async () => {
+test('diff compares a profile with its configuration files', async () => {
   const cwd = folderWith({ 'service.yaml': slowQueue, 'queue.tf': hidden(60) });
   const { code, stdout } = await runInMemory(['diff', 'service.yaml', '--from', 'queue.tf', '--format', 'json'], {
     cwd,
@@ -158,14 +158,14 @@ test('diff holds a profile against what the files say', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ inputs: expect.arrayContaining([expect.objectContaining(lease)]) });
 });
 
-test('diff plans both of two profiles with the files', async () => {
+test('diff applies --from to both profiles', async () => {
   const cwd = folderWith({ 'service.yaml': slowQueue, 'queue.tf': hidden(60) });
   const other = slowQueue.replace(', lease: 30 s', '');
   const { stdout } = await runInMemory(['diff', 'service.yaml', '-', '--from', 'queue.tf'], { cwd, stdin: other });
   expect(stdout).toMatch(/ack-timeout \(queue.tf:2\) +30 s +1 min/);
 });
 
-test('a Redis server says nothing of keys that are elsewhere', async () => {
+test('Redis settings apply only if Redis is the dedup store', async () => {
   const cwd = folderWith({
     'service.yaml': 'workload: {throughput: 2000/s}\ninbox: {store: postgres}\n',
     'redis.conf': 'maxmemory 100mb\nmaxmemory-policy allkeys-lru\n',
@@ -180,7 +180,7 @@ test('a Redis server says nothing of keys that are elsewhere', async () => {
   expect(await limited('--throughput', '2000/s', '--set', 'inbox.store=redis')).toEqual([true, false]);
 });
 
-test('shows every value to its last digit, below the file that it stands in', async () => {
+test('shows every value unrounded, under the file that sets it', async () => {
   const cwd = folderWith({
     'application.yml': 'spring:\n  kafka:\n    producer:\n      retries: 2147483647\n',
     'application-prod.yml': 'spring:\n  kafka:\n    producer:\n      acks: all\n',
@@ -190,7 +190,7 @@ test('shows every value to its last digit, below the file that it stands in', as
   expect(stdout).toMatch(/application-prod\.yml \(spring-kafka-producer\)[^]*acks +all /);
 });
 
-test('names a setting that is left out like those beside it', async () => {
+test('names a defaulted setting in the same style as the other settings of its file', async () => {
   const cwd = folderWith({
     'stock.yml': `service: stock
 provider: { name: aws }

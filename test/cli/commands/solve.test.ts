@@ -4,7 +4,7 @@ import { runInMemory } from '../program.ts';
 const worked = ['--preset', 'payments-ledger'];
 
 describe('solve', () => {
-  test('finds the longest window that fits, and says what the figure comes to there', async () => {
+  test('finds the longest window that fits, and prints the metric at that window', async () => {
     const { code, stdout, stderr } = await runInMemory([
       'solve',
       'inbox.window',
@@ -23,13 +23,13 @@ describe('solve', () => {
     );
   });
 
-  test('what it answers can be planned with, and satisfies the condition', async () => {
+  test('the printed value is a valid input and satisfies the condition', async () => {
     const planned = await runInMemory(['plan', ...worked, '--window', '2.411 d', '--format', 'json']);
     const { figures }: { figures: Record<string, { value: number }> } = JSON.parse(planned.stdout);
     expect(figures['inbox.bytes']?.value).toBeLessThanOrEqual(50e9);
   });
 
-  test('answers programs with plain numbers', async () => {
+  test('prints plain numbers in JSON', async () => {
     const { stdout } = await runInMemory([
       'solve',
       'workload.throughput',
@@ -50,7 +50,7 @@ describe('solve', () => {
     });
   });
 
-  test('no solution is an answer, with the reason and the closest value, and exits with 1', async () => {
+  test('without a solution, prints the closest value and exits with 1', async () => {
     const { code, stdout, stderr } = await runInMemory([
       'solve',
       'consumer.commitInterval',
@@ -76,7 +76,7 @@ describe('solve', () => {
     ['a figure that is mistyped', ['inbox.window', '--such-that', 'inbox.byts <= 1 GB'], 'did you mean inbox.bytes?'],
     ['a limit without a unit', ['inbox.window', '--such-that', 'inbox.bytes <= 50'], 'has no unit'],
     ['a condition that is none', ['inbox.window', '--such-that', 'small'], 'unknown metric "small"'],
-  ])('%s is wrong use', async (_about, argv, words) => {
+  ])('%s is a usage error', async (_about, argv, words) => {
     const { code, stdout, stderr } = await runInMemory(['solve', ...argv, ...worked]);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain(words);

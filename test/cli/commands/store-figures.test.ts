@@ -7,7 +7,7 @@ describe.each([
   ['postgres', 'inbox.leafPages', '1000 pages'],
   ['mysql', 'inbox.indexBytes', '1 GB'],
   ['dynamodb', 'inbox.heapBytes', '1 GB'],
-])('the %s figure %s', (store, id, limit) => {
+])('the %s metric %s', (store, id, limit) => {
   const profile = ['--throughput', '1000/s', '--set', `inbox.store=${store}`];
 
   test.each([

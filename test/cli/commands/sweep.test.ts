@@ -6,7 +6,7 @@ const preset = ['--preset', 'payments-ledger'];
 const vary = ['--vary', 'inbox.window=1h..30d'];
 const sweep = (...args: string[]) => runInMemory(['sweep', ...preset, ...args]);
 
-test('the command of the documentation prints 20 steps of two figures and where the window starts to cover', async () => {
+test('the documented example prints two metrics and marks where the window starts to cover the delays', async () => {
   const { code, stdout, stderr } = await sweep(
     ...vary,
     '--design',
@@ -42,7 +42,7 @@ test('an input that the profile lacks may be the one that varies', async () => {
   expect(rows.slice(1).map(([rate]) => rate)).toEqual(['1000', '10000']);
 });
 
-test('a way of saying a thing that varies beats the other way that the preset uses', async () => {
+test('a varied input overrides the alternative input that the preset sets for the same thing', async () => {
   const { code, stdout } = await sweep(
     '--vary',
     'consumer.commitEvery=100..200 msg',
@@ -97,7 +97,7 @@ test('a list of bare fractions says how it was read', async () => {
   expect(stderr).toContain('read as 1%,5%. If you meant 0.01%,0.05%');
 });
 
-describe('what is wrong exits with 2 and names the flag', () => {
+describe('invalid arguments exit with 2 and name the flag', () => {
   test.each([
     [[], 'sweep: --vary is required'],
     [['--vary', 'inbox.windw=1h..30d'], 'did you mean window?'],

@@ -31,7 +31,7 @@ test('offers the values of a flag', async () => {
   );
 });
 
-test('understands an equals sign, which bash makes a word of its own', async () => {
+test('handles an equals sign that bash passes as a separate word', async () => {
   expect(await complete(['plan', '--format', '=', 'j'])).toEqual(['json']);
   expect(await complete(['plan', '--color', '='])).toEqual(['auto', 'always', 'never']);
   expect(await complete(['plan', '--set', 'inbox.store', '=', 'post'])).toEqual(['postgres', 'postgresql']);
@@ -41,14 +41,14 @@ test('understands an equals sign, which bash makes a word of its own', async () 
   ]);
 });
 
-test('understands an equals sign inside a word, as the other shells hand it over', async () => {
+test('handles an equals sign inside a word, as zsh and fish pass it', async () => {
   expect(await complete(['plan', '--format=j'])).toEqual(['--format=json']);
   expect(await complete(['plan', '--set=inbox.wi'])).toEqual(['--set=inbox.window=']);
   expect(await complete(['plan', '--set=effect.harm=f'])).toEqual(['--set=effect.harm=financial']);
   expect(await complete(['plan', '--output='])).toEqual([]);
 });
 
-test('offers the words that an input knows', async () => {
+test('offers the known values of an input', async () => {
   expect(await complete(['plan', '--set', 'effect.harm=f'])).toEqual(['effect.harm=financial']);
   expect(await complete(['plan', '--set', 'source.system=jet'])).toEqual(['source.system=jetstream']);
   expect(await complete(['plan', '--set', 'inbox.store=po'])).toEqual([
@@ -58,7 +58,7 @@ test('offers the words that an input knows', async () => {
   expect(await complete(['plan', '--set', 'inbox.window=7'])).toEqual([]);
 });
 
-test('offers figures, presets and other arguments where they belong', async () => {
+test('offers metrics, presets and other values for positional arguments', async () => {
   expect(await complete(['explain', 'inbox.by'])).toContain('inbox.bytes');
   expect(await complete(['explain', '--preset', 'payments-ledger', 'inbox.by'])).toContain('inbox.bytes');
   expect(await complete(['presets', ''])).toEqual(['show', ...presetNames()]);

@@ -20,19 +20,19 @@ test('-h names every command on one screen', async () => {
   expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(commands)));
 });
 
-test('without arguments it teaches on standard error, with exit code 2', async () => {
+test('without arguments, the help goes to standard error and the exit code is 2', async () => {
   const { code, stdout, stderr } = await runInMemory([]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
   for (const [name, { summary }] of Object.entries(commands))
     expect(stderr).toMatch(new RegExp(`^  ${name} +${summary.slice(0, 20)}`, 'm'));
 });
 
-test('without arguments it breaks no line within a word, in 80 columns', async () => {
+test('without arguments, the help fits 80 columns', async () => {
   const { stderr } = await runInMemory([]);
   for (const line of stderr.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
 });
 
-test.each([50, 60, 120])('--help keeps what a word means beside it, in %d columns', async (terminal) => {
+test.each([50, 60, 120])('--help wraps to %d columns and keeps descriptions indented', async (terminal) => {
   const { stdout } = await runInMemory(['plan', '--help'], { terminal });
   for (const line of proseLines(stdout)) expect(line.length).toBeLessThanOrEqual(terminal);
   const codes = stdout.slice(stdout.indexOf('Exit codes:\n')).trimEnd().split('\n').slice(1);
@@ -79,13 +79,13 @@ describe.each(Object.entries(commands))('%s --help', (name, { load }) => {
     for (const [line] of examples) expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`dedup-planner ${line}`);
   });
 
-  test('fits 80 columns, and stays English whatever the system speaks', async () => {
+  test('fits 80 columns, and stays in English in any locale', async () => {
     const { stdout } = await runInMemory([name, '--help'], { env: { LC_ALL: 'de_DE.UTF-8' } });
     for (const line of proseLines(stdout)) expect(line.length).toBeLessThanOrEqual(80);
     expect(stdout).toContain('Show help');
   });
 
-  test('has a short form that fits one screen and points to it', async () => {
+  test('has a short version, -h, that fits one screen and refers to --help', async () => {
     const { code, stdout } = await runInMemory([name, '-h']);
     expect(code).toBe(0);
     expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
@@ -95,7 +95,7 @@ describe.each(Object.entries(commands))('%s --help', (name, { load }) => {
     for (const flag of listed[name] ?? Object.keys((await load()).flags)) expect(stdout).toContain(`--${flag} `);
   });
 
-  test('is what help and its name print as well', async () => {
+  test('prints the same as help COMMAND', async () => {
     expect(await runInMemory(['help', name])).toEqual(await runInMemory([name, '--help']));
   });
 });

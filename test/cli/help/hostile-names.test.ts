@@ -17,7 +17,7 @@ async function readSuggestion(argv: readonly string[], cwd: string, pattern: Reg
   return words;
 }
 
-describe.each(names)('the name %s comes back from a shell', (name) => {
+describe.each(names)('the name %s survives shell quoting in a suggested command', (name) => {
   test.each([
     ['text', /(--set .*overrides.*['"]),/],
     ['markdown', /as in (`+)(.*?)\1, or read/],

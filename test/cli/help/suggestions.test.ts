@@ -58,7 +58,7 @@ const createProject = (more: Readonly<Record<string, string>> = {}): string =>
     'work',
   );
 
-test('the examples are found', () => {
+test('the example commands in error messages are found for the tests below', () => {
   expect(inErrors.length).toBeGreaterThan(15);
 });
 

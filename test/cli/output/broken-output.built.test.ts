@@ -28,7 +28,7 @@ test.each([
   expect(shell(line)).toEqual({ status: 3, stdout: '', stderr: said });
 });
 
-test('a pipe that nobody writes to is given up', () => {
+test('reading a named pipe without a writer times out with exit code 2', () => {
   const cwd = folderWith({});
   execFileSync('mkfifo', [join(cwd, 'silent')]);
   const { status, stderr } = shell(`'${process.execPath}' '${starter}' plan silent`, cwd);
@@ -36,7 +36,7 @@ test('a pipe that nobody writes to is given up', () => {
   expect(stderr).toContain('silent: cannot be read: it is a pipe with no data');
 });
 
-test('no name of a file is a command to the build that prints it', () => {
+test('a file name cannot inject a CI workflow command', () => {
   const cwd = folderWith({});
   const folder = join(cwd, 'a\n::stop-commands::x');
   mkdirSync(folder);

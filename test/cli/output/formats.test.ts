@@ -5,13 +5,10 @@ import { planFixture } from '../../report/plan-fixture.ts';
 
 const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.2.3' };
 
-it.each(formatNames('plan'))(
-  '%s renders a plan that ends with one line break, and the same plan alike',
-  async (name) => {
-    const render = await rendererOf('plan', name);
-    const document = { plan: planFixture(), gate: undefined, full: false };
-    const text = await render(document, layout);
-    expect(text).toMatch(/\S\n$/);
-    expect(await render(document, layout)).toBe(text);
-  },
-);
+it.each(formatNames('plan'))('%s renders a plan deterministically, ending with one line break', async (name) => {
+  const render = await rendererOf('plan', name);
+  const document = { plan: planFixture(), gate: undefined, full: false };
+  const text = await render(document, layout);
+  expect(text).toMatch(/\S\n$/);
+  expect(await render(document, layout)).toBe(text);
+});

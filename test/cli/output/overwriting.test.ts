@@ -37,7 +37,7 @@ test.each([
   '<!doctype html><title>dedup-planner</title>',
   '<?xml version="1.0"?>\n<testsuites name="our tests of dedup-planner" tests="1">',
   'profile,name,status,owner\n',
-])('%j is not ours', (text) => {
+])('%j is not recognized as a generated file', (text) => {
   expect(readSignature(text).state).toBe('foreign');
 });
 
@@ -74,7 +74,7 @@ const reports = [
   ['sql', `ddl ${preset} --for steps -o report`],
 ];
 
-test('a report of every format is tried', () => {
+test('the overwrite tests cover every format', () => {
   expect(new Set(reports.map(([format]) => format))).toEqual(new Set(Object.keys(formats)));
 });
 

@@ -27,7 +27,7 @@ function written(isTTY: boolean, total: number | undefined): readonly string[] {
   return texts;
 }
 
-test('a bar says how far work is, how fast, and how long it will take, and goes away', () => {
+test('the progress bar shows the fraction done, rate and remaining time, and is erased at the end', () => {
   expect(written(true, 40e6)).toEqual([
     `\r\u001B[K${'█'.repeat(6)}${'░'.repeat(18)} 25% 10,000,000 events, 1,000,000 a second, 30 s left`,
     '\r\u001B[K',
@@ -35,6 +35,6 @@ test('a bar says how far work is, how fast, and how long it will take, and goes 
   expect(written(true, undefined)[0]).toMatch(/ 25% 30 s left$/);
 });
 
-test('a pipe gets no bar', () => {
+test('no progress bar is written to a pipe', () => {
   expect(written(false, 40e6)).toEqual([]);
 });

@@ -59,11 +59,14 @@ test.each(sampleCases(presetNames(), 3))('the preset %s plans the same once save
   expect(await roundTrip(['--preset', preset], { preset })).toEqual([]);
 });
 
-test.each(Array.from({ length: byEffort(12, 300) }, (_, seed) => seed))('so does random service %i', async (seed) => {
-  const settings = Object.entries(drawService(seed).given).map((entry) => entry.join('='));
-  const args = settings.flatMap((setting) => ['--set', setting]);
-  expect(await roundTrip(args, { flags: settings.map(readSetting) })).toEqual([]);
-});
+test.each(Array.from({ length: byEffort(12, 300) }, (_, seed) => seed))(
+  'random service %i plans the same once saved',
+  async (seed) => {
+    const settings = Object.entries(drawService(seed).given).map((entry) => entry.join('='));
+    const args = settings.flatMap((setting) => ['--set', setting]);
+    expect(await roundTrip(args, { flags: settings.map(readSetting) })).toEqual([]);
+  },
+);
 
 const answer = v.object({
   assessment: v.object({ name: v.string() }),
@@ -94,7 +97,7 @@ test.each([
   [...kafka, 'measured.yaml', '--row-size', '100B'],
   ['--preset', 'kafka-to-postgres', '--set', 'retention.ms=-1'],
   ...sampleCases(readdirSync(cases), 4).map((name) => ['--throughput', '200/s', '--from', join(cases, name)]),
-])('so do other kinds of input (%#)', async (...args) => {
+])('other kinds of input plan the same once saved (%#)', async (...args) => {
   const { cwd, stderr } = await save(args, project);
   expect(stderr).not.toContain('Warning:');
   expect(await readAnswer([file], cwd)).toEqual(await readAnswer(args, cwd));

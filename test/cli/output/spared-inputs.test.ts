@@ -48,7 +48,7 @@ const runs: Readonly<Record<string, readonly (readonly [file: keyof typeof files
   rules: [],
 };
 
-test('every command that writes files is tried', async () => {
+test('the cases cover every command that has --output', async () => {
   const writing: string[] = [];
   for (const [name, { load }] of Object.entries(commands)) if ('output' in (await load()).flags) writing.push(name);
   expect(Object.keys(runs).toSorted()).toEqual(writing.toSorted());
@@ -69,7 +69,7 @@ test.each([
   ['settings', 'client.properties', '--write', 'client.properties', '--force'],
   ['observe', 'log.csv', '--key', 'id', '--time', 'at', '--write', 'log.csv'],
   ['observe', '--sql', 'duckdb', '--table', 't', '--key', 'id', '--time', 'at', '--output', 'service.yaml'],
-])('%s leaves files alone that are no outputs: %s %s %s', async (...argv) => {
+])('%s refuses to overwrite an input or an unrelated file: %s %s %s', async (...argv) => {
   const cwd = folderWith(files);
   expect((await runInMemory(argv, { cwd })).code).toBe(2);
   for (const [file, text] of Object.entries(files)) expect(readFileSync(join(cwd, file), 'utf8')).toBe(text);

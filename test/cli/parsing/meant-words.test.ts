@@ -18,6 +18,6 @@ test.each([
   expect([code, /did you mean (.*)\?/.exec(stderr)?.[1]]).toEqual([2, meant]);
 });
 
-test.each(headlineIds)('%s in capitals leads to that figure', (id) => {
+test.each(headlineIds)('%s in capitals is corrected to that metric', (id) => {
   expect(suggestMetric(id.toUpperCase(), listPublicIds())).toBe(id);
 });

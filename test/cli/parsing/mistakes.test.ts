@@ -91,7 +91,7 @@ test.each([
   ['--source', 'azure-functions', 'trigger'],
   ['--source', 'cloud-run', 'trigger'],
   ['--source', 'sns', 'subscription'],
-])('%s %s asks for the %s, and each one offered plans', async (flag, name, part) => {
+])('%s %s asks for the %s, and each offered value gives a plan', async (flag, name, part) => {
   const offered = new RegExp(`expected its ${part}: (.*)`).exec(await reject(`plan ${flag} ${name}`))?.[1]?.split(', ');
   expect(offered?.length).toBeGreaterThan(1);
   for (const system of offered ?? [])

@@ -32,7 +32,7 @@ test.each([
   ['retention.ms=-1 --source=kafka', 'retention.ms=-1 read as no limit for source-retention'],
   ['FifoQueue=true --source=sqs', 'FifoQueue=true implies source = sqs-fifo'],
   ['FifoQueue=true --source=sqs-fifo-high-throughput', 'FifoQueue=true sets no input'],
-])('%s is read as one line', async (line, note) => {
+])('%s prints a one-line note on how it was read', async (line, note) => {
   expect(await runPlan(`${line} --samples=100`)).toMatchObject({ code: 0, stderr: `${note}\n` });
 });
 
@@ -54,7 +54,7 @@ test.each([
     'has no effect because of enable.auto.commit',
   ],
   ['consumer.commitBy', 'enable.auto.commit=false', 'leaves consumer.commitBy unknown'],
-])('%s after %s: %s', async (path, line, text) => {
+])('explain %s with %s prints: %s', async (path, line, text) => {
   expect(await explain(path, line)).toContain(text);
 });
 

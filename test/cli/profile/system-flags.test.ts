@@ -15,7 +15,7 @@ test.each([
 test.each([
   [['--database', 'postgress'], /--database.*"postgres"/s],
   [['--database', 'postgres://app:hunter2@localhost/app'], /--database.*not a URL/s],
-])('%j is rejected with its place', async (flags, message) => {
+])('%j is rejected with the location of the error', async (flags, message) => {
   const { code, stderr } = await runInMemory([...plan, ...flags]);
   expect(code).toBe(2);
   expect(stderr).toMatch(message);

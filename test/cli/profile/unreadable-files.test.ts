@@ -12,7 +12,7 @@ test.each([
   ['a list in YAML', '- hunter2\n- hunter2\n'],
   ['broken YAML', 'token: "hunter2\nother: [hunter2\n'],
   ['a private key', '-----BEGIN KEY-----\nhunter2\n-----END KEY-----\n'],
-])('what is no profile is named and not shown: %s', async (_what, text) => {
+])('a file that is not a profile is rejected without printing its content: %s', async (_what, text) => {
   const cwd = folderWith({ '.hidden': text, 'service.yaml': 'extends: ./.hidden\n', 'direct.yaml': text });
   for (const argv of [
     ['plan', 'direct.yaml'],
@@ -39,7 +39,7 @@ test.each([
 test.each([
   ['Latin-1', Buffer.from('name: orders\ndescription: caf\xe9\n', 'latin1'), 'service.yaml:2'],
   ['UTF-16 without a byte order mark', Buffer.from('name: caf\xe9\n', 'utf16le'), 'service.yaml:1'],
-])('a profile in %s is refused with its line', async (_encoding, bytes, place) => {
+])('a profile in %s is rejected with its line', async (_encoding, bytes, place) => {
   const cwd = folderWith({});
   writeFileSync(join(cwd, 'service.yaml'), bytes);
   const { code, stderr } = await runInMemory(['plan', 'service.yaml'], { cwd });
@@ -47,7 +47,7 @@ test.each([
   expect(stderr).toContain(`${place}: cannot be read: it is not valid UTF-8`);
 });
 
-test('a byte order mark before a profile is no fault', async () => {
+test('a profile may start with a byte order mark', async () => {
   const cwd = folderWith({ 'service.yaml': '\ufeffextends: payments-ledger\n' });
   expect((await runInMemory(['plan', 'service.yaml'], { cwd })).code).toBe(0);
 });
@@ -57,7 +57,7 @@ test.each([
   ['a pipe that nobody writes to', 'silent', ['plan', '--throughput', '5/s', '--from', 'silent']],
   ['a pipe that nobody writes to', 'silent', ['observe', '--summary', 'silent']],
   ['a pipe of events', 'silent.csv', ['observe', 'silent.csv', '--key', 'id', '--time', 'at']],
-])('%s is refused in seconds: %s %j', async (_what, pipe, argv) => {
+])('%s is rejected within seconds: %s %j', async (_what, pipe, argv) => {
   const cwd = folderWith({});
   execFileSync('mkfifo', [join(cwd, pipe)]);
   // Adds up the pauses instead of sleeping. broken-output.built.test.ts waits in real time.
@@ -70,7 +70,7 @@ test.each([
 });
 
 test.each([['/dev/zero'], ['/dev/urandom']])(
-  '%s, which never ends, is refused wherever a file is read',
+  'the endless device %s is rejected wherever a file is read',
   async (device) => {
     for (const argv of [
       ['plan', device],

@@ -14,11 +14,11 @@ const samples = [
 ];
 const runs = [...malformedFlags, ...malformedProfiles].filter(({ what }) => samples.includes(what));
 
-test('all samples are of the list', () => {
+test('every sampled case exists in the list of malformed inputs', () => {
   expect(runs.length).toBe(samples.length);
 });
 
-test.each(runs)('the built program refuses $what', (run) => {
+test.each(runs)('the built program rejects $what', (run) => {
   const { argv, stdin = '', files } = run;
   expectRefusal(runBuilt(argv, { stdin, cwd: folderWith(files) }), run);
 });
