@@ -30,8 +30,8 @@ export function readAmount(text: string, cursor: TokenCursor): WrittenAmount | Q
       return { fault, suggestion: splice(text, token.start, token.end, numeral.likely) };
     }
     magnitude = takeMagnitude(cursor);
-    const tens = magnitude === undefined ? 0 : (magnitudeOf(magnitude.text) ?? 0);
-    numerals.push({ mantissa: numeral.mantissa, exponent: numeral.exponent + tens });
+    const powerOfTen = magnitude === undefined ? 0 : (magnitudeOf(magnitude.text) ?? 0);
+    numerals.push({ mantissa: numeral.mantissa, exponent: numeral.exponent + powerOfTen });
     end = (magnitude ?? token).end;
   } while (takeTimesSign(cursor));
   return { numerals, start, end, magnitude };

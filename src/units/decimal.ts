@@ -19,21 +19,21 @@ export function toDecimal(value: number, significant?: number): Decimal {
 }
 
 /** Multiplies the decimal by 10^places, without rounding. */
-export function shiftDecimal(decimal: Decimal, tens: number): Decimal {
-  return decimal.digits === '0' ? decimal : { digits: decimal.digits, exponent: decimal.exponent + tens };
+export function shiftDecimal(decimal: Decimal, places: number): Decimal {
+  return decimal.digits === '0' ? decimal : { digits: decimal.digits, exponent: decimal.exponent + places };
 }
 
 /** Prints the decimal as in `1,234.5`. Uses scientific notation only above 1e15 or below 1e-6. */
 export function printDecimal({ digits, exponent }: Decimal): string {
   const above1e15 = exponent > 15 || (exponent === 15 && digits !== '1');
   if (above1e15 || exponent < -6) {
-    return `${digits.slice(0, 1)}${fraction(digits.slice(1))}e${exponent}`;
+    return `${digits.slice(0, 1)}${printFraction(digits.slice(1))}e${exponent}`;
   }
   if (exponent < 0) return `0.${'0'.repeat(-exponent - 1)}${digits}`;
-  const whole = digits.slice(0, exponent + 1).padEnd(exponent + 1, '0');
-  return whole.replace(/\B(?=(\d{3})+$)/g, ',') + fraction(digits.slice(exponent + 1));
+  const integerPart = digits.slice(0, exponent + 1).padEnd(exponent + 1, '0');
+  return integerPart.replace(/\B(?=(\d{3})+$)/g, ',') + printFraction(digits.slice(exponent + 1));
 }
 
-function fraction(digits: string): string {
+function printFraction(digits: string): string {
   return digits === '' ? '' : `.${digits}`;
 }

@@ -28,26 +28,26 @@ const PER_SECOND = { bottoms: ['second'], seconds: 1, topSuffix: '', bottomSuffi
 const PER_DAY = { bottoms: ['second'], seconds: SECONDS.day, topSuffix: '', bottomSuffix: '/day' } as const;
 
 // Upper limits for rates, counts, ratios such as rows per page, and durations in seconds.
-const MOST_A_SECOND = 1e12;
-const MOST_THINGS = 1e18;
-const MOST_THINGS_EACH = 1e12;
-const LONGEST = 1000 * SECONDS.year;
+const MAX_PER_SECOND = 1e12;
+const MAX_COUNT = 1e18;
+const MAX_RATIO = 1e12;
+const MAX_SECONDS = 1000 * SECONDS.year;
 
 export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
-  msg: { ...PLAIN, expected: 'a number of messages', example: '500 msg', tops: ['none', 'msg'], limit: MOST_THINGS },
+  msg: { ...PLAIN, expected: 'a number of messages', example: '500 msg', tops: ['none', 'msg'], limit: MAX_COUNT },
   'msg/s': {
     ...PER_SECOND,
     expected: 'a message rate',
     example: '2000 msg/s',
     tops: ['none', 'msg'],
-    limit: MOST_A_SECOND,
+    limit: MAX_PER_SECOND,
   },
   'msg/day': {
     ...PER_DAY,
     expected: 'a number of messages per day',
     example: '1.2M msg/day',
     tops: ['none', 'msg'],
-    limit: MOST_A_SECOND * SECONDS.day,
+    limit: MAX_PER_SECOND * SECONDS.day,
   },
   'msg/partition': {
     ...PLAIN,
@@ -55,22 +55,22 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '500 msg/partition',
     tops: ['none', 'msg'],
     bottoms: ['none', 'partition'],
-    limit: MOST_THINGS,
+    limit: MAX_COUNT,
   },
-  row: { ...PLAIN, expected: 'a number of rows', example: '1.2M rows', tops: ['none', 'row'], limit: MOST_THINGS },
+  row: { ...PLAIN, expected: 'a number of rows', example: '1.2M rows', tops: ['none', 'row'], limit: MAX_COUNT },
   'row/s': {
     ...PER_SECOND,
     expected: 'a row rate',
     example: '2000 rows/s',
     tops: ['none', 'row'],
-    limit: MOST_A_SECOND,
+    limit: MAX_PER_SECOND,
   },
   'row/day': {
     ...PER_DAY,
     expected: 'a number of rows per day',
     example: '8160 rows/day',
     tops: ['none', 'row'],
-    limit: MOST_A_SECOND * SECONDS.day,
+    limit: MAX_PER_SECOND * SECONDS.day,
   },
   'row/msg': {
     ...PLAIN,
@@ -78,7 +78,7 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '1 row/msg',
     tops: ['none', 'row'],
     bottoms: ['none', 'msg'],
-    limit: MOST_THINGS_EACH,
+    limit: MAX_RATIO,
   },
   'row/partition': {
     ...PLAIN,
@@ -86,7 +86,7 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '1000 rows/partition',
     tops: ['none', 'row'],
     bottoms: ['none', 'partition'],
-    limit: MOST_THINGS,
+    limit: MAX_COUNT,
   },
   'row/page': {
     ...PLAIN,
@@ -94,29 +94,29 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '120 rows/page',
     tops: ['none', 'row'],
     bottoms: ['none', 'page'],
-    limit: MOST_THINGS_EACH,
+    limit: MAX_RATIO,
   },
   partition: {
     ...PLAIN,
     expected: 'a number of partitions',
     example: '24 partitions',
     tops: ['none', 'partition'],
-    limit: MOST_THINGS,
+    limit: MAX_COUNT,
   },
   '1/day': {
     ...PER_DAY,
     expected: 'a frequency',
     example: '20/day',
     tops: ['none', 'occurrence'],
-    limit: MOST_A_SECOND,
+    limit: MAX_PER_SECOND,
   },
-  s: { ...PLAIN, expected: 'a duration', example: '7 d', tops: ['second'], limit: LONGEST, topSuffix: ' s' },
+  s: { ...PLAIN, expected: 'a duration', example: '7 d', tops: ['second'], limit: MAX_SECONDS, topSuffix: ' s' },
   's/day': {
     ...PER_DAY,
     expected: 'a duration per day',
     example: '5 min/day',
     tops: ['second'],
-    limit: LONGEST,
+    limit: MAX_SECONDS,
     topSuffix: ' s',
   },
   B: { ...PLAIN, expected: 'a size', example: '21 GB', tops: ['byte'], limit: 1e21, topSuffix: ' B' },
@@ -146,13 +146,13 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     limit: 1e15,
     topSuffix: ' B',
   },
-  page: { ...PLAIN, expected: 'a number of pages', example: '1200 pages', tops: ['none', 'page'], limit: MOST_THINGS },
+  page: { ...PLAIN, expected: 'a number of pages', example: '1200 pages', tops: ['none', 'page'], limit: MAX_COUNT },
   'page/s': {
     ...PER_SECOND,
     expected: 'a page rate',
     example: '300 pages/s',
     tops: ['none', 'page'],
-    limit: MOST_A_SECOND,
+    limit: MAX_PER_SECOND,
   },
   'page/row': {
     ...PLAIN,
@@ -160,7 +160,7 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '0.84 pages/row',
     tops: ['none', 'page'],
     bottoms: ['none', 'row'],
-    limit: MOST_THINGS_EACH,
+    limit: MAX_RATIO,
   },
   'share/year': { ...PLAIN, expected: 'a percentage per year', example: '40%', tops: ['share'], limit: 1000 },
   USD: {
@@ -169,10 +169,10 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
     example: '500 USD',
     tops: ['money'],
     topSuffix: ' USD',
-    limit: MOST_THINGS,
+    limit: MAX_COUNT,
   },
   share: { ...PLAIN, expected: 'a percentage', example: '0.05%', tops: ['share'], limit: 1, topSuffix: '%' },
-  '1': { ...PLAIN, expected: 'a factor', example: '1.5', tops: ['none', 'times'], limit: MOST_THINGS_EACH },
+  '1': { ...PLAIN, expected: 'a factor', example: '1.5', tops: ['none', 'times'], limit: MAX_RATIO },
 };
 
 /**
@@ -186,25 +186,25 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
  * `bytes`, or `rabbitmq-to-postgres` for `rabbitmq`.
  */
 export function nearest(text: string, candidates: Iterable<string>): string | undefined {
-  let longer: string | undefined;
+  let affixMatch: string | undefined;
   let best: { candidate: string; distance: number; lengthGap: number } | undefined;
   for (const candidate of candidates) {
-    if (text !== '' && (candidate.endsWith(`.${text}`) || candidate.startsWith(`${text}-`))) longer ??= candidate;
+    if (text !== '' && (candidate.endsWith(`.${text}`) || candidate.startsWith(`${text}-`))) affixMatch ??= candidate;
     const limit = Math.floor(Math.max(text.length, candidate.length) / 3);
     const lengthGap = Math.abs(text.length - candidate.length);
     // The distance is at least the difference in length, so a very long text is ruled out without computing it.
-    if (lengthGap > limit || text.length > longestCompared) continue;
+    if (lengthGap > limit || text.length > maxComparedLength) continue;
     const distance = editDistance(text.toLowerCase(), candidate.toLowerCase());
     if (distance > limit) continue;
     if (best === undefined || distance < best.distance || (distance === best.distance && lengthGap < best.lengthGap)) {
       best = { candidate, distance, lengthGap };
     }
   }
-  return best?.candidate ?? longer;
+  return best?.candidate ?? affixMatch;
 }
 
 /** Longer texts are not compared: the edit distance needs quadratic memory, and candidates can come from a file. */
-const longestCompared = 1000;
+const maxComparedLength = 1000;
 
 /**
  * Damerau-Levenshtein distance in its restricted form (optimal string alignment): the number of inserted, deleted and

@@ -32,7 +32,7 @@ const DOT_FRACTION =
 const COMMA_FRACTION = /^(\d+(?:_\d+)*|\d{1,3}(?: \d{3})+|[1-9]\d{0,2}(?:\.\d{3})+),(\d+)$/;
 /** Two or more dots, as in `1.234.567`, must be thousands separators. A single dot can be a decimal point. */
 const GROUPED_BY_DOTS = /^[1-9]\d{0,2}(?:\.\d{3}){2,}$/;
-const GREATEST_EXPONENT = 9999;
+const MAX_EXPONENT = 9999;
 
 /**
  * Parses a number that the tokenizer has matched.
@@ -40,21 +40,22 @@ const GREATEST_EXPONENT = 9999;
  * - Spaces and apostrophes separate groups of three digits. Underscores separate groups of any size.
  * - A dot is the decimal point, unless a decimal comma or another dot shows that it separates thousands.
  */
-export function readNumeral(run: string): Numeral | TwoReadings {
-  const [written = '', power = '0'] = run.split(/[eE]/);
+export function readNumeral(text: string): Numeral | TwoReadings {
+  const [digitText = '', power = '0'] = text.split(/[eE]/);
   // Clamp the exponent, so that it never prints in scientific notation itself. Beyond the limit, the number is infinite
   // or zero anyway.
-  const exponent = Math.max(-GREATEST_EXPONENT, Math.min(GREATEST_EXPONENT, Number(power)));
-  const dotted = DOT_FRACTION.exec(written);
-  if (dotted !== null) return { mantissa: plain(dotted[1], dotted[2]), exponent };
-  const comma = COMMA_FRACTION.exec(written);
-  if (comma?.[2] !== undefined && comma[2].length !== 3) return { mantissa: plain(comma[1], comma[2]), exponent };
-  if (GROUPED_BY_DOTS.test(written)) return { mantissa: plain(written), exponent };
-  return twoReadings(written, run.slice(written.length));
+  const exponent = Math.max(-MAX_EXPONENT, Math.min(MAX_EXPONENT, Number(power)));
+  const dotMatch = DOT_FRACTION.exec(digitText);
+  if (dotMatch !== null) return { mantissa: buildMantissa(dotMatch[1], dotMatch[2]), exponent };
+  const commaMatch = COMMA_FRACTION.exec(digitText);
+  if (commaMatch?.[2] !== undefined && commaMatch[2].length !== 3)
+    return { mantissa: buildMantissa(commaMatch[1], commaMatch[2]), exponent };
+  if (GROUPED_BY_DOTS.test(digitText)) return { mantissa: buildMantissa(digitText), exponent };
+  return interpretBothWays(digitText, text.slice(digitText.length));
 }
 
-function plain(whole = '', fraction = ''): string {
-  const digits = whole.replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
+function buildMantissa(integerPart = '', fraction = ''): string {
+  const digits = integerPart.replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
   return fraction === '' ? digits : `${digits}.${fraction.replace(/\D/g, '')}`;
 }
 
@@ -62,31 +63,31 @@ function plain(whole = '', fraction = ''): string {
  * Builds both interpretations. The last separator probably groups digits if it cannot be a decimal mark, or if it is
  * the only kind of separator and occurs repeatedly. A dot or comma that occurs once is probably the decimal mark.
  */
-function twoReadings(written: string, power: string): TwoReadings {
-  const separators = written.replace(/\d/g, '');
-  const last = separators.slice(-1);
-  const cut = written.lastIndexOf(last);
-  const grouped = plain(written) + power;
-  const fractional = plain(written.slice(0, cut), written.slice(cut + 1)) + power;
-  if (/['’_ ]/.test(last)) return { grouped, fractional, likely: grouped };
-  if (separators.indexOf(last) === separators.length - 1) return { grouped, fractional, likely: fractional };
-  const alike = new Set(separators).size === 1;
-  return alike ? { grouped, fractional, likely: grouped } : { grouped, fractional };
+function interpretBothWays(digitText: string, power: string): TwoReadings {
+  const separators = digitText.replace(/\d/g, '');
+  const lastSeparator = separators.slice(-1);
+  const lastIndex = digitText.lastIndexOf(lastSeparator);
+  const grouped = buildMantissa(digitText) + power;
+  const fractional = buildMantissa(digitText.slice(0, lastIndex), digitText.slice(lastIndex + 1)) + power;
+  if (/['’_ ]/.test(lastSeparator)) return { grouped, fractional, likely: grouped };
+  if (separators.indexOf(lastSeparator) === separators.length - 1) return { grouped, fractional, likely: fractional };
+  const hasOneSeparatorKind = new Set(separators).size === 1;
+  return hasOneSeparatorKind ? { grouped, fractional, likely: grouped } : { grouped, fractional };
 }
 
 /**
  * Multiplies the numerals with each other and by 10^powerOfTen. Returns Infinity on overflow, and an error if a
  * non-zero product underflows to zero.
  */
-export function amountOf(numerals: readonly Numeral[], tens: number): number | QuantityFault {
+export function amountOf(numerals: readonly Numeral[], powerOfTen: number): number | QuantityFault {
   let product = 1;
-  let shift = tens;
+  let shift = powerOfTen;
   for (const { mantissa, exponent } of numerals) {
     product *= Number(`${mantissa}e${exponent + shift}`);
     shift = 0;
   }
-  const vanished = product === 0 && numerals.every(({ mantissa }) => /[1-9]/.test(mantissa));
+  const hasUnderflowed = product === 0 && numerals.every(({ mantissa }) => /[1-9]/.test(mantissa));
   // The product is NaN for input such as `0*1e999`, which is zero times infinity.
   if (Number.isNaN(product)) return { fault: 'multiplies zero by a number that is too large' };
-  return vanished ? { fault: 'is too small to represent' } : product;
+  return hasUnderflowed ? { fault: 'is too small to represent' } : product;
 }

@@ -32,33 +32,35 @@ const THOUSANDS_OR_FRACTION = /^(?<whole>[1-9]\d{0,2})\.(?<rest>\d\d0)(?![\d.,eE
  * input.
  */
 export function parseQuantity(text: string, unit: Unit): QuantityResult {
-  const outcome = attempt(text, unit);
+  const outcome = tryParse(text, unit);
   if (typeof outcome === 'number') return { ok: true, value: outcome };
   const { expected, example } = EXPECTATIONS[unit];
   const problem: QuantityProblem = { reason: `${quote(text)} ${outcome.fault}`, expected, example };
   const { suggestion } = outcome;
-  const parses = suggestion !== undefined && typeof attempt(suggestion, unit) === 'number';
-  return { ok: false, problem: parses ? { ...problem, suggestion } : problem };
+  const isSuggestionValid = suggestion !== undefined && typeof tryParse(suggestion, unit) === 'number';
+  return { ok: false, problem: isSuggestionValid ? { ...problem, suggestion } : problem };
 }
 
-function attempt(text: string, unit: Unit): number | QuantityFault {
+function tryParse(text: string, unit: Unit): number | QuantityFault {
   if (text.length > LONGEST_TEXT) {
     return { fault: `is ${text.length} characters long; the limit is ${LONGEST_TEXT}` };
   }
-  const written = withoutImpliedPeriod(normalize(text), unit);
-  if (written === '') return { fault: text === '' ? 'is empty' : 'is blank' };
+  const normalizedText = stripImpliedPeriod(normalize(text), unit);
+  if (normalizedText === '') return { fault: text === '' ? 'is empty' : 'is blank' };
   const expectation = EXPECTATIONS[unit];
-  const whole = readIsoDuration(written) ?? readClock(written, unit);
-  const reading =
-    typeof whole === 'number' ? durationReading(whole, written.length) : (whole ?? readPhrase(written, expectation));
-  return 'fault' in reading ? reading : valueIn(unit, expectation, written, reading);
+  const duration = readIsoDuration(normalizedText) ?? readClock(normalizedText, unit);
+  const quantity =
+    typeof duration === 'number'
+      ? durationReading(duration, normalizedText.length)
+      : (duration ?? readPhrase(normalizedText, expectation));
+  return 'fault' in quantity ? quantity : convertToUnit(unit, expectation, normalizedText, quantity);
 }
 
 /**
  * Removes the optional period from a growth rate (always per year) or a cost (always per month). Also rewrites `$500`
  * as `500 USD`.
  */
-function withoutImpliedPeriod(text: string, unit: Unit): string {
+function stripImpliedPeriod(text: string, unit: Unit): string {
   if (unit === 'share/year') return text.replace(/(?<=\S) ?(?:\/ ?|per |a )(?:year|yr|y)$/i, '');
   return unit === 'USD'
     ? text.replace(/(?<=\S) ?(?:\/ ?|per |a )(?:month|mo)$/i, '').replace(/^\$(.+)/, '$1 USD')
@@ -66,20 +68,27 @@ function withoutImpliedPeriod(text: string, unit: Unit): string {
 }
 
 /** Converts a parsed quantity to `unit`, after checking its dimension. Also enforces the unit's upper limit. */
-function valueIn(unit: Unit, expectation: Expectation, text: string, reading: QuantityReading): number | QuantityFault {
-  const bare = reading.top.includes('none') && reading.bottom.includes('none');
-  if (bare && reading.amount === 0) return 0;
-  const bareShare = bare && unit.startsWith('share');
-  if (bareShare && reading.amount > 1) {
+function convertToUnit(
+  unit: Unit,
+  expectation: Expectation,
+  text: string,
+  quantity: QuantityReading,
+): number | QuantityFault {
+  const hasNoUnit = quantity.top.includes('none') && quantity.bottom.includes('none');
+  if (hasNoUnit && quantity.amount === 0) return 0;
+  const isPlainFraction = hasNoUnit && unit.startsWith('share');
+  if (isPlainFraction && quantity.amount > 1) {
     return { fault: 'is not a fraction between 0 and 1; add % for a percentage', suggestion: `${text}%` };
   }
-  const fits = bareShare || (overlap(reading.top, expectation.tops) && overlap(reading.bottom, expectation.bottoms));
-  if (!fits) return mismatch(expectation, text, reading);
-  const value = valueOf(reading, expectation.seconds);
+  const fits =
+    isPlainFraction ||
+    (haveCommonKind(quantity.top, expectation.tops) && haveCommonKind(quantity.bottom, expectation.bottoms));
+  if (!fits) return explainMismatch(expectation, text, quantity);
+  const value = valueOf(quantity, expectation.seconds);
   // `1.000` is ambiguous only if the larger interpretation is within the limit too.
-  const thousands = value * 1000 <= expectation.limit ? THOUSANDS_OR_FRACTION.exec(text)?.groups : undefined;
-  if (thousands !== undefined) {
-    const { whole = '', rest = '' } = thousands;
+  const ambiguousParts = value * 1000 <= expectation.limit ? THOUSANDS_OR_FRACTION.exec(text)?.groups : undefined;
+  if (ambiguousParts !== undefined) {
+    const { whole = '', rest = '' } = ambiguousParts;
     return { fault: `is ambiguous: ${whole}${rest} or ${whole}.${rest}` };
   }
   if (value <= expectation.limit) return value;
@@ -87,43 +96,43 @@ function valueIn(unit: Unit, expectation: Expectation, text: string, reading: Qu
   return { fault: unit === 'share' ? 'is more than 100%' : `exceeds the supported maximum of ${limit}` };
 }
 
-function overlap(found: readonly Kind[], wanted: readonly Kind[]): boolean {
-  return found.some((kind) => wanted.includes(kind));
+function haveCommonKind(actualKinds: readonly Kind[], expectedKinds: readonly Kind[]): boolean {
+  return actualKinds.some((kind) => expectedKinds.includes(kind));
 }
 
 /**
  * Explains why a quantity does not match the expected unit: part of its unit is missing, or it has another dimension.
  */
-function mismatch(expectation: Expectation, text: string, reading: QuantityReading): QuantityFault {
-  const topFits = overlap(reading.top, expectation.tops);
-  const bottomFits = overlap(reading.bottom, expectation.bottoms);
-  const topLeftOut = !topFits && reading.top.includes('none');
-  const bottomLeftOut = !bottomFits && reading.bottom.includes('none');
-  if ((topFits || topLeftOut) && (bottomFits || bottomLeftOut)) {
-    const prefix = prefixFault(expectation, text, reading, bottomLeftOut ? expectation.bottomSuffix : '');
+function explainMismatch(expectation: Expectation, text: string, quantity: QuantityReading): QuantityFault {
+  const topFits = haveCommonKind(quantity.top, expectation.tops);
+  const bottomFits = haveCommonKind(quantity.bottom, expectation.bottoms);
+  const isTopMissing = !topFits && quantity.top.includes('none');
+  const isBottomMissing = !bottomFits && quantity.bottom.includes('none');
+  if ((topFits || isTopMissing) && (bottomFits || isBottomMissing)) {
+    const prefix = findPrefixFault(expectation, text, quantity, isBottomMissing ? expectation.bottomSuffix : '');
     if (prefix !== undefined) return prefix;
-    const counted = topLeftOut ? expectation.topSuffix : '';
-    const suggestion = splice(text, reading.amountEnd, reading.amountEnd, counted);
-    const bare = reading.top.includes('none') && reading.bottom.includes('none');
-    const halfMissing = topLeftOut
+    const missingTopUnit = isTopMissing ? expectation.topSuffix : '';
+    const suggestion = splice(text, quantity.amountEnd, quantity.amountEnd, missingTopUnit);
+    const hasNoUnit = quantity.top.includes('none') && quantity.bottom.includes('none');
+    const missingUnitMessage = isTopMissing
       ? 'is missing a unit before the slash'
       : 'is missing a time unit, such as /s or /day';
     return {
-      fault: bare ? 'has no unit' : halfMissing,
-      suggestion: suggestion + (bottomLeftOut ? expectation.bottomSuffix : ''),
+      fault: hasNoUnit ? 'has no unit' : missingUnitMessage,
+      suggestion: suggestion + (isBottomMissing ? expectation.bottomSuffix : ''),
     };
   }
-  const fault = `is ${describe(reading)}, not ${expectation.expected}`;
-  const magnitude = meantAsMagnitude(reading.topWord?.text);
-  if (magnitude === undefined || reading.topWord === undefined) return { fault };
-  return { fault, suggestion: splice(text, reading.topWord.start, reading.topWord.end, magnitude) };
+  const fault = `is ${describe(quantity)}, not ${expectation.expected}`;
+  const magnitude = suggestMagnitude(quantity.topWord?.text);
+  if (magnitude === undefined || quantity.topWord === undefined) return { fault };
+  return { fault, suggestion: splice(text, quantity.topWord.start, quantity.topWord.end, magnitude) };
 }
 
 /**
  * Returns the error for a one-letter multiplier that was probably meant as a unit: `8G` as a size, or `5M` as a
  * duration.
  */
-function prefixFault(
+function findPrefixFault(
   expectation: Expectation,
   text: string,
   { magnitude, top }: QuantityReading,
@@ -142,7 +151,7 @@ function prefixFault(
 /**
  * Suggests the multiplier that the user may have meant by a unit: million for `m` (minutes), billion for `B` (bytes).
  */
-function meantAsMagnitude(word: string | undefined): string | undefined {
+function suggestMagnitude(word: string | undefined): string | undefined {
   if (word === 'm') return 'M';
   return word === 'B' ? ' billion' : undefined;
 }

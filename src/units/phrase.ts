@@ -28,20 +28,20 @@ export interface Top extends UnitWord {
 }
 
 /** Represents an omitted unit. */
-const NOTHING: UnitWord = { kinds: ['none'], tens: 0, times: 1 };
+const NO_UNIT: UnitWord = { kinds: ['none'], tens: 0, times: 1 };
 const PER_WORDS = ['per', 'a', 'an', 'each', 'every'];
 
 /** Reads the numerator's unit. The cursor must be just after the amount. */
 function readTop(
   text: string,
   cursor: TokenCursor,
-  written: WrittenAmount,
+  writtenAmount: WrittenAmount,
   expectation: Expectation,
 ): Top | QuantityFault {
   const word = cursor.peek();
   if (word?.text === '×') return { kinds: ['times'], tens: 0, times: 1, word: cursor.take(), bottom: undefined };
-  if (word?.kind !== 'word' || isNoUnit(word, cursor.peek(1))) {
-    return { word: undefined, bottom: undefined, ...NOTHING };
+  if (word?.kind !== 'word' || isConnective(word, cursor.peek(1))) {
+    return { word: undefined, bottom: undefined, ...NO_UNIT };
   }
   cursor.take();
   const seconds = RATE_WORDS.get(word.text.toLowerCase());
@@ -49,89 +49,102 @@ function readTop(
     return { kinds: ['msg'], tens: 0, times: 1, word, bottom: { kinds: ['second'], tens: 0, times: seconds } };
   }
   if (isMonth(word.text)) {
-    const months = amountOf(written.numerals, 0);
+    const months = amountOf(writtenAmount.numerals, 0);
     return monthFault(
-      typeof months === 'number' ? splice(text, written.start, word.end, `${months * 30} d`) : undefined,
+      typeof months === 'number' ? splice(text, writtenAmount.start, word.end, `${months * 30} d`) : undefined,
     );
   }
   // Only data rates are given in bits, so in a size, `Gb` and `gb` can safely be read as gigabytes.
   const isSize = expectation.tops.includes('byte') && !expectation.bottoms.includes('second');
-  const measure =
-    measureOf(isSize ? spellAsBytes(word.text) : word.text) ?? unknownUnit(text, word, topWords(expectation));
-  return 'fault' in measure ? wordFault(text, word, measure, written) : { word, bottom: undefined, ...measure };
+  const unitWord =
+    measureOf(isSize ? spellAsBytes(word.text) : word.text) ??
+    explainUnknownUnit(text, word, listTopWords(expectation));
+  return 'fault' in unitWord
+    ? addSizeSuggestion(text, word, unitWord, writtenAmount)
+    : { word, bottom: undefined, ...unitWord };
 }
 
 /** Whether the word joins two parts of the phrase instead of naming a unit: `5 per day`, `1 in 2000`, `5 to 10`. */
-function isNoUnit(word: Token, next: Token | undefined): boolean {
+function isConnective(word: Token, next: Token | undefined): boolean {
   const text = word.text.toLowerCase();
   return PER_WORDS.includes(text) || ((text === 'to' || text === 'in') && next?.kind === 'number');
 }
 
 /** Reads the denominator: `/s`, `per day` or `in 3 h`. The cursor must be just after the numerator's unit. */
 function readBottom(text: string, cursor: TokenCursor, expectation: Expectation): UnitWord | QuantityFault {
-  if (cursor.peek()?.text.toLowerCase() === 'in' && isTime(cursor.peek(2))) return readSpan(text, cursor);
-  if ((cursor.takeIf('mark', '/') ?? cursor.takeIf('word', ...PER_WORDS)) === undefined) return NOTHING;
+  if (cursor.peek()?.text.toLowerCase() === 'in' && isTimeUnit(cursor.peek(2))) return readPeriod(text, cursor);
+  if ((cursor.takeIf('mark', '/') ?? cursor.takeIf('word', ...PER_WORDS)) === undefined) return NO_UNIT;
   const word = cursor.takeIf('word');
   if (word === undefined) {
-    const number = cursor.peek()?.kind === 'number';
+    const isNumberNext = cursor.peek()?.kind === 'number';
     return {
-      fault: number ? 'has a number after "per"; use a rate per single unit' : 'is missing a unit after "per" or "/"',
+      fault: isNumberNext
+        ? 'has a number after "per"; use a rate per single unit'
+        : 'is missing a unit after "per" or "/"',
     };
   }
   if (isMonth(word.text)) return { kinds: ['second'], tens: 0, times: SECONDS.year / 12 };
-  const measure = measureOf(word.text) ?? unknownUnit(text, word, wordsOf(expectation.bottoms));
-  return 'fault' in measure ? wordFault(text, word, measure, undefined) : measure;
+  const unitWord = measureOf(word.text) ?? explainUnknownUnit(text, word, wordsOf(expectation.bottoms));
+  return 'fault' in unitWord ? addSizeSuggestion(text, word, unitWord, undefined) : unitWord;
 }
 
 /** Whether a word is a unit of time. */
-function isTime(word: Token | undefined): boolean {
-  const measure = word?.kind === 'word' ? measureOf(word.text) : undefined;
-  return measure !== undefined && !('fault' in measure) && measure.kinds.includes('second');
+function isTimeUnit(word: Token | undefined): boolean {
+  const unitWord = word?.kind === 'word' ? measureOf(word.text) : undefined;
+  return unitWord !== undefined && !('fault' in unitWord) && unitWord.kinds.includes('second');
 }
 
 /** Reads the period of a rate such as `4M in 3 h`. The cursor must be at `in`. */
-function readSpan(text: string, cursor: TokenCursor): UnitWord | QuantityFault {
+function readPeriod(text: string, cursor: TokenCursor): UnitWord | QuantityFault {
   cursor.take();
-  const written = readAmount(text, cursor);
-  if ('fault' in written) return written;
-  const amount = amountOf(written.numerals, 0);
-  const measure = measureOf(cursor.take()?.text ?? '');
+  const writtenAmount = readAmount(text, cursor);
+  if ('fault' in writtenAmount) return writtenAmount;
+  const amount = amountOf(writtenAmount.numerals, 0);
+  const unitWord = measureOf(cursor.take()?.text ?? '');
   if (typeof amount !== 'number') return amount;
-  if (measure === undefined || 'fault' in measure) return { fault: 'is missing the unit of its time period' };
-  const times = amount * measure.times;
+  if (unitWord === undefined || 'fault' in unitWord) return { fault: 'is missing the unit of its time period' };
+  const times = amount * unitWord.times;
   // `times` must be an integer, so that the conversion to another period can cancel common factors exactly.
   return Number.isSafeInteger(times) && times > 0
-    ? { ...measure, times }
+    ? { ...unitWord, times }
     : { fault: 'has a fractional time period; use a rate per single unit' };
 }
 
-function topWords({ tops, bottoms }: Expectation): string[] {
+function listTopWords({ tops, bottoms }: Expectation): string[] {
   return [...wordsOf(tops), ...(tops.includes('msg') && bottoms.includes('second') ? RATE_WORDS.keys() : [])];
 }
 
-function unknownUnit(text: string, word: Token, candidates: readonly string[]): QuantityFault {
+function explainUnknownUnit(text: string, word: Token, candidates: readonly string[]): QuantityFault {
   const fault = `has the unknown unit ${quote(word.text)}`;
-  const [prefix, glued] = [word.text.slice(0, 1), word.text.slice(1)];
+  const [prefix, remainder] = [word.text.slice(0, 1), word.text.slice(1)];
   // For `Mmsg`, suggest `M msg`. The nearest unit word is `msg`, which would drop the factor of a million.
-  const prefixed = /^[kKMGT]$/.test(prefix) && candidates.includes(glued) ? `${prefix} ${glued}` : undefined;
-  const meant = prefixed ?? nearest(word.text, candidates);
-  return meant === undefined ? { fault } : { fault, suggestion: splice(text, word.start, word.end, meant) };
+  const separatedUnit =
+    /^[kKMGT]$/.test(prefix) && candidates.includes(remainder) ? `${prefix} ${remainder}` : undefined;
+  const suggestedUnit = separatedUnit ?? nearest(word.text, candidates);
+  return suggestedUnit === undefined
+    ? { fault }
+    : { fault, suggestion: splice(text, word.start, word.end, suggestedUnit) };
 }
 
 /**
  * Adds a corrected text to the error for an invalid size unit. An amount in bits is converted: for `80 Mbps`, the
  * suggestion is `10 MB/s`. Any other error is returned unchanged.
  */
-function wordFault(text: string, word: Token, fault: QuantityFault, written: WrittenAmount | undefined): QuantityFault {
+function addSizeSuggestion(
+  text: string,
+  word: Token,
+  fault: QuantityFault,
+  writtenAmount: WrittenAmount | undefined,
+): QuantityFault {
   const size = sizeWord(word.text);
   if (size === undefined || !('fault' in size) || size.suggestion === undefined) return fault;
   const { suggestion, bits } = size;
   if (bits !== true) return { fault: size.fault, suggestion: splice(text, word.start, word.end, suggestion) };
-  const amount = written === undefined ? undefined : amountOf(written.numerals, 0);
-  if (written === undefined || typeof amount !== 'number') return { fault: size.fault };
+  const amount = writtenAmount === undefined ? undefined : amountOf(writtenAmount.numerals, 0);
+  if (writtenAmount === undefined || typeof amount !== 'number') return { fault: size.fault };
   const perSecond = /bps$/i.test(word.text) ? '/s' : '';
   const bytes = `${amount / 8} ${suggestion}${perSecond}`;
-  return { fault: size.fault, suggestion: splice(text, written.start, word.end, bytes) };
+  return { fault: size.fault, suggestion: splice(text, writtenAmount.start, word.end, bytes) };
 }
 
 /**
@@ -140,29 +153,29 @@ function wordFault(text: string, word: Token, fault: QuantityFault, written: Wri
  */
 export function readPhrase(text: string, expectation: Expectation): QuantityReading | QuantityFault {
   const cursor = new TokenCursor(tokenize(text));
-  const opening = openingFault(text, cursor);
-  if (opening !== undefined) return opening;
+  const startFault = checkFirstToken(text, cursor);
+  if (startFault !== undefined) return startFault;
   const parts: QuantityReading[] = [];
   do {
     const part = readPart(text, cursor, expectation);
     if ('fault' in part) return part;
     parts.push(part);
-  } while (anotherPart(cursor));
+  } while (advanceToNextPart(cursor));
   const [first, ...others] = parts;
-  const rest = restFault(cursor);
-  if (rest !== undefined) return rest;
-  return first !== undefined && others.length === 0 ? first : sumOfDurations(text, parts);
+  const trailingFault = checkTrailingText(cursor);
+  if (trailingFault !== undefined) return trailingFault;
+  return first !== undefined && others.length === 0 ? first : sumDurations(text, parts);
 }
 
 /** Whether another number follows. Consumes a comma or `and` before it, as in `1 h and 30 min`. */
-function anotherPart(cursor: TokenCursor): boolean {
+function advanceToNextPart(cursor: TokenCursor): boolean {
   if (/^(?:,|and)$/i.test(cursor.peek()?.text ?? '') && cursor.peek(1)?.kind === 'number') cursor.take();
   return cursor.peek()?.kind === 'number';
 }
 
 const NOT_FINITE = /^(?:nan|inf|infinity|infinite|never|forever|unbounded|unlimited|none|null|undefined|∞)$/i;
 
-function openingFault(text: string, cursor: TokenCursor): QuantityFault | undefined {
+function checkFirstToken(text: string, cursor: TokenCursor): QuantityFault | undefined {
   const first = cursor.peek();
   if (first?.kind === 'number') return undefined;
   const unsigned = text.replace(/^[-+~≈<>≤≥±=$ ]+/u, '');
@@ -172,7 +185,7 @@ function openingFault(text: string, cursor: TokenCursor): QuantityFault | undefi
   return { fault: `begins with ${quote(first?.text ?? '')} instead of a number`, suggestion: unsigned };
 }
 
-function restFault(cursor: TokenCursor): QuantityFault | undefined {
+function checkTrailingText(cursor: TokenCursor): QuantityFault | undefined {
   const token = cursor.peek();
   if (token === undefined) return undefined;
   const next = cursor.peek(1);
@@ -184,15 +197,15 @@ function restFault(cursor: TokenCursor): QuantityFault | undefined {
 }
 
 function readPart(text: string, cursor: TokenCursor, expectation: Expectation): QuantityReading | QuantityFault {
-  const written = readAmount(text, cursor);
-  if ('fault' in written) return written;
-  const ratio = readRatio(text, cursor, written);
+  const writtenAmount = readAmount(text, cursor);
+  if ('fault' in writtenAmount) return writtenAmount;
+  const ratio = readRatio(text, cursor, writtenAmount);
   if (ratio !== undefined) return ratio;
-  const top = readTop(text, cursor, written, expectation);
+  const top = readTop(text, cursor, writtenAmount, expectation);
   if ('fault' in top) return top;
   const bottom = top.bottom ?? readBottom(text, cursor, expectation);
   if ('fault' in bottom) return bottom;
-  const amount = amountOf(written.numerals, top.tens - bottom.tens);
+  const amount = amountOf(writtenAmount.numerals, top.tens - bottom.tens);
   if (typeof amount !== 'number') return amount;
   return {
     amount,
@@ -200,8 +213,8 @@ function readPart(text: string, cursor: TokenCursor, expectation: Expectation): 
     over: bottom.times,
     top: top.kinds,
     bottom: bottom.kinds,
-    amountEnd: written.end,
-    magnitude: written.magnitude,
+    amountEnd: writtenAmount.end,
+    magnitude: writtenAmount.magnitude,
     topWord: top.word,
   };
 }
@@ -215,10 +228,11 @@ function readRatio(
   cursor: TokenCursor,
   first: WrittenAmount,
 ): QuantityReading | QuantityFault | undefined {
-  const [sign, after, later] = [cursor.peek()?.text.toLowerCase(), cursor.peek(1), cursor.peek(2)];
-  if (sign === 'out' && after?.text === 'of' && later?.kind === 'number') cursor.take(2);
-  else if (sign === 'in' && isTime(later)) return undefined;
-  else if ((sign === 'in' || sign === 'of' || sign === '/') && after?.kind === 'number') cursor.take();
+  const [connective, secondToken, thirdToken] = [cursor.peek()?.text.toLowerCase(), cursor.peek(1), cursor.peek(2)];
+  if (connective === 'out' && secondToken?.text === 'of' && thirdToken?.kind === 'number') cursor.take(2);
+  else if (connective === 'in' && isTimeUnit(thirdToken)) return undefined;
+  else if ((connective === 'in' || connective === 'of' || connective === '/') && secondToken?.kind === 'number')
+    cursor.take();
   else return undefined;
   const second = readAmount(text, cursor);
   if ('fault' in second) return second;
@@ -231,8 +245,8 @@ function readRatio(
   return { ...durationReading(part / whole, second.end), top: ['share'] };
 }
 
-function sumOfDurations(text: string, parts: readonly QuantityReading[]): QuantityReading | QuantityFault {
-  let [sum, previous] = [0, Infinity];
+function sumDurations(text: string, parts: readonly QuantityReading[]): QuantityReading | QuantityFault {
+  let [sum, previousUnitSeconds] = [0, Infinity];
   for (const part of parts) {
     if (part.top.includes('none')) {
       const word = part.magnitude?.text;
@@ -244,15 +258,15 @@ function sumOfDurations(text: string, parts: readonly QuantityReading[]): Quanti
     }
     if (!part.top.includes('second') || !part.bottom.includes('none'))
       return { fault: 'contains more than one quantity' };
-    const unit = secondsOf(part.topWord);
-    if (unit >= previous) return { fault: 'must list time units from longest to shortest' };
-    previous = unit;
+    const unitSeconds = secondsOf(part.topWord);
+    if (unitSeconds >= previousUnitSeconds) return { fault: 'must list time units from longest to shortest' };
+    previousUnitSeconds = unitSeconds;
     sum += valueOf(part, 1);
   }
   return durationReading(sum, text.length);
 }
 
 function secondsOf(word: Token | undefined): number {
-  const measure = word === undefined ? undefined : measureOf(word.text);
-  return measure === undefined || 'fault' in measure ? 0 : measure.times * 10 ** measure.tens;
+  const unitWord = word === undefined ? undefined : measureOf(word.text);
+  return unitWord === undefined || 'fault' in unitWord ? 0 : unitWord.times * 10 ** unitWord.tens;
 }

@@ -2,27 +2,27 @@ import { parseQuantity } from './parse.ts';
 import { joined, type PrintedQuantity, printInParts, printShortest } from './print.ts';
 import type { Unit } from './unit.ts';
 
-const FEWEST_DIGITS = 6;
-const MOST_DIGITS = 17;
+const MIN_DIGITS = 6;
+const MAX_DIGITS = 17;
 
 /**
  * Prints a value so that `parseQuantity` returns exactly the same number, for every value that it accepts. Uses the
  * format of `printQuantity`, with more digits if needed. Falls back to the unscaled unit, such as seconds or bytes, if
  * extra digits make the text longer than that or never make it exact.
  */
-export const printExact = (value: number, unit: Unit): string => joined(exactParts(value, unit));
+export const printExact = (value: number, unit: Unit): string => joined(printExactParts(value, unit));
 
-function exactParts(value: number, unit: Unit): PrintedQuantity {
-  const shortest = printShortest(value, unit);
-  for (let digits = FEWEST_DIGITS; digits <= MOST_DIGITS; digits++) {
+function printExactParts(value: number, unit: Unit): PrintedQuantity {
+  const unscaledParts = printShortest(value, unit);
+  for (let digits = MIN_DIGITS; digits <= MAX_DIGITS; digits++) {
     const parts = printInParts(value, unit, digits);
     const text = joined(parts);
     const parsed = parseQuantity(text, unit);
     if (parsed.ok && parsed.value === value) {
-      return digits === FEWEST_DIGITS || text.length <= joined(shortest).length ? parts : shortest;
+      return digits === MIN_DIGITS || text.length <= joined(unscaledParts).length ? parts : unscaledParts;
     }
   }
-  return shortest;
+  return unscaledParts;
 }
 
 /** A value with the unit it is in. */
@@ -39,22 +39,22 @@ export const printTogether = (quantities: readonly Quantity[]): string[] => prin
 
 /** Like `printTogether`, but returns the number and the unit of each quantity separately. */
 export function printPartsTogether(quantities: readonly Quantity[]): PrintedQuantity[] {
-  let printed = quantities.map((quantity) => print(quantity, FEWEST_DIGITS));
+  let entries = quantities.map((quantity) => printEntry(quantity, MIN_DIGITS));
   for (;;) {
-    const clashing = textsOfDifferentValues(printed);
-    if (clashing.size === 0) return printed.map(({ parts }) => parts);
-    printed = printed.map((entry) => (clashing.has(keyOf(entry)) ? print(entry, entry.digits + 1) : entry));
+    const ambiguousTexts = findAmbiguousTexts(entries);
+    if (ambiguousTexts.size === 0) return entries.map(({ parts }) => parts);
+    entries = entries.map((entry) => (ambiguousTexts.has(keyOf(entry)) ? printEntry(entry, entry.digits + 1) : entry));
   }
 }
 
 /** A quantity, and how it prints with `digits` significant digits. */
-interface Printed extends Quantity {
+interface PrintedEntry extends Quantity {
   readonly digits: number;
   readonly parts: PrintedQuantity;
 }
 
-function print({ value, unit }: Quantity, digits: number): Printed {
-  const parts = digits > MOST_DIGITS ? exactParts(value, unit) : printInParts(value, unit, digits);
+function printEntry({ value, unit }: Quantity, digits: number): PrintedEntry {
+  const parts = digits > MAX_DIGITS ? printExactParts(value, unit) : printInParts(value, unit, digits);
   return { value, unit, digits, parts };
 }
 
@@ -62,17 +62,18 @@ function print({ value, unit }: Quantity, digits: number): Printed {
  * Finds the texts that more than one distinct value prints as. Distinct values always differ when printed exactly, so
  * the caller's loop, which adds digits until this set is empty, terminates.
  */
-function textsOfDifferentValues(printed: readonly Printed[]): Set<string> {
+function findAmbiguousTexts(entries: readonly PrintedEntry[]): Set<string> {
   const firstValues = new Map<string, number>();
-  const clashing = new Set<string>();
-  for (const entry of printed) {
+  const ambiguousTexts = new Set<string>();
+  for (const entry of entries) {
     const first = firstValues.get(keyOf(entry));
     if (first === undefined) firstValues.set(keyOf(entry), entry.value);
-    else if (first !== entry.value && !(Number.isNaN(first) && Number.isNaN(entry.value))) clashing.add(keyOf(entry));
+    else if (first !== entry.value && !(Number.isNaN(first) && Number.isNaN(entry.value)))
+      ambiguousTexts.add(keyOf(entry));
   }
-  return clashing;
+  return ambiguousTexts;
 }
 
-function keyOf({ unit, parts }: Printed): string {
+function keyOf({ unit, parts }: PrintedEntry): string {
   return `${unit} ${joined(parts)}`;
 }

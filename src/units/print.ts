@@ -2,13 +2,13 @@ import { SECONDS, type Unit } from './unit.ts';
 import { isSlowRate, toDaily } from './slow-rate.ts';
 import { toDecimal, shiftDecimal, printDecimal } from './decimal.ts';
 
-interface ClockUnit {
+interface TimeUnit {
   readonly name: string;
   readonly seconds: number;
 }
 
-const SECOND: ClockUnit = { name: 's', seconds: 1 };
-const CLOCK_UNITS: readonly ClockUnit[] = [
+const SECOND: TimeUnit = { name: 's', seconds: 1 };
+const TIME_UNITS: readonly TimeUnit[] = [
   { name: 'd', seconds: SECONDS.day },
   { name: 'h', seconds: SECONDS.hour },
   { name: 'min', seconds: SECONDS.minute },
@@ -19,7 +19,7 @@ const CLOCK_UNITS: readonly ClockUnit[] = [
  * Only durations below this many seconds are printed in two units. They have at most six digits, so the result is no
  * more precise than other printed numbers.
  */
-const MOST_EXACT_SECONDS = 1e6;
+const TWO_UNIT_LIMIT_SECONDS = 1e6;
 
 /**
  * Prints a duration (in seconds, finite, >= 0). Uses one or two whole units where they are exact: `7 d`, `1 h 30 min`,
@@ -27,16 +27,16 @@ const MOST_EXACT_SECONDS = 1e6;
  */
 function printDuration(seconds: number, significant: number): PrintedQuantity {
   const rounded = roundInUnit(seconds, significant);
-  return wholeUnits(seconds) ?? wholeUnits(rounded) ?? whole(printInOneUnit(rounded, significant));
+  return wholeUnits(seconds) ?? wholeUnits(rounded) ?? asSinglePart(printInOneUnit(rounded, significant));
 }
 
 /** Prints a duration as a decimal number in the largest unit that does not exceed it. */
 function printInOneUnit(seconds: number, significant: number): string {
   const rounded = roundInUnit(seconds, significant);
   if (rounded > 0 && rounded < 1) {
-    const micro = rounded < 1e-3;
-    const decimal = shiftDecimal(toDecimal(rounded, significant), micro ? 6 : 3);
-    return `${printDecimal(decimal)} ${micro ? 'µs' : 'ms'}`;
+    const isMicroseconds = rounded < 1e-3;
+    const decimal = shiftDecimal(toDecimal(rounded, significant), isMicroseconds ? 6 : 3);
+    return `${printDecimal(decimal)} ${isMicroseconds ? 'µs' : 'ms'}`;
   }
   const unit = largestFilled(rounded);
   return `${printDecimal(toDecimal(rounded / unit.seconds, significant))} ${unit.name}`;
@@ -51,8 +51,8 @@ function roundInUnit(seconds: number, significant: number): number {
 }
 
 /** The largest of day, hour, minute and second that does not exceed the duration. Defaults to the second. */
-export function largestFilled(seconds: number): ClockUnit {
-  return CLOCK_UNITS.find((unit) => unit.seconds <= seconds) ?? SECOND;
+export function largestFilled(seconds: number): TimeUnit {
+  return TIME_UNITS.find((unit) => unit.seconds <= seconds) ?? SECOND;
 }
 
 /**
@@ -60,23 +60,23 @@ export function largestFilled(seconds: number): ClockUnit {
  * (`2 h 5 s`). Returns undefined if none of these is exact, or if the duration is zero or too long.
  */
 export function wholeUnits(seconds: number): PrintedQuantity | undefined {
-  if (!Number.isInteger(seconds) || seconds === 0 || seconds >= MOST_EXACT_SECONDS) return undefined;
-  const index = CLOCK_UNITS.findIndex((unit) => unit.seconds <= seconds);
-  const [large = SECOND, next = SECOND] = CLOCK_UNITS.slice(index);
+  if (!Number.isInteger(seconds) || seconds === 0 || seconds >= TWO_UNIT_LIMIT_SECONDS) return undefined;
+  const index = TIME_UNITS.findIndex((unit) => unit.seconds <= seconds);
+  const [large = SECOND, next = SECOND] = TIME_UNITS.slice(index);
   const count = Math.floor(seconds / large.seconds);
   const rest = seconds - count * large.seconds;
-  if (rest === 0) return whole(`${count} ${large.name}`);
+  if (rest === 0) return asSinglePart(`${count} ${large.name}`);
   const small = rest < SECONDS.minute ? SECOND : next;
   return rest % small.seconds === 0
-    ? { ...whole(`${count} ${large.name} ${rest / small.seconds} ${small.name}`), isSum: true }
+    ? { ...asSinglePart(`${count} ${large.name} ${rest / small.seconds} ${small.name}`), isSum: true }
     : undefined;
 }
 
-const SIGNIFICANT = 6;
+const DEFAULT_DIGITS = 6;
 const SIZE_SYMBOLS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
 /** The suffix of each unit, in the singular and the plural. `share` is a fraction of 1, and `1` is a plain factor. */
-const WORDS: Readonly<Record<Unit, readonly [one: string, many: string]>> = {
+const UNIT_SUFFIXES: Readonly<Record<Unit, readonly [one: string, many: string]>> = {
   msg: [' msg', ' msg'],
   'msg/s': [' msg/s', ' msg/s'],
   'msg/day': [' msg/day', ' msg/day'],
@@ -122,8 +122,8 @@ export const joined = ({ number, unit }: PrintedQuantity): string => number + un
  * sizes and durations choose their unit by value, and `%` and `/day` attach directly to the number.
  */
 export function unitOfColumn(unit: Unit): string | undefined {
-  const [, many] = WORDS[unit];
-  return /^[Bs]\b/.test(unit) || !many.startsWith(' ') ? undefined : many.slice(1);
+  const [, plural] = UNIT_SUFFIXES[unit];
+  return /^[Bs]\b/.test(unit) || !plural.startsWith(' ') ? undefined : plural.slice(1);
 }
 
 /**
@@ -133,7 +133,7 @@ export function unitOfColumn(unit: Unit): string | undefined {
  * infinite duration is `never`, any other infinity is `unbounded`, and NaN is `n/a`.
  */
 export function printQuantity(value: number, unit: Unit): string {
-  return printSignificant(value, unit, SIGNIFICANT);
+  return printSignificant(value, unit, DEFAULT_DIGITS);
 }
 
 /** Like `printQuantity`, with a given number of significant digits (1 to 17). */
@@ -142,9 +142,11 @@ export const printSignificant = (value: number, unit: Unit, significant: number)
 
 /** Like `printSignificant`, but returns the number and the unit separately. */
 export function printInParts(value: number, unit: Unit, significant: number): PrintedQuantity {
-  return withSign(value, unit, (size) => {
-    const shown = isSlowRate(size) ? toDaily({ value: size, unit }) : { value: size, unit };
-    return printSize(shown.value, shown.unit, significant);
+  return printSigned(value, unit, (absoluteValue) => {
+    const quantity = isSlowRate(absoluteValue)
+      ? toDaily({ value: absoluteValue, unit })
+      : { value: absoluteValue, unit };
+    return printNonNegative(quantity.value, quantity.unit, significant);
   });
 }
 
@@ -153,62 +155,62 @@ export function printInParts(value: number, unit: Unit, significant: number): Pr
  * fraction is printed as a percentage.
  */
 export function printShortest(value: number, unit: Unit): PrintedQuantity {
-  return withSign(value, unit, (size) => {
-    const decimal = shiftDecimal(toDecimal(size), unit.startsWith('share') ? 2 : 0);
-    return withWords(printDecimal(decimal), unit);
+  return printSigned(value, unit, (absoluteValue) => {
+    const decimal = shiftDecimal(toDecimal(absoluteValue), unit.startsWith('share') ? 2 : 0);
+    return addUnitSuffix(printDecimal(decimal), unit);
   });
 }
 
 /** Handles NaN, infinities and the minus sign, so that `print` receives only finite values >= 0. */
-function withSign(value: number, unit: Unit, print: (size: number) => PrintedQuantity): PrintedQuantity {
-  if (Number.isNaN(value)) return whole('n/a');
-  if (value === Infinity) return whole(unit === 's' ? 'never' : 'unbounded');
-  if (value === -Infinity) return whole('-unbounded');
+function printSigned(value: number, unit: Unit, print: (absoluteValue: number) => PrintedQuantity): PrintedQuantity {
+  if (Number.isNaN(value)) return asSinglePart('n/a');
+  if (value === Infinity) return asSinglePart(unit === 's' ? 'never' : 'unbounded');
+  if (value === -Infinity) return asSinglePart('-unbounded');
   if (value >= 0) return print(value);
-  const { number, unit: words } = print(-value);
-  return { number: `-${number}`, unit: words };
+  const { number, unit: suffix } = print(-value);
+  return { number: `-${number}`, unit: suffix };
 }
 
-const whole = (number: string): PrintedQuantity => ({ number, unit: '' });
+const asSinglePart = (number: string): PrintedQuantity => ({ number, unit: '' });
 
-function printSize(size: number, unit: Unit, significant: number): PrintedQuantity {
+function printNonNegative(absoluteValue: number, unit: Unit, significant: number): PrintedQuantity {
   switch (unit) {
     case 's':
-      return printDuration(size, significant);
+      return printDuration(absoluteValue, significant);
     case 's/day':
-      return whole(`${printInOneUnit(size, significant)}/day`);
+      return asSinglePart(`${printInOneUnit(absoluteValue, significant)}/day`);
     case 'B':
     case 'B/s':
     case 'B/row':
     case 'B/page':
-      return whole(`${printBytes(size, significant)}${unit.slice(1)}`);
+      return asSinglePart(`${printBytes(absoluteValue, significant)}${unit.slice(1)}`);
     case 'share':
     case 'share/year':
-      return withWords(printDecimal(shiftDecimal(toDecimal(size, significant), 2)), unit);
+      return addUnitSuffix(printDecimal(shiftDecimal(toDecimal(absoluteValue, significant), 2)), unit);
     case 'msg':
     case 'row':
     case 'partition':
     case 'page':
     case 'msg/partition':
     case 'row/partition':
-      return withWords(printDecimal(toDecimal(size, digitsOfCount(size, significant))), unit);
+      return addUnitSuffix(printDecimal(toDecimal(absoluteValue, chooseCountDigits(absoluteValue, significant))), unit);
     default:
-      return withWords(printDecimal(toDecimal(size, significant)), unit);
+      return addUnitSuffix(printDecimal(toDecimal(absoluteValue, significant)), unit);
   }
 }
 
-function withWords(number: string, unit: Unit): PrintedQuantity {
-  const [one, many] = WORDS[unit];
-  return { number, unit: number === '1' ? one : many };
+function addUnitSuffix(number: string, unit: Unit): PrintedQuantity {
+  const [singular, plural] = UNIT_SUFFIXES[unit];
+  return { number, unit: number === '1' ? singular : plural };
 }
 
-function printBytes(size: number, significant: number): string {
-  const decimal = toDecimal(size, significant);
+function printBytes(absoluteValue: number, significant: number): string {
+  const decimal = toDecimal(absoluteValue, significant);
   const step = Math.max(0, Math.min(SIZE_SYMBOLS.length - 1, Math.floor(decimal.exponent / 3)));
   return `${printDecimal(shiftDecimal(decimal, -3 * step))} ${SIZE_SYMBOLS[step] ?? 'B'}`;
 }
 
 /** The significant digits for a count: all its integer digits, up to 1e15, where a double still holds every integer. */
-function digitsOfCount(size: number, significant: number): number {
-  return size > 1e15 ? significant : Math.max(significant, toDecimal(size).exponent + 1);
+function chooseCountDigits(absoluteValue: number, significant: number): number {
+  return absoluteValue > 1e15 ? significant : Math.max(significant, toDecimal(absoluteValue).exponent + 1);
 }

@@ -15,7 +15,7 @@ export type RangeResult =
   { readonly ok: true; readonly range: QuantityRange } | { readonly ok: false; readonly problem: QuantityProblem };
 
 const DOTS = '..';
-const FORM = 'a range low..high or low..likely..high';
+const RANGE_FORMAT = 'a range low..high or low..likely..high';
 
 /** Whether the text is meant as a range. A single quantity never contains two consecutive dots. */
 export const isRangeText = (text: string): boolean => text.includes(DOTS);
@@ -26,41 +26,41 @@ export const isRangeText = (text: string): boolean => text.includes(DOTS);
  * wrong order, and a likely value outside the bounds. Never throws.
  */
 export function parseRange(text: string, unit: Unit): RangeResult {
-  const written = text.trim();
+  const rangeText = text.trim();
   const { expected, example } = EXPECTATIONS[unit];
-  const refuse = (fault: string, suggestion?: string): RangeResult => {
-    const problem = { reason: `${quote(written)} ${fault}`, expected: `${expected}, or ${FORM}`, example };
-    const parses = suggestion !== undefined && parseRange(suggestion, unit).ok;
-    return { ok: false, problem: parses ? { ...problem, suggestion } : problem };
+  const reject = (fault: string, suggestion?: string): RangeResult => {
+    const problem = { reason: `${quote(rangeText)} ${fault}`, expected: `${expected}, or ${RANGE_FORMAT}`, example };
+    const isSuggestionValid = suggestion !== undefined && parseRange(suggestion, unit).ok;
+    return { ok: false, problem: isSuggestionValid ? { ...problem, suggestion } : problem };
   };
-  if (written.length > LONGEST_TEXT) return refuse(`is ${written.length} characters long`);
-  if (/\.{3}/.test(written)) return refuse('has three dots; a range uses two', written.replaceAll(/\.{3,}/g, DOTS));
-  const parts = written.split(DOTS).map((part) => part.trim());
-  const last = parts.at(-1) ?? '';
-  if (parts.length > 3) return refuse(`has ${parts.length} values`);
-  if (parts.includes('')) return refuse('is missing a bound');
+  if (rangeText.length > LONGEST_TEXT) return reject(`is ${rangeText.length} characters long`);
+  if (/\.{3}/.test(rangeText)) return reject('has three dots; a range uses two', rangeText.replaceAll(/\.{3,}/g, DOTS));
+  const parts = rangeText.split(DOTS).map((part) => part.trim());
+  const upperBoundText = parts.at(-1) ?? '';
+  if (parts.length > 3) return reject(`has ${parts.length} values`);
+  if (parts.includes('')) return reject('is missing a bound');
 
-  const high = parseQuantity(last, unit);
+  const high = parseQuantity(upperBoundText, unit);
   if (!high.ok) return high;
   const values: number[] = [];
   for (const part of parts.slice(0, -1)) {
-    const readings = readingsOf(part, last, high.value, unit);
-    const [first, second] = readings;
-    if (first === undefined) return { ok: false, problem: problemOf(completed(part, last), unit) };
+    const candidates = listPossibleValues(part, upperBoundText, high.value, unit);
+    const [first, second] = candidates;
+    if (first === undefined) return { ok: false, problem: problemOf(inheritUnit(part, upperBoundText), unit) };
     if (second !== undefined) {
-      const both = `${printQuantity(first, unit)} or ${printQuantity(second, unit)}`;
-      const explicit = parts.map((each) => (each === part ? completed(part, last) : each));
-      return refuse(`is ambiguous: ${quote(part)} is ${both}`, explicit.join(DOTS));
+      const alternatives = `${printQuantity(first, unit)} or ${printQuantity(second, unit)}`;
+      const partsWithUnits = parts.map((each) => (each === part ? inheritUnit(part, upperBoundText) : each));
+      return reject(`is ambiguous: ${quote(part)} is ${alternatives}`, partsWithUnits.join(DOTS));
     }
     values.push(first);
   }
   const [low = high.value, likely] = values;
   if (low > high.value) {
-    const reversed = `${last}${DOTS}${completed(parts[0] ?? '', last)}`;
-    return refuse('has a lower bound above its upper bound', parts.length === 2 ? reversed : undefined);
+    const reversed = `${upperBoundText}${DOTS}${inheritUnit(parts[0] ?? '', upperBoundText)}`;
+    return reject('has a lower bound above its upper bound', parts.length === 2 ? reversed : undefined);
   }
   if (likely === undefined) return { ok: true, range: { low, high: high.value } };
-  if (likely < low || likely > high.value) return refuse('has a likely value outside its bounds');
+  if (likely < low || likely > high.value) return reject('has a likely value outside its bounds');
   return { ok: true, range: { low, likely, high: high.value } };
 }
 
@@ -71,37 +71,37 @@ export function parseRange(text: string, unit: Unit): RangeResult {
 export function meantAsRange(text: string, unit: Unit): string | undefined {
   const [, low, high] = /^(.+?)\s*(?:[-–—…~]|\bto\b)\s*(.+)$/iu.exec(text.trim()) ?? [];
   if (low === undefined || high === undefined) return undefined;
-  const meant = `${low}${DOTS}${high}`;
-  return parseRange(meant, unit).ok ? meant : undefined;
+  const suggestion = `${low}${DOTS}${high}`;
+  return parseRange(suggestion, unit).ok ? suggestion : undefined;
 }
 
 const NUMBER = /^[\d.,_'’ ]*\d(?:[eE][+-]?\d+)?/;
 
 /** The text after the number in a quantity such as `2k msg/s`. */
-interface UnitWords {
+interface UnitSuffix {
   /** The whole suffix: `k msg/s`. */
-  readonly whole: string;
+  readonly full: string;
   /** The suffix without its multiplier: ` msg/s`. */
-  readonly plain: string;
+  readonly withoutMultiplier: string;
 }
 
-function unitWordsOf(text: string): UnitWords {
+function readUnitSuffix(text: string): UnitSuffix {
   const number = NUMBER.exec(text)?.[0];
-  if (number === undefined) return { whole: '', plain: '' };
-  const whole = text.slice(number.length);
-  const [word = '', letters = ''] = /^\s*(\p{L}+)/u.exec(whole) ?? [];
-  return { whole, plain: magnitudeOf(letters) === undefined ? whole : whole.slice(word.length) };
+  if (number === undefined) return { full: '', withoutMultiplier: '' };
+  const full = text.slice(number.length);
+  const [word = '', letters = ''] = /^\s*(\p{L}+)/u.exec(full) ?? [];
+  return { full, withoutMultiplier: magnitudeOf(letters) === undefined ? full : full.slice(word.length) };
 }
 
 /** Appends the unit of the upper bound (`last`) to a part of the range that has no unit. */
-function completed(part: string, last: string): string {
-  const { whole, plain } = unitWordsOf(last);
-  if (NUMBER.exec(part)?.[0] === part) return part + whole;
-  return isNumber(part) ? part + plain : part;
+function inheritUnit(part: string, upperBoundText: string): string {
+  const { full, withoutMultiplier } = readUnitSuffix(upperBoundText);
+  if (NUMBER.exec(part)?.[0] === part) return part + full;
+  return isUnitless(part) ? part + withoutMultiplier : part;
 }
 
 /** Whether a part of the range is a number without a unit, such as `5` or `5k`. */
-const isNumber = (part: string): boolean => NUMBER.test(part) && unitWordsOf(part).plain === '';
+const isUnitless = (part: string): boolean => NUMBER.test(part) && readUnitSuffix(part).withoutMultiplier === '';
 
 /**
  * Lists the distinct values that the lower bound or the likely value can mean. A number without a unit can be taken as
@@ -109,16 +109,18 @@ const isNumber = (part: string): boolean => NUMBER.test(part) && unitWordsOf(par
  * msg/s. Values above the upper bound are dropped. If all are above it, the first is kept so that the caller can report
  * the wrong order.
  */
-function readingsOf(part: string, last: string, high: number, unit: Unit): readonly number[] {
+function listPossibleValues(part: string, upperBoundText: string, high: number, unit: Unit): readonly number[] {
   const readValues = (text: string): number[] => {
     const parsed = parseQuantity(text, unit);
     return parsed.ok ? [parsed.value] : [];
   };
-  if (!isNumber(part)) return readValues(part);
-  const { plain } = unitWordsOf(last);
-  const readings = [...new Set([completed(part, last), part + plain, part].flatMap(readValues))];
-  const possible = readings.filter((value) => value <= high);
-  return possible.length > 0 ? possible : readings.slice(0, 1);
+  if (!isUnitless(part)) return readValues(part);
+  const { withoutMultiplier } = readUnitSuffix(upperBoundText);
+  const candidates = [
+    ...new Set([inheritUnit(part, upperBoundText), part + withoutMultiplier, part].flatMap(readValues)),
+  ];
+  const valuesInRange = candidates.filter((value) => value <= high);
+  return valuesInRange.length > 0 ? valuesInRange : candidates.slice(0, 1);
 }
 
 /** Returns the parse error of a text that is known to be invalid. */

@@ -67,9 +67,9 @@ export function durationReading(seconds: number, amountEnd: number): QuantityRea
 /**
  * Computes the value in base units. A rate is converted to a period of `periodSeconds`; pass 1 for other quantities.
  */
-export function valueOf({ amount, times, over }: QuantityReading, seconds: number): number {
-  const divisor = greatestCommonDivisor(times * seconds, over);
-  return (amount * ((times * seconds) / divisor)) / (over / divisor);
+export function valueOf({ amount, times, over }: QuantityReading, periodSeconds: number): number {
+  const divisor = greatestCommonDivisor(times * periodSeconds, over);
+  return (amount * ((times * periodSeconds) / divisor)) / (over / divisor);
 }
 
 function greatestCommonDivisor(a: number, b: number): number {
@@ -78,11 +78,11 @@ function greatestCommonDivisor(a: number, b: number): number {
 
 /** Describes the dimension for an error message: `a size`, `a number of messages per time`, `a size per row`. */
 export function describe({ top, bottom }: QuantityReading): string {
-  const [counted = 'none'] = top;
-  const [per = 'none'] = bottom;
-  if (per === 'none') return TOP_NAMES[counted];
-  if (per === 'second' && counted === 'none') return 'a rate';
-  return `${TOP_NAMES[counted]} per ${BOTTOM_NAMES[per] ?? per}`;
+  const [topKind = 'none'] = top;
+  const [bottomKind = 'none'] = bottom;
+  if (bottomKind === 'none') return TOP_NAMES[topKind];
+  if (bottomKind === 'second' && topKind === 'none') return 'a rate';
+  return `${TOP_NAMES[topKind]} per ${BOTTOM_NAMES[bottomKind] ?? bottomKind}`;
 }
 
 /** The pattern of an ISO 8601 duration, in which `N` is a placeholder for a number. */
@@ -90,7 +90,7 @@ const ISO =
   /^P(?:(?<years>N)Y)?(?:(?<months>N)M)?(?:(?<weeks>N)W)?(?:(?<days>N)D)?(?:T(?:(?<hours>N)H)?(?:(?<minutes>N)M)?(?:(?<seconds>N)S)?)?$/
     .source;
 const ISO_DURATION = new RegExp(ISO.replaceAll('N', String.raw`\d+(?:[.,]\d+)?`), 'i');
-const TIME_SPAN = /^(?:(\d{1,9})\.)?(\d{1,2}):(\d{2}):(\d{2}(?:\.\d{1,9})?)$/;
+const TIME_SPAN_PATTERN = /^(?:(\d{1,9})\.)?(\d{1,2}):(\d{2}):(\d{2}(?:\.\d{1,9})?)$/;
 
 /** Parses an ISO 8601 duration (`P7D`, `PT10M`) to seconds. Returns undefined if the text does not start like one. */
 export function readIsoDuration(text: string): number | QuantityFault | undefined {
@@ -121,23 +121,23 @@ export function monthFault(suggestion: string | undefined): QuantityFault {
 export function readClock(text: string, unit: Unit): number | QuantityFault | undefined {
   if (!text.includes(':')) return undefined;
   const pair = /^(\d{1,15}):(\d{1,15})$/.exec(text);
-  if (pair !== null) return pairFault(pair[1] ?? '', pair[2] ?? '', unit);
-  const span = TIME_SPAN.exec(text);
+  if (pair !== null) return explainColonPair(pair[1] ?? '', pair[2] ?? '', unit);
+  const span = TIME_SPAN_PATTERN.exec(text);
   if (span === null) return { fault: 'does not match hh:mm:ss or d.hh:mm:ss' };
   const days = Number(span[1] ?? '0');
   const [hours, minutes, seconds] = [Number(span[2]), Number(span[3]), Number(span[4])];
   if (minutes >= 60 || seconds >= 60) return { fault: 'has a minutes or seconds field above 59' };
   if (hours >= 24) {
     // .NET reads 24:00:00 as 24 days, so the user may mean either hours or days.
-    const whole = minutes === 0 && seconds === 0 && span[1] === undefined;
+    const isWholeHours = minutes === 0 && seconds === 0 && span[1] === undefined;
     const fault = `has ${hours} in the hours field, which .NET reads as days`;
-    return whole ? { fault, suggestion: `${hours} h` } : { fault };
+    return isWholeHours ? { fault, suggestion: `${hours} h` } : { fault };
   }
   return days * SECONDS.day + hours * SECONDS.hour + minutes * SECONDS.minute + seconds;
 }
 
 /** The error for `a:b`, which is ambiguous both as a ratio (the unit `share`) and as a duration. */
-function pairFault(first: string, second: string, unit: Unit): QuantityFault {
+function explainColonPair(first: string, second: string, unit: Unit): QuantityFault {
   if (unit === 'share') {
     return {
       fault: `is ambiguous: ${first} in ${second}, or ${first} to ${second}`,

@@ -47,8 +47,10 @@ export function tokenize(text: string): Token[] {
 
 function match(kind: Token['kind'], pattern: RegExp, text: string, position: number): Token | undefined {
   pattern.lastIndex = position;
-  const found = pattern.exec(text)?.[0];
-  return found === undefined ? undefined : { kind, text: found, start: position, end: position + found.length };
+  const matchedText = pattern.exec(text)?.[0];
+  return matchedText === undefined
+    ? undefined
+    : { kind, text: matchedText, start: position, end: position + matchedText.length };
 }
 
 /** A forward-only cursor over a list of tokens. */

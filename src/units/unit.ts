@@ -53,13 +53,13 @@ export interface QuantityFault {
   readonly suggestion?: string;
 }
 
-const LONGEST_QUOTE = 60;
+const MAX_QUOTE_LENGTH = 60;
 
 /** Quotes user input for a message. Truncates long text and escapes characters that could disturb a terminal. */
 export function quote(text: string): string {
-  const short = text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE - 1)}…` : text;
+  const truncated = text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH - 1)}…` : text;
   // JSON.stringify does not escape bidirectional and other format characters, which can reorder the printed line.
-  return JSON.stringify(short).replace(
+  return JSON.stringify(truncated).replace(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
     (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`,
   );
@@ -74,11 +74,11 @@ const DECIMAL_PREFIXES = ['', 'k', 'M', 'G', 'T', 'P', 'E'];
 const DECIMAL_NAMES = ['', 'kilo', 'mega', 'giga', 'tera', 'peta', 'exa'];
 const BINARY_NAMES = ['', 'kibi', 'mebi', 'gibi', 'tebi', 'pebi', 'exbi'];
 
-const DECIMAL: [string, UnitWord][] = DECIMAL_PREFIXES.flatMap((prefix, step) =>
-  namesOf(`${prefix}B`, DECIMAL_NAMES[step] ?? '', { kinds: ['byte'], tens: 3 * step, times: 1 }),
+const DECIMAL_SIZES: [string, UnitWord][] = DECIMAL_PREFIXES.flatMap((prefix, step) =>
+  listSizeSpellings(`${prefix}B`, DECIMAL_NAMES[step] ?? '', { kinds: ['byte'], tens: 3 * step, times: 1 }),
 );
-const BINARY: [string, UnitWord][] = DECIMAL_PREFIXES.slice(1).flatMap((prefix, index) =>
-  namesOf(`${prefix.toUpperCase()}iB`, BINARY_NAMES[index + 1] ?? '', {
+const BINARY_SIZES: [string, UnitWord][] = DECIMAL_PREFIXES.slice(1).flatMap((prefix, index) =>
+  listSizeSpellings(`${prefix.toUpperCase()}iB`, BINARY_NAMES[index + 1] ?? '', {
     kinds: ['byte'],
     tens: 0,
     times: 1024 ** (index + 1),
@@ -86,16 +86,16 @@ const BINARY: [string, UnitWord][] = DECIMAL_PREFIXES.slice(1).flatMap((prefix, 
 );
 const KB: UnitWord = { kinds: ['byte'], tens: 3, times: 1 };
 
-const SIZES: ReadonlyMap<string, UnitWord> = new Map([...DECIMAL, ...BINARY, ['KB', KB]]);
+const SIZES: ReadonlyMap<string, UnitWord> = new Map([...DECIMAL_SIZES, ...BINARY_SIZES, ['KB', KB]]);
 
 /** The size units, as candidates for spelling suggestions. */
 const SIZE_WORDS: readonly string[] = [...SIZES.keys()];
 
-function namesOf(symbol: string, name: string, measure: UnitWord): [string, UnitWord][] {
+function listSizeSpellings(symbol: string, name: string, unitWord: UnitWord): [string, UnitWord][] {
   return [
-    [symbol, measure],
-    [`${name}byte`, measure],
-    [`${name}bytes`, measure],
+    [symbol, unitWord],
+    [`${name}byte`, unitWord],
+    [`${name}bytes`, unitWord],
   ];
 }
 
@@ -106,32 +106,32 @@ function namesOf(symbol: string, name: string, measure: UnitWord): [string, Unit
  * Returns undefined if the word is not a size unit.
  */
 export function sizeWord(word: string): UnitWord | (QuantityFault & { readonly bits?: boolean }) | undefined {
-  const measure = SIZES.get(word) ?? (/bytes?$/i.test(word) ? SIZES.get(word.toLowerCase()) : undefined);
-  if (measure !== undefined) return measure;
+  const unitWord = SIZES.get(word) ?? (/bytes?$/i.test(word) ? SIZES.get(word.toLowerCase()) : undefined);
+  if (unitWord !== undefined) return unitWord;
   const bits = /^([kmgtpe]?)(i?)(?:bits?|bps)$/i.exec(word);
   if (bits !== null) {
-    return { fault: `uses "${word}", a unit of bits; use bytes`, suggestion: exactSymbol(bits), bits: true };
+    return { fault: `uses "${word}", a unit of bits; use bytes`, suggestion: buildByteSymbol(bits), bits: true };
   }
-  const eitherCase = ANY_CASE.exec(word);
-  if (eitherCase !== null) {
-    return { fault: `has an ambiguous "${word}": bits or bytes`, suggestion: exactSymbol(eitherCase) };
+  const wrongCaseMatch = BYTE_SYMBOL_IN_ANY_CASE.exec(word);
+  if (wrongCaseMatch !== null) {
+    return { fault: `has an ambiguous "${word}": bits or bytes`, suggestion: buildByteSymbol(wrongCaseMatch) };
   }
   const prefixOnly = /^([kmgtpe])(i)$/i.exec(word);
   if (prefixOnly !== null) {
-    return { fault: `has the prefix "${word}" without a unit`, suggestion: exactSymbol(prefixOnly) };
+    return { fault: `has the prefix "${word}" without a unit`, suggestion: buildByteSymbol(prefixOnly) };
   }
   return undefined;
 }
 
-const ANY_CASE = /^([kmgtpe]?)(i?)b$/i;
+const BYTE_SYMBOL_IN_ANY_CASE = /^([kmgtpe]?)(i?)b$/i;
 
 /** Corrects the case of a byte symbol: `gb` becomes `GB`. Any other word is returned unchanged. */
 export function spellAsBytes(word: string): string {
-  const symbol = ANY_CASE.exec(word);
-  return symbol === null ? word : exactSymbol(symbol);
+  const symbol = BYTE_SYMBOL_IN_ANY_CASE.exec(word);
+  return symbol === null ? word : buildByteSymbol(symbol);
 }
 
-function exactSymbol([, prefix = '', binary = '']: RegExpExecArray): string {
+function buildByteSymbol([, prefix = '', binary = '']: RegExpExecArray): string {
   if (binary !== '') return `${prefix.toUpperCase()}iB`;
   return `${prefix.toLowerCase() === 'k' ? 'k' : prefix.toUpperCase()}B`;
 }
@@ -168,7 +168,7 @@ const TIME_WORDS: readonly (readonly [times: number, tens: number, words: string
   [SECONDS.year, 0, 'y yr yrs year years'],
 ];
 
-const COUNTED_WORDS: readonly (readonly [kinds: readonly Kind[], words: string])[] = [
+const COUNT_WORDS: readonly (readonly [kinds: readonly Kind[], words: string])[] = [
   [['msg'], 'msg msgs message messages req reqs request requests call calls order orders job jobs item items'],
   [['msg'], 'webhook webhooks notification notifications delivery deliveries op ops operation operations'],
   [['msg'], 'tx transaction transactions query queries duplicate duplicates dup dups'],
@@ -186,16 +186,16 @@ const COUNTED_WORDS: readonly (readonly [kinds: readonly Kind[], words: string])
   [['occurrence'], 'failure failures crash crashes outage outages incident incidents failover failovers'],
 ];
 
-const SHARE_WORDS: readonly (readonly [tens: number, words: string])[] = [
+const FRACTION_WORDS: readonly (readonly [tens: number, words: string])[] = [
   [-2, '% percent pct'],
   [-3, '‰ permille'],
   [-6, 'ppm'],
 ];
 
-const MEASURES: ReadonlyMap<string, UnitWord> = new Map<string, UnitWord>([
-  ...TIME_WORDS.flatMap(([times, tens, words]) => entries<UnitWord>(words, { kinds: ['second'], tens, times })),
-  ...COUNTED_WORDS.flatMap(([kinds, words]) => entries<UnitWord>(words, { kinds, tens: 0, times: 1 })),
-  ...SHARE_WORDS.flatMap(([tens, words]) => entries<UnitWord>(words, { kinds: ['share'], tens, times: 1 })),
+const UNIT_WORDS: ReadonlyMap<string, UnitWord> = new Map<string, UnitWord>([
+  ...TIME_WORDS.flatMap(([times, tens, words]) => toEntries<UnitWord>(words, { kinds: ['second'], tens, times })),
+  ...COUNT_WORDS.flatMap(([kinds, words]) => toEntries<UnitWord>(words, { kinds, tens: 0, times: 1 })),
+  ...FRACTION_WORDS.flatMap(([tens, words]) => toEntries<UnitWord>(words, { kinds: ['share'], tens, times: 1 })),
 ]);
 
 /** Abbreviations for a message rate, such as `rps` (requests per second), each with its period in seconds. */
@@ -208,13 +208,13 @@ export const RATE_WORDS: ReadonlyMap<string, number> = new Map([
 ]);
 
 const MAGNITUDES: ReadonlyMap<string, number> = new Map([
-  ...entries('k K thousand', 3),
-  ...entries('M million millions mln mio', 6),
-  ...entries('G bn billion billions', 9),
-  ...entries('T trillion trillions', 12),
+  ...toEntries('k K thousand', 3),
+  ...toEntries('M million millions mln mio', 6),
+  ...toEntries('G bn billion billions', 9),
+  ...toEntries('T trillion trillions', 12),
 ]);
 
-function entries<Value>(words: string, value: Value): [string, Value][] {
+function toEntries<Value>(words: string, value: Value): [string, Value][] {
   return words.split(' ').map((word) => [word, value]);
 }
 
@@ -227,7 +227,7 @@ export function magnitudeOf(word: string): number | undefined {
 /** Looks up a unit word. Returns an error if it is ambiguous or unsupported, and undefined if it is unknown. */
 export function measureOf(word: string): UnitWord | QuantityFault | undefined {
   if (word === 'M') return { fault: 'has an ambiguous "M": million, minute or month' };
-  return sizeWord(word) ?? MEASURES.get(word.toLowerCase());
+  return sizeWord(word) ?? UNIT_WORDS.get(word.toLowerCase());
 }
 
 export function isMonth(word: string): boolean {
@@ -236,6 +236,6 @@ export function isMonth(word: string): boolean {
 
 /** Lists the unit words of the given kinds, as candidates for spelling suggestions. */
 export function wordsOf(kinds: readonly Kind[]): string[] {
-  const words = [...MEASURES].filter(([, measure]) => measure.kinds.some((kind) => kinds.includes(kind)));
+  const words = [...UNIT_WORDS].filter(([, unitWord]) => unitWord.kinds.some((kind) => kinds.includes(kind)));
   return [...words.map(([word]) => word), ...(kinds.includes('byte') ? SIZE_WORDS : [])];
 }
