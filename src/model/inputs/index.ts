@@ -17,7 +17,7 @@ import { workload } from './workload.ts';
 import { source } from './source.ts';
 import { cost } from './cost.ts';
 
-/** Every profile key except `name`, `description` and `extends`, in reading order. */
+/** The declaration of every profile key except `name`, `description` and `extends`, in the order of the reference. */
 export const inputs = {
   ...workload,
   ...producer,
@@ -61,7 +61,7 @@ export const inputs = {
 
 type Inputs = typeof inputs;
 
-/** The path of a key, as flags, `--set`, JSON and documentation write it. */
+/** The dotted path of an input, such as `inbox.window`, as used in flags, `--set`, JSON and the documentation. */
 export type InputPath = keyof Inputs;
 
 type PathOfKind<Kind extends InputDeclaration['kind']> = {
@@ -73,6 +73,7 @@ export type SwitchPath = PathOfKind<'switch'>;
 export type ChoicePath = PathOfKind<'choice'>;
 export type TextPath = PathOfKind<'text'>;
 
+/** The values that the choice input at `Path` accepts. */
 export type ChoiceWord<Path extends ChoicePath> = Inputs[Path]['choices'][number];
 
 export const inputAt = (path: string): InputDeclaration | undefined => table.get(path);
@@ -81,7 +82,7 @@ const table: ReadonlyMap<string, InputDeclaration> = new Map<string, InputDeclar
 
 export const inputPaths: readonly string[] = [...table.keys()];
 
-/** Whether 0 means that the event never happens, and is written as `none`. */
+/** Whether the input accepts `none` for an event that never happens. Such a value is stored as 0. */
 export function saysNone(path: string): boolean {
   const declaration = inputAt(path);
   return declaration?.kind === 'quantity' && declaration.none === true;

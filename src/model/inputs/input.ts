@@ -8,10 +8,10 @@ export interface Applicability {
 
 interface Described {
   readonly label: string;
-  /** One sentence for help, schema and documentation. */
+  /** One sentence that describes the input in the help, the JSON schema and the documentation. */
   readonly note: string;
   readonly onlyWhen?: Applicability;
-  /** A plan can use another value than the default. The note says which, and references do not list the default. */
+  /** The planner may replace the default with another value. `note` explains this, and references omit the default. */
   readonly defaultVaries?: boolean;
 }
 
@@ -21,7 +21,9 @@ export interface QuantityInput extends Described {
   readonly unit: Unit;
   readonly example: string;
   readonly default?: string;
+  /** Rejects 0. */
   readonly positive?: true;
+  /** Accepts only integers. */
   readonly whole?: true;
   /** Accepts `none`, stored as 0, for an event that never happens. */
   readonly none?: true;
@@ -29,21 +31,27 @@ export interface QuantityInput extends Described {
   readonly perSecond?: true;
 }
 
+/** An input whose value is one of a fixed list of words. */
 export interface ChoiceInput<Word extends string = string> extends Described {
   readonly kind: 'choice';
   readonly choices: readonly Word[];
-  /** Each choice in plain words, for lists to choose from, the most common first. */
+  /** A plain description of each choice, for menus, the most common first. */
   readonly meanings?: Readonly<Record<Word, string>>;
-  /** Everyday words for a choice. A short name accepts them; under a path they lead to a suggestion. */
+  /**
+   * Everyday words for the choices. They are accepted under the input's short name, such as `effect`. Under its full
+   * path, such as `effect.kind`, they are rejected with a suggestion.
+   */
   readonly synonyms?: Readonly<Record<string, Word>>;
-  /** The names that a report prints for a choice, with hyphens between the words. The help does not list them. */
+  /**
+   * The names that reports print for the choices, hyphenated. They are accepted too, but the help does not list them.
+   */
   readonly printedAs?: Readonly<Record<string, Word>>;
   /** The choices that can lose a message or apply it twice, in at least one design. */
   readonly unsafe?: readonly Word[];
   readonly default?: Word;
 }
 
-/** Yes or no; 1 or 0 in a formula. */
+/** A boolean input. Formulas read it as 1 or 0. */
 export interface SwitchInput extends Described {
   readonly kind: 'switch';
   /** The value that can lose a message or apply it twice, in at least one design. */
@@ -80,7 +88,7 @@ export const columnTypes = [
   'jsonb',
 ] as const;
 
-/** One column of a key or a row; `length` in bytes of content, for text and bytes. */
+/** One column of a key or a row. `length` is the size of the content in bytes, for the types `text` and `bytes`. */
 export interface Column {
   readonly type: (typeof columnTypes)[number];
   readonly length?: number;
@@ -97,7 +105,7 @@ export interface RecordListInput extends Described {
   readonly example: string;
 }
 
-/** A list of lists of paths: inputs whose ranges move together. */
+/** Groups of input paths. The inputs of a group are given as ranges, and are correlated when they are sampled. */
 export interface TieListInput extends Described {
   readonly kind: 'ties';
   readonly example: string;
@@ -121,7 +129,7 @@ interface Vocabulary {
   readonly printedAs?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The choice that a synonym stands for, or a name as a report prints it: `offsets + dedup table`. */
+/** Resolves a choice, a synonym or a printed name such as `offsets + dedup table` to the choice that it means. */
 export function findChoice(text: string, { choices = [], synonyms, printedAs }: Vocabulary): string | undefined {
   const word = printedAs === undefined ? text : text.toLowerCase().replaceAll(/[\s+]+/g, '-');
   return choices.includes(word) ? word : new Map(Object.entries({ ...synonyms, ...printedAs })).get(word);

@@ -26,7 +26,10 @@ export type Origin =
       readonly file: string;
       readonly line: number;
       readonly column: number;
-      /** The log that the value was measured in: `observe, 100,358,670 events, 2026-11-01 to 2026-11-07`. */
+      /**
+       * Describes the event log in which `observe` measured the value:
+       * `observe, 100,358,670 events, 2026-11-01 to 2026-11-07`.
+       */
       readonly counted?: string;
       /** The comment that `measure` wrote next to the value: `measured 2026-06-01 on PostgreSQL 15.20: …`. */
       readonly measured?: string;
@@ -40,18 +43,26 @@ export type Origin =
       readonly isDefault?: true;
     }
   | { readonly kind: 'preset'; readonly preset: string; readonly line: number }
+  /** A default of a named system. `fact` identifies the catalogue fact that documents it. */
   | { readonly kind: 'system'; readonly system: string; readonly fact: string; readonly source: string }
+  /** A value that code passed in, such as a caller of the library. */
   | { readonly kind: 'program' }
   | { readonly kind: 'default' };
 
-/** The name and location of the setting behind an input, or else its path. */
+/**
+ * Names an input in a message: `max.poll.records (app.yml:4)` if it comes from a configuration file, or else its path.
+ * Braces are removed, so that they are not read as template placeholders.
+ */
 export function nameOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): string {
   const origin = profile.inputs.get<string>(path)?.origin;
   if (origin?.kind !== 'setting') return path;
   return `${origin.setting.replaceAll(/[{}]/g, '')} (${origin.file.replaceAll(/[{}]/g, '')}:${origin.line})`;
 }
 
-/** The same at the start of a sentence. Nobody typed the default of a system, so that has the system's own name. */
+/**
+ * Like `nameOf`, for the start of a sentence: "Setting …" or "Input …". A system's default reads "By default, …",
+ * followed by the system's own name for the setting.
+ */
 export function subjectOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): string {
   const kind = profile.inputs.get<string>(path)?.origin.kind;
   const native = profile.systems?.source?.settings?.[path]?.name;
@@ -59,7 +70,7 @@ export function subjectOf<Path extends string>(profile: Profile, path: Checked<P
   return `${kind === 'setting' ? 'Setting' : 'Input'} ${nameOf<string>(profile, path)}`;
 }
 
-/** A value in base units. */
+/** The value of an input. Numbers are in base units, such as seconds, bytes and messages per second. */
 export type InputValue =
   | number
   | string
@@ -74,23 +85,25 @@ export type InputValue =
 export interface ResolvedInput {
   readonly path: string;
   readonly value: InputValue;
-  /** Present for a range. `value` is then the likely value or the midpoint. */
+  /** Present if the input is given as a range. `value` is then its likely value or its midpoint. */
   readonly range?: QuantityRange;
   readonly written: string;
   readonly origin: Origin;
-  /** The product that the user named, if the value is the id of the system that it is planned as. */
+  /**
+   * The product that the user named, such as Amazon MSK, if `value` is the system that it is planned as, such as Kafka.
+   */
   readonly alias?: string;
   /** The value was not stated, and is taken from the measurement at `origin`. */
   readonly isMeasured?: true;
-  /** It was stated as `resend-window`, which `window` never replaces. */
+  /** Marks a dedup table's window that was stated as `resend-window`. The short name `window` never overrides it. */
   readonly outranksWindow?: true;
-  /** It was not stated, and repeats `inbox.window`. */
+  /** The value was not stated, and is a copy of `inbox.window`. */
   readonly followsWindow?: true;
-  /** Present for a capacity that can grow with the throughput. */
+  /** Present for a capacity that scales with the throughput, such as a drain rate of `3x`. */
   readonly growth?: Growth;
-  /** For the value of a setting: the text that it was computed from. */
+  /** For a value from configuration files: the text in those files that it was computed from. */
   readonly excerpts?: readonly Excerpt[];
-  /** For a stated value: that of the configuration files, which it overrides. */
+  /** For a stated value: the value in the configuration files that it overrides. */
   readonly hides?: ResolvedInput | undefined;
 }
 
@@ -100,25 +113,35 @@ export interface Growth {
   readonly least: number;
 }
 
-/** The one capacity that is always in proportion to the throughput. Counts grow only when a check needs them to. */
+/**
+ * The drain rate is the only capacity that always scales with the throughput. Counts, such as the number of consumer
+ * instances, grow only when a capacity check needs more.
+ */
 export const drainInput = 'consumer.drainRate';
 
-/** A multiple such as `3x` stays as the user wrote it. A preset's does not, because it stops at the preset's own value. */
+/**
+ * Returns the input with a new capacity as its value. A multiple that the user wrote, such as `3x`, keeps its `written`
+ * text. A preset's multiple has a lower bound (`growth.least`), so its text is replaced with the new value.
+ */
 export function withCapacity<Input extends ResolvedInput>(input: Input, value: number): Input {
   const declaration = inputAt(input.path);
   const isRewritten = input.growth?.least !== 0 && declaration?.kind === 'quantity';
   return { ...input, value, ...(isRewritten && { written: printExact(value, declaration.unit) }) };
 }
 
-/** The rounding keeps 14.4 times 1.2M/day at 200 msg/s. */
+/**
+ * The capacity at a throughput. Rounding removes floating-point error, so that 14.4 × 1.2M/day is exactly 200 msg/s.
+ */
 export const scaleCapacity = ({ factor, least }: Growth, throughput: number): number =>
   Number(Math.max(least, factor * throughput).toPrecision(12));
 
-/** The input at this throughput. */
+/** Scales an input to a throughput in msg/s. An input without `growth` is returned unchanged. */
 export const growTo = <Input extends ResolvedInput>(input: Input, throughput: number): Input =>
   input.growth === undefined ? input : withCapacity(input, scaleCapacity(input.growth, throughput));
 
-/** A queue or consumer in the configuration files that belongs to another broker than the source. */
+/**
+ * A queue or consumer in the configuration files that the plan ignores, because its broker is not the profile's source.
+ */
 export interface IgnoredQueue {
   /** In words, such as `SQS queue`. */
   readonly kind: string;
@@ -132,25 +155,30 @@ export interface Profile {
   readonly name?: string;
   readonly description?: string;
   readonly inputs: IdMap<InputPath, ResolvedInput>;
-  /** The systems of the catalogue that the profile names, by role. */
+  /** The catalogue entries of the producer, source and effect systems that the profile names. */
   readonly systems?: NamedSystems;
-  /** What holds for any queue, if the source is one without a name. */
+  /** The catalogue entry of a generic queue. Present if the source is a queue and no broker is named. */
   readonly unnamedQueue?: NamedSystem;
-  /** The record of `consumer.framework`, unless that of the source already describes the framework. */
+  /** The catalogue entry of `consumer.framework`, unless the source's entry already describes the framework. */
   readonly framework?: NamedSystem;
-  /** The defaults of the systems that depend on a choice, so that a fix of that choice can exchange them. */
+  /**
+   * System defaults that apply only for some values of a choice input. When a fix changes that input, the matching
+   * defaults are taken from this list.
+   */
   readonly variants?: readonly { readonly when: Applicability; readonly input: ResolvedInput }[];
-  /** The record of `library`, unless the profile has a design that the library does not build. */
+  /**
+   * The catalogue entry of the `library` input, unless the profile has a design that the library does not implement.
+   */
   readonly library?: Library | undefined;
-  /** A library that the profile does not name, although it declares that library's table. */
+  /** A library that the profile does not name, but whose table matches the one that the profile declares. */
   readonly likelyLibrary?: Library | undefined;
-  /** What a fix adds to each row of the inbox, and `inbox.measured` therefore lacks. */
+  /** The bytes per inbox row of an index that a fix adds. The sizes under `inbox.measured` do not include them. */
   readonly addedBytesPerRow?: number;
-  /** The inherited lists that `budgets` replaced. */
+  /** The inherited budget lists that the profile's own `budgets` replaced. */
   readonly replacedBudgets?: readonly ResolvedInput[];
-  /** Absent if there are none. */
+  /** Queues and consumers of other brokers in the configuration files; absent if there are none. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
-  /** Present if configuration files were read. Its structure is not part of the public API. */
+  /** What was found in the configuration files, if any were read. Its structure is not part of the public API. */
   readonly evidence?: Evidence | undefined;
   /** Present if `cost.service` is set. */
   readonly pricing?: Pricing;
@@ -158,18 +186,19 @@ export interface Profile {
   readonly priceFile?: { readonly name: string; readonly text: string };
 }
 
-/** The number at a path in its base unit; undefined when it was not given, has no default, or does not apply. */
+/** Reads a numeric input in its base unit. Returns undefined if it has no value or does not apply. */
 export function quantity(profile: Profile, path: QuantityPath): number | undefined {
   const value = profile.inputs.get(path)?.value;
   return typeof value === 'number' && applies(profile, path) ? value : undefined;
 }
 
+/** Reads a boolean input. Returns undefined if it has no value or does not apply. */
 export function flag(profile: Profile, path: SwitchPath): boolean | undefined {
   const value = profile.inputs.get(path)?.value;
   return typeof value === 'boolean' && applies(profile, path) ? value : undefined;
 }
 
-/** The value of a choice that has a default. */
+/** Reads a choice input that has a default. Falls back to the first declared choice. */
 export function choice<Path extends ChoicePath>(profile: Profile, path: Path): ChoiceWord<Path> {
   const value = profile.inputs.get<ChoicePath>(path)?.value;
   const words: readonly ChoiceWord<Path>[] = inputs[path].choices;
@@ -178,7 +207,7 @@ export function choice<Path extends ChoicePath>(profile: Profile, path: Path): C
   return word;
 }
 
-/** The value of a choice, or undefined if it is not set. */
+/** Reads a choice input. Returns undefined if it is not set. */
 export function chosen<Path extends ChoicePath>(profile: Profile, path: Path): ChoiceWord<Path> | undefined {
   const value = profile.inputs.get<ChoicePath>(path)?.value;
   if (value === undefined) return undefined;
@@ -191,7 +220,7 @@ export function text(profile: Profile, path: TextPath): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-/** Whether the input at a path counts under the choices of this profile. */
+/** Whether an input applies to this profile: it has no `onlyWhen` condition, or the profile meets that condition. */
 export function applies<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean {
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined) return true;
@@ -199,7 +228,7 @@ export function applies<Path extends string>(profile: Profile, path: Checked<Pat
   if (typeof value !== 'string') return false;
   return (
     condition.is.includes(value.toLowerCase()) ||
-    // A product stands for its engine.
+    // A product, such as a hosted database, also matches a condition on the engine that it runs.
     (condition.path === 'inbox.store' && listMeanings(value).some(({ system = '' }) => condition.is.includes(system)))
   );
 }
@@ -209,10 +238,14 @@ export interface DerivedInput {
   readonly label: string;
   readonly unit: Unit;
   readonly note: string;
+  /** The inputs that the value is computed from. */
   readonly from: readonly InputPath[];
-  /** Some of those count only through a number that seldom changes, which saves sampling most of the work. */
+  /**
+   * An intermediate number through which some of the inputs in `from` act, such as the partition length. It seldom
+   * changes, and sampling does not recompute `value` while it stays the same.
+   */
   readonly through?: Intermediate | undefined;
-  /** NaN when it does not apply. */
+  /** Computes the number. Returns NaN if it does not apply. */
   readonly value: (profile: Profile) => number;
 }
 
@@ -229,36 +262,40 @@ const precedences: Readonly<Record<Origin['kind'], number>> = {
   default: 0,
 };
 
-/** 0 for a default or a missing input. */
+/** The precedence of an input's origin, where a higher number wins. 0 for a built-in default or a missing input. */
 export function precedenceOf<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): number {
   const origin = profile.inputs.get<string>(path)?.origin;
   return origin === undefined ? 0 : precedences[origin.kind];
 }
 
-/** Whether neither the user, a preset nor a system gives this input, so that the planner may choose or assume it. */
+/**
+ * Whether an input is open: neither the user, a preset nor a system sets it, so the planner may choose or assume it.
+ */
 export const isOpen = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) === 0;
 
-/** Whether an open input has a value, which is its built-in default or a choice of the planner. */
+/** Whether the value of an input is its built-in default or was chosen by the planner. */
 export const isDefault = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   profile.inputs.get<string>(path)?.origin.kind === 'default';
 
-/** Whether only a named system or library gives this input. It is then neither open nor stated. */
+/**
+ * Whether the value of an input is a default of a named system or library. The input is then neither open nor stated.
+ */
 export const isFromSystem = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   profile.inputs.get<string>(path)?.origin.kind === 'system';
 
 export const isFromPreset = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   profile.inputs.get<string>(path)?.origin.kind === 'preset';
 
-/** Whether that value is the catalogue's guess, as opposed to a fact about the source. */
+/** Whether the value of an input is a default of the source system that the catalogue marks as a guess. */
 export const isGuessed = (profile: Profile, path: InputPath): boolean =>
   isFromSystem(profile, path) && profile.systems?.source?.guesses?.some((each) => each === path) === true;
 
-/** Whether the user or a preset gives this input, as opposed to a system or a default. */
+/** Whether the user or a preset sets this input, as opposed to a system or a built-in default. */
 export const isStated = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   precedenceOf<string>(profile, path) >= precedences.preset;
 
-/** Whether this input itself is stated, as opposed to another one that it is calculated from. */
+/** Whether this input itself is stated, and not derived from a stated measurement or from `inbox.window`. */
 export const isExplicit = <Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean =>
   isStated<string>(profile, path) && !isDerived(profile.inputs.get<string>(path));
 
@@ -268,32 +305,35 @@ const isDerived = (input: ResolvedInput | undefined): boolean => (input?.isMeasu
 export const isTyped = (input: ResolvedInput | undefined): boolean =>
   input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && !isDerived(input);
 
-/** Whether one statement of the user sets the windows of both the inbox and the dedup table of stored offsets. */
+/** Whether a single value from the user sets both the inbox window and the dedup table's window. */
 export function hasOneWindow({ inputs: given }: Profile): boolean {
   const window = given.get('inbox.window');
   return isTyped(window) && window?.origin === given.get('inbox.shortWindow.length')?.origin;
 }
 
-/** Whether an input must agree with others, because each is stated with at least the same precedence. */
+/**
+ * Whether the input at `path` must be consistent with `others`. That is so if all of them apply, and are stated with at
+ * least its precedence.
+ */
 export function mustAgreeWith(profile: Profile, path: InputPath, others: readonly InputPath[]): boolean {
   const least = Math.max(precedenceOf(profile, path), precedences.preset);
   return others.every((other) => applies(profile, other) && precedenceOf(profile, other) >= least);
 }
 
-/** Whether the drain rate is the rate limit of a provider, as a preset gives it. More consumers do not raise it. */
+/** Whether the drain rate is an external provider's rate limit, taken from a preset. More consumers do not raise it. */
 export function hasPresetLimit(profile: Profile): boolean {
   const drain = profile.inputs.get(drainInput);
   return drain?.origin.kind === 'preset' && !drain.growth && choice(profile, 'effect.kind') === 'external-call';
 }
 
-/** Whether the consumer is a serverless function, which its framework or its timeout says. */
+/** Whether the consumer is a serverless function: its framework is Lambda, or it has a function timeout. */
 export const isFunction = (profile: Profile): boolean =>
   chosen(profile, 'consumer.framework') === 'lambda' || profile.inputs.has('consumer.functionTimeout');
 
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';
 
-/** The library whose table the inputs of a section describe. */
+/** The profile's library, if it owns the table that this section describes. */
 export const findOwner = ({ library }: Profile, section: TableSection = 'inbox'): Library | undefined =>
   library?.section === section ? library : undefined;
 
@@ -318,7 +358,10 @@ export function withValues(profile: Profile, values: Values, kind: 'program' | '
   return { ...profile, inputs: changed };
 }
 
-/** Reuses the last result while the inputs at `paths` are the same. A Variation changes values in place, so both are compared. */
+/**
+ * Caches the last result of `compute` while the inputs at `paths` stay the same. Sweeps and sampling change the value
+ * of an input in place, so both the input objects and their values are compared.
+ */
 export function memoize<Result>(
   paths: readonly string[],
   compute: (profile: Profile) => Result,
@@ -343,14 +386,17 @@ export function findConfigured(profile: Profile, path: string): ResolvedInput | 
   return input?.origin.kind === 'setting' ? input : input?.hides;
 }
 
-/** Whether the configuration files leave an input open, and nothing else sets it. */
+/** Whether the configuration files set an input to a value that could not be resolved, and nothing else sets it. */
 export const isUnknown = (profile: Profile, path: string): boolean =>
   [profile.inputs.get('practices.unknown')?.value].flat().includes(path) && !profile.inputs.has(path);
 
 const endlessInputs = ['source.retention', 'horizons.producerRetry'] as const;
 
-/** Whether an input bounds a delay, so that "no limit" says more about it than "unknown". */
+/**
+ * Whether an input limits how late a duplicate can arrive, so that an unlimited value must not be treated as unknown.
+ */
 export const canBeUnlimited = (path: string): boolean => endlessInputs.some((each) => each === path);
 
+/** Whether the configuration files set an input to "no limit", and nothing else sets it. */
 export const isUnlimited = (profile: Profile, path: string): boolean =>
   [profile.inputs.get('practices.unlimited')?.value].flat().includes(path) && !profile.inputs.has(path);

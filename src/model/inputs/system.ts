@@ -1,7 +1,11 @@
 import type { Applicability } from './input.ts';
-/** The evidence for a fact. `memory` is unverified and `derived` follows from other facts; both count as assumptions. */
+/**
+ * The kind of evidence for a fact. `memory` means unverified, and `derived` means that it follows from other facts.
+ * Both count as assumptions.
+ */
 export type Grade = 'official' | 'measured' | 'quoted' | 'memory' | 'derived';
 
+/** A statement about a system in the built-in catalogue of brokers, clients and databases, with its source. */
 export interface Fact {
   readonly id: string;
   readonly text: string;
@@ -10,48 +14,55 @@ export interface Fact {
   readonly url?: string;
 }
 
-/** The inputs that name a system: `producer.system`, `source.system` and `effect.system`. */
+/**
+ * The position of a system on a message's path. The inputs `producer.system`, `source.system` and `effect.system` name
+ * the system in each role.
+ */
 export type Role = 'producer' | 'source' | 'effect';
 
 /** The roles in the order of a message's path. */
 export const roles: readonly Role[] = ['producer', 'source', 'effect'];
 
-/** What the system does about the duplicates of one stage, with its dedup feature enabled. */
+/** What a system does about the duplicates of one stage, with its dedup feature enabled. `left`: they remain. */
 export type HopCoverage = 'removed' | 'removed-within-window' | 'left' | 'not-applicable';
 
+/** The coverage on the producer side (`hop1`), on the consumer side (`hop2`) and at the effect (`hop3`). */
 export interface Hops {
   readonly hop1: HopCoverage;
   readonly hop2: HopCoverage;
   readonly hop3: HopCoverage;
 }
 
-/** A published overhead, as a range from one source. */
+/** A published measurement of a design's overhead, such as added latency. */
 export interface Cost {
+  /** The quantity that was measured. `low` and `high` are the ends of its range, as text. */
   readonly what: string;
   readonly low: string;
   readonly high: string;
+  /** The id of the fact that gives the source. */
   readonly fact: string;
   readonly design: DesignId;
 }
 
+/** What ends a system's dedup window. */
 export type WindowKind =
   | 'time'
   | 'count'
   | 'time-and-count'
-  /** Ends with the producer's session. */
+  /** The window ends with the producer's session. */
   | 'session'
-  /** The highest sequence number of each named producer, without a bound in time. */
+  /** The system keeps the highest sequence number of each named producer, without a time limit. */
   | 'sequence'
   | 'none';
 
 /** How long the system detects a duplicate. */
 export interface DedupWindow {
   readonly kind: WindowKind;
-  /** What an id is compared within: queue, stream, message group, producer session, partition key. */
+  /** The scope in which ids are compared, such as a queue, stream, message group, producer session or partition key. */
   readonly scope: string;
-  /** A duplicate, or further traffic from the producer, restarts the window. */
+  /** Whether a duplicate, or further traffic from the producer, restarts the window. */
   readonly sliding: boolean;
-  /** No setting is needed, although messages may need an id. */
+  /** Whether the system deduplicates without any setting. Messages may still need an id. */
   readonly onByDefault: boolean;
   readonly seconds?: number;
   readonly minimumSeconds?: number;
@@ -61,83 +72,99 @@ export interface DedupWindow {
   readonly countOf?: 'id' | 'batch' | 'block' | 'producer';
 }
 
-/** A value whose published defaults disagree, so the profile must state it. */
+/** An input whose published defaults (`values`) disagree, so the profile must state it. */
 export interface UnsettledValue {
   readonly path: string;
   readonly values: readonly string[];
   readonly fact: string;
 }
 
-/** What makes a client commit its offsets. */
+/** When a client commits its offsets: on a timer, after a number of records, after each fetch, or after each record. */
 export type CommitRule = 'timer' | 'count' | 'fetch' | 'each';
 
-/** `onRevoke`: the client commits before it gives up a partition. */
+/** How a client behaves under one commit rule. `onRevoke`: it also commits before it gives up a partition. */
 export interface ClientCommit {
   readonly onRevoke: boolean;
   readonly fact: string;
 }
 
-/** An input as a system names it. */
+/** The system's own setting for an input, such as `max.poll.records` for `consumer.fetch`. */
 export interface NativeSetting {
   readonly name: string;
   /** The unit of a bare number. Absent if the setting takes a duration. */
   readonly unit?: 's' | 'ms';
-  /** Of a choice or a switch: how the system spells each value of the input that it has. */
+  /** For a choice or boolean input: the system's spelling of each value that it supports. */
   readonly values?: Readonly<Record<string, string>>;
   /** The largest value that the system accepts, in the base unit of the input. 0 if the user cannot change it. */
   readonly maximum?: number;
-  /** A larger maximum in another mode of the system. `where` follows the value in advice. */
+  /**
+   * A larger maximum that another mode of the system allows. Advice prints `where` after the value to name that mode.
+   */
   readonly extended?: { readonly maximum: number; readonly where: string };
-  /** The setting that takes its place for a serverless function. */
+  /** The setting to use instead if the consumer is a serverless function. */
   readonly inFunction?: NativeSetting;
 }
 
-/** What a team must do on a system, because its defaults lose or repeat messages. Usually only their code shows it. */
+/**
+ * Something that users of a system must do, because its defaults lose or repeat messages. Usually only a review of
+ * their code can confirm it.
+ */
 export interface SystemRequirement {
   readonly id: string;
-  /** Of a product: the conditions of its record, or of its engine as a dedup store, that it replaces besides the one with its id. */
+  /**
+   * For a product that is based on another system: the ids of that system's requirements, or of its conditions as a
+   * dedup store, that this requirement replaces. One with the same id is always replaced.
+   */
   readonly replaces?: readonly string[];
-  /** Absent if it concerns the system in any role, and as a separate dedup store. */
+  /** The role in which the requirement applies. If absent, it applies in every role and to a separate dedup store. */
   readonly role?: Role;
-  /** Families of designs, their parts, or values of `design`. Absent if it concerns all designs. */
+  /** The designs to which it applies, as families, added mechanisms or values of `design`. If absent, all designs. */
   readonly designs?: readonly string[];
-  /** The id of the fact that it follows from, which names its source. */
+  /** The id of the fact that the requirement follows from. The fact names the source. */
   readonly fact: string;
   /** One sentence without its period: what must hold, and what happens otherwise. */
   readonly text: string;
   /** What a summary prints in place of `text`: usually its start, without the reason. */
   readonly condition?: string;
-  /** If `text` names a default: by the input that changes it, the template to use once the profile states that input. */
+  /**
+   * Templates that replace `text`, by input path. One is used if the profile states that input, which makes the default
+   * that `text` quotes wrong.
+   */
   readonly ifStated?: Readonly<Record<string, string>>;
-  /** The setting that meets it. The summary then has this in place of the sentence. */
+  /** The setting that meets the requirement. The summary prints it instead of the sentence. */
   readonly setting?: string;
-  /** The values of an input that meet it. Any other stated value breaks it. */
+  /** The values of an input that meet the requirement. Any other stated value breaks it. */
   readonly metBy?: Applicability;
-  /** It is left out if one of these inputs is stated, because they show another variant or have a rule of their own. */
+  /**
+   * Does not apply if one of these inputs is stated: they select another variant of the system, or have their own rule.
+   */
   readonly unless?: readonly string[];
-  /** It is left out unless one of these inputs is stated. */
+  /** Applies only if one of these inputs is stated. */
   readonly onlyWith?: readonly string[];
-  /** It is left out unless the input has one of these values. */
+  /** Applies only if the given input has one of the given values. */
   readonly onlyWhen?: Applicability;
-  /** It is left out if the input has one of these values. */
+  /** Does not apply if the given input has one of the given values. */
   readonly exceptWhen?: Applicability;
-  /** It is left out unless a transaction has more messages than this. */
+  /** Applies only if a transaction has more messages than this. */
   readonly aboveBatch?: number;
-  /** It is left out unless this system holds the dedup keys. */
+  /** Applies only if this system is the dedup store. */
   readonly isAboutKeys?: true;
-  /** The most that one database holds. Larger dedup tables break it. */
+  /** The maximum size of one database. Larger dedup tables break the requirement. */
   readonly maxBytes?: number;
-  /** The product meets it by itself, so nobody is asked to. */
+  /** The product always meets the requirement, so reports do not ask the user to. */
   readonly isBuiltIn?: true;
-  /** In the record of a framework: it does not apply on another broker. */
+  /** For a framework: the requirement concerns its usual broker, and does not apply when it runs on another one. */
   readonly isOfBroker?: true;
-  /** By default, a message whose handler fails is dropped, so an error rate breaks it. */
+  /** By default the system drops a message whose handler fails, so an error rate above 0 breaks the requirement. */
   readonly skipsFailures?: true;
-  /** It is left out if a library acknowledges the messages, or the profile says how they are acknowledged and has dead letters. */
+  /**
+   * The requirement concerns acknowledgements. It does not apply if a library or framework sends them, or if the
+   * profile states when they are sent and has dead letters.
+   */
   readonly isAboutAcks?: true;
 }
 
-/** The properties by which the model tells systems apart, so that it needs no system ids. */
+/** Properties of systems. The model tests for these traits instead of for the ids of particular systems. */
 export const systemTraits = [
   /** A Kafka broker, or a client or runtime that talks to one. */
   'kafka-protocol',
@@ -145,15 +172,15 @@ export const systemTraits = [
   'shard-sequences',
   /** A producer that publishes from an outbox. */
   'relays-outbox',
-  /** A relay that follows the write-ahead log, and so marks no rows. */
+  /** An outbox relay that reads the write-ahead log, and so does not mark rows as published. */
   'reads-wal',
-  /** Classic and quorum queues, on connections that end when heartbeats stop. */
+  /** Has RabbitMQ's classic and quorum queues, and closes a connection when its heartbeats stop. */
   'amqp-queues',
-  /** A connection holds its messages until it ends. With a prefetch of 0, it holds any number. */
+  /** Unacknowledged messages stay with a connection until it closes. A prefetch of 0 means no limit. */
   'holds-until-disconnect',
   /** Can trigger a Lambda function, for which AWS advises a longer visibility timeout and partial batch responses. */
   'lambda-queue',
-  /** Its throughput quota is that of the normal FIFO mode. */
+  /** Its throughput quota is that of an SQS FIFO queue without high-throughput mode. */
   'fifo-quota',
   /** Its dead-letter queue counts retention from the original enqueue time. */
   'dead-letters-keep-age',
@@ -163,15 +190,19 @@ export const systemTraits = [
   'nanosecond-durations',
   /** Rejects a dedup window that is longer than the retention. */
   'window-within-retention',
-  /** Exactly-once delivery, which needs a pull subscription and a long enough ack deadline. */
+  /** Offers exactly-once delivery, which needs a pull subscription and a long enough ack deadline. */
   'exactly-once-pull',
-  /** A container commits after the listener returns, unless the client commits on a timer. */
+  /**
+   * Has a listener container, as in Spring Kafka, which commits after the listener returns unless auto-commit is on.
+   */
   'listener-container',
   /** Commits a prepared transaction when it recovers, so its records are lost if the broker has aborted it. */
   'commits-on-recovery',
   /** Reads the log itself, so the settings and the error handling of a consumer client do not apply. */
   'own-consumer',
-  /** An engine such as Spark usually writes it, and keeps its offsets in its own checkpoints. */
+  /**
+   * A table format such as Delta Lake. An engine such as Spark usually writes it, and keeps the offsets in checkpoints.
+   */
   'table-format',
   /** It gives up on a message at the delivery limit, and has no queue to move it to. */
   'no-dead-letter-queue',
@@ -181,17 +212,17 @@ export const systemTraits = [
   'columnar',
   /** Writes by key with a MERGE, which reads the keys of the target table. */
   'merges-batches',
-  /** Its messages are requests, whose callers wait for the response and decide when to retry. */
+  /** Its messages are API requests, whose callers wait for the response and decide when to retry. */
   'answers-callers',
-  /** A database without a size model, which is the default dedup store. */
+  /** A database that has no size model. If it holds the effect, it is also the dedup store by default. */
   'holds-keys',
-  /** Such a database with a TTL. */
+  /** A database with the trait `holds-keys` that expires rows by TTL. */
   'expires-rows',
   /** Its storage grows by itself, so there is no disk to provision. */
   'elastic-storage',
-  /** Its client enqueues a failed job again, so only a crash loses one that was acknowledged on receipt. */
+  /** Its client enqueues a failed job again, so a job that is acknowledged on receipt is lost only in a crash. */
   'requeues-failures',
-  /** It records the writes to a table, so a repeated write is a new record with a new id. */
+  /** A change stream of a table, so a repeated write appears as a new record with a new id. */
   'records-changes',
 ] as const;
 
@@ -201,27 +232,28 @@ export type Trait = (typeof systemTraits)[number];
 export interface MessageIds {
   /** The id that the sender keeps in every resend. */
   readonly stable?: string;
-  /** The id that looks like a dedup key, with the reason why it is none. */
+  /** An id that looks like a dedup key, with the reason why it is not suitable as one. */
   readonly misleading?: string;
 }
 
-/** For each call of Kafka's Java client that another client lacks, the sentences that say what it has instead. */
+/** What to use in a client that lacks a feature of Kafka's Java client, as sentences for each missing feature. */
 export interface Substitutes {
   readonly topicId?: string;
   readonly highWatermark?: string;
   readonly position?: string;
-  /** For the rebalance listener, and the error for an offset out of range. */
+  /** Replaces the rebalance listener and the error for an offset that is out of range. */
   readonly assignment?: string;
 }
 
-/** The defaults that a record can mark as a guess. */
+/** The inputs whose default a catalogue entry can mark as a guess. */
 export const guessedInputs = ['source.lease', 'source.retryDelays'] as const;
 
+/** The catalogue entry of a broker, client, framework or database that a profile names. */
 export interface NamedSystem {
   readonly id: string;
   readonly name: string;
   readonly hops: Hops;
-  /** Where the guarantee ends. */
+  /** A description of where the system's guarantee ends. */
   readonly boundary: string;
   readonly unsettled?: readonly UnsettledValue[];
   readonly costs: readonly Cost[];
@@ -229,35 +261,43 @@ export interface NamedSystem {
   /** The designs that the system supports. */
   readonly designs: readonly DesignId[];
   readonly requires?: readonly SystemRequirement[];
-  /** The broker whose name also stands for this client, if settings show the client. */
+  /**
+   * For a client: the id of its broker. Naming that broker is consistent with configuration files that use this client.
+   */
   readonly clientOf?: string;
-  /** What one partition accepts per second. */
+  /** The write quota of one partition or shard, per second. */
   readonly shardQuota?: { readonly records: number; readonly bytes: number };
   /** The commit rules that a log client supports. */
   readonly commits?: Readonly<Partial<Record<CommitRule, ClientCommit>>>;
   /** The client has no heartbeat thread, so its session timeout spans the handler. */
   readonly heartbeatsBetweenMessages?: true;
   readonly substitutes?: Substitutes;
-  /** Of an effect that appends: how to write by key instead, as a sentence. */
+  /** For a system that appends rows by default: a sentence that says how to write by key instead. */
   readonly upsert?: string;
-  /** Of a store whose writer chooses the ids: how an insert uses the dedup key, as a sentence. */
+  /** For a store in which the application chooses row ids: a sentence that says how to insert under the dedup key. */
   readonly rowId?: string;
-  /** Of a class of systems: what differs between its products, as a plural noun phrase. */
+  /**
+   * For a generic entry that covers several products: what differs between them and is therefore not checked, such as
+   * `commit and poll settings`.
+   */
   readonly unchecked?: string;
-  /** Of a product that has no record of its own: how its name was read, without the last period. */
+  /**
+   * For a product without an entry of its own: a note such as `Amazon MSK is planned as Kafka`, without the last
+   * period.
+   */
   readonly reading?: string;
-  /** The defaults for which the vendor publishes no value. They cause no failure. */
+  /** The inputs whose default is a guess, because the vendor publishes none. A guess never causes a failure. */
   readonly guesses?: readonly (typeof guessedInputs)[number][];
   readonly ids?: MessageIds;
   readonly traits?: readonly Trait[];
-  /** By the path of the input. */
+  /** The system's own settings, by input path. */
   readonly settings?: Readonly<Record<string, NativeSetting>>;
   readonly facts: readonly Fact[];
   /** The inputs that decide which of its defaults apply. */
   readonly selectors?: readonly string[];
 }
 
-/** What a system or a product requires, with the facts that this follows from. */
+/** The requirements of a system or product, with the facts that they follow from. */
 export type SystemTerms = Pick<NamedSystem, 'id' | 'requires' | 'facts'>;
 
 /** An entry of systems/names.yaml, which describes the fields. */
@@ -279,17 +319,18 @@ export interface SystemName {
 
 export type NamedSystems = Readonly<Partial<Record<Role, NamedSystem>>>;
 
-/** False if the profile names no system in that role. */
+/** Whether the system in a role has a trait. False if the profile names no system in that role. */
 export function hasTrait({ systems }: { readonly systems?: NamedSystems }, role: Role, trait: Trait): boolean {
   return systems?.[role]?.traits?.includes(trait) === true;
 }
 
+/** The source's own word for a partition. */
 export const namePartition = (profile: { readonly systems?: NamedSystems }): string =>
   hasTrait(profile, 'source', 'shard-sequences') ? 'shard' : 'partition';
 
 export const isAssumption = ({ grade }: Fact): boolean => grade === 'memory' || grade === 'derived';
 
-/** Grade and source for display. The grade `memory` appears only in JSON. */
+/** Formats the grade and source of a fact for reports, which print the grade `memory` as "unverified". */
 export function describeEvidence({ grade, source }: Pick<Fact, 'grade' | 'source'>): string {
   if (grade === 'memory') return 'unverified';
   return `${grade === 'derived' ? 'assumption' : grade}: ${source}`;
@@ -311,7 +352,9 @@ export const designIds = [
 
 export type DesignId = (typeof designIds)[number];
 
-/** The facts that rules quote by id. The page embeds only these and the ones that a default or a cost cites. */
+/**
+ * The ids of the facts that rules quote. The HTML page embeds only these, and the facts that a default or a cost cites.
+ */
 export const quotedFacts = [
   'early-acknowledgement',
   'key-retention',

@@ -9,29 +9,37 @@ import type { IgnoredQueue } from '../inputs/profile.ts';
 
 export type BudgetLevel = Exclude<Level, 'info'>;
 
-/** `unknown` fails like `broken`. `new` passes: the baseline does not have this profile yet. */
+/**
+ * `broken`: the budget is exceeded. `unknown`: it cannot be computed, which fails like `broken`. `new`: it compares
+ * with a baseline that does not have this profile yet, which passes.
+ */
 export type BudgetOutcome = 'met' | 'broken' | 'unknown' | 'new';
 
-/** One side of a budget. The unit is absent for an unsupported dimension, such as bytes times rows. */
+/**
+ * The value of one side of a budget's comparison. The unit is absent for an unsupported dimension, such as bytes times
+ * rows.
+ */
 export interface Measured {
   readonly value: number;
   readonly unit?: Unit;
 }
 
+/** The result of checking one budget, such as `size <= 50 GB`, against a plan. */
 export interface BudgetVerdict {
-  /** As it was written; with a limit against a baseline, `inbox.bytes <= baseline + 10%`. */
+  /** The budget as it was written. A limit relative to a baseline reads `inbox.bytes <= baseline + 10%`. */
   readonly expression: string;
   readonly level: BudgetLevel;
   readonly outcome: BudgetOutcome;
   /** The author's reason for the budget. */
   readonly message?: string;
   readonly origin: Origin;
+  /** The ids of the metrics that the expression reads. */
   readonly figures: readonly string[];
-  /** The left side; absent if it cannot be computed. */
+  /** The left side of the comparison; absent if it cannot be computed. */
   readonly measured?: Measured;
-  /** The right side. */
+  /** The right side of the comparison. */
   readonly limit?: Measured;
-  /** The same expression in the baseline plan. */
+  /** The value of the measured expression in the baseline plan. */
   readonly baseline?: Measured;
   /** Why the outcome is unknown or new. */
   readonly reason?: string;
@@ -39,15 +47,16 @@ export interface BudgetVerdict {
   readonly note?: string;
 }
 
+/** The results of all budgets of one plan. */
 export interface Gate {
   readonly budgets: readonly BudgetVerdict[];
-  /** Inherited budgets that the profile replaced and exceeds. They fail nothing. */
+  /** Inherited budgets that the profile replaced with its own, and would exceed. They do not fail the check. */
   readonly replaced?: readonly BudgetVerdict[];
   /** The most severe level among the budgets that fail. */
   readonly worst?: BudgetLevel;
 }
 
-/** The metrics that `check` reports for each profile. */
+/** The metrics that `check` reports for each profile, with their units. A fleet is the set of profiles in one run. */
 export const fleetFigures = {
   'duplicates.total': 'msg/day',
   'inbox.rows': 'row',
@@ -62,7 +71,7 @@ export const fleetFigures = {
 
 export type FleetFigure = keyof typeof fleetFigures;
 
-/** Those that can be added up over profiles. */
+/** The metrics in `fleetFigures` that can be summed over profiles. */
 export const summedFigures = [
   'duplicates.total',
   'inbox.rows',
@@ -85,7 +94,7 @@ export interface FleetFinding {
   readonly message: string;
   readonly advice?: string;
   readonly place?: FilePlace;
-  /** `--fail-on` does not accept it. */
+  /** Whether this finding fails the check under `--fail-on`. */
   readonly refused: boolean;
 }
 
@@ -95,24 +104,28 @@ export interface FleetAcceptance extends SnapshotAcceptance {
 
 export interface FleetBudget extends BudgetVerdict {
   readonly place?: FilePlace;
+  /** Whether this budget fails the check. */
   readonly refused: boolean;
 }
 
+/** An error that prevents a profile from being planned. */
 export interface FleetFault {
-  /** As the message begins: `service.yaml:4:15 workload.throughput`. */
+  /** The location as the error report prints it: `service.yaml:4:15 workload.throughput`. */
   readonly at: string;
   readonly message: string;
   readonly place: FilePlace;
 }
 
-/** The worst that one profile has: `error` is a profile that cannot be planned. */
+/** The most severe result of one profile. `error` means that the profile cannot be planned. */
 export type FleetStatus = 'ok' | 'warning' | 'failure' | 'error';
 
 /** From the best to the worst. */
 export const fleetStatuses: readonly FleetStatus[] = ['ok', 'warning', 'failure', 'error'];
 
+/** The recommended design of one profile, with the storage and writes that it adds. */
 export interface FleetRecommendation {
   readonly design: DesignId;
+  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
   readonly parts: readonly string[];
   readonly name: string;
   readonly rows?: number;
@@ -124,41 +137,46 @@ export interface FleetRecommendation {
 export interface FleetRow {
   /** The file, or `preset:NAME`. */
   readonly profile: string;
-  /** The file with `#NAME`, if its configuration has several queues or consumers. */
+  /** The file followed by `#NAME`, which identifies one of several queues or consumers in its configuration. */
   readonly subject?: string;
   readonly name?: string;
   readonly summary: PlanSummary;
   readonly status: FleetStatus;
-  /** Nothing in it makes the run fail. */
+  /** Whether no finding, budget or error of this profile fails the check. */
   readonly passes: boolean;
-  /** As in the verdict of its plan, if it has one. */
+  /** `Plan.verdict.safe`; absent if the profile cannot be planned. */
   readonly safe?: boolean;
-  /** In the units of `fleetFigures`; one that does not apply is absent. */
+  /** The metrics, in the units of `fleetFigures`. A metric that does not apply is absent. */
   readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
+  /** The name and the main metrics of the design, as reports print them. */
   readonly headline?: Headline;
-  /** The figures of `summary`, with their units. */
+  /** The metrics of `summary`, with their units. */
   readonly results?: HeadlineFigures;
-  /** Present if there are several. Disk, RAM, vCPUs and IOPS are then those of one shard. */
+  /** The number of database shards, if more than one. Disk, RAM, vCPUs and IOPS are then given per shard. */
   readonly shards?: number;
-  /** The price that a report leads with, in USD per month; absent if it is unknown. */
+  /** The cost that reports show first, in USD per month; absent if it is unknown. */
   readonly headlineCost?: number;
-  /** The metrics that are lower bounds, because a cause has no rate. */
+  /** The metrics that are only lower bounds, because the rate of a cause of duplicates is not set. */
   readonly atLeast?: readonly FleetFigure[];
   readonly recommendation?: FleetRecommendation;
-  /** The design that `provision.*`, cost and findings describe: the user's own if stated, otherwise the recommended one. */
+  /** The design that `provision.*`, cost and findings describe: the stated design, or else the recommended one. */
   readonly selected?: Pick<FleetRecommendation, 'design' | 'parts' | 'name'>;
   readonly protection?: ProtectionSummary;
-  /** Which of the design, the window, the batch size and the shards the planner chose, because the profile does not say what runs. */
+  /**
+   * The inputs that the planner chose because the profile omits them, out of `design`, `inbox.window`, the batch size
+   * and the shard count. The deployed service may use other values.
+   */
   readonly unpinned?: readonly string[];
   readonly findings: readonly FleetFinding[];
   readonly accepted?: readonly FleetAcceptance[];
   readonly budgets: readonly FleetBudget[];
   readonly replacedBudgets?: readonly BudgetVerdict[];
   readonly ignoredQueues?: readonly IgnoredQueue[];
+  /** The errors that prevented planning. */
   readonly faults: readonly FleetFault[];
 }
 
-/** The sums over all profiles that could be planned, and how many there are of each kind. */
+/** The metrics summed over all profiles that could be planned, and counts by status, level and outcome. */
 export interface FleetTotals {
   readonly profiles: number;
   readonly passing: number;
@@ -170,25 +188,31 @@ export interface FleetTotals {
   readonly budgets: Readonly<Record<BudgetOutcome, number>>;
 }
 
-/** An edit of one budget. A `replaced` one limits the same metric in a way that cannot be compared. */
+/**
+ * A change to one budget. `replaced`: the new budget limits the same metric, but cannot be compared with the old one.
+ */
 export interface BudgetChange {
-  /** A profile, or the file of `--budgets`. */
+  /** The profile, or the file given with `--budgets`, that holds the budget. */
   readonly file: string;
   readonly kind: 'deleted' | 'weakened' | 'replaced' | 'tightened' | 'added' | 'reworded';
+  /** The budget before the change. */
   readonly base?: Pick<BudgetVerdict, 'expression' | 'level'>;
+  /** The budget after the change. */
   readonly head?: Pick<BudgetVerdict, 'expression' | 'level'>;
 }
 
-/** One edit of a fix. `restore` and `remove` undo an edit of the change. */
+/**
+ * One edit that a fix needs. `set` gives an input a value; `restore` and `remove` undo an edit made since the baseline.
+ */
 export interface FixStep {
   readonly kind: 'set' | 'restore' | 'remove';
   readonly path: string;
-  /** Its key in a profile. */
+  /** The key under which a profile file states the input at `path`. */
   readonly key: string;
   readonly value?: ResolvedInput['value'];
-  /** The instruction, if the value comes from a native setting. */
+  /** The edit as an instruction, if the value comes from a setting in the service's configuration files. */
   readonly text?: string;
-  /** The line of that setting, if it is a single one. */
+  /** The location of that setting, if the value comes from a single line. */
   readonly place?: string;
 }
 
@@ -196,18 +220,19 @@ export interface FixStep {
 export interface Cause {
   readonly rules: readonly string[];
   readonly fix: readonly FixStep[];
-  /** The edits of configuration files to undo instead, if the fix changes something else. */
+  /** The edits to configuration files that could be reverted instead, if `fix` changes something else. */
   readonly alternative: readonly FixStep[];
-  /** What the comparison took from the baseline instead of the profile. */
+  /** Notes on the values that the comparison took from the baseline instead of the changed profile. */
   readonly notes: readonly string[];
 }
 
-/** A change with the result of its check, unless the profile was removed. */
+/** A changed profile with the result of its check. `row` is absent if the profile was removed. */
 export interface CheckedChange extends ProfileChange {
   readonly row?: FleetRow;
   readonly causes?: readonly Cause[];
 }
 
+/** The result of `check` for all profiles. */
 export interface Fleet {
   readonly rows: readonly FleetRow[];
   readonly totals: FleetTotals;
@@ -216,15 +241,16 @@ export interface Fleet {
   readonly budgetChanges?: readonly BudgetChange[];
   /** Present with a baseline: whether the change affects any plan or budget. */
   readonly differs?: boolean;
-  /** The edited files of environments that no profile selects. */
+  /** Edited configuration files that belong to an environment that no profile selects. */
   readonly unselected?: readonly string[];
 }
 
-/** The result of `diff` for two directories. */
+/** The result of `diff` for two directories: `base` is the old one, and `head` the new one. */
 export interface DirectoryDiff {
   readonly base: string;
   readonly head: string;
   readonly changes: readonly ProfileChange[];
+  /** The number of profiles without a change. */
   readonly unchanged: number;
   readonly faults: readonly FleetFault[];
 }

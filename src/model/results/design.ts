@@ -1,38 +1,46 @@
-/** A requirement of a design. */
+/** Something that must be true for a design to work, such as "the source is a partitioned log". */
 export interface Condition {
   readonly id: string;
-  /** A template, see `Finding`. */
+  /** The condition as a sentence. It is a template: `{inbox.bytes}` stands for that metric or input of the plan. */
   readonly text: string;
-  /** A few words for the printed code, which lists the condition unless the profile confirms it. */
+  /** The condition in a few words. The code that `ddl` prints lists it unless the profile confirms the condition. */
   readonly brief?: string | undefined;
-  /** The setting that meets it. The summary lists it unless the profile confirms it. */
+  /** The setting that meets the condition. The summary lists it unless the profile confirms the condition. */
   readonly setting?: string | undefined;
-  /** What a design misses if the condition fails. */
+  /** What the design fails to protect against if the condition is not met. */
   readonly risk?: string;
-  /** The input that settles it. */
+  /** The path of the input that decides whether the condition is met. */
   readonly input?: string;
-  /** Its sentence under "Safe if", without a period. The summary has it while the condition is open. */
+  /** The sentence, without a period, that the summary prints under "Safe if" while the condition is undecided. */
   readonly limit?: string;
-  /** Decided from the profile; `undefined` where only a code review can tell. */
+  /**
+   * Whether the profile meets the condition; `undefined` if the profile does not say, so that the code needs a review.
+   */
   readonly holds: boolean | undefined;
   /** A template: what the profile has instead, if the condition fails. */
   readonly instead?: string;
-  /** A change of code or settings can meet it, so it does not rule the design out. */
+  /** A change of code or settings can meet the condition, so failing it does not rule the design out. */
   readonly isPractice?: true;
-  /** The pipeline step that it belongs to; `possible` by default. A `sizing` condition is met by a longer window. */
+  /**
+   * The step of design selection that checks the condition. By default it decides whether the design is possible at
+   * all. `correct`: it decides whether the design is correct. `sizing`: a longer window meets it.
+   */
   readonly step?: 'correct' | 'sizing';
-  /** A template that says the opposite of `text`, where that is clearer than naming the requirement. */
+  /** A template that says the opposite of `text`, for use where that explains a failure more clearly. */
   readonly negation?: string;
-  /** The two metrics that it compares. */
+  /** The ids of the two metrics that the condition compares. */
   readonly compares?: { readonly needed: string; readonly available: string };
 }
 
+/** The name of a metric that is computed for every design, as `design.<key>.<name>`. */
 export type DesignPart = (typeof designParts)[number];
 
 export const designParts = [
+  // Producer-side (hop1) and consumer-side (hop2) duplicates that reach the effect, and lost messages, in msg/day.
   'hop1Left',
   'hop2Left',
   'lost',
+  // The state that the design stores, and the load that it adds to the database.
   'rows',
   'bytes',
   'writesPerSecond',
@@ -44,6 +52,7 @@ export const designParts = [
   'vacuumReadsPerSecond',
   'cpuUnitsPerSecond',
   'commitsPerSecond',
+  // The low and the high estimate of throughput, as a fraction of the throughput without dedup.
   'throughputLow',
   'throughputHigh',
 ] as const;

@@ -7,41 +7,48 @@ export type Level = (typeof levels)[number];
 /** From the least to the most severe. */
 export const levels = ['info', 'warning', 'failure'] as const;
 
-/** The result of a rule. Its texts are templates, in which `{inbox.bytes}` stands for a metric or input of the plan. */
+/**
+ * A problem or note that a rule reports. Its texts are templates, in which a placeholder such as `{inbox.bytes}` stands
+ * for that metric or input of the plan.
+ */
 export interface Finding {
-  /** The rule that found it, such as `window.not-covered`. */
+  /** The id of the rule, such as `window.not-covered`. */
   readonly rule: string;
   readonly level: Level;
   readonly message: string;
-  /** The sentences of `message` that say what it assumes. A shortened message keeps them. */
+  /** The sentences of `message` that state its assumptions. Reports keep them when they shorten the message. */
   readonly assumptions?: readonly string[];
-  /** The metrics and inputs that decided it. */
+  /** The ids of the metrics and inputs that the finding is based on. */
   readonly figures: readonly string[];
   readonly advice: string;
-  /** The inputs that caused it. The first is the one to change, and gives the finding its location. */
+  /** The inputs that caused the finding. The first is the one to change, and its origin is the finding's location. */
   readonly inputs?: readonly string[];
-  /** Of a failure or warning: `assumed` if it rests on an assumption or asks for an input. */
+  /** Set for a failure or warning: `assumed` if it depends on an assumed value or asks for a missing input. */
   readonly basis?: 'stated' | 'assumed';
-  /** Input values that remove it, where there are any. Each option was tested by planning it. */
+  /** Input values that remove the finding, if any exist. Each option was verified by planning with its values. */
   readonly fix?: Cure;
-  /** Absent for a finding about the workload or its settings. */
+  /** The design that the finding is about; absent for a finding about the workload or its settings. */
   readonly concerns?: ConcernedDesign;
 }
 
-/** An entry under `accept` in a profile. */
+/** An entry under `accept` in a profile, which keeps a finding from failing a check. */
 export interface Acceptance<Accepted = Finding> {
   readonly rule: string;
-  /** The user's text, which is never a template. */
+  /** The user's reason, as plain text. Braces in it are not placeholders. */
   readonly reason: string;
   /** Absent if the entry no longer matches a finding. */
   readonly finding?: Accepted;
 }
 
-/** The design that a finding or verdict is about. An `alternative` is neither recommended nor named by the user. */
+/** The design that a finding or verdict is about. */
 export interface ConcernedDesign {
+  /** Identifies the design, such as `keyedInboxPartitioned`. */
   readonly key: string;
+  /** The family of the design, such as `keyed-inbox`. */
   readonly design: DesignId;
+  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
   readonly parts: readonly string[];
   readonly name: string;
+  /** `reviewed`: the design that the user stated. `alternative`: neither recommended nor stated. */
   readonly role: 'recommended' | 'reviewed' | 'alternative';
 }
