@@ -16,9 +16,9 @@ export interface Fault extends InputLocation {
   readonly suggestion?: string;
 }
 
-const MOST_PRINTED = 50;
+const MAX_PRINTED_ERRORS = 50;
 /** The maximum length of a printed line, in characters. */
-const LONGEST_PART = 400;
+const MAX_LINE_LENGTH = 400;
 
 /** Invalid input (exit code 2), with every error found. `message` has a bounded length and is safe to print. */
 export class InputError extends Error {
@@ -32,9 +32,9 @@ export class InputError extends Error {
 }
 
 function printFaults(faults: readonly Fault[]): string {
-  const blocks = faults.slice(0, MOST_PRINTED).map(printFault);
-  const rest = faults.length - blocks.length;
-  return [...blocks, ...(rest > 0 ? ['Further errors are not shown.'] : [])].join('\n');
+  const blocks = faults.slice(0, MAX_PRINTED_ERRORS).map(printFault);
+  const omittedCount = faults.length - blocks.length;
+  return [...blocks, ...(omittedCount > 0 ? ['Further errors are not shown.'] : [])].join('\n');
 }
 
 function printFault({ place, given, message, details = [], expected, example, suggestion }: Fault): string {
@@ -47,7 +47,7 @@ function printFault({ place, given, message, details = [], expected, example, su
     ...(suggestion === undefined ? [] : [`  did you mean ${suggestion}?`]),
   ];
   // Omit an overlong hint instead of truncating it, because a truncated command could end inside its quotes.
-  return [...lines, ...hints.filter(({ length }) => length <= LONGEST_PART)].map(printable).join('\n');
+  return [...lines, ...hints.filter(({ length }) => length <= MAX_LINE_LENGTH)].map(printable).join('\n');
 }
 
 /**
@@ -55,8 +55,8 @@ function printFault({ place, given, message, details = [], expected, example, su
  * control and format characters that could move the cursor or reorder the line.
  */
 export function printable(line: string): string {
-  const short = line.length > LONGEST_PART ? `${line.slice(0, LONGEST_PART - 1)}…` : line;
-  return short.replace(
+  const truncated = line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}…` : line;
+  return truncated.replace(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu,
     (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`,
   );

@@ -13,15 +13,15 @@ import { encodingOf, unicodeText } from './unicode.ts';
  * The size limit of a file. It is higher than the YAML parser's limit, because saved JSON plans are read here too. The
  * error message states only the parser's limit.
  */
-const mostBytes = 1024 * 1024;
-const tooLong = `it ${TOO_LONG}`;
-const notUtf8 = 'it is not valid UTF-8';
+const maxBytes = 1024 * 1024;
+const tooLongReason = `it ${TOO_LONG}`;
+const notUtf8Reason = 'it is not valid UTF-8';
 
 /** The reason why a file cannot be read, for an error message. Rethrows any error that is not about file access. */
 export const reasonOf = (error: unknown): string => (error instanceof Unreadable ? error.message : systemReason(error));
 
 /** Builds the error for an unreadable profile. The error names the file but never quotes its contents. */
-function unreadable(name: string, reason: string, line?: number, suggestion?: string): InputError {
+function createReadError(name: string, reason: string, line?: number, suggestion?: string): InputError {
   return new InputError([
     {
       place: line === undefined ? name : `${name}:${line}`,
@@ -41,15 +41,15 @@ function unreadable(name: string, reason: string, line?: number, suggestion?: st
  */
 function readText(path: string, name: string): string {
   // Allow twice the limit, because UTF-16 needs two bytes for each ASCII character.
-  const bytes = boundedBytes(path, 2 * mostBytes);
-  if (bytes.length > (encodingOf(bytes) === 'utf-8' ? 1 : 2) * mostBytes) throw unreadable(name, tooLong);
+  const bytes = boundedBytes(path, 2 * maxBytes);
+  if (bytes.length > (encodingOf(bytes) === 'utf-8' ? 1 : 2) * maxBytes) throw createReadError(name, tooLongReason);
   const text = unicodeText(bytes);
   if (text !== undefined) return text;
   // Find the first line that is not valid UTF-8, to report its number. Byte 10 is the line feed.
   let start = 0;
   for (let line = 1; ; line++) {
     const end = bytes.indexOf(10, start);
-    if (end < 0 || !isUtf8(bytes.subarray(start, end))) throw unreadable(name, notUtf8, line);
+    if (end < 0 || !isUtf8(bytes.subarray(start, end))) throw createReadError(name, notUtf8Reason, line);
     start = end + 1;
   }
 }
@@ -62,12 +62,12 @@ const standardInput = 'standard input';
  * directory of the profile that refers to it, or from `cwd` if that profile came from standard input.
  * @param filesRead Collects the real path of every file that is read.
  */
-export function profileSources(cwd: string, read?: Set<string>): ProfileSources {
+export function profileSources(cwd: string, filesRead?: Set<string>): ProfileSources {
   return {
     preset: (name) => presetTrees.get(name)?.(),
     presetNames,
     file: (path, from) =>
-      readProfile(resolve(from === standardInput ? cwd : dirname(resolve(cwd, from)), path), cwd, read),
+      readProfile(resolve(from === standardInput ? cwd : dirname(resolve(cwd, from)), path), cwd, filesRead),
   };
 }
 
@@ -78,36 +78,41 @@ export function profileSources(cwd: string, read?: Set<string>): ProfileSources 
  * a preset whose name resembles that of a missing file.
  * @throws InputError if the file is missing or cannot be read as text.
  */
-export function readProfile(path: string, cwd: string, read?: Set<string>, naming = '--preset '): ProfileText {
+export function readProfile(
+  path: string,
+  cwd: string,
+  filesRead?: Set<string>,
+  presetPrefix = '--preset ',
+): ProfileText {
   // Reject a URL separately, because a "missing file" error would print any password in it.
   if (/^[a-z][\w+:]+:\/\//i.test(path)) {
     throw new InputError([{ place: 'PROFILE', message: 'is a URL. To read a database, use --from URL.' }]);
   }
-  const absolute = resolve(cwd, path);
-  const asked = displayName(absolute, cwd);
+  const absolutePath = resolve(cwd, path);
+  const requestedName = displayName(absolutePath, cwd);
   try {
-    const real = realpathSync(absolute);
-    read?.add(real);
-    return { name: displayName(real, realpathSync(cwd)), text: readText(absolute, asked) };
+    const realPath = realpathSync(absolutePath);
+    filesRead?.add(realPath);
+    return { name: displayName(realPath, realpathSync(cwd)), text: readText(absolutePath, requestedName) };
   } catch (error) {
     if (error instanceof InputError) throw error;
-    const preset = existsSync(absolute) ? undefined : nearest(path, presetNames());
-    throw unreadable(asked, reasonOf(error), undefined, preset && naming + preset);
+    const preset = existsSync(absolutePath) ? undefined : nearest(path, presetNames());
+    throw createReadError(requestedName, reasonOf(error), undefined, preset && presetPrefix + preset);
   }
 }
 
 /** Adds the real path of a file to `filesRead`, if the file exists. The CLI never overwrites a file in that set. */
-export function noteRead(path: string, cwd: string, read: Set<string>): void {
-  const absolute = resolve(cwd, path);
-  if (existsSync(absolute)) read.add(realpathSync(absolute));
+export function noteRead(path: string, cwd: string, filesRead: Set<string>): void {
+  const absolutePath = resolve(cwd, path);
+  if (existsSync(absolutePath)) filesRead.add(realpathSync(absolutePath));
 }
 
 /** Concatenates a text stream, and stops after the chunk that takes it beyond `maxLength` characters. */
-export async function boundedText(pieces: AsyncIterable<string>, most: number): Promise<string> {
+export async function boundedText(chunks: AsyncIterable<string>, maxLength: number): Promise<string> {
   let text = '';
-  for await (const piece of pieces) {
-    text += piece;
-    if (text.length > most) break;
+  for await (const chunk of chunks) {
+    text += chunk;
+    if (text.length > maxLength) break;
   }
   return text;
 }
@@ -116,37 +121,38 @@ export async function boundedText(pieces: AsyncIterable<string>, most: number): 
  * Reads a profile from standard input.
  * @throws InputError if it is too long or is not valid UTF-8.
  */
-export async function readStandardInput(pieces: AsyncIterable<string>): Promise<ProfileText> {
-  const text = await boundedText(pieces, mostBytes);
-  if (text.length > mostBytes) throw unreadable(standardInput, tooLong);
+export async function readStandardInput(chunks: AsyncIterable<string>): Promise<ProfileText> {
+  const text = await boundedText(chunks, maxBytes);
+  if (text.length > maxBytes) throw createReadError(standardInput, tooLongReason);
   // The stream's decoder replaces invalid bytes with U+FFFD, a character that a real profile does not contain.
-  if (text.includes('\uFFFD')) throw unreadable(standardInput, notUtf8);
+  if (text.includes('\uFFFD')) throw createReadError(standardInput, notUtf8Reason);
   return { name: standardInput, text };
 }
 
 /** Formats a path for messages: relative if it is inside `cwd`, and with forward slashes on every platform. */
 export function displayName(path: string, cwd: string): string {
-  const below = relative(cwd, path);
-  const isOutside = below === '' || below === '..' || below.startsWith(`..${sep}`) || isAbsolute(below);
-  return (isOutside ? path : below).split(sep).join('/');
+  const relativePath = relative(cwd, path);
+  const isOutside =
+    relativePath === '' || relativePath === '..' || relativePath.startsWith(`..${sep}`) || isAbsolute(relativePath);
+  return (isOutside ? path : relativePath).split(sep).join('/');
 }
 
 /** The cache limit, chosen to exceed the number of shared files in a repository. Further files are read each time. */
-const mostRemembered = 200;
+const maxCachedFiles = 200;
 
 /**
  * Like `profileSources`, but caches the files that profiles refer to. When a command reads thousands of profiles, most
  * of them extend the same few base files.
  */
-export function remembering(cwd: string, read?: Set<string>): ProfileSources {
-  const sources = profileSources(cwd, read);
+export function remembering(cwd: string, filesRead?: Set<string>): ProfileSources {
+  const sources = profileSources(cwd, filesRead);
   const texts = new Map<string, ProfileText>();
   return {
     ...sources,
     file: (path, from) => {
       const key = JSON.stringify([path, from.slice(0, from.lastIndexOf('/') + 1)]);
       const text = texts.get(key) ?? sources.file(path, from);
-      if (texts.size < mostRemembered) texts.set(key, text);
+      if (texts.size < maxCachedFiles) texts.set(key, text);
       return text;
     },
   };

@@ -19,11 +19,11 @@ export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 
 }
 
 /** Decodes a stream of UTF-8, or of UTF-16 with a byte order mark. An invalid byte becomes U+FFFD. */
-export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncIterable<string> {
+export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncIterable<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
-  for await (const piece of pieces) {
-    decoder ??= new TextDecoder(encodingOf(piece));
-    yield decoder.decode(piece, { stream: true });
+  for await (const chunk of chunks) {
+    decoder ??= new TextDecoder(encodingOf(chunk));
+    yield decoder.decode(chunk, { stream: true });
   }
   yield decoder?.decode() ?? '';
 }
