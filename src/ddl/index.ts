@@ -20,17 +20,21 @@ import { printStoreFiles, printStoreScript } from './stores/print.ts';
 import { redisCode } from './stores/redis.ts';
 import { chooseTarget, type DdlTarget, isDialect } from './targets.ts';
 
-/** The databases whose SQL is known. */
+/**
+ * The supported SQL dialects. `quote` encloses identifiers, and `separator` is the DELIMITER for statements that
+ * contain semicolons.
+ */
 const dialects = {
   postgres: { create: createPostgres, quote: '"', separator: undefined },
   mysql: { create: createMysql, quote: '`', separator: '//' },
 } as const;
 
+/** The stores for which application code is generated instead of SQL. */
 const stores = { redis: redisCode, mongodb: mongodbCode, dynamodb: dynamodbCode } as const;
 
 export type DdlDialect = keyof typeof dialects;
 
-/** A file of `ddl --directory`. */
+/** One of the files that `ddl --directory` writes. */
 export interface DdlFile {
   readonly name: string;
   readonly text: string;
@@ -67,7 +71,7 @@ function checkOptions(targets: readonly DdlTarget[], { schema, upgrade, short }:
 }
 
 /**
- * The design of a plan as one script.
+ * Renders the selected design of a plan as one script: SQL, code for a store such as Redis, or steps in prose.
  * @param problems the plan's findings, which are printed first
  */
 export function renderDdl(
@@ -86,7 +90,10 @@ export function renderDdl(
   return printStoreScript(plan, stores[target], options, problems);
 }
 
-/** The changes for the library of a plan, if it has one. They are in words unless the store has SQL. */
+/**
+ * Renders the changes to make to the inbox or outbox library that the profile names, if any. They are SQL for
+ * PostgreSQL and MySQL, and prose for other stores.
+ */
 export function renderLibraryFiles(
   plan: Plan,
   requested: DdlTarget | undefined,
@@ -102,7 +109,7 @@ export function renderLibraryFiles(
   return [sql ? { name: 'library.sql', text } : { name: 'library.txt', text: text.replaceAll(/^-- (?:-+\n)?/gm, '') }];
 }
 
-/** The files of one database, and the alerts that its health query feeds. */
+/** The files for the consumer's or the producer's database, and the alerts that its health query feeds. */
 interface SideFiles {
   readonly files: readonly DdlFile[];
   readonly alerts?: readonly Alert[];
@@ -121,7 +128,10 @@ function printSqlFiles(plan: Plan, script: DdlScript, dialect: DdlDialect, side:
   return { files, alerts };
 }
 
-/** The same as files for each database: the consumer's, and the producer's if it has an outbox. Alerts come last. */
+/**
+ * Renders the selected design as separate files for the consumer's database and, if there is an outbox, the producer's.
+ * The alert rules of both are in the last file.
+ */
 export function renderDdlFiles(
   plan: Plan,
   requested?: DdlTarget,

@@ -7,7 +7,7 @@ import { createTable, describeSizing } from './table.ts';
 import { whereKey } from './transactions.ts';
 import { upgradeCleanup } from './upgrade-window.ts';
 
-/** The results of calls to a provider, by idempotency key. */
+/** Builds the table and statements that record each call to an external provider and its result, by idempotency key. */
 export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
   const { windowSeconds, insertsPerSecond, context } = calls;
   const by = deletes(context, insertsPerSecond);
@@ -68,7 +68,7 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
   };
 }
 
-/** A write that an older version cannot undo. */
+/** Builds an example table and an upsert that ignores duplicates and older versions of an entity. */
 export function versionedWrite(sql: Dialect): DdlPart {
   const { types, keepsNewest } = sql;
   const table = sql.qualify('entity_state');

@@ -2,36 +2,41 @@ import type { DesignId } from '../model/inputs.ts';
 import { comment, width, wrap } from './comments.ts';
 import type { SqlTable } from './schedule.ts';
 
-/** A statement that the application runs, as it is written here: its parameters are `:names`. */
+/** A statement that the application runs, with named parameters such as `:message_key`. */
 export interface WrittenStatement {
-  /** What the statement is for; unique in its part. */
+  /** Identifies the statement within its `DdlPart`, such as `lookup`. */
   readonly name: string;
-  /** Its name in a file of queries, where `name` says too little. */
+  /** A more descriptive name for the generated queries file, such as `find_result`. */
   readonly query?: string;
-  /** It calls a routine that returns a row. */
+  /** The statement calls a stored routine that returns one row. */
   readonly hasResult?: true;
-  /** It returns a row for each message of a batch. */
+  /** The statement returns one row for each message of a batch. */
   readonly hasRows?: true;
   readonly sql: string;
   readonly notes: readonly string[];
 }
 
-/** The same with its parameters as the driver of the database writes them. */
+/**
+ * A statement whose named parameters have been replaced with the database driver's placeholders, such as `$1` or `?`.
+ */
 export interface ApplicationStatement extends WrittenStatement {
   /** What each placeholder stands for, in the order in which they first appear. */
   readonly parameters: readonly Parameter[];
 }
 
-/** A placeholder and the name of what it takes. */
+/** A placeholder, and the name of the parameter that it replaced. */
 export interface Parameter {
   readonly placeholder: string;
   readonly name: string;
 }
 
-/** A name after one colon; two are a cast. */
+/** Matches a named parameter such as `:key`, but not a cast such as `::text`. */
 const parameterName = /(?<![:\w]):([a-z]\w*)/g;
 
-/** Numbered placeholders, from `$1` in each statement. */
+/**
+ * Replaces named parameters with `$1`, `$2` and so on, counting from 1 in each statement. A repeated name keeps its
+ * number.
+ */
 export function numbered(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
   return statements.map((statement) => {
     const names: string[] = [];
@@ -43,7 +48,7 @@ export function numbered(statements: readonly WrittenStatement[]): readonly Appl
   });
 }
 
-/** Placeholders that go by their order (`?`), each use of a name one of its own. */
+/** Replaces named parameters with `?`. A repeated name gets one placeholder for each use. */
 export function positional(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
   return statements.map((statement) => {
     const parameters: Parameter[] = [];
@@ -55,7 +60,7 @@ export function positional(statements: readonly WrittenStatement[]): readonly Ap
   });
 }
 
-/** A statement with the values in the order of its placeholders. */
+/** Returns the SQL of a statement, and the named `values` as a list in the order of its placeholders. */
 export function bound(
   { sql, parameters }: ApplicationStatement,
   values: Readonly<Record<string, unknown>>,
@@ -69,7 +74,7 @@ export function bound(
   };
 }
 
-/** Explains the parameters for times, if these parts have any that drivers must not convert. */
+/** A note on the parameters that pass times as epoch seconds, if any statement of these parts has one. */
 export const describeEpochs = (parts: readonly DdlPart[]): readonly string[] =>
   parts.some(({ application }) =>
     application.some(({ parameters }) => parameters.some(({ name }) => name.endsWith('_epoch'))),
@@ -77,18 +82,18 @@ export const describeEpochs = (parts: readonly DdlPart[]): readonly string[] =>
     ? ['Times are stored in UTC. A parameter whose name ends in "epoch" takes seconds since 1970.']
     : [];
 
-/** One part of a design in SQL: a table, what keeps it small, or a transaction. */
+/** One section of a SQL script, such as a table, its cleanup or a transaction. */
 export interface DdlPart {
   readonly title: string;
-  /** Paragraphs that say why it is so. */
+  /** Explanatory paragraphs, printed as comments before the SQL. */
   readonly notes: readonly string[];
-  /** Run once, in this order. */
+  /** The statements that install this part. They run once, in this order. */
   readonly setup: readonly string[];
-  /** Run instead of `setup` on installed tables. It changes only what they lack. */
+  /** The statements to run instead of `setup` if the tables already exist. They add only what is missing. */
   readonly upgrade?: readonly string[];
-  /** What the user may run instead of `setup`. It is printed as a comment. */
+  /** Statements that the user may run instead of `setup`. They are printed commented out. */
   readonly alternative?: { readonly notes: readonly string[]; readonly statements: readonly string[] };
-  /** Run by the consumer, in this order, as part of one transaction or on a schedule. */
+  /** The statements that the application runs, in this order, in one transaction or on a schedule. */
   readonly application: readonly ApplicationStatement[];
 }
 
@@ -101,11 +106,13 @@ export interface DdlScript {
   readonly parts: readonly DdlPart[];
 }
 
+/** Whether a statement contains semicolons of its own, as the body of a stored routine does. */
 export const isCompound = (statement: string): boolean => statement.includes(';');
 
 /**
- * MySQL cannot roll back DDL, so a tool that does not know DELIMITER must fail before the first table. The server's
- * error quotes the first 80 characters from there.
+ * Lines for the top of a MySQL script. MySQL cannot roll back DDL, so a migration tool that does not support DELIMITER
+ * must fail here, before the first table is created. The server's syntax error quotes the next 80 characters, which
+ * shows the user the advice.
  */
 const delimiterCheck = [
   'DELIMITER ;',
@@ -114,8 +121,8 @@ const delimiterCheck = [
 ];
 
 /**
- * The script as one text that the database's own client runs: what an application runs stands in comments.
- * @param separator what ends a statement that has semicolons of its own, for clients that ask for one
+ * Prints a script for the database's command-line client. The application's statements are commented out.
+ * @param separator the DELIMITER for statements that contain semicolons, if the client needs one
  */
 export function printScript(script: DdlScript, separator?: string): string {
   const isDelimited = separator !== undefined && script.parts.some(({ setup }) => setup.some(isCompound));
@@ -140,7 +147,10 @@ function ended(statement: string, separator: string | undefined): readonly strin
   return [`DELIMITER ${separator}`, `${statement}${separator}`, 'DELIMITER ;'];
 }
 
-/** In Kafka, the "message key" is the partitioning key, so this name is not turned into words. */
+/**
+ * Turns a parameter name into words. `message_key` is left as it is, because in Kafka "message key" means the
+ * partitioning key and not the dedup key.
+ */
 const spellParameter = (name: string): string => (name.startsWith('message_key') ? name : name.replaceAll('_', ' '));
 
 function applicationLines({ sql, parameters, notes }: ApplicationStatement): readonly string[] {
