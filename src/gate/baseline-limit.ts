@@ -39,16 +39,16 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
       ...(/^\d/.test(written) ? { suggestion: `+${written}` } : {}),
     });
   }
-  const share = /^(.*?)\s*%$/u.exec(amount)?.[1];
-  const reading = share === undefined ? parseQuantity(amount, unit ?? '1') : parseQuantity(share, '1');
-  if (!reading.ok) return refuse(`invalid baseline: ${reading.problem.reason}`, { expected, example: '+10%' });
-  if (share !== undefined) return { written, direction, kind: 'relative', amount: reading.value / 100 };
+  const percentText = /^(.*?)\s*%$/u.exec(amount)?.[1];
+  const result = percentText === undefined ? parseQuantity(amount, unit ?? '1') : parseQuantity(percentText, '1');
+  if (!result.ok) return refuse(`invalid baseline: ${result.problem.reason}`, { expected, example: '+10%' });
+  if (percentText !== undefined) return { written, direction, kind: 'relative', amount: result.value / 100 };
   if (unit === undefined)
     return refuse('this expression has no standard unit, so its baseline limit must be relative', {
       expected: 'a percentage',
       example: '+10%',
     });
-  return { written, direction, kind: 'absolute', amount: toBase(reading.value, unit) };
+  return { written, direction, kind: 'absolute', amount: toBase(result.value, unit) };
 }
 
 /**
@@ -56,10 +56,10 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
  * write `+1 GB` next to `+10%`.
  */
 export function readFloor(text: string, unit: Unit | undefined): number {
-  const parts = { expected: 'the change that always passes, in the unit of the metric', example: 'floor: 1 GB' };
-  if (unit === undefined) return refuse('this expression has no standard unit, so it cannot have a floor', parts);
-  const reading = parseQuantity(text.replace(/^\s*[+±]/, ''), unit);
-  return reading.ok ? toBase(reading.value, unit) : refuse(`invalid floor: ${reading.problem.reason}`, parts);
+  const hints = { expected: 'the change that always passes, in the unit of the metric', example: 'floor: 1 GB' };
+  if (unit === undefined) return refuse('this expression has no standard unit, so it cannot have a floor', hints);
+  const result = parseQuantity(text.replace(/^\s*[+±]/, ''), unit);
+  return result.ok ? toBase(result.value, unit) : refuse(`invalid floor: ${result.problem.reason}`, hints);
 }
 
 /** The lowest and highest value that the limit allows, given the baseline value. All are in base units. */
@@ -67,9 +67,12 @@ export function boundsOf(
   limit: BaselineLimit,
   baseline: number,
 ): { readonly lowest: number; readonly highest: number } {
-  const room = Math.max(limit.kind === 'relative' ? Math.abs(baseline) * limit.amount : limit.amount, limit.floor ?? 0);
+  const allowedChange = Math.max(
+    limit.kind === 'relative' ? Math.abs(baseline) * limit.amount : limit.amount,
+    limit.floor ?? 0,
+  );
   return {
-    lowest: limit.direction === 'up' ? -Infinity : baseline - room,
-    highest: limit.direction === 'down' ? Infinity : baseline + room,
+    lowest: limit.direction === 'up' ? -Infinity : baseline - allowedChange,
+    highest: limit.direction === 'down' ? Infinity : baseline + allowedChange,
   };
 }

@@ -19,17 +19,17 @@ import { inputChanges, swapped } from './input-changes.ts';
 const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
 
 /** The rank of the profile's impact (`effect.harm`) in `impacts`. 0 is `none`. */
-const rateImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
+const rankImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
 
 /** The name of the design that the profile states, if any. One name can cover several variants of a design. */
-const nameDesign = ({ profile: { inputs } }: Protection): unknown =>
+const readDesignName = ({ profile: { inputs } }: Protection): unknown =>
   (inputs.get('design') ?? inputs.get('practices.reliesOn'))?.value;
 
 /**
  * Whether the design's guarantee depends on an idempotent effect, although the profile declares a non-idempotent update
  * (`relative`), such as incrementing a counter.
  */
-const claimsUpsert = (protection: Protection): boolean =>
+const wronglyAssumesIdempotence = (protection: Protection): boolean =>
   protection.guarantee === 'full' &&
   designOf(protection).hasIdempotentEffect === true &&
   protection.profile.inputs.get('effect.kind')?.value === 'relative';
@@ -39,23 +39,23 @@ const claimsUpsert = (protection: Protection): boolean =>
  * checks that would object to it, so it is itself reported as a regression, which the user must accept with a reason.
  */
 export const listWaivers = (base: Protection, head: Protection): readonly string[] => [
-  ...(rateImpact(head) === 0 && rateImpact(base) > 0
+  ...(rankImpact(head) === 0 && rankImpact(base) > 0
     ? ['effect.harm is now none, so losses and duplicates are no longer checked']
     : []),
-  ...(claimsUpsert(head) && designOf(base).tables.length > 0
+  ...(wronglyAssumesIdempotence(head) && designOf(base).tables.length > 0
     ? ['the design relies on an upsert, but effect.kind is still relative']
     : []),
   // In a profile saved by version 0.4.0, `at-least-once` can mean a design that sends an idempotency key, so the
   // planner may still assess that design. But a user who edits the design to this name is removing the key.
-  ...(nameDesign(head) === 'at-least-once' &&
-  (nameDesign(base) ?? 'at-least-once') !== 'at-least-once' &&
+  ...(readDesignName(head) === 'at-least-once' &&
+  (readDesignName(base) ?? 'at-least-once') !== 'at-least-once' &&
   designOf(head).tables.length > 0
     ? ['design is now at-least-once, which sends no idempotency key']
     : []),
 ];
 
 /** An edit to one of these inputs means that the user has really changed the implementation. */
-const partInputs = [
+const implementationInputs = [
   'source.system',
   'effect.system',
   'inbox.store',
@@ -72,13 +72,13 @@ const partInputs = [
  * implementation changed. Otherwise returns undefined.
  */
 export function holdParts(base: Protection, head: Protection): Protection | undefined {
-  if (base.key === head.key || nameDesign(head) === undefined || nameDesign(head) !== nameDesign(base))
+  if (base.key === head.key || readDesignName(head) === undefined || readDesignName(head) !== readDesignName(base))
     return undefined;
-  const isRebuilt = inputChanges(base.profile, head.profile).some(
-    ({ path, isEdit }) => isEdit && partInputs.some((each) => each === path),
+  const hasNewImplementation = inputChanges(base.profile, head.profile).some(
+    ({ path, isEdit }) => isEdit && implementationInputs.some((each) => each === path),
   );
-  const statesTable = hasDedupTable(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
-  return isRebuilt || statesTable ? undefined : assessDesignIn(head.profile, base.key);
+  const statesDedupTable = hasDedupTable(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
+  return hasNewImplementation || statesDedupTable ? undefined : assessDesignIn(head.profile, base.key);
 }
 
 /**
@@ -92,40 +92,44 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
     isStated(base, path) &&
     !isStated(head, path) &&
     !(base.inputs.get(path)?.origin.kind === 'setting' && head.evidence);
-  const deleted = inputDelays.flatMap((delay) => {
+  const deletedPaths = inputDelays.flatMap((delay) => {
     const { id, input, alternatives = [] } = delay;
-    const gone = listDelayInputs(delay).filter(isDeleted);
+    const deletedInputs = listDelayInputs(delay).filter(isDeleted);
     // Only the delay's own inputs restate it. A newly stated timeout or retention does not disprove the old delay.
     const isRestated = [input, ...alternatives].some((path) => isStated(head, path) && !isStated(base, path));
-    if (gone.length === 0 || isRestated) return [];
-    const measure = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
-    return measure(swapped(head, base, gone)) > measure(head) ? gone : [];
+    if (deletedInputs.length === 0 || isRestated) return [];
+    const computeDelay = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
+    return computeDelay(swapped(head, base, deletedInputs)) > computeDelay(head) ? deletedInputs : [];
   });
-  return [...new Set(deleted)];
+  return [...new Set(deletedPaths)];
 }
 
 /**
  * Assesses the changed design with the baseline's impact, if that was higher, and with the deleted delay inputs
  * restored. Lowering the impact or deleting a delay therefore cannot hide a regression.
  */
-export function assessAsBaseline(base: Protection, stated: Protection, deleted: readonly string[]): Protection {
+export function assessAsBaseline(
+  base: Protection,
+  actualHead: Protection,
+  deletedPaths: readonly string[],
+): Protection {
   const head =
-    rateImpact(stated) < rateImpact(base)
-      ? assessDesignIn(swapped(stated.profile, base.profile, ['effect.harm']), stated.key)
-      : stated;
-  if (deleted.length === 0) return head;
-  const restored = assessDesignIn(swapped(pinWindows(head.profile), base.profile, deleted), head.key);
+    rankImpact(actualHead) < rankImpact(base)
+      ? assessDesignIn(swapped(actualHead.profile, base.profile, ['effect.harm']), actualHead.key)
+      : actualHead;
+  if (deletedPaths.length === 0) return head;
+  const restoredAssessment = assessDesignIn(swapped(pinWindows(head.profile), base.profile, deletedPaths), head.key);
   // Keep the risks of both assessments. A deleted timeout or retention falls back to a default that can have its own
   // risks, and restoring the old value must not hide them.
-  return { ...restored, risks: keepLargest([...restored.risks, ...head.risks]) };
+  return { ...restoredAssessment, risks: keepLargestRisks([...restoredAssessment.risks, ...head.risks]) };
 }
 
 /** Keeps one risk per id: the one that affects the most messages. */
-function keepLargest(risks: readonly Risk[]): readonly Risk[] {
-  const largest = new Map<string, Risk>();
+function keepLargestRisks(risks: readonly Risk[]): readonly Risk[] {
+  const largestById = new Map<string, Risk>();
   for (const risk of risks) {
-    const other = largest.get(risk.id);
-    if (other === undefined || (risk.messages ?? 0) > (other.messages ?? 0)) largest.set(risk.id, risk);
+    const other = largestById.get(risk.id);
+    if (other === undefined || (risk.messages ?? 0) > (other.messages ?? 0)) largestById.set(risk.id, risk);
   }
-  return [...largest.values()];
+  return [...largestById.values()];
 }

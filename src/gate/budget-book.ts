@@ -9,11 +9,11 @@ import { type Budget, budgetReader, type BudgetStatement } from './budget.ts';
 import type { BudgetProblem } from './problem.ts';
 
 /** An unparsed budget, with the location to show in an error message. */
-interface PlacedStatement extends BudgetStatement, Where {}
+interface LocatedStatement extends BudgetStatement, Where {}
 
 /** Parses the budgets from flags, budget files and profiles. Caches the results, so equal budgets are parsed once. */
 export class BudgetBook {
-  readonly #read = budgetReader();
+  readonly #parse = budgetReader();
 
   /**
    * Parses a profile's budgets. Each gets the position of the whole `budgets` list as its origin.
@@ -22,7 +22,7 @@ export class BudgetBook {
    */
   ofProfile(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     try {
-      return this.ofStatements(profileStatements(profile.inputs.get('budgets'), []));
+      return this.ofStatements(listProfileStatements(profile.inputs.get('budgets'), []));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       return this.ofProfileByLine(profile, text);
@@ -33,8 +33,10 @@ export class BudgetBook {
   ofProfileByLine(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     const input = profile.inputs.get('budgets');
     const origin = input?.origin;
-    const isOwn = origin?.kind === 'file' && origin.file === text?.name;
-    return this.ofStatements(profileStatements(input, isOwn && text !== undefined ? positionsIn(text) : []));
+    const isInProfileText = origin?.kind === 'file' && origin.file === text?.name;
+    return this.ofStatements(
+      listProfileStatements(input, isInProfileText && text !== undefined ? findBudgetPositions(text) : []),
+    );
   }
 
   /**
@@ -43,18 +45,18 @@ export class BudgetBook {
    */
   listReplaced({ replacedBudgets = [] }: Profile): readonly Budget[] {
     return replacedBudgets
-      .flatMap((input) => profileStatements(input, []))
-      .map((written) => this.#read(written))
-      .flatMap((reading) => (reading.ok ? reading.budgets : []));
+      .flatMap((input) => listProfileStatements(input, []))
+      .map((budget) => this.#parse(budget))
+      .flatMap((result) => (result.ok ? result.budgets : []));
   }
 
   /** @throws InputError listing every invalid budget. */
-  ofStatements(statements: readonly PlacedStatement[]): readonly Budget[] {
+  ofStatements(statements: readonly LocatedStatement[]): readonly Budget[] {
     const faults: Fault[] = [];
-    const budgets = statements.flatMap((written) => {
-      const reading = this.#read(written);
-      if (reading.ok) return reading.budgets;
-      faults.push(faultOf(written, reading.problem));
+    const budgets = statements.flatMap((budget) => {
+      const result = this.#parse(budget);
+      if (result.ok) return result.budgets;
+      faults.push(toFault(budget, result.problem));
       return [];
     });
     if (faults.length > 0) throw new InputError(faults);
@@ -62,31 +64,31 @@ export class BudgetBook {
   }
 }
 
-function profileStatements(
+function listProfileStatements(
   input: ResolvedInput | undefined,
   positions: readonly (SourcePosition | undefined)[],
-): PlacedStatement[] {
+): LocatedStatement[] {
   if (input === undefined || typeof input.value !== 'object') return [];
   const records = input.value.filter((item) => typeof item === 'object');
-  return records.map((record, index): PlacedStatement => {
-    const own = atPosition(input.origin, positions[index]);
-    return { ...statement(record, own), ...whereIs(own, index, records.length) };
+  return records.map((record, index): LocatedStatement => {
+    const origin = withPosition(input.origin, positions[index]);
+    return { ...toStatement(record, origin), ...locateBudget(origin, index, records.length) };
   });
 }
 
-function faultOf(written: PlacedStatement, { message, ...parts }: BudgetProblem): Fault {
-  return { ...whereOf(written), given: written.expression, message, ...parts };
+function toFault(budget: LocatedStatement, { message, ...hints }: BudgetProblem): Fault {
+  return { ...whereOf(budget), given: budget.expression, message, ...hints };
 }
 
-function statement(record: object, origin: Origin): BudgetStatement {
+function toStatement(record: object, origin: Origin): BudgetStatement {
   const fields = new Map<string, unknown>(Object.entries(record));
-  const word = (key: string): string | undefined => {
+  const readString = (key: string): string | undefined => {
     const value = fields.get(key);
     return typeof value === 'string' ? value : undefined;
   };
-  const [level, message, baseline, floor] = ['level', 'message', 'baseline', 'floor'].map(word);
+  const [level, message, baseline, floor] = ['level', 'message', 'baseline', 'floor'].map(readString);
   return {
-    expression: word('expression') ?? '',
+    expression: readString('expression') ?? '',
     ...(level === undefined ? {} : { level }),
     ...(message === undefined ? {} : { message }),
     ...(baseline === undefined ? {} : { baseline }),
@@ -99,21 +101,21 @@ function statement(record: object, origin: Origin): BudgetStatement {
  * Extracts the unparsed budgets from a budget file. The file is either a YAML list of budgets or a mapping with the key
  * `budgets`, so a profile is valid too.
  */
-export function fileStatements(text: ProfileText): PlacedStatement[] {
+export function fileStatements(text: ProfileText): LocatedStatement[] {
   const provenance = inFile(text.name);
   const faults = new FaultList();
-  const tree = readYaml(text.text, provenance, faults, budgetFile);
-  const list = tree && isForeign(tree) ? undefined : tree && budgetList(tree);
-  const read = list && readStatements(list, 'budgets', provenance, faults);
-  const value = read?.byPath.get('budgets')?.value;
-  const found = faults.inOrder();
-  if (tree !== undefined && list === undefined) found.push(noBudgets(text.name));
-  if (found.length > 0) throw new InputError(found);
+  const tree = readYaml(text.text, provenance, faults, budgetFileFormat);
+  const list = tree && isUnrelatedFile(tree) ? undefined : tree && findBudgetList(tree);
+  const statements = list && readStatements(list, 'budgets', provenance, faults);
+  const value = statements?.byPath.get('budgets')?.value;
+  const errors = faults.inOrder();
+  if (tree !== undefined && list === undefined) errors.push(createNoBudgetsFault(text.name));
+  if (errors.length > 0) throw new InputError(errors);
   const records = typeof value === 'object' ? value.filter((item) => typeof item === 'object') : [];
   const positions = list?.kind === 'list' ? list.items.map(({ position }) => position) : [];
-  return records.map((record, index): PlacedStatement => {
+  return records.map((record, index): LocatedStatement => {
     const origin = provenance.origin(positions[index]);
-    return { ...statement(record, origin), ...whereIs(origin, index, records.length) };
+    return { ...toStatement(record, origin), ...locateBudget(origin, index, records.length) };
   });
 }
 
@@ -121,39 +123,39 @@ export function fileStatements(text: ProfileText): PlacedStatement[] {
  * Whether the YAML is clearly not a budget file: a scalar, or a list in which nothing resembles a budget. Such a file
  * was probably passed by mistake and may hold secrets, so its contents must not be quoted in errors.
  */
-const isForeign = (tree: Tree): boolean =>
-  tree.kind === 'list' ? tree.items.length > 0 && !tree.items.some(isBudget) : tree.kind !== 'mapping';
+const isUnrelatedFile = (tree: Tree): boolean =>
+  tree.kind === 'list' ? tree.items.length > 0 && !tree.items.some(resemblesBudget) : tree.kind !== 'mapping';
 
-const isBudget = (tree: Tree): boolean =>
+const resemblesBudget = (tree: Tree): boolean =>
   tree.kind === 'scalar'
     ? /[<>≤≥]|[=!]= /.test(String(tree.value))
     : tree.kind === 'mapping' && tree.entries.some(({ key }) => key === 'expression' || key === 'baseline');
 
-const budgetFile: Expectation = {
+const budgetFileFormat: Expectation = {
   expected: 'a list of budgets, at the top level or under the key "budgets"',
   example: '- size <= 50 GB',
 };
 
-const noBudgets = (name: string): Fault => ({ place: name, message: 'has no budgets', ...budgetFile });
+const createNoBudgetsFault = (name: string): Fault => ({ place: name, message: 'has no budgets', ...budgetFileFormat });
 
-const budgetList = (tree: Tree): Tree | undefined =>
+const findBudgetList = (tree: Tree): Tree | undefined =>
   tree.kind === 'mapping' ? tree.entries.find(({ key }) => key === 'budgets')?.value : tree;
 
 /**
  * The position of each budget in a profile's source. Empty if the YAML is invalid, which the profile loader reports.
  */
-function positionsIn({ name, text }: ProfileText): (SourcePosition | undefined)[] {
+function findBudgetPositions({ name, text }: ProfileText): (SourcePosition | undefined)[] {
   const tree = readYaml(text, inFile(name), new FaultList());
-  const list = tree && budgetList(tree);
+  const list = tree && findBudgetList(tree);
   return list?.kind === 'list' ? list.items.map(({ position }) => position) : [];
 }
 
-function atPosition(origin: Origin, position: SourcePosition | undefined): Origin {
+function withPosition(origin: Origin, position: SourcePosition | undefined): Origin {
   return origin.kind === 'file' && position !== undefined ? { ...origin, ...position } : origin;
 }
 
 /** The location of one of `count` budgets, for an error message. List items are numbered from 1. */
-function whereIs(origin: Origin, index: number, count: number): Where {
+function locateBudget(origin: Origin, index: number, count: number): Where {
   const item = count === 1 ? 'budgets' : `budgets[${index + 1}]`;
   switch (origin.kind) {
     case 'file':

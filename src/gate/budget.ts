@@ -88,7 +88,7 @@ export function readBudget(statement: BudgetStatement): BudgetReading {
   try {
     const expression = statement.expression.trim().replaceAll(/\s+/gu, ' ');
     const budgets = compileWithFormerUnits(parseExpression(expression), (parsed) =>
-      budgetsOf({ ...statement, expression }, parsed),
+      compileBudgets({ ...statement, expression }, parsed),
     );
     return { ok: true, budgets };
   } catch (error) {
@@ -99,32 +99,32 @@ export function readBudget(statement: BudgetStatement): BudgetReading {
 
 /** Returns a caching version of `readBudget`, because many profiles often have the same budgets. */
 export function budgetReader(): (statement: BudgetStatement) => BudgetReading {
-  const readings = new Map<string, BudgetReading>();
+  const cache = new Map<string, BudgetReading>();
   return (statement) => {
     const { expression, level, baseline, floor, message, origin } = statement;
     const key = JSON.stringify([expression, level, baseline, floor]);
-    const known = readings.get(key) ?? readBudget(statement);
+    const result = cache.get(key) ?? readBudget(statement);
     // Limit the cache, because each of thousands of profiles could have different budgets.
-    if (readings.size < mostRemembered) readings.set(key, known);
-    if (!known.ok) return known;
+    if (cache.size < maxCacheEntries) cache.set(key, result);
+    if (!result.ok) return result;
     // The cache key omits the message and the origin, so replace the cached ones with this statement's.
-    const own = { ...(message === undefined ? {} : { message }), origin };
-    return { ok: true, budgets: known.budgets.map(({ message: _, ...budget }) => ({ ...budget, ...own })) };
+    const uncachedFields = { ...(message === undefined ? {} : { message }), origin };
+    return { ok: true, budgets: result.budgets.map(({ message: _, ...budget }) => ({ ...budget, ...uncachedFields })) };
   };
 }
 
-const mostRemembered = 1000;
+const maxCacheEntries = 1000;
 
-function budgetsOf(
-  { expression: written, level, message, baseline, floor, origin }: BudgetStatement,
+function compileBudgets(
+  { expression: expressionText, level, message, baseline, floor, origin }: BudgetStatement,
   parsed: ParsedExpression,
 ): Budget[] {
-  const typing = new Typing(parsed.operands);
-  const shared = {
-    level: levelOf(level),
+  const checker = new Typing(parsed.operands);
+  const commonFields = {
+    level: parseLevel(level),
     ...(message === undefined ? {} : { message }),
     origin,
-    quantities: typing.quantities,
+    quantities: checker.quantities,
   };
   const { tree, operands } = parsed;
   if (figuresIn(tree, operands).size === 0) refuse('the expression contains no metric');
@@ -134,19 +134,30 @@ function budgetsOf(
   if (isOperatorNode(tree) && isComparison(tree)) {
     const [left, right] = tree.args;
     if (left === undefined || right === undefined) return refuse('the comparison is missing an operand');
-    const type = typing.typeOf(tree);
-    rejectNegativeLimit({ tree, operands }, typing.quantities);
+    const type = checker.typeOf(tree);
+    rejectNegativeLimit({ tree, operands }, checker.quantities);
     const measured = sideOf(left, type, operands);
-    const bound = findBound(tree, operands, typing.quantities);
-    const rule = { kind: 'comparison', limit: sideOf(right, type, operands), holds: evaluator(tree), bound } as const;
-    const comparison = { ...shared, expression: written, figures: figuresIn(tree, operands), measured, rule };
+    const bound = findBound(tree, operands, checker.quantities);
+    const rule = {
+      kind: 'comparison',
+      limit: sideOf(right, type, operands),
+      holds: compileEvaluator(tree),
+      bound,
+    } as const;
+    const comparison = {
+      ...commonFields,
+      expression: expressionText,
+      figures: figuresIn(tree, operands),
+      measured,
+      rule,
+    };
     if (baseline === undefined) return [comparison];
-    return [comparison, againstBaseline(left, { baseline, floor }, measured, shared, operands)];
+    return [comparison, buildBaselineBudget(left, { baseline, floor }, measured, commonFields, operands)];
   }
   if (baseline === undefined)
     refuse('the expression has no comparison', { expected: 'a comparison, or a limit against a baseline' });
-  const measured = sideOf(tree, typing.typeOf(tree), operands);
-  return [againstBaseline(tree, { baseline: baseline ?? '', floor }, measured, shared, operands)];
+  const measured = sideOf(tree, checker.typeOf(tree), operands);
+  return [buildBaselineBudget(tree, { baseline: baseline ?? '', floor }, measured, commonFields, operands)];
 }
 
 /** Returns the constant bound of an inequality. Undefined for `==` and `!=`, or if both sides contain metrics. */
@@ -158,18 +169,18 @@ function findBound(
   const constant = args.find((side) => figuresIn(side, operands).size === 0);
   const subject = args.find((side) => side !== constant);
   if (constant === undefined || subject === undefined || !/^[<>]/.test(op)) return undefined;
-  const value = Number(evaluator(constant)(quantities));
+  const value = Number(compileEvaluator(constant)(quantities));
   const isUpper = op.startsWith('<') === (subject === args[0]);
   return Number.isFinite(value)
     ? { subject: textOf(subject, operands), value, isUpper, isInclusive: op.endsWith('=') }
     : undefined;
 }
 
-function againstBaseline(
+function buildBaselineBudget(
   node: MathNode,
   { baseline, floor }: { readonly baseline: string; readonly floor: string | undefined },
   measured: Side,
-  shared: Pick<Budget, 'level' | 'message' | 'origin' | 'quantities'>,
+  commonFields: Pick<Budget, 'level' | 'message' | 'origin' | 'quantities'>,
   operands: ParsedExpression['operands'],
 ): Budget {
   const limit = {
@@ -177,27 +188,33 @@ function againstBaseline(
     ...(floor !== undefined && { floor: readFloor(floor, measured.unit) }),
   };
   const expression = `${measured.text} within ${limit.written}${floor === undefined ? '' : ` or ${floor.trim()}`} of the baseline`;
-  return { ...shared, expression, figures: figuresIn(node, operands), measured, rule: { kind: 'baseline', limit } };
+  return {
+    ...commonFields,
+    expression,
+    figures: figuresIn(node, operands),
+    measured,
+    rule: { kind: 'baseline', limit },
+  };
 }
 
-function levelOf(written: string | undefined): BudgetLevel {
-  if (written === undefined) return 'failure';
-  const level = budgetLevels.find((word) => word === written.trim());
+function parseLevel(text: string | undefined): BudgetLevel {
+  if (text === undefined) return 'failure';
+  const level = budgetLevels.find((candidate) => candidate === text.trim());
   if (level !== undefined) return level;
-  const meant = nearest(written, budgetLevels);
-  return refuse(`unknown level "${written}"`, {
+  const suggestion = nearest(text, budgetLevels);
+  return refuse(`unknown level "${text}"`, {
     expected: `one of ${budgetLevels.join(', ')}`,
     example: 'level: warning',
-    ...(meant === undefined ? {} : { suggestion: meant }),
+    ...(suggestion === undefined ? {} : { suggestion }),
   });
 }
 
 /** Compiles one side of a comparison. */
 export function sideOf(node: MathNode, { unit }: Typed, operands: ParsedExpression['operands']): Side {
-  return { text: textOf(node, operands), unit, evaluate: evaluator(node) };
+  return { text: textOf(node, operands), unit, evaluate: compileEvaluator(node) };
 }
 
-function evaluator(node: MathNode): Side['evaluate'] {
+function compileEvaluator(node: MathNode): Side['evaluate'] {
   const compiled = node.compile();
   // mathjs needs a mutable Map as its scope, although it writes to it only for assignments, which budgets cannot have.
   return (scope) => {

@@ -15,7 +15,7 @@ export type ConstraintReading =
 
 const relations = ['<=', '>=', '<', '>', '==', '!='] as const;
 type Relation = (typeof relations)[number];
-const mirrored = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '==', '!=': '!=' } as const;
+const mirroredRelations = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '==', '!=': '!=' } as const;
 
 /**
  * Parses the condition that the `solve` command must satisfy, such as `inbox.bytes * 2 <= 50 GB` or
@@ -25,66 +25,71 @@ const mirrored = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '==', '!=':
  */
 export function readConstraint(text: string, kind?: SourceKind): ConstraintReading {
   try {
-    const written = text.trim().replaceAll(/\s+/gu, ' ');
-    const expression = parseExpression(written, (key) => resolveKey(key, kind));
-    return { ok: true, constraint: compileWithFormerUnits(expression, (parsed) => constraintOf(written, parsed)) };
+    const normalizedText = text.trim().replaceAll(/\s+/gu, ' ');
+    const expression = parseExpression(normalizedText, (key) => resolveKey(key, kind));
+    return {
+      ok: true,
+      constraint: compileWithFormerUnits(expression, (parsed) => compileConstraint(normalizedText, parsed)),
+    };
   } catch (error) {
     if (error instanceof BudgetRefusal) return { ok: false, problem: error.problem };
     throw error;
   }
 }
 
-function constraintOf(text: string, { tree, operands }: ParsedExpression): Constraint {
+function compileConstraint(text: string, { tree, operands }: ParsedExpression): Constraint {
   if (!isOperatorNode(tree) || !isComparison(tree))
-    return refuse('the expression has no comparison', { expected: form });
+    return refuse('the expression has no comparison', { expected: expectedFormat });
   const [first, second] = tree.args;
-  const written = relations.find((sign) => sign === tree.op);
-  if (written === undefined || first === undefined || second === undefined) {
-    return refuse('the expression has no comparison', { expected: form });
+  const operator = relations.find((sign) => sign === tree.op);
+  if (operator === undefined || first === undefined || second === undefined) {
+    return refuse('the expression has no comparison', { expected: expectedFormat });
   }
-  const typing = new Typing(operands);
-  const type = typing.typeOf(tree);
-  rejectNegativeLimit({ tree, operands }, typing.quantities);
+  const checker = new Typing(operands);
+  const type = checker.typeOf(tree);
+  rejectNegativeLimit({ tree, operands }, checker.quantities);
   // If the left side is constant, swap the sides: `50 GB >= size` becomes `size <= 50 GB`.
-  const swapped = figuresIn(first, operands).size === 0;
-  const [left, right] = swapped ? [second, first] : [first, second];
-  const relation = swapped ? mirrored[written] : written;
+  const isLeftConstant = figuresIn(first, operands).size === 0;
+  const [left, right] = isLeftConstant ? [second, first] : [first, second];
+  const relation = isLeftConstant ? mirroredRelations[operator] : operator;
   const [measured, limit] = [sideOf(left, type, operands), sideOf(right, type, operands)];
-  const names = figuresIn(tree, operands);
-  if (names.size === 0) return refuse('the expression contains no metric', { expected: form });
+  const metrics = figuresIn(tree, operands);
+  if (metrics.size === 0) return refuse('the expression contains no metric', { expected: expectedFormat });
   // Evaluates one side in base units, in which rates are per second. `read` returns a metric or input by id.
-  const number = (side: typeof measured, read: FigureReader): number => {
-    const scope = new Map(typing.quantities);
-    for (const [symbol, { id, unit }] of names) scope.set(symbol, toBase(read(id), unit));
+  const evaluateSide = (side: typeof measured, read: FigureReader): number => {
+    const scope = new Map(checker.quantities);
+    for (const [symbol, { id, unit }] of metrics) scope.set(symbol, toBase(read(id), unit));
     const value = side.evaluate(scope);
     return typeof value === 'number' ? value : Number.NaN;
   };
   const { unit } = measured;
-  const isExact = relation === '==' || relation === '!=';
+  const isEqualityTest = relation === '==' || relation === '!=';
   return {
     text,
     figure: measured.text,
     ...(unit && { unit }),
-    reads: [...names.values()].map(({ id }) => id),
+    reads: [...metrics.values()].map(({ id }) => id),
     // For `==` and `!=`, the solver searches for the point where `isLess` changes, because the sides may be equal
     // there. For an inequality, `wantsLess` tells it whether a smaller value is closer to a solution.
-    ...(isExact
-      ? { isLess: (read) => number(measured, read) < number(limit, read) }
+    ...(isEqualityTest
+      ? { isLess: (read) => evaluateSide(measured, read) < evaluateSide(limit, read) }
       : { wantsLess: relation === '<' || relation === '<=' }),
-    measure: (read) => (unit === undefined ? number(measured, read) : fromBase(number(measured, read), unit)),
-    holds: (read) => compared(number(measured, read), relation, number(limit, read)),
+    measure: (read) =>
+      unit === undefined ? evaluateSide(measured, read) : fromBase(evaluateSide(measured, read), unit),
+    holds: (read) => compare(evaluateSide(measured, read), relation, evaluateSide(limit, read)),
   };
 }
 
-const form = 'a comparison (<= >= < > == !=) of metrics, inputs and quantities';
+const expectedFormat = 'a comparison (<= >= < > == !=) of metrics, inputs and quantities';
 
 /** The relative tolerance of `==` and `!=`, which absorbs rounding errors. mathjs uses the same one for budgets. */
-const rounding = 1e-12;
+const relativeTolerance = 1e-12;
 
 /** Applies the comparison. Returns undefined if either value is unknown (NaN). */
-function compared(left: number, relation: Relation, right: number): boolean | undefined {
+function compare(left: number, relation: Relation, right: number): boolean | undefined {
   if (Number.isNaN(left) || Number.isNaN(right)) return undefined;
-  const isSame = left === right || Math.abs(left - right) <= rounding * Math.max(Math.abs(left), Math.abs(right));
+  const isSame =
+    left === right || Math.abs(left - right) <= relativeTolerance * Math.max(Math.abs(left), Math.abs(right));
   switch (relation) {
     case '==':
       return isSame;

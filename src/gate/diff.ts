@@ -23,26 +23,31 @@ export type Recommend = (profile: Profile) => string;
  * - `needed`: reverting any one of these inputs in `head` loses the new recommendation.
  * - `together`: a set of inputs that gives the new recommendation, found by dropping unnecessary ones in turn.
  */
-function causeOf(base: Profile, head: Profile, changed: readonly string[], recommend: Recommend): RecommendationCause {
-  const answer = recommend(head);
-  if (recommend(base) === answer) return { kind: 'tool', inputs: [] };
-  const alone = changed.filter((path) => recommend(swapped(base, head, [path])) === answer);
-  if (alone.length > 0) return { kind: 'alone', inputs: alone };
-  const needed = changed.filter((path) => recommend(swapped(head, base, [path])) !== answer);
-  if (needed.length > 0) return { kind: 'needed', inputs: needed };
-  let together = [...changed];
-  for (const path of changed) {
-    const without = together.filter((other) => other !== path);
-    if (recommend(swapped(base, head, without)) === answer) together = without;
+function findRecommendationCause(
+  base: Profile,
+  head: Profile,
+  changedPaths: readonly string[],
+  recommend: Recommend,
+): RecommendationCause {
+  const headDesign = recommend(head);
+  if (recommend(base) === headDesign) return { kind: 'tool', inputs: [] };
+  const sufficientPaths = changedPaths.filter((path) => recommend(swapped(base, head, [path])) === headDesign);
+  if (sufficientPaths.length > 0) return { kind: 'alone', inputs: sufficientPaths };
+  const necessaryPaths = changedPaths.filter((path) => recommend(swapped(head, base, [path])) !== headDesign);
+  if (necessaryPaths.length > 0) return { kind: 'needed', inputs: necessaryPaths };
+  let minimalPaths = [...changedPaths];
+  for (const path of changedPaths) {
+    const remainingPaths = minimalPaths.filter((other) => other !== path);
+    if (recommend(swapped(base, head, remainingPaths)) === headDesign) minimalPaths = remainingPaths;
   }
-  return { kind: 'together', inputs: together };
+  return { kind: 'together', inputs: minimalPaths };
 }
 
 /**
  * A saved plan names its cloud service but has no price list. To plan its profile again, borrow the prices of the other
  * profile, if that uses the same service.
  */
-function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
+function borrowPrices(profile: Profile, { pricing, inputs }: Profile): Profile {
   const isSameService = profile.inputs.get('cost.service')?.value === inputs.get('cost.service')?.value;
   return pricing !== undefined && isSameService ? { pricing, ...profile } : profile;
 }
@@ -51,22 +56,22 @@ function withPricesOf(profile: Profile, { pricing, inputs }: Profile): Profile {
  * Lists what changed from one plan to another. The changed plan first gains any findings about regressions.
  * @param recommend Used to find the inputs that changed the recommendation.
  */
-export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: Recommend): PlanDiff {
-  const head = judgeSnapshot(base, planned);
+export function diffPlans(base: PlanSnapshot, headPlan: PlanSnapshot, recommend: Recommend): PlanDiff {
+  const head = judgeSnapshot(base, headPlan);
   const inputs = inputChanges(base.profile, head.profile);
-  const changed = designKey(base.recommendation) !== designKey(head.recommendation);
+  const hasNewRecommendation = designKey(base.recommendation) !== designKey(head.recommendation);
   return {
     base,
     head,
     inputs,
-    figures: figureChanges(base, head),
+    figures: listFigureChanges(base, head),
     findings: findingChanges(base, head),
-    ...(changed
+    ...(hasNewRecommendation
       ? {
-          cause: causeOf(
-            withPricesOf(base.profile, head.profile),
-            withPricesOf(head.profile, base.profile),
-            countingPaths(inputs, head.profile),
+          cause: findRecommendationCause(
+            borrowPrices(base.profile, head.profile),
+            borrowPrices(head.profile, base.profile),
+            listApplicablePaths(inputs, head.profile),
             recommend,
           ),
         }
@@ -78,7 +83,7 @@ export function diffPlans(base: PlanSnapshot, planned: PlanSnapshot, recommend: 
  * The changed inputs that still apply in `head`. If a choice, such as the source kind, makes an input irrelevant, then
  * that choice is the cause of a new recommendation, and the irrelevant input is not.
  */
-function countingPaths(changes: readonly InputChange[], head: Profile): string[] {
+function listApplicablePaths(changes: readonly InputChange[], head: Profile): string[] {
   return changes.filter(({ path }) => applies(head, path)).map(({ path }) => path);
 }
 
@@ -87,44 +92,44 @@ export const designKey = ({ name, design, parts }: SnapshotRecommendation): stri
   JSON.stringify([name, design, ...parts]);
 
 /** A relative difference up to this size is a rounding error, not a change. */
-const rounding = 1e-12;
+const relativeTolerance = 1e-12;
 
-function figureChanges(base: PlanSnapshot, head: PlanSnapshot): FigureChange[] {
+function listFigureChanges(base: PlanSnapshot, head: PlanSnapshot): FigureChange[] {
   const ids = new Set([...head.figures.keys(), ...base.figures.keys()]);
   return [...ids].flatMap((id): FigureChange[] => {
     const [before, after] = [base.figures.get(id), head.figures.get(id)];
-    const known = after ?? before;
-    if (known === undefined) return [];
-    const { label, unit } = known;
+    const figure = after ?? before;
+    if (figure === undefined) return [];
+    const { label, unit } = figure;
     const change = { id, label, ...(unit === undefined ? {} : { unit }) };
     if (before === undefined || after === undefined || before.unit !== after.unit) {
-      const sides = { ...(before && { base: before.value }), ...(after && { head: after.value }) };
-      return [{ ...change, ...sides }];
+      const values = { ...(before && { base: before.value }), ...(after && { head: after.value }) };
+      return [{ ...change, ...values }];
     }
     const absolute = after.value - before.value;
-    if (Math.abs(absolute) <= rounding * Math.max(Math.abs(before.value), Math.abs(after.value))) return [];
+    if (Math.abs(absolute) <= relativeTolerance * Math.max(Math.abs(before.value), Math.abs(after.value))) return [];
     const relative = before.value === 0 ? {} : { relative: absolute / Math.abs(before.value) };
     return [{ ...change, base: before.value, head: after.value, absolute, ...relative }];
   });
 }
 
-type Judged = Pick<PlanSnapshot, 'findings' | 'accepted'>;
+type FindingLists = Pick<PlanSnapshot, 'findings' | 'accepted'>;
 
 /**
  * Lists the findings that are new (`came`) or resolved (`went`), and counts the unchanged ones (`stayed`). A finding
  * whose severity changed is both resolved and new. A finding that the profile accepts is not counted as resolved.
  */
 export function findingChanges(
-  { findings: base }: Judged,
-  { findings: head, accepted = [] }: Judged,
+  { findings: base }: FindingLists,
+  { findings: head, accepted = [] }: FindingLists,
 ): PlanDiff['findings'] {
   const isAccepted = ({ rule }: SnapshotFinding): boolean => accepted.some(({ finding }) => finding?.rule === rule);
   const key = ({ rule, level }: SnapshotFinding): string => `${rule} ${level}`;
   const [before, after] = [new Set(base.map(key)), new Set(head.map(key))];
-  const came = head.filter((finding) => !before.has(key(finding)));
+  const newFindings = head.filter((finding) => !before.has(key(finding)));
   return {
-    came,
+    came: newFindings,
     went: base.filter((finding) => !after.has(key(finding)) && !isAccepted(finding)),
-    stayed: head.length - came.length,
+    stayed: head.length - newFindings.length,
   };
 }

@@ -10,17 +10,17 @@ const secondsPerDay = 86_400;
 export const isUnit = (text: string): text is Unit => Object.hasOwn(EXPECTATIONS, text);
 
 /** The units to try first for a quantity without context, so that `2` is a factor and `5 min` a duration. */
-const mostLikely: readonly Unit[] = ['1', 'share', 's', 'B', 'msg', 'row', 'msg/s', 'row/s', 'B/s', '1/day'];
+const likeliestUnits: readonly Unit[] = ['1', 'share', 's', 'B', 'msg', 'row', 'msg/s', 'row/s', 'B/s', '1/day'];
 
 /** All units, in the order in which they are tried for a quantity without context. */
-export const unitsByLikelihood: readonly Unit[] = [...new Set([...mostLikely, ...Object.keys(EXPECTATIONS)])].filter(
-  isUnit,
-);
+export const unitsByLikelihood: readonly Unit[] = [
+  ...new Set([...likeliestUnits, ...Object.keys(EXPECTATIONS)]),
+].filter(isUnit);
 
 /** The dimension of a unit. `msg/day` and `msg/s` have the same one. */
 export function dimensionOf(unit: Unit): Dimension {
-  const [top = '1', bottom = '1'] = unit.split('/');
-  return product(powersOf(top), powersOf(bottom), -1);
+  const [numerator = '1', denominator = '1'] = unit.split('/');
+  return product(powersOf(numerator), powersOf(denominator), -1);
 }
 
 function powersOf(word: string): Dimension {

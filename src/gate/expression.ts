@@ -35,13 +35,13 @@ export interface ParsedExpression {
  */
 export function parseExpression(expression: string, resolve?: InputResolver): ParsedExpression {
   const operands = new Map<string, Operand>();
-  const source = piecesOf(expression).map((piece, index, pieces) => {
-    if (piece.kind === 'operator') return piece.text;
+  const source = piecesOf(expression).map((token, index, tokens) => {
+    if (token.kind === 'operator') return token.text;
     const symbol = `operand${index}`;
-    operands.set(symbol, operandOf(piece, pieces[index + 1], resolve));
+    operands.set(symbol, resolveOperand(token, tokens[index + 1], resolve));
     return symbol;
   });
-  const tree = withoutBrackets(parsed(source.join(' ')));
+  const tree = stripParentheses(parseWithMathjs(source.join(' ')));
   tree.traverse((node) => {
     if (isOperatorNode(node) && node.implicit) refuse(`missing operator between two values`);
     if (isRelationalNode(node) || (isComparison(node) && node !== tree))
@@ -85,14 +85,15 @@ const comparisons = new Set(['<', '<=', '>', '>=', '==', '!=']);
 /** Whether the node is a comparison operator. */
 export const isComparison = (node: MathNode): boolean => isOperatorNode(node) && comparisons.has(node.op);
 
-const withoutBrackets = (node: MathNode): MathNode => (isParenthesisNode(node) ? withoutBrackets(node.content) : node);
+const stripParentheses = (node: MathNode): MathNode =>
+  isParenthesisNode(node) ? stripParentheses(node.content) : node;
 
 /** Prints a subexpression with the original operands in place of the generated symbols. */
 export function textOf(node: MathNode, operands: ParsedExpression['operands']): string {
   return node.toString().replaceAll(/operand\d+/g, (symbol) => operands.get(symbol)?.text ?? symbol);
 }
 
-function parsed(source: string): MathNode {
+function parseWithMathjs(source: string): MathNode {
   try {
     return parse(source);
   } catch (error) {
@@ -103,7 +104,7 @@ function parsed(source: string): MathNode {
   }
 }
 
-function operandOf(
+function resolveOperand(
   { kind, text }: ExpressionPiece,
   next: ExpressionPiece | undefined,
   resolve?: InputResolver,
@@ -121,7 +122,7 @@ function operandOf(
   const path = resolve?.(text) ?? '';
   const input = inputAt(path);
   if (input?.kind === 'quantity') return { kind: 'figure', text: path, unit: input.unit };
-  if (declaration === undefined) return unknownFigure(text);
+  if (declaration === undefined) return rejectUnknownMetric(text);
   if (declaration.isIntermediate === true) {
     refuse(`"${text}" is an intermediate formula, which can change in any release`, {
       expected: 'a metric that is computed from it',
@@ -130,17 +131,17 @@ function operandOf(
   return { kind: 'figure', text, unit: declaration.unit };
 }
 
-function unknownFigure(text: string): never {
+function rejectUnknownMetric(text: string): never {
   if (/^baseline\b/.test(text)) {
     refuse('an expression cannot refer to the baseline', {
       expected: 'the field baseline, under budgets in a profile or in the file of --budgets',
       example: '- { expression: size, baseline: +10% }',
     });
   }
-  const meant = suggestMetric(text, listPublicIds());
+  const suggestion = suggestMetric(text, listPublicIds());
   const isInput = inputAt(resolveKey(text)) !== undefined;
   return refuse(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
     expected: expectedMetric,
-    ...(meant === undefined ? {} : { suggestion: meant }),
+    ...(suggestion === undefined ? {} : { suggestion }),
   });
 }

@@ -50,7 +50,7 @@ export function fleetRow(
   protection = assessProtection(plan),
 ): FleetRow {
   const { policy } = options;
-  const refusals = listRefusals(listObjections(plan.verdict), policy);
+  const blockingFindings = listRefusals(listObjections(plan.verdict), policy);
   const findings = plan.findings.map(({ rule, level, message, advice, figures, inputs = [] }): FleetFinding => {
     const place = placeOfFigures(plan, [...inputs, ...figures]);
     return {
@@ -59,7 +59,7 @@ export function fleetRow(
       message: options.fill(message, plan),
       advice: options.fill(advice, plan),
       ...(place === undefined ? {} : { place }),
-      refused: refusals.some((each) => each.rule === rule),
+      refused: blockingFindings.some((each) => each.rule === rule),
     };
   });
   const budgets = gate.budgets.map((verdict): FleetBudget => {
@@ -71,38 +71,38 @@ export function fleetRow(
     };
   });
   // The highest severity, as an index into `levels`, among the findings and the budgets that do not pass.
-  const worst = Math.max(
+  const highestSeverity = Math.max(
     ...findings.map(({ level }) => levels.indexOf(level)),
     ...budgets.map(({ outcome, level }) => (holds(outcome) ? 0 : levels.indexOf(level))),
     0,
   );
   const { name, ignoredQueues } = plan.profile;
   const { assessment } = plan;
-  const unpinned = listUnpinned(plan);
+  const plannerChoices = listPlannerChoices(plan);
   // The monthly cost that reports show first.
   const headlineCost = plan.figures.get(headlineMetric(plan))?.value;
   const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   // The metrics whose value is only a lower bound.
-  const atLeast = kept.filter((id) => plan.figures.get(id)?.bound === 'at-least');
+  const lowerBoundIds = reportedMetricIds.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
     ...(name === undefined ? {} : { name }),
     summary: summarizeDesign(plan),
-    status: statusOf(worst),
-    passes: refusals.length === 0 && !budgets.some(({ refused }) => refused),
+    status: statusOf(highestSeverity),
+    passes: blockingFindings.length === 0 && !budgets.some(({ refused }) => refused),
     safe: plan.verdict.safe,
     figures: figuresOf(plan),
     headline: readHeadline(plan),
     results: readResults(plan),
     ...(shards > 1 && { shards }),
     ...(headlineCost !== undefined && { headlineCost }),
-    ...(atLeast.length > 0 && { atLeast }),
+    ...(lowerBoundIds.length > 0 && { atLeast: lowerBoundIds }),
     recommendation: recommendationOf(plan),
     selected: { design: assessment.design, parts: assessment.parts, name: assessment.name },
     protection: summarizeProtection(protection),
-    ...(unpinned.length > 0 && { unpinned }),
+    ...(plannerChoices.length > 0 && { unpinned: plannerChoices }),
     findings,
-    ...(plan.accepted && { accepted: plan.accepted.map((entry) => fleetAcceptance(entry, plan, options)) }),
+    ...(plan.accepted && { accepted: plan.accepted.map((entry) => toFleetAcceptance(entry, plan, options)) }),
     budgets,
     ...(gate.replaced && { replacedBudgets: gate.replaced }),
     ...(ignoredQueues && { ignoredQueues }),
@@ -115,7 +115,7 @@ export function fleetRow(
  * state them. `review` exists only for a stated design. `windowDesign` is the design that `window` describes, and
  * `assessment` is the selected design.
  */
-function listUnpinned({ profile, decisions, review, assessment, windowDesign, window }: Plan): readonly string[] {
+function listPlannerChoices({ profile, decisions, review, assessment, windowDesign, window }: Plan): readonly string[] {
   const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
   return [
     ...(review === undefined ? ['design'] : []),
@@ -127,7 +127,7 @@ function listUnpinned({ profile, decisions, review, assessment, windowDesign, wi
 }
 
 /** Converts an entry of the profile's `accept` list, which exempts a finding, and adds the list's position. */
-function fleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }: FleetRowOptions): FleetAcceptance {
+function toFleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }: FleetRowOptions): FleetAcceptance {
   const place = placeOfFigures(plan, ['accept']);
   return {
     ...entry,
@@ -153,16 +153,16 @@ export function findingsRow(profile: string, findings: readonly FleetFinding[]):
   };
 }
 
-function statusOf(worst: number): FleetStatus {
-  const level = levels[worst];
+function statusOf(highestSeverity: number): FleetStatus {
+  const level = levels[highestSeverity];
   return level === undefined || level === 'info' ? 'ok' : level;
 }
 
-const kept = Object.keys(fleetFigures).filter((id): id is FleetFigure => Object.hasOwn(fleetFigures, id));
+const reportedMetricIds = Object.keys(fleetFigures).filter((id): id is FleetFigure => Object.hasOwn(fleetFigures, id));
 
 function figuresOf(plan: Plan): FleetRow['figures'] {
   const figures: Partial<Record<FleetFigure, number>> = {};
-  for (const id of kept) {
+  for (const id of reportedMetricIds) {
     const value = plan.figures.get(id)?.value;
     if (value !== undefined) figures[id] = value;
   }
@@ -172,10 +172,10 @@ function figuresOf(plan: Plan): FleetRow['figures'] {
 function recommendationOf({ recommendation, designs, figures }: Plan): FleetRecommendation {
   const { design, parts, name } = recommendation;
   // The recommended design is the one that was not rejected. Its `figures` hold the ids of its metrics.
-  const chosen = designs.find(({ rejected }) => rejected === undefined);
-  const number = (part: 'rows' | 'bytes' | 'writesPerSecond'): number | undefined =>
-    figures.get(chosen?.figures[part] ?? '')?.value;
-  const [rows, bytes, writesPerSecond] = [number('rows'), number('bytes'), number('writesPerSecond')];
+  const recommendedDesign = designs.find(({ rejected }) => rejected === undefined);
+  const readValue = (part: 'rows' | 'bytes' | 'writesPerSecond'): number | undefined =>
+    figures.get(recommendedDesign?.figures[part] ?? '')?.value;
+  const [rows, bytes, writesPerSecond] = [readValue('rows'), readValue('bytes'), readValue('writesPerSecond')];
   return {
     design,
     parts,
@@ -187,7 +187,7 @@ function recommendationOf({ recommendation, designs, figures }: Plan): FleetReco
 }
 
 /** An error in a profile, as the profile loader reports it. */
-interface SpokenFault {
+interface ProfileFault {
   /** The location as text: `orders.yaml:2:15 workload.throughput`. */
   readonly place: string;
   readonly position?: FilePlace;
@@ -196,7 +196,7 @@ interface SpokenFault {
 }
 
 /** Builds the row of an invalid profile. */
-export function faultyRow(profile: string, faults: readonly SpokenFault[]): FleetRow {
+export function faultyRow(profile: string, faults: readonly ProfileFault[]): FleetRow {
   return {
     profile,
     summary: summarizeFindings([]),
@@ -205,31 +205,31 @@ export function faultyRow(profile: string, faults: readonly SpokenFault[]): Flee
     figures: {},
     findings: [],
     budgets: [],
-    faults: faults.map((fault) => fleetFault(profile, fault)),
+    faults: faults.map((fault) => toFleetFault(profile, fault)),
   };
 }
 
 /** An error without a position in a file is attributed to the profile as a whole. */
-function fleetFault(
+function toFleetFault(
   profile: string,
-  { place, position = { file: profile }, message, suggestion }: SpokenFault,
+  { place, position = { file: profile }, message, suggestion }: ProfileFault,
 ): FleetFault {
-  const meant = suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
+  const hint = suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
   const at = place.startsWith(profile) ? place : `${profile}: ${place}`;
-  return { at, message: `${message}${meant}`, place: position };
+  return { at, message: `${message}${hint}`, place: position };
 }
 
 /** Combines the rows and computes their totals. */
 export function fleetOf(rows: readonly FleetRow[]): Fleet {
   const figures: Partial<Record<FleetFigure, number>> = {};
   for (const id of summedFigures) figures[id] = sum(rows, (row) => row.figures[id]);
-  const priced = rows.filter((row) => row.figures['cost.monthly'] !== undefined);
-  if (priced.length > 0) figures['cost.monthly'] = sum(priced, (row) => row.figures['cost.monthly']);
+  const rowsWithCost = rows.filter((row) => row.figures['cost.monthly'] !== undefined);
+  if (rowsWithCost.length > 0) figures['cost.monthly'] = sum(rowsWithCost, (row) => row.figures['cost.monthly']);
   // If no profile has a known duplicate rate, omit the total instead of reporting zero.
   if (rows.every((row) => row.figures['duplicates.total'] === undefined)) delete figures['duplicates.total'];
-  const statuses = counter(rows, (row): FleetStatus[] => [row.status]);
-  const findings = counter(rows, (row): Level[] => row.findings.map(({ level }) => level));
-  const budgets = counter(rows, (row): BudgetOutcome[] => row.budgets.map(({ outcome }) => outcome));
+  const statuses = countValues(rows, (row): FleetStatus[] => [row.status]);
+  const findings = countValues(rows, (row): Level[] => row.findings.map(({ level }) => level));
+  const budgets = countValues(rows, (row): BudgetOutcome[] => row.budgets.map(({ outcome }) => outcome));
   const totals: FleetTotals = {
     profiles: rows.length,
     passing: rows.filter(({ passes }) => passes).length,
@@ -240,7 +240,7 @@ export function fleetOf(rows: readonly FleetRow[]): Fleet {
       error: statuses('error'),
     },
     figures,
-    ...(priced.length > 0 && { headlineCost: sum(priced, ({ headlineCost }) => headlineCost) }),
+    ...(rowsWithCost.length > 0 && { headlineCost: sum(rowsWithCost, ({ headlineCost }) => headlineCost) }),
     recommended: {
       bytes: sum(rows, ({ recommendation }) => recommendation?.bytes),
       writesPerSecond: sum(rows, ({ recommendation }) => recommendation?.writesPerSecond),
@@ -257,15 +257,15 @@ export function fleetOf(rows: readonly FleetRow[]): Fleet {
 }
 
 /** Counts the values that `listValues` returns for all rows. Returns a function that looks up the count of a value. */
-function counter<Word extends string>(
+function countValues<Value extends string>(
   rows: readonly FleetRow[],
-  found: (row: FleetRow) => readonly Word[],
-): (word: Word) => number {
-  const counts = new Map<Word, number>();
-  for (const row of rows) for (const word of found(row)) counts.set(word, (counts.get(word) ?? 0) + 1);
-  return (word) => counts.get(word) ?? 0;
+  listValues: (row: FleetRow) => readonly Value[],
+): (value: Value) => number {
+  const counts = new Map<Value, number>();
+  for (const row of rows) for (const value of listValues(row)) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return (value) => counts.get(value) ?? 0;
 }
 
-function sum(rows: readonly FleetRow[], number: (row: FleetRow) => number | undefined): number {
-  return rows.reduce((total, row) => total + (number(row) ?? 0), 0);
+function sum(rows: readonly FleetRow[], readValue: (row: FleetRow) => number | undefined): number {
+  return rows.reduce((total, row) => total + (readValue(row) ?? 0), 0);
 }

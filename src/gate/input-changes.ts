@@ -19,11 +19,14 @@ import {
 export function inputChanges(base: Profile, head: Profile): InputChange[] {
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
   return [...paths].flatMap((path): InputChange[] => {
-    const [before, after] = [counting(base, path), counting(head, path)];
+    const [before, after] = [readEffectiveInput(base, path), readEffectiveInput(head, path)];
     if (isSame(before, after)) return [];
     // Compare the raw inputs here: one that merely stopped applying because of another edit was not itself edited.
-    const [was, is] = [base.inputs.get(path), head.inputs.get(path)];
-    const isEdit = !isSame(was, is) && (isWritten(was) || isWritten(is)) && !hasGrown(was, is);
+    const [baseInput, headInput] = [base.inputs.get(path), head.inputs.get(path)];
+    const isEdit =
+      !isSame(baseInput, headInput) &&
+      (isSetExplicitly(baseInput) || isSetExplicitly(headInput)) &&
+      !scalesWithThroughput(baseInput, headInput);
     return [{ path, ...(before && { base: before }), ...(after && { head: after }), isEdit }];
   });
 }
@@ -32,11 +35,11 @@ export function inputChanges(base: Profile, head: Profile): InputChange[] {
  * Whether the input is a capacity that is the same multiple of the throughput in both profiles, such as a drain rate of
  * `3x`. Its value then changed only because the throughput did.
  */
-const hasGrown = (was: ResolvedInput | undefined, is: ResolvedInput | undefined): boolean =>
-  is?.growth !== undefined && is.growth.factor === was?.growth?.factor;
+const scalesWithThroughput = (baseInput: ResolvedInput | undefined, headInput: ResolvedInput | undefined): boolean =>
+  headInput?.growth !== undefined && headInput.growth.factor === baseInput?.growth?.factor;
 
 /** Returns the input, unless it does not apply to this profile or is an unstated copy of `inbox.window`. */
-function counting(profile: Profile, path: string): ResolvedInput | undefined {
+function readEffectiveInput(profile: Profile, path: string): ResolvedInput | undefined {
   const input = profile.inputs.get(path);
   return applies(profile, path) && !input?.followsWindow ? input : undefined;
 }
@@ -45,20 +48,20 @@ function counting(profile: Profile, path: string): ResolvedInput | undefined {
  * Serialises an input's value for comparison. Lists that were read from configuration files contain source locations
  * (`at`, or `(file:line)` in a string). These are omitted, because an unrelated edit to the file shifts its lines.
  */
-const describeValue = (input: ResolvedInput | undefined): string =>
-  JSON.stringify([input?.value, input?.range], Array.isArray(input?.value) ? omitPlaces : undefined);
+const serializeValue = (input: ResolvedInput | undefined): string =>
+  JSON.stringify([input?.value, input?.range], Array.isArray(input?.value) ? omitLocations : undefined);
 
-const omitPlaces = (key: string, value: unknown): unknown =>
+const omitLocations = (key: string, value: unknown): unknown =>
   key === 'at' ? undefined : typeof value === 'string' ? value.replaceAll(/\([^()]+:\d+\)/g, '') : value;
 
 const isSame = (one: ResolvedInput | undefined, other: ResolvedInput | undefined): boolean =>
-  describeValue(one) === describeValue(other);
+  serializeValue(one) === serializeValue(other);
 
 /**
  * Whether someone set the input explicitly. The origin `setting` is a configuration file, and `system` is the default
  * of a broker or database. Bookkeeping inputs only record what the configuration reader found or missed.
  */
-function isWritten(input: ResolvedInput | undefined): boolean {
+function isSetExplicitly(input: ResolvedInput | undefined): boolean {
   if (input === undefined) return false;
   const { origin } = input;
   if (origin.kind === 'setting') return origin.isDefault !== true && !isBookkeeping(input.path);
@@ -69,10 +72,10 @@ function isWritten(input: ResolvedInput | undefined): boolean {
  * Returns `profile` with the inputs at `paths` copied from `source`. An input that `source` lacks is removed. Data that
  * derives from those inputs, such as the system descriptions and the prices, is copied with them.
  */
-export function swapped(profile: Profile, from: Profile, paths: readonly string[]): Profile {
+export function swapped(profile: Profile, source: Profile, paths: readonly string[]): Profile {
   const inputs = new Map(profile.inputs);
   for (const path of paths) {
-    const input = from.inputs.get(path);
+    const input = source.inputs.get(path);
     if (input === undefined) inputs.delete(path);
     else inputs.set(path, input);
   }
@@ -82,15 +85,15 @@ export function swapped(profile: Profile, from: Profile, paths: readonly string[
   const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
   for (const role of roles) {
     if (!paths.includes(`${role}.system`)) continue;
-    const system = from.systems?.[role];
+    const system = source.systems?.[role];
     if (system === undefined) delete systems[role];
     else systems[role] = system;
   }
-  const { pricing: own, ...rest } = profile;
-  const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? from.pricing : own;
-  const { library } = paths.includes('library') ? from : profile;
+  const { pricing: ownPricing, ...rest } = profile;
+  const pricing = paths.includes('cost.service') || paths.includes('cost.prices') ? source.pricing : ownPricing;
+  const { library } = paths.includes('library') ? source : profile;
   // `evidence` is what the configuration files showed, including the unreadable settings in `practices.unread`.
-  const { evidence } = paths.includes('practices.unread') ? from : profile;
+  const { evidence } = paths.includes('practices.unread') ? source : profile;
   return { ...rest, inputs, systems, library, evidence, ...(pricing && { pricing }) };
 }
 

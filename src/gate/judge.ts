@@ -35,7 +35,7 @@ export const noBaseline: Extract<Baseline, { kind: 'missing' }> = {
 
 /** Evaluates the budgets. A budget does not pass if one of its metrics is missing or its value is not finite. */
 export function judgeBudgets(budgets: readonly Budget[], figures: Figures, baseline: Baseline): Gate {
-  return summarizeBudgets(budgets.map((budget) => judge(budget, figures, baseline)));
+  return summarizeBudgets(budgets.map((budget) => judgeBudget(budget, figures, baseline)));
 }
 
 /** Adds `worst`, the highest severity among the budgets that do not pass. */
@@ -51,9 +51,9 @@ export const holds = (outcome: BudgetOutcome): boolean => outcome === 'met' || o
 /** In USD. A cost change below one cent passes any percentage limit, because it would not show on a bill. */
 const cent = 0.01;
 
-function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
+function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
   const { expression, level, message, origin, measured } = budget;
-  const verdict = (outcome: BudgetOutcome, parts: Partial<BudgetVerdict>): BudgetVerdict => ({
+  const buildVerdict = (outcome: BudgetOutcome, parts: Partial<BudgetVerdict>): BudgetVerdict => ({
     expression,
     level,
     outcome,
@@ -62,70 +62,76 @@ function judge(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerd
     figures: [...new Set([...budget.figures.values()].map(({ id }) => id))],
     ...parts,
   });
-  const now = compute(budget, figures, measured, 'this plan');
-  if ('reason' in now) return verdict('unknown', now);
-  const known = { measured: printable(now.value, measured) };
+  const current = evaluateSide(budget, figures, measured, 'this plan');
+  if ('reason' in current) return buildVerdict('unknown', current);
+  const measuredField = { measured: toDisplayUnit(current.value, measured) };
   if (budget.rule.kind === 'comparison') {
     const { limit, holds: compare } = budget.rule;
-    const bound = compute(budget, figures, limit, 'this plan');
-    if ('reason' in bound) return verdict('unknown', { ...known, ...bound });
-    const isMet = compare(now.scope) === true;
-    const parts = { ...known, limit: printable(bound.value, limit) };
-    const open = openFigures(budget, figures);
+    const limitResult = evaluateSide(budget, figures, limit, 'this plan');
+    if ('reason' in limitResult) return buildVerdict('unknown', { ...measuredField, ...limitResult });
+    const isMet = compare(current.scope) === true;
+    const parts = { ...measuredField, limit: toDisplayUnit(limitResult.value, limit) };
+    const boundedFigures = listBoundedFigures(budget, figures);
     // A metric that grows without limit breaks the budget if the comparison fails for a very large value.
-    const growing = open.filter(({ id }) => figures.get(id)?.grows === true).slice(0, mostOpen);
+    const growingFigures = boundedFigures
+      .filter(({ id }) => figures.get(id)?.grows === true)
+      .slice(0, maxBoundedFigures);
     if (
-      growing[0] &&
-      otherEnds(now.scope, growing)
+      growingFigures[0] &&
+      listExtremeScopes(current.scope, growingFigures)
         .slice(1)
         .some((scope) => compare(scope) !== true)
     ) {
-      return verdict('broken', {
+      return buildVerdict('broken', {
         ...parts,
-        reason: `${growing[0].id} has no bound, because the table is never cleaned`,
+        reason: `${growingFigures[0].id} has no bound, because the table is never cleaned`,
       });
     }
     // The budget is met only if it also holds at the extremes of the metrics that are known only as bounds.
-    if (isMet && (open.length > mostOpen || otherEnds(now.scope, open).some((scope) => compare(scope) !== true))) {
-      return verdict('unknown', { ...parts, reason: undecidable(open) });
+    if (
+      isMet &&
+      (boundedFigures.length > maxBoundedFigures ||
+        listExtremeScopes(current.scope, boundedFigures).some((scope) => compare(scope) !== true))
+    ) {
+      return buildVerdict('unknown', { ...parts, reason: explainUndecidable(boundedFigures) });
     }
-    return verdict(isMet ? 'met' : 'broken', parts);
+    return buildVerdict(isMet ? 'met' : 'broken', parts);
   }
-  if (baseline.kind === 'missing') return verdict(baseline.outcome, { ...known, reason: baseline.reason });
-  const earlier = withResults(baseline.figures, baseline.results);
+  if (baseline.kind === 'missing') return buildVerdict(baseline.outcome, { ...measuredField, reason: baseline.reason });
+  const baselineFigures = withResults(baseline.figures, baseline.results);
   // A cost or headline figure that the baseline lacks passes as `new`. Otherwise, the change that first enables pricing
   // or adds a table could never pass.
-  const added = [...budget.figures.values()].find(
-    ({ id }) => (id.startsWith('cost.') || isHeadlineId(id)) && earlier.get(id) === undefined,
+  const newFigure = [...budget.figures.values()].find(
+    ({ id }) => (id.startsWith('cost.') || isHeadlineId(id)) && baselineFigures.get(id) === undefined,
   );
-  if (added !== undefined) {
-    return verdict('new', { ...known, reason: `the baseline has no ${added.id} to compare with yet` });
+  if (newFigure !== undefined) {
+    return buildVerdict('new', { ...measuredField, reason: `the baseline has no ${newFigure.id} to compare with yet` });
   }
-  const before = compute(budget, earlier, measured, 'the baseline plan');
-  if ('reason' in before) return verdict('unknown', { ...known, ...before });
+  const before = evaluateSide(budget, baselineFigures, measured, 'the baseline plan');
+  if ('reason' in before) return buildVerdict('unknown', { ...measuredField, ...before });
   const { lowest, highest } = boundsOf(budget.rule.limit, before.value);
   // Ignore floating-point rounding, with the same relative tolerance that mathjs uses for comparisons.
-  const tolerance = 1e-12 * Math.max(Math.abs(now.value), Math.abs(before.value));
+  const tolerance = 1e-12 * Math.max(Math.abs(current.value), Math.abs(before.value));
   const isBelowCent =
-    measured.unit === 'USD' && budget.rule.limit.kind === 'relative' && Math.abs(now.value - before.value) < cent;
-  const within = isBelowCent || (now.value <= highest + tolerance && now.value >= lowest - tolerance);
-  const bound = now.value > before.value ? highest : lowest;
-  return verdict(within ? 'met' : 'broken', {
-    ...known,
-    baseline: printable(before.value, measured),
-    ...(Number.isFinite(bound) ? { limit: printable(bound, measured) } : {}),
+    measured.unit === 'USD' && budget.rule.limit.kind === 'relative' && Math.abs(current.value - before.value) < cent;
+  const isWithinLimit = isBelowCent || (current.value <= highest + tolerance && current.value >= lowest - tolerance);
+  const bound = current.value > before.value ? highest : lowest;
+  return buildVerdict(isWithinLimit ? 'met' : 'broken', {
+    ...measuredField,
+    baseline: toDisplayUnit(before.value, measured),
+    ...(Number.isFinite(bound) ? { limit: toDisplayUnit(bound, measured) } : {}),
   });
 }
 
 /** A metric whose value is only a lower or upper bound. `without` lists the unknown metrics that it omits. */
-interface OpenFigure extends Pick<Figure, 'bound' | 'without'> {
+interface BoundedFigure extends Pick<Figure, 'bound' | 'without'> {
   readonly symbol: string;
   readonly id: string;
   readonly unit: Unit;
 }
 
 /** Lists the budget's metrics for which the plan has only a bound, for example because a duplicate rate is not set. */
-function openFigures(budget: Budget, figures: Figures): readonly OpenFigure[] {
+function listBoundedFigures(budget: Budget, figures: Figures): readonly BoundedFigure[] {
   return [...budget.figures].flatMap(([symbol, { id, unit }]) => {
     const { bound, without } = figures.get(id) ?? {};
     return bound === undefined ? [] : [{ symbol, id, unit, bound, ...(without && { without }) }];
@@ -133,57 +139,61 @@ function openFigures(budget: Budget, figures: Figures): readonly OpenFigure[] {
 }
 
 /** A substitute for infinity: larger than any real metric, but finite, so that arithmetic with it still works. */
-const farAbove = 1e24;
+const hugeValue = 1e24;
 
 /**
  * Returns one scope for each combination of the metrics being at their known bound or at the opposite extreme. That
  * extreme is 0 for an upper bound. For a lower bound, it is 100% for a fraction (`share`), and very large otherwise.
  * The first scope is the unchanged one.
  */
-function otherEnds(
+function listExtremeScopes(
   scope: ReadonlyMap<string, number>,
-  open: readonly OpenFigure[],
+  boundedFigures: readonly BoundedFigure[],
 ): readonly ReadonlyMap<string, number>[] {
-  return open.reduce<readonly ReadonlyMap<string, number>[]>(
+  return boundedFigures.reduce<readonly ReadonlyMap<string, number>[]>(
     (scopes, { symbol, unit, bound }) => {
-      const end = bound === 'at-most' ? 0 : toBase(unit === 'share' ? 1 : farAbove, unit);
-      return [...scopes, ...scopes.map((given) => new Map([...given, [symbol, end]]))];
+      const extreme = bound === 'at-most' ? 0 : toBase(unit === 'share' ? 1 : hugeValue, unit);
+      return [...scopes, ...scopes.map((partialScope) => new Map([...partialScope, [symbol, extreme]]))];
     },
     [scope],
   );
 }
 
 /** Each metric that is only a bound doubles the combinations to try. A budget with more than this cannot pass. */
-const mostOpen = 12;
+const maxBoundedFigures = 12;
 
-function undecidable(open: readonly OpenFigure[]): string {
-  const causes = [...new Set(open.flatMap(({ without = [] }) => without))].map((id) => nameFlagOrKey(id)).join(', ');
-  const ends = open.map(({ id, bound }) => `${id} is only ${bound === 'at-most' ? 'an upper' : 'a lower'} bound`);
-  return `cannot be decided: ${ends.join(', ')}${causes === '' ? '' : ` while ${causes} is unknown`}`;
+function explainUndecidable(boundedFigures: readonly BoundedFigure[]): string {
+  const causes = [...new Set(boundedFigures.flatMap(({ without = [] }) => without))]
+    .map((id) => nameFlagOrKey(id))
+    .join(', ');
+  const boundDescriptions = boundedFigures.map(
+    ({ id, bound }) => `${id} is only ${bound === 'at-most' ? 'an upper' : 'a lower'} bound`,
+  );
+  return `cannot be decided: ${boundDescriptions.join(', ')}${causes === '' ? '' : ` while ${causes} is unknown`}`;
 }
 
-type Computed = { readonly value: number; readonly scope: ReadonlyMap<string, number> } | { readonly reason: string };
+type Evaluation = { readonly value: number; readonly scope: ReadonlyMap<string, number> } | { readonly reason: string };
 
 /** Evaluates one side of a budget, or explains why it has no value. `planName` names the plan in that explanation. */
-function compute(budget: Budget, figures: Figures, side: Side, plan: string): Computed {
+function evaluateSide(budget: Budget, figures: Figures, side: Side, planName: string): Evaluation {
   const scope = new Map(budget.quantities);
   for (const [symbol, { id, unit }] of budget.figures) {
     const figure = figures.get(id);
-    const result = id.startsWith('cost.') ? 'cost' : id;
-    if (figure === undefined && isHeadlineId(result))
-      return { reason: `${id} is unknown in ${plan}: ${requirements[result]}` };
+    const headlineId = id.startsWith('cost.') ? 'cost' : id;
+    if (figure === undefined && isHeadlineId(headlineId))
+      return { reason: `${id} is unknown in ${planName}: ${requirements[headlineId]}` };
     if (figure === undefined && /^provision\.\w+Bytes$/.test(id)) {
-      return { reason: `${id} is unknown in ${plan}: run explain ${id} for the missing inputs` };
+      return { reason: `${id} is unknown in ${planName}: run explain ${id} for the missing inputs` };
     }
-    if (figure === undefined) return { reason: `${id} does not apply to ${plan}` };
+    if (figure === undefined) return { reason: `${id} does not apply to ${planName}` };
     scope.set(symbol, toBase(figure.value, unit));
   }
   const value = side.evaluate(scope);
   if (typeof value === 'number' && Number.isFinite(value)) return { value, scope };
-  return { reason: `${side.text} has no value in ${plan}: it divides by zero or is unbounded` };
+  return { reason: `${side.text} has no value in ${planName}: it divides by zero or is unbounded` };
 }
 
 /** Converts a value from base units to the unit in which reports show it. */
-function printable(base: number, { unit }: Side): Measured {
-  return unit === undefined ? { value: base } : { value: fromBase(base, unit), unit };
+function toDisplayUnit(baseValue: number, { unit }: Side): Measured {
+  return unit === undefined ? { value: baseValue } : { value: fromBase(baseValue, unit), unit };
 }

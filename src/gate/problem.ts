@@ -18,10 +18,10 @@ export class BudgetRefusal extends Error {
   }
 }
 
-const form = 'a comparison of metrics and quantities';
+const expectedFormat = 'a comparison of metrics and quantities';
 const example = 'size <= 50 GB';
 
 /** Rejects an expression by throwing. `expected` and `example` default to a general description of a budget. */
 export function refuse(message: string, parts: Partial<Omit<BudgetProblem, 'message'>> = {}): never {
-  throw new BudgetRefusal({ message, expected: form, example, ...parts });
+  throw new BudgetRefusal({ message, expected: expectedFormat, example, ...parts });
 }

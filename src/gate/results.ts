@@ -47,19 +47,19 @@ export function readFigures(plan: Plan): Figures {
 export const listMetrics = (plan: Plan, ids: readonly string[]): readonly string[] =>
   ids.flatMap((id) => (isHeadlineId(id) ? (readResults(plan)[id]?.metrics ?? []) : id));
 
-const needsTable = 'it needs a throughput and a design with a dedup table';
-const needsLoad = `${needsTable}, in a database whose load is estimated`;
+const tableRequirement = 'it needs a throughput and a design with a dedup table';
+const loadRequirement = `${tableRequirement}, in a database whose load is estimated`;
 
 /** For each headline figure, the explanation to print if a plan has no value for it. */
 export const requirements: Readonly<Record<HeadlineId, string>> = {
   duplicates: 'no cause has a known rate',
   window: 'it needs a design that keeps keys for a known time',
-  rows: needsTable,
+  rows: tableRequirement,
   size: 'it needs a throughput',
-  disk: `${needsTable}, in a store whose disk you provision`,
+  disk: `${tableRequirement}, in a store whose disk you provision`,
   ram: 'it needs a throughput and an in-memory store, such as Redis',
-  writes: needsTable,
-  vcpus: needsLoad,
-  iops: needsLoad,
+  writes: tableRequirement,
+  vcpus: loadRequirement,
+  iops: loadRequirement,
   cost: 'it needs --cost, a known size, every price and an instance that is large enough',
 };

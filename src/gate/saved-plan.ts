@@ -48,21 +48,23 @@ export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
  * Parses a saved plan. Returns undefined if the text is not one of this tool's JSON documents, and so may be a profile.
  */
 export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined {
-  const reading = readSaved(text, savedPlanSchema);
-  if (reading === undefined) return undefined;
-  if (!reading.ok) return { ...reading, expected: `a profile, or ${reading.expected}` };
-  const problem = findInvalidValue(reading.document);
+  const result = readSaved(text, savedPlanSchema);
+  if (result === undefined) return undefined;
+  if (!result.ok) return { ...result, expected: `a profile, or ${result.expected}` };
+  const problem = findInvalidValue(result.document);
   if (problem !== undefined)
     return { ok: false, message: `invalid saved plan: ${problem}`, expected: 'an unmodified JSON plan' };
-  const { version, figures, recommendation, assessment, findings, accepted } = reading.document;
-  const profile = profileOf(reading.document);
-  const again = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
+  const { version, figures, recommendation, assessment, findings, accepted } = result.document;
+  const profile = restoreProfile(result.document);
+  const currentPlan = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
   // Keep the cloud service's pricing, because its instance types decide which saved cost metric is reported as `cost`.
-  const pricing = again?.profile.pricing;
+  const pricing = currentPlan?.profile.pricing;
   const saved = {
     profile:
-      again === undefined ? profile : { ...withDeclaredDefaults(profile, again.profile), ...(pricing && { pricing }) },
-    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, figureOf(figure)])),
+      currentPlan === undefined
+        ? profile
+        : { ...withDeclaredDefaults(profile, currentPlan.profile), ...(pricing && { pricing }) },
+    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, toSnapshotFigure(figure)])),
   };
   // Use the current names of the designs, so that a design that a release renamed does not appear as a change.
   const selected = findDesign(assessment ?? recommendation);
@@ -77,7 +79,7 @@ export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined
       // Drop the findings from the saved plan's comparison with its own baseline. They do not apply to this comparison.
       findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
       ...(accepted && { accepted: accepted.filter(({ rule }) => !isBaselineRule(rule)) }),
-      ...(again && { protection: assessProtection(again) }),
+      ...(currentPlan && { protection: assessProtection(currentPlan) }),
     },
   };
 }
@@ -126,7 +128,7 @@ export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile
   return planAgain(borrowsPrices ? { priceFile, ...profile } : profile, [], true);
 }
 
-function figureOf({ value, unit, label, bound, grows }: SavedPlanDocument['figures'][string]): SnapshotFigure {
+function toSnapshotFigure({ value, unit, label, bound, grows }: SavedPlanDocument['figures'][string]): SnapshotFigure {
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 
@@ -151,16 +153,16 @@ function findGrowth(path: string, { written, origin }: Pick<ResolvedInput, 'writ
 }
 
 /** Rebuilds the profile from the saved inputs, and migrates old input names and values to the current ones. */
-function profileOf(document: SavedPlanDocument): Profile {
+function restoreProfile(document: SavedPlanDocument): Profile {
   const { name, description, inputs } = document.profile;
-  const resolved = new Map<string, ResolvedInput>();
+  const resolvedInputs = new Map<string, ResolvedInput>();
   for (const [savedPath, { value, range, written, origin }] of Object.entries(inputs)) {
     const path = migratePath(savedPath);
     const alias = path === 'effect.system' ? findProduct(document) : undefined;
     const growth = [drainInput, ...growingCounts.flat()].includes(path)
       ? findGrowth(path, { written, origin })
       : undefined;
-    resolved.set(path, {
+    resolvedInputs.set(path, {
       path,
       value: migrateSavedValue(path, value),
       written: migrateValue(path, written),
@@ -173,8 +175,8 @@ function profileOf(document: SavedPlanDocument): Profile {
   return {
     ...(name === undefined ? {} : { name }),
     ...(description === undefined ? {} : { description }),
-    inputs: resolved,
-    systems: systemsIn(resolved),
+    inputs: resolvedInputs,
+    systems: findNamedSystems(resolvedInputs),
   };
 }
 
@@ -186,7 +188,7 @@ function migrateSavedValue(path: string, value: InputValue): InputValue {
 }
 
 /** Looks up the broker and the databases that the profile names. Omits a system that this version does not know. */
-function systemsIn(inputs: ReadonlyMap<string, ResolvedInput>): NamedSystems {
+function findNamedSystems(inputs: ReadonlyMap<string, ResolvedInput>): NamedSystems {
   const systems: Partial<Record<Role, NamedSystem>> = {};
   for (const role of roles) {
     const id = inputs.get(`${role}.system`)?.value;

@@ -17,14 +17,14 @@ function placeOf(origin: Origin | undefined): FilePlace | undefined {
  */
 export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[]): FilePlace | undefined {
   const visited = new Set<string>();
-  let level = ids;
-  while (level.length > 0) {
-    for (const id of level) {
+  let frontier = ids;
+  while (frontier.length > 0) {
+    for (const id of frontier) {
       const place = placeOf(profile.inputs.get(id)?.origin);
       if (place !== undefined) return place;
       visited.add(id);
     }
-    level = level.flatMap((id) => figures.get(id)?.reads ?? []).filter((id) => !visited.has(id));
+    frontier = frontier.flatMap((id) => figures.get(id)?.reads ?? []).filter((id) => !visited.has(id));
   }
   return undefined;
 }
@@ -34,6 +34,8 @@ export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[
  * prefers the position of the input that determines its metrics.
  */
 export function placeOfBudget(plan: Plan, profile: string, { origin, figures }: BudgetVerdict): FilePlace | undefined {
-  const own = placeOf(origin);
-  return own?.file === profile ? own : (placeOfFigures(plan, listMetrics(plan, figures)) ?? own);
+  const budgetPlace = placeOf(origin);
+  return budgetPlace?.file === profile
+    ? budgetPlace
+    : (placeOfFigures(plan, listMetrics(plan, figures)) ?? budgetPlace);
 }

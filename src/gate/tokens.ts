@@ -9,20 +9,20 @@ export interface ExpressionPiece {
   readonly text: string;
 }
 
-const longest = 300;
-const deepest = 20;
+const maxLength = 300;
+const maxDepth = 20;
 
 const inputNames = shortNames.flatMap(listSpellings);
 
-const number = String.raw`(?:\d|\.(?=\d))(?:\d|[.,_'’:](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?`;
+const numberPattern = String.raw`(?:\d|\.(?=\d))(?:\d|[.,_'’:](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?`;
 // Matches a unit word. Excludes logical operators, the start of a metric id (`/ window.coverage`) and function calls
 // (`5 min(`).
-const word = String.raw`(?:[%‰×]|(?!(?:and|or|xor|not|mod)\b)\p{L}[\p{L}\p{M}]*(?![\p{L}\p{M}_]|\.\p{L}|\s*\())`;
+const unitWordPattern = String.raw`(?:[%‰×]|(?!(?:and|or|xor|not|mod)\b)\p{L}[\p{L}\p{M}]*(?![\p{L}\p{M}_]|\.\p{L}|\s*\())`;
 // The short names of metrics and inputs. After a slash, they are divisors and not units, as in `50 GB / size`. `rows`
 // and `partitions` remain units there, for compatibility with existing budgets.
 const divisors = [...headlineIds, ...inputNames].filter((each) => each !== 'rows' && each !== 'partitions').join('|');
-const quantity = new RegExp(
-  String.raw`[$]?${number}(?:\s*(?:\/\s*(?!(?:${divisors})\b))?${word}(?:\s*${number})?)*`,
+const quantityPattern = new RegExp(
+  String.raw`[$]?${numberPattern}(?:\s*(?:\/\s*(?!(?:${divisors})\b))?${unitWordPattern}(?:\s*${numberPattern})?)*`,
   'iuy',
 );
 const isoDuration = /P(?:T?\d)[\dA-Z.]*(?![\p{L}_])/uy;
@@ -33,51 +33,51 @@ const hyphenatedName = new RegExp(
   'iy',
 );
 const operator = /<=|>=|==|!=|[-+*/()<>]/y;
-const blank = /\s+/uy;
+const whitespace = /\s+/uy;
 
-const asTyped: Readonly<Record<string, string>> = { '≤': '<=', '≥': '>=', '≠': '!=', '−': '-' };
+const asciiOperators: Readonly<Record<string, string>> = { '≤': '<=', '≥': '>=', '≠': '!=', '−': '-' };
 
 /**
  * Splits an expression into names, quantities (`50 GB`, `10k rows/s`, `1 in 2000`, `1h30m`) and operators. Rejects
  * everything else, so that no other untrusted text reaches the mathjs parser.
  */
 export function piecesOf(expression: string): readonly ExpressionPiece[] {
-  if (expression.length > longest) {
-    refuse(`is ${expression.length} characters long; the limit is ${longest}`);
+  if (expression.length > maxLength) {
+    refuse(`is ${expression.length} characters long; the limit is ${maxLength}`);
   }
-  const text = expression.replaceAll(/[≤≥≠−]/gu, (sign) => asTyped[sign] ?? sign);
-  const pieces: ExpressionPiece[] = [];
+  const text = expression.replaceAll(/[≤≥≠−]/gu, (sign) => asciiOperators[sign] ?? sign);
+  const tokens: ExpressionPiece[] = [];
   let position = 0;
   let depth = 0;
   while (position < text.length) {
-    const space = match(blank, text, position);
+    const space = match(whitespace, text, position);
     if (space !== undefined) {
       position += space.length;
       continue;
     }
-    const piece = pieceAt(text, position);
-    if (piece === undefined) return refuseAt(text, position);
-    depth += piece.text === '(' ? 1 : piece.text === ')' ? -1 : 0;
-    if (depth > deepest) refuse(`parentheses are nested more than ${deepest} deep`);
-    pieces.push(piece);
-    position += piece.text.length;
+    const token = readToken(text, position);
+    if (token === undefined) return rejectCharacter(text, position);
+    depth += token.text === '(' ? 1 : token.text === ')' ? -1 : 0;
+    if (depth > maxDepth) refuse(`parentheses are nested more than ${maxDepth} deep`);
+    tokens.push(token);
+    position += token.text.length;
   }
-  if (pieces.length === 0) refuse('is empty');
-  return pieces;
+  if (tokens.length === 0) refuse('is empty');
+  return tokens;
 }
 
-function pieceAt(text: string, position: number): ExpressionPiece | undefined {
+function readToken(text: string, position: number): ExpressionPiece | undefined {
   const kinds: readonly (readonly [ExpressionPiece['kind'], RegExp])[] = [
-    ['quantity', quantity],
+    ['quantity', quantityPattern],
     ['quantity', isoDuration],
     ['name', hyphenatedName],
     ['name', name],
     ['operator', operator],
   ];
   for (const [kind, pattern] of kinds) {
-    const found = match(pattern, text, position);
+    const matchedText = match(pattern, text, position);
     // The short names of summary metrics are case-insensitive: `IOPS` becomes `iops`.
-    if (found !== undefined) return { kind, text: kind === 'name' ? spellFigure(found) : found };
+    if (matchedText !== undefined) return { kind, text: kind === 'name' ? spellFigure(matchedText) : matchedText };
   }
   return undefined;
 }
@@ -87,7 +87,7 @@ function match(pattern: RegExp, text: string, position: number): string | undefi
   return pattern.exec(text)?.[0];
 }
 
-function refuseAt(text: string, position: number): never {
+function rejectCharacter(text: string, position: number): never {
   const sign = String.fromCodePoint(text.codePointAt(position) ?? 0);
   if (sign === '=') refuse('a single = is not a comparison; use ==', { expected: 'one of < <= > >= == !=' });
   if (sign === '%') refuse('has "%" without a number before it');

@@ -38,16 +38,16 @@ export class Typing {
   /** @param expected The unit of the value that this node is compared with or added to. */
   typeOf(node: MathNode, expected?: Unit): Typed {
     if (isParenthesisNode(node)) return this.typeOf(node.content, expected);
-    if (isSymbolNode(node)) return this.#operand(node.name, expected);
+    if (isSymbolNode(node)) return this.#typeOfOperand(node.name, expected);
     if (!isOperatorNode(node)) return refuse('only arithmetic and one comparison are allowed');
     const [left, right] = node.args;
     if (left === undefined) return refuse('an operator is missing its operand');
     if (right === undefined) return this.typeOf(left, expected);
-    if (node.op === '*' || node.op === '/') return this.#product(left, right, node.op === '*' ? 1 : -1);
-    return this.#alike(left, right, isComparison(node) ? 'compares' : 'adds', expected);
+    if (node.op === '*' || node.op === '/') return this.#typeOfProduct(left, right, node.op === '*' ? 1 : -1);
+    return this.#unifyTypes(left, right, isComparison(node) ? 'compares' : 'adds', expected);
   }
 
-  #operand(symbol: string, expected: Unit | undefined): Typed {
+  #typeOfOperand(symbol: string, expected: Unit | undefined): Typed {
     const operand = this.#operands.get(symbol);
     if (operand === undefined) throw new Error(`no operand ${symbol}`);
     if (operand.kind === 'figure') return { dimension: dimensionOf(operand.unit), unit: operand.unit };
@@ -57,7 +57,7 @@ export class Typing {
   }
 
   /** Infers the type of a product (`power` 1) or a quotient (`power` -1). */
-  #product(left: MathNode, right: MathNode, power: 1 | -1): Typed {
+  #typeOfProduct(left: MathNode, right: MathNode, power: 1 | -1): Typed {
     const [first, second] = [this.typeOf(left), this.typeOf(right)];
     const dimension = product(first.dimension, second.dimension, power);
     const isFactor = second.dimension.size === 0;
@@ -68,24 +68,24 @@ export class Typing {
    * Infers the type of a sum, difference or comparison, whose operands must have the same dimension. The operand that
    * contains a metric goes first, because it gives the unit of the other. `verb` is for the error message.
    */
-  #alike(left: MathNode, right: MathNode, verb: string, expected: Unit | undefined): Typed {
-    const leftFirst = this.#namesFigure(left) || !this.#namesFigure(right);
+  #unifyTypes(left: MathNode, right: MathNode, verb: string, expected: Unit | undefined): Typed {
+    const leftFirst = this.#containsMetric(left) || !this.#containsMetric(right);
     const first = this.typeOf(leftFirst ? left : right, expected);
     const second = this.typeOf(leftFirst ? right : left, first.unit);
     if (!sameDimension(first.dimension, second.dimension)) {
       const [one, other] = leftFirst ? [first, second] : [second, first];
-      refuse(`${verb} ${this.#described(left, one)} with ${this.#described(right, other)}`, {
+      refuse(`${verb} ${this.#describe(left, one)} with ${this.#describe(right, other)}`, {
         expected: 'compatible units on both sides',
       });
     }
     return first;
   }
 
-  #namesFigure(node: MathNode): boolean {
+  #containsMetric(node: MathNode): boolean {
     return node.filter((part) => isSymbolNode(part) && this.#operands.get(part.name)?.kind === 'figure').length > 0;
   }
 
-  #described(node: MathNode, { dimension, unit }: Typed): string {
+  #describe(node: MathNode, { dimension, unit }: Typed): string {
     return `${textOf(node, this.#operands)} (${describeDimension(dimension, unit)})`;
   }
 }
@@ -97,19 +97,19 @@ export class Typing {
 function readQuantity(operand: Operand, expected: Unit | undefined): { readonly value: number; readonly unit: Unit } {
   // Accept the units that the plan's summary prints: `3000 IOPS`, `2 vCPUs`, `4000 writes/s`.
   const text = operand.text.replace(/ ?(?:iops|vcpus?)$/i, '').replace(/\bwrites\b/, 'rows');
-  const wanted = dimensionOf(expected ?? '1');
-  const alike = unitsByLikelihood.filter((unit) => sameDimension(dimensionOf(unit), wanted));
+  const expectedDimension = dimensionOf(expected ?? '1');
+  const compatibleUnits = unitsByLikelihood.filter((unit) => sameDimension(dimensionOf(unit), expectedDimension));
   // Try no other dimension for a plain number. In `size < 50`, the error is a missing unit, not a wrong dimension.
-  const others = parseQuantity(text, '1').ok ? [] : unitsByLikelihood;
-  for (const unit of new Set([...(expected === undefined ? [] : [expected]), ...alike, ...others])) {
-    const reading = parseQuantity(text, unit);
-    if (reading.ok) return { value: reading.value, unit };
+  const fallbackUnits = parseQuantity(text, '1').ok ? [] : unitsByLikelihood;
+  for (const unit of new Set([...(expected === undefined ? [] : [expected]), ...compatibleUnits, ...fallbackUnits])) {
+    const result = parseQuantity(text, unit);
+    if (result.ok) return { value: result.value, unit };
   }
-  const refused = parseQuantity(text, expected ?? '1');
-  if (refused.ok) throw new Error(`${text} reads and does not read as ${expected}`);
-  const { reason, expected: form, example, suggestion } = refused.problem;
+  const failure = parseQuantity(text, expected ?? '1');
+  if (failure.ok) throw new Error(`${text} reads and does not read as ${expected}`);
+  const { reason, expected: expectedFormat, example, suggestion } = failure.problem;
   return refuse(`invalid quantity: ${reason}`, {
-    expected: form,
+    expected: expectedFormat,
     example,
     ...(suggestion === undefined ? {} : { suggestion }),
   });
