@@ -3,10 +3,10 @@ import { ifRemoved, ifResendsRemoved, ifTolerated } from './harmless.ts';
 import { reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
-/** Scopes that are narrow enough for a resend to land in another one. */
+/** Matches a broker's dedup scope that is so narrow that a resend can land in another one, such as a message group. */
 const narrowScope = /group|partition|session|producer/i;
 
-/** The session of a producer has a rule of its own. */
+/** Matches the scope of one producer session. `broker.narrow-scope` skips it, because another rule reports it. */
 const producerSession = /producer session|transactional id/i;
 
 export const brokerRules: readonly Rule[] = [

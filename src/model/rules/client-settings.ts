@@ -17,24 +17,28 @@ import { hasTrait } from '../inputs/system.ts';
 import { ifCommittedByHand, ifOffsetsStored, ifRemoved, ifReplayRemoved, leavesReplayOpen } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
-/** A session that survives two lost heartbeats. */
+/** A session timeout should span this many heartbeat intervals, so that it survives two lost heartbeats. */
 const heartbeatsPerSession = 3;
+/** The range of session timeouts that Kafka brokers accept by default, in seconds. */
 const shortestSession = 6;
 const longestSession = 1800;
+/** The usual default of auto.commit.interval.ms, in seconds. */
 const commitIntervalOfClients = 5;
 
-/** Whether the user stated it. A preset or a system only assumes it. */
+/** Whether the user or the service's configuration sets an input. A value from a preset or a system is only assumed. */
 export const isConfigured = (input: ResolvedInput | undefined): boolean =>
   ['setting', 'file', 'flag', 'program'].includes(input?.origin.kind ?? '');
 
-/** What a client of the new group protocol leaves to the broker. */
+/** The settings that the broker manages with group.protocol=consumer, and that the client must therefore not set. */
 const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
 
+/** Whether the dead-letter retention of a Lambda function's queue is unknown, and no maximum redrive delay is set. */
 const lacksDeadLetters = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'lambda-queue') &&
   isUnknown(profile, 'source.deadLetterRetention') &&
   !profile.inputs.has('horizons.deadLetter');
 
+/** The advice for a consumer whose queue is not declared in the configuration files that were read. */
 function adviseOnUnreadQueue(profile: Profile): string {
   const isAssumed = isFromSystem(profile, 'source.retention');
   const missing = joinWords([

@@ -33,7 +33,7 @@ import { transactionRules } from './transactions.ts';
 import { uncleanedRules } from './uncleaned.ts';
 import { windowRules } from './window.ts';
 
-/** The rules that look at inputs only: they judge the settings of a file as well as a whole profile. */
+/** The rules that read only inputs. They can check the settings in a configuration file as well as a whole profile. */
 export const settingsRules: readonly SettingsRule[] = [
   ...clientSettingsRules,
   ...producerSettingsRules,

@@ -13,7 +13,7 @@ import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { Found, Rule, RuleContext } from './rule.ts';
 import { unreadRule } from './unread-settings.ts';
 
-/** Two statements of one rate that differ by more than this share disagree. */
+/** Two values for the same rate disagree if they differ by more than this fraction. */
 const agreement = 0.1;
 
 const otherRates = (profile: Profile): readonly number[] => {
@@ -23,7 +23,7 @@ const otherRates = (profile: Profile): readonly number[] => {
 
 const differs = (a: number, b: number): boolean => Math.abs(a - b) > agreement * Math.max(a, b);
 
-/** The JSON document lists the rest. */
+/** The most items that a message lists. The JSON document has all of them. */
 const mostListed = 4;
 
 const labelOf = (figure: string): string => commonFigures[figure]?.label ?? figure;
@@ -35,9 +35,10 @@ const listed = (words: readonly string[]): string =>
 
 const howToGive = ({ input, readOff }: MissingInput): string => `${input} (${readOff})`;
 
-/** If observed and estimated duplicates differ by this factor, a cause is wrong. */
+/** If observed and estimated duplicates differ by more than this factor, a cause is missing or has the wrong rate. */
 const unexplained = 3;
 
+/** The id of the metric of the largest cause of duplicates, by its mean rate (0) or its worst-case rate (1). */
 const findLargest = ({ read }: RuleContext, side: 0 | 1): string | undefined =>
   causeFigures
     .map((ids) => ids[side])
@@ -55,7 +56,10 @@ const nameCause = (id: string): string => labelOf(id).replace(/, worst$/, '');
 
 const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
 
-/** Retries and crashes repeat some messages. One delivery of every message for each instance has another cause. */
+/**
+ * Reports that every instance seems to receive every message. Retries and crashes repeat only some messages, so they do
+ * not explain as many deliveries per message as there are instances.
+ */
 function describeFanOut({ profile, read }: RuleContext): Found | undefined {
   const deliveries = 1 + read('observed.shareOfUnique');
   const instances = quantity(profile, 'consumer.instances') ?? Math.round(deliveries);
@@ -69,7 +73,10 @@ function describeFanOut({ profile, read }: RuleContext): Found | undefined {
   };
 }
 
-/** Attributes more duplicates than the mean estimate to the worst case of a cause, or else to causes without a rate. */
+/**
+ * Explains why more duplicates were observed than estimated: by the worst case of a known cause if possible, or else by
+ * the causes whose rate is not set.
+ */
 function attributeExcess(context: RuleContext, observed: number): Found {
   const { profile, read, missing } = context;
   const lead = 'The observed duplicate rate is {observed.duplicatesPerDay}';
@@ -123,7 +130,7 @@ function attributeExcess(context: RuleContext, observed: number): Found {
 
 const trace = 'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.';
 
-/** A backlog is not drained faster than the handlers work. */
+/** Reports a stated drain rate that is higher than the handlers can process. */
 function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined {
   const drain = quantity(profile, 'consumer.drainRate');
   const capacity = value('consumer.capacity');
@@ -137,7 +144,7 @@ function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined 
     : undefined;
 }
 
-/** A stated maximum delay that is shorter than the other inputs imply. */
+/** Reports a stated maximum delay that is shorter than the other inputs imply. */
 function delayBelowInputs({ profile, value }: RuleContext): Found | undefined {
   const short = (['redelivery', 'deadLetter'] as const).find(
     (id) => (value(`horizon.${id}`) ?? 0) > (quantity(profile, `horizons.${id}`) ?? Infinity),
@@ -154,7 +161,7 @@ function delayBelowInputs({ profile, value }: RuleContext): Found | undefined {
   };
 }
 
-/** A resend delay of none says that there are no resends. */
+/** Reports a resend rate above 0 together with a resend delay of `none`, which means that there are no resends. */
 const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined =>
   quantity(profile, 'producer.upstreamHorizon') === 0 && (value('duplicates.upstreamResend') ?? 0) > 0
     ? {
@@ -164,7 +171,10 @@ const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined
       }
     : undefined;
 
-/** "Insert" and "update" are natural words for a charge, but they select the designs of a database. */
+/**
+ * Reports an `effect.kind` that does not fit the effect's system: an upsert into an append-only store, or a database
+ * write to an external provider. Users may call a charge an "insert", but that selects the designs for a database.
+ */
 function writeToProvider({ profile }: RuleContext): Found | undefined {
   const system = profile.systems?.effect;
   if (hasTrait(profile, 'effect', 'append-only') && ['absolute', 'versioned'].includes(choice(profile, 'effect.kind')))
@@ -189,6 +199,7 @@ function writeToProvider({ profile }: RuleContext): Found | undefined {
   };
 }
 
+/** The inputs that configuration files can yield even if they do no more than name the broker. */
 const namingInputs: ReadonlySet<string> = new Set([
   'source.system',
   'source.kind',
@@ -218,13 +229,13 @@ export const inputRules: readonly Rule[] = [
         };
       if (isSourceUnknown(profile))
         return {
-          // Whoever passes only a table does not expect it to name a broker.
+          // Only a note if the files had other content: a user who passes a table definition expects no broker in it.
           level: isEmpty ? 'warning' : 'info',
           message: 'The configuration files name no broker, so the plan assumes a partitioned log.',
           advice: 'Set source.system.',
         };
       const isOnlyNamed = read.includes('source.system') && read.every((path) => namingInputs.has(path));
-      // Some brokers keep messages without a limit, and so have no default retention.
+      // Some brokers retain messages forever and have no default retention, so their default timeout is tested instead.
       const timeout = flag(profile, 'practices.sourceRead') === false ? profile.inputs.get('source.lease') : undefined;
       return isOnlyNamed && (profile.inputs.get('source.retention') ?? timeout)?.origin.kind === 'system'
         ? {
@@ -240,10 +251,11 @@ export const inputRules: readonly Rule[] = [
     when: 'An input needed to estimate duplicates or storage is missing.',
     why: 'A missing input is unknown, not zero, so totals that omit it are lower bounds.',
     check: ({ profile, value, missing, trials }) => {
-      // Missing delays affect the window and not the totals, and have their own findings.
+      // Skip missing maximum delays (`horizons.*`): they affect the window and not the totals, and have their own
+      // rules.
       const open = missing.filter(({ input }) => !input.startsWith('horizons.'));
       if (open.length === 0) return undefined;
-      // A default window says nothing about the rows in the table.
+      // The throughput that the row count implies depends on the window, so it is quoted only if that is not a default.
       const counted =
         open[0]?.input === 'workload.throughput' &&
         value('inbox.impliedThroughput') !== undefined &&
@@ -303,7 +315,7 @@ export const inputRules: readonly Rule[] = [
     when: 'The measured row count does not match the throughput and dedup window.',
     why: 'The profile does not describe the real table, so the storage estimate is unreliable.',
     check: ({ profile, value }) => {
-      // The rows of a dedup table say nothing about the inbox window.
+      // The row count does not reflect `inbox.window` if the measured table is a dedup table, or is never cleaned up.
       if (findWindowInput(profile) !== 'inbox.window' || keepsKeysForever(profile)) return undefined;
       const implied = value('inbox.impliedThroughput');
       const throughput = quantity(profile, 'workload.throughput');

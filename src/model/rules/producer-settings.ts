@@ -5,10 +5,13 @@ import { isConfigured } from './client-settings.ts';
 import { ifResendsRemoved, ifRetriesRemoved, ifTolerated } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
-/** The pause between two attempts of a producer client grows to this. */
+/** The maximum backoff between two attempts of a producer client, in seconds. */
 const longestPause = 1;
 
-/** The configured delivery timeout. A delay that was measured in a log is not a setting. */
+/**
+ * The producer's delivery timeout, in seconds. Undefined if `horizons.producerRetry` was measured in an event log,
+ * because an observed delay is not a setting.
+ */
 function deliveryTimeout(profile: Profile): number | undefined {
   const origin = profile.inputs.get('horizons.producerRetry')?.origin;
   const isCounted = origin?.kind === 'file' && origin.counted !== undefined;
@@ -23,7 +26,10 @@ function isDisabledByAcks(profile: Profile): boolean {
 
 const hasWeakAcks = (profile: Profile): boolean => ['leader', 'none'].includes(chosen(profile, 'practices.acks') ?? '');
 
-/** The consumer's client stands for the producer's only if that is not named. */
+/**
+ * The name of the idempotence setting in the producer's client. If no producer is named, the source's client is
+ * assumed.
+ */
 function nameIdempotence({ systems }: Profile): string {
   return (systems?.producer ?? systems?.source)?.settings?.['producer.idempotent']?.name ?? 'enable.idempotence';
 }
@@ -60,7 +66,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       const isOfClient = isFromSystem(profile, 'producer.idempotent');
       if (idempotent?.value !== false || !(isConfigured(idempotent) || isOfClient) || isDisabledByAcks(profile))
         return undefined;
-      // The broker must support it.
+      // Do not advise idempotence on a system that does not support it.
       if (explainMissingIdempotence({ profile }) !== undefined) return undefined;
       const isDefault = isOfClient || (idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true);
       return {
@@ -91,7 +97,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     why: 'Clients before 4.0 silently disable idempotence. Later clients fail to start.',
     applies: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
-      // Clients that are not idempotent unless asked have nothing to lose here.
+      // Skip clients whose idempotence is off by default, because this limit cannot disable it there.
       const isOpen = !isConfigured(idempotent) && !(idempotent?.origin.kind === 'system' && idempotent.value === false);
       return (
         isConfigured(profile.inputs.get('practices.inFlight')) &&
@@ -153,7 +159,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       const retries = quantity(profile, 'producer.clientRetries');
       const delivery = deliveryTimeout(profile);
       const request = quantity(profile, 'producer.requestTimeout') ?? 0;
-      // A delivery too short for one request is another matter: such a client does not start.
+      // A delivery timeout that is too short for one request is reported by `producer.delivery-below-request` instead.
       const isPossible = delivery !== undefined && delivery >= request + (quantity(profile, 'producer.linger') ?? 0);
       return retries !== undefined && retries > 0 && isPossible && retries * longestPause < delivery;
     },

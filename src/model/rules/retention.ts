@@ -10,18 +10,23 @@ import { reportCheck } from './report-check.ts';
 import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 
-/** Counted false positives this many times the expected ones are no accident. */
+/** A false positive rate that is more than this many times the expected one is not due to chance. */
 const farMorePositives = 3;
 
 const lostUnderClaim = 'If a consumer crashes during processing, every retry is rejected and the message is lost.';
 
-/** The expiry is the one that the handler needs, so what the user can change is the retries. */
+/**
+ * Reports that retries end before a crashed consumer's claim expires, in the case where the claim cannot be shorter
+ * because the handler needs that long. The advice is therefore to allow more deliveries.
+ */
 function reportFewRetries(context: RuleContext): Found | undefined {
   const { profile, value } = context;
-  // The fix of such a timeout changes both the retries and the expiry, unless its finding is accepted.
+  // If the handler also overruns a timeout, the fix for that changes both the retries and the claim expiry, so this
+  // finding is omitted. It is kept if the profile accepts findings, because that fix may then never be applied.
   if (!profile.inputs.has('accept') && listOverruns(context).some((deadline) => makesInfeasible(context, deadline)))
     return undefined;
   const interval = (value('claim.lastRetry') ?? 0) / ((quantity(profile, 'source.deliveries') ?? 1) - 1);
+  // Enough deliveries to span twice the claim expiry, rounded up to a multiple of 5.
   const deliveries = 5 * Math.ceil((1 + (2 * (value('claim.expiry') ?? 0)) / interval) / 5);
   const canRaise = Number.isFinite(deliveries + interval) && flag(profile, 'source.pushes') !== true;
   return {

@@ -14,19 +14,25 @@ import { hasNoImpact, noImpact } from './no-impact.ts';
 import type { RiskId } from './risks.ts';
 
 export interface RuleContext extends DesignContext {
+  /** The maximum delay of each cause of duplicates, compared with the dedup window. */
   readonly horizons: readonly HorizonVerdict[];
-  /** Unlike `value`, it tells an unbounded metric from an absent one. */
+  /** Reads a metric: Infinity if it is unbounded, NaN if it is absent. `value` returns undefined for both. */
   readonly read: FigureReader;
-  /** The most important first. */
+  /** The inputs that are not set, the most important first. */
   readonly missing: readonly MissingInput[];
-  /** Whether to read the outcome of trying each missing input. */
+  /**
+   * Whether rules may report which missing inputs would change the recommendation. Finding that out takes a trial each.
+   */
   readonly trials?: boolean;
   readonly unused?: readonly UnusedInput[];
-  /** A function, so that a sweep decides only where a rule asks. */
+  /** The recommended and the selected design. It is lazy, so that a sweep chooses designs only if a rule needs them. */
   readonly choice: () => DesignChoice;
 }
 
-/** The context of the rules for an evaluated profile, without the texts that only a whole plan needs. */
+/**
+ * Creates a rule context for an evaluated profile. It omits the missing and unused inputs, which only a full plan
+ * needs.
+ */
 export function createRuleContext(profile: Profile, read: FigureReader, choose?: () => DesignChoice): RuleContext {
   const context = contextOf(profile, read);
   let designs: DesignChoice | undefined;
@@ -34,43 +40,56 @@ export function createRuleContext(profile: Profile, read: FigureReader, choose?:
   return { ...context, read, horizons, missing: [], choice: choose ?? (() => (designs ??= chooseDesigns(context))) };
 }
 
-/** The result of a rule. `level` overrides the rule's own. */
+/** What a rule returns when it has a finding. `level` overrides the rule's default level. */
 export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
   readonly figures?: readonly ValueId[];
-  /** Further metrics, whose ids are built at run time. */
+  /**
+   * Like `figures`, the metrics that the finding is based on, for ids that are built at run time and so are not typed.
+   */
   readonly related?: readonly string[];
-  /** The inputs that trigger it or, if none of them is set, that it asks for. By default, those that the rule read. */
+  /**
+   * The inputs that cause the finding or, if none of them is set, that it asks for. By default, those the rule read.
+   */
   readonly inputs?: readonly InputPath[];
-  /** Values that follow the advice. They are offered if a plan with them no longer has the finding. */
+  /** Input values that implement the advice. They are offered only if a plan with them no longer has the finding. */
   readonly fix?: Readonly<Partial<Record<InputPath, number | string | boolean>>>;
 } & Partial<Pick<Finding, 'level'>> & {
     /** The design that the finding concerns, if the rule itself determines it. */
     readonly about?: Design;
   };
 
-/** A sentence that says why a finding has no consequence in this plan, or undefined if it has one. */
+/** Returns a sentence that says why a finding has no consequence in this plan, or undefined if it has one. */
 export type Harmless = (context: RuleContext) => string | undefined;
 
 export interface RuleHeading {
   readonly id: RuleId;
   readonly level: Level;
-  /** It does not run for a producer alone (`effect.kind: none`). */
+  /** The rule is skipped for a profile that describes only a producer (`effect.kind: none`). */
   readonly needsConsumer?: true;
-  /** One sentence with its condition. */
+  /** One sentence that says when the rule reports a finding. */
   readonly when: string;
-  /** One sentence with its consequence. */
+  /** One sentence that says why the finding matters. */
   readonly why?: string;
-  /** A new one is a regression, and a failure with one breaks the guarantee. */
+  /**
+   * How the finding causes lost or repeated messages. A risk that the baseline does not have counts as a regression,
+   * and a failure with a risk breaks the design's guarantee.
+   */
   readonly risk?: RiskId;
-  /** Makes the finding a note where the design covers it. Settings that are judged without a plan keep the level. */
+  /**
+   * Downgrades the finding to a note if the design makes it harmless. Not used when settings are checked without a
+   * plan.
+   */
   readonly harmless?: Harmless;
-  /** What its findings are about: the selected design, the table with `inbox.window`, or the delete job. By default, the workload. */
+  /**
+   * What the findings are about: the selected design, the table whose retention is `inbox.window`, or the job that
+   * deletes expired rows. By default, the workload.
+   */
   readonly concerns?: 'design' | 'window' | 'deletes';
 }
 
 /**
- * A finding whose texts are always the same. In its message, `{name source.lease}` stands for the user's setting and its
- * line, or else the path, and `{subject source.lease}` for the same at the start of a sentence.
+ * A finding with constant texts. In its message, `{name source.lease}` stands for the name and location of the user's
+ * setting, or else the input's path. `{subject source.lease}` is the variant for the start of a sentence.
  */
 interface FixedFinding<Context> extends Omit<Found, 'level' | 'about' | 'assumptions'> {
   readonly applies: (context: Context) => boolean;
@@ -81,7 +100,10 @@ export interface ComputedFinding<Context = RuleContext> {
   readonly check: (context: Context) => Found | undefined;
 }
 
-/** One production problem. Its texts are templates, see `Finding`. */
+/**
+ * A check for one production problem. Its texts are templates, in which `{inbox.bytes}` stands for that metric or
+ * input.
+ */
 export type Rule<Context = RuleContext> = RuleHeading & (FixedFinding<Context> | ComputedFinding<Context>);
 
 /** A rule that looks at inputs only, so that it can judge settings without a plan. */
@@ -112,15 +134,21 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
 /** Metrics that count duplicates or lost messages. */
 const counted = /^(?:duplicates|loss|escape)\./;
 
-/** Whether a count is 0 although no cause behind it lacks its rate. */
+/**
+ * Whether a count of duplicates or lost messages is really 0, and not 0 only because the rate of a cause is not set.
+ */
 export function isKnownZero({ profile, value }: DesignContext, id: string): boolean {
   if (value(id) !== 0) return false;
-  // A transaction repeats nothing after an error, so errors are no cause of duplicates there. They still lose messages.
+  // In a transactional design, handler errors are not a cause of duplicates, so `openCauses` does not report their
+  // missing rate. They still lose messages under at-most-once delivery.
   if (id === 'loss.atMostOnce' && !profile.inputs.has('consumer.errorRate')) return false;
   return openCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
 }
 
-/** A finding is dropped if every count in it is known to be 0, unless its rule has a risk. */
+/**
+ * Runs a rule and adapts its finding to the profile. A finding whose duplicate and loss counts are all known to be 0 is
+ * dropped, unless its rule has a `risk`. A harmless finding becomes a note.
+ */
 export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
@@ -141,7 +169,10 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
       };
 }
 
-/** Rates of 0 do not make a practice safe, but a message with "up to 0 msg/day" would say so. */
+/**
+ * Replaces a message with the rule's general description. A rate of 0 does not make a practice safe, but "up to 0
+ * msg/day" would suggest that it does.
+ */
 const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
   ...found,
   message: why === undefined ? when : `${when} ${why}`,
@@ -149,14 +180,15 @@ const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
   related: [],
 });
 
-/** A finding in the words of the profile's library, if it has any for this rule. */
+/** Applies the texts that the profile's library defines for this rule, if any, so that the finding uses its terms. */
 export function reword<Texts extends Partial<Found>>(rule: RuleId, found: Texts, { library }: Profile): Texts {
   const own = library?.findings?.[rule];
   return own === undefined ? found : { ...found, ...own };
 }
 
+/** Appends the names and locations of the settings that caused a finding, unless its message already has them. */
 function withSettings(found: Found, profile: Profile): Found {
-  // No line of a file says that nothing was found.
+  // `practices.settingsFound` summarizes all files, so it has no line to point to.
   const settings = (found.inputs ?? []).filter(
     (path) => path !== 'practices.settingsFound' && profile.inputs.get(path)?.origin.kind === 'setting',
   );
@@ -164,8 +196,9 @@ function withSettings(found: Found, profile: Profile): Found {
   return names.length === 0 ? found : { ...found, message: `${found.message} Set by ${names.join(' and ')}.` };
 }
 
-/** If duplicates have no impact, missing safeguards are a valid choice. */
+/** Whether a repeated or lost effect has any impact. If it has none, missing safeguards are a valid choice. */
 export const isHarmful = (profile: Profile): boolean => choice(profile, 'effect.harm') !== 'none';
 
+/** Returns `text` if the metric has a value, or else an empty string. */
 export const clause = ({ value }: DesignContext, figure: FigureId, text: string): string =>
   value(figure) === undefined ? '' : text;

@@ -7,19 +7,23 @@ import { keepsKeysForever } from '../tables/uncleaned.ts';
 import type { Rule, RuleContext } from './rule.ts';
 import { modelNames, storeNameRules } from './store-name.ts';
 
-/** At this multiple of a stated row size, the table stores more than keys. */
+/** If measured rows are more than this many times a fixed row size, the table stores more than keys. */
 const farAboveFlat = 3;
 
-/** A store model is accurate to a few percent, so a lower ratio is enough. */
+/**
+ * The corresponding ratio for a row size from a store model. It is lower, because a model is accurate to a few percent.
+ */
 const farAboveModel = 1.5;
 
-/** From this many times the modelled bytes on, a part of the row needs an explanation of its own. */
+/** The heap or the indexes are named as a likely cause if they measure more than this many times their estimate. */
 const partAboveModel = 1.5;
 
-/** Rows that differ by more than this factor from those of the window are the rows of another window. */
+/**
+ * If the measured and the planned row count differ by more than this factor, the table has a different dedup window.
+ */
 const sameWindow = 1.25;
 
-/** A payload of fewer bytes than this is more likely bloat. */
+/** An excess of fewer bytes per row than this is more likely bloat than a stored payload. */
 const smallestPayload = 64;
 
 /** Templates with the likely causes of a row size far above the estimate. */
