@@ -7,11 +7,11 @@ declare module 'quickselect' {
 }
 
 /**
- * SplitMix64, the generator of Steele, Lea and Flood, "Fast splittable pseudorandom number generators" (OOPSLA 2014), in
- * the form that Vigna published as splitmix64.c.
+ * SplitMix64, the generator of Steele, Lea and Flood, "Fast splittable pseudorandom number generators" (OOPSLA 2014),
+ * as Vigna published it in splitmix64.c.
  */
 export class SplitMix64 {
-  // A draw is three times as fast through these buffers as with Number(bigint).
+  // Generating a number is three times as fast through these buffers as with Number(bigint).
   readonly #state = new DataView(new ArrayBuffer(8));
   readonly #output = new DataView(new ArrayBuffer(8));
 
@@ -36,7 +36,7 @@ export class SplitMix64 {
   }
 }
 
-/** Nearest-rank percentiles for ascending fractions above 0. Ignores NaN, and reorders `values`. */
+/** Nearest-rank percentiles. `fractions` must be ascending and above 0. Ignores NaN, and reorders `values`. */
 export function percentiles(values: Float64Array, shares: readonly number[]): readonly number[] | undefined {
   const count = withoutNaN(values);
   if (count === 0) return undefined;
@@ -49,7 +49,7 @@ export function percentiles(values: Float64Array, shares: readonly number[]): re
   });
 }
 
-/** Moves the numbers to the front and returns their count. */
+/** Moves the values that are not NaN to the front of the array, and returns their count. */
 function withoutNaN(values: Float64Array): number {
   let count = 0;
   for (let index = 0; index < values.length; index++) {
@@ -61,7 +61,7 @@ function withoutNaN(values: Float64Array): number {
 
 const shownShares = [0.05, 0.5, 0.95] as const;
 
-/** Undefined if all samples are equal or absent. Reorders them. */
+/** The 5th, 50th and 95th percentiles. Undefined if all samples are equal or NaN. Reorders `samples`. */
 export function spreadOf(samples: Float64Array): FigureRange | undefined {
   if (!varies(samples)) return undefined;
   const [low, likely, high] = percentiles(samples, shownShares) ?? [];

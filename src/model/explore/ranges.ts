@@ -2,6 +2,7 @@ import type { QuantityRange } from '../../units/index.ts';
 import { inputAt } from '../inputs/index.ts';
 import { applies, hasOneWindow, type Profile } from '../inputs/profile.ts';
 
+/** Options for Monte Carlo sampling of the inputs that are given as ranges. */
 export interface Sampling {
   /** An integer of at least 2. */
   readonly samples: number;
@@ -12,20 +13,24 @@ export interface Sampling {
 export const usualSampling: Sampling = { samples: 10_000, seed: 1 };
 
 /**
- * The value below which a share `u` of a range lies (its inverse distribution function). A range of two ends is uniform;
- * one with a likely value is triangular with its peak there: F(x) = (x − a)² / ((b − a)(c − a)) up to the peak c and
- * 1 − (b − x)² / ((b − a)(b − c)) above it, solved for x (Kotz and van Dorp, "Beyond Beta", World Scientific 2004,
- * chapter 1). Sums, products, quotients and square roots alone: IEEE 754 fixes every bit of them, on every machine.
+ * The inverse distribution function of a range: the value below which a fraction `u` of the samples lies.
+ *
+ * A range with only two ends a and b is uniform. A range with a likely value c is triangular, with F(x) = (x − a)² /
+ * ((b − a)(c − a)) up to c and 1 − (b − x)² / ((b − a)(b − c)) above it (Kotz and van Dorp, "Beyond Beta", World
+ * Scientific 2004, chapter 1).
+ *
+ * Only basic arithmetic and square roots are used. IEEE 754 defines their results exactly, so every machine gets the
+ * same value.
  */
 export function quantileOf({ low, likely, high }: QuantityRange, u: number): number {
   if (u <= 0) return low;
   if (u >= 1) return high;
   const value = likely === undefined ? low + u * (high - low) : triangular(low, likely, high, u);
-  // The last rounding may step over an end by a bit.
+  // Floating-point error can put the value just outside the range.
   return Math.min(Math.max(value, low), high);
 }
 
-/** The same for a range of whole numbers: each is as likely as the others, or the triangle's value rounded. */
+/** Like `quantileOf`, for integers. A uniform range makes each integer equally likely; a triangular one is rounded. */
 export function wholeQuantileOf(range: QuantityRange, u: number): number {
   const { low, likely, high } = range;
   if (likely === undefined) return Math.min(low + Math.floor(u * (high - low + 1)), high);
@@ -38,28 +43,31 @@ function triangular(low: number, likely: number, high: number, u: number): numbe
   return u * width < below ? low + Math.sqrt(u * width * below) : high - Math.sqrt((1 - u) * width * (high - likely));
 }
 
-/** A range input that applies to its profile. */
+/** An input that is given as a range, and that applies to its profile. */
 export interface RangedInput {
   readonly path: string;
   readonly range: QuantityRange;
-  /** It falls where the others that share its draw rise. */
+  /** The input falls when the other inputs of its `Draw` rise. */
   readonly isReversed: boolean;
   readonly isWhole: boolean;
 }
 
-/** Inputs that one random draw moves: one input, or several that the profile ties together. */
+/** The inputs that share one random number per sample: a single input, or a correlated group from the input `ties`. */
 export type Draw = readonly RangedInput[];
 
+/** The value of an input for a uniform random number `u` from 0 to 1. */
 export function valueAt({ range, isReversed, isWhole }: RangedInput, u: number): number {
   const share = isReversed ? 1 - u : u;
   return isWhole ? wholeQuantileOf(range, share) : quantileOf(range, share);
 }
 
+/** Groups the range inputs of a profile by the random number that they share. */
 export function drawsOf(profile: Profile): readonly Draw[] {
   const draws = new Map<string, RangedInput[]>();
   const ties = tiesOf(profile);
   for (const { path, range } of profile.inputs.values()) {
     if (range === undefined || !applies(profile, path)) continue;
+    // If one stated range sets both the inbox window and the dedup table's window, the two vary together.
     const stated =
       path === 'inbox.shortWindow.length' && hasOneWindow(profile) && !ties.has(path) ? 'inbox.window' : path;
     const tie = ties.get(stated);
@@ -72,6 +80,7 @@ export function drawsOf(profile: Profile): readonly Draw[] {
   return [...draws.values()];
 }
 
+/** An input's membership in a group of correlated inputs. `name` identifies the group. */
 interface Tie {
   readonly name: string;
   readonly isReversed: boolean;

@@ -23,20 +23,21 @@ export interface SobolIndices {
 }
 
 /**
- * The Sobol indices of one input from three runs of the same length: the output at the samples A, at the samples B,
- * independent of A, and at the samples A with this one input taken from B.
+ * Estimates the Sobol indices of one input from three arrays of outputs of the same length: `a` and `b` for two
+ * independent sets of samples, and `aWithB` for the first set with this input taken from the second.
  *
- * First order: the estimator of Janon, Klein, Lagnoux, Nodet and Prieur, "Asymptotic normality and efficiency of two
- * Sobol index estimators" (ESAIM: Probability and Statistics 18, 2014, equation 6): the covariance of B and A-with-B, which
- * share this input alone, over the variance of both together. Total: Jansen, "Analysis of variance designs for model
- * output" (Computer Physics Communications 117, 1999): half the mean square of A less A-with-B, over the variance.
+ * The first-order index is the covariance of `b` and `aWithB`, which share only this input, divided by their pooled
+ * variance: Janon, Klein, Lagnoux, Nodet and Prieur, "Asymptotic normality and efficiency of two Sobol index
+ * estimators" (ESAIM: Probability and Statistics 18, 2014, equation 6). The total effect is half the mean square of `a`
+ * minus `aWithB`, divided by the variance: Jansen, "Analysis of variance designs for model output" (Computer Physics
+ * Communications 117, 1999).
  *
- * Sampling errors can push an index a little below 0 or above 1; it is cut there. Undefined when an output is not finite
- * or never changes.
+ * Sampling error can put an index slightly below 0 or above 1, so both are clamped. Returns undefined if an output is
+ * not finite or never changes.
  */
 export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Array): SobolIndices | undefined {
   const count = a.length;
-  // Shifted by one output, so that squares of large numbers do not drown small differences.
+  // Subtract the first output from all, so that the squares of large numbers do not lose small differences.
   const shift = a[0] ?? 0;
   let [sumA, sumB, sumMixed, squaresA, squaresB, squaresMixed, products, differences] = [0, 0, 0, 0, 0, 0, 0, 0];
   for (let index = 0; index < count; index++) {
@@ -66,24 +67,28 @@ export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Ar
 
 const cut = (share: number): number => Math.min(Math.max(share, 0), 1);
 
-/** What one input, or several that are tied, does to a metric. */
+/** The influence of one input, or of a group of correlated inputs, on a metric. */
 export interface Influence extends SobolIndices {
-  /** The paths; a leading `-` moves one the other way. */
+  /** The paths of the inputs. An input with a leading `-` varies inversely to its group. */
   readonly inputs: readonly string[];
-  /** The metric with this input at its low end (a tied one that is reversed: at its high end), all others likely. */
+  /**
+   * The value of the metric with these inputs at the low end of their ranges (the high end for an inverse input), and
+   * all other inputs at their likely values. `atHigh` is the opposite case.
+   */
   readonly atLow: number;
   readonly atHigh: number;
 }
 
+/** Why no influences can be computed: the metric never changes, or it is not finite in some samples. */
 export type NoSpread = 'constant' | 'unbounded';
 
 export interface FigureSensitivity {
   readonly figure: string;
   readonly label: string;
   readonly unit: Unit;
-  /** Absent when the metric is the same in every sample, or does not apply. */
+  /** The percentiles of the metric; absent if it is the same in every sample, or does not apply. */
   readonly range?: FigureRange;
-  /** The one that explains most first; empty when there is no finite spread. */
+  /** Sorted by the variance that they explain, the largest first. If it is empty, `because` gives the reason. */
   readonly influences: readonly Influence[];
   readonly because?: NoSpread;
 }
@@ -93,25 +98,25 @@ export interface Sensitivity {
   readonly samples: number;
   readonly seed: number;
   readonly figures: readonly FigureSensitivity[];
-  /** If the figures are those of its headline: the plan at the likely values, with its sampled ranges. */
+  /** The plan at the likely values, with its sampled ranges. Present if `figures` are the metrics of its summary. */
   readonly plan?: Plan;
 }
 
-/** A sum of metrics. */
+/** A value to analyze: the sum of `metrics`, reported under the id `figure`. */
 interface Output extends Pick<HeadlineFigure, 'label' | 'unit' | 'metrics'> {
   readonly figure: string;
 }
 
 /**
- * Ranks the ranges of a profile by how much of the variance of each metric they explain (Sobol indices; see
- * `sobolIndices`). Takes samples · (2 + draws) evaluations, by the scheme of Saltelli, "Making best use of model
+ * Ranks the range inputs of a profile by how much of each metric's variance they explain (their Sobol indices). With n
+ * independent range inputs it takes samples × (n + 2) evaluations, by the scheme of Saltelli, "Making best use of model
  * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
- * @param figureIds metrics of the sheet of this profile
+ * @param figureIds the ids of metrics that this profile has; any other id throws
  */
 export function sensitivityOf(stated: Profile, figureIds: readonly string[], sampling: Sampling): Sensitivity {
   const { context } = configure(stated);
   const { profile } = context;
-  // As in `analyzeHeadline`, a figure of the summary is that of one design in all samples.
+  // As in `analyzeHeadline`, a summary metric such as `size` must describe the same design in all samples.
   const kept = figureIds.some(isHeadlineId) ? chooseDesigns(context).selected : undefined;
   const sheetOf: SheetOf = kept ? (each) => headlineSheetFor(each, kept) : chooseSheet(profile, figureIds);
   const outputs = figureIds.map((figure): Output => {
@@ -122,7 +127,10 @@ export function sensitivityOf(stated: Profile, figureIds: readonly string[], sam
   return analyze(profile, outputs, sheetOf, sampling);
 }
 
-/** The same for the headline figures. The design stays the same in all samples, because it is built before they are known. */
+/**
+ * Like `sensitivityOf`, for the metrics of the summary. All samples use the plan's design, because the user builds one
+ * design before the true values of the inputs are known.
+ */
 export function analyzeHeadline(plan: Plan, sampling: Sampling): Sensitivity {
   const headline = readHeadline(plan);
   const outputs = headlineIds.flatMap((figure) => (headline[figure] ? { figure, ...headline[figure] } : []));
@@ -130,6 +138,7 @@ export function analyzeHeadline(plan: Plan, sampling: Sampling): Sensitivity {
   return { ...analyze(plan.profile, outputs, sheetOf, sampling), plan: withUncertainty(plan, sampling) };
 }
 
+/** Returns the compiled formulas (the "sheet") to evaluate for a profile. */
 type SheetOf = ReturnType<typeof chooseSheet>;
 
 function analyze(
@@ -141,6 +150,7 @@ function analyze(
   const draws = drawsOf(profile);
   const runner = new Runner(profile, draws, outputs, sheetOf, samples);
   const generator = new SplitMix64(seed);
+  // Two matrices of uniform random numbers, with a row per sample and a column per draw (an independent range input).
   const a = Float64Array.from({ length: samples * draws.length }, () => generator.next());
   const b = Float64Array.from({ length: samples * draws.length }, () => generator.next());
   const atA = runner.run(a);
@@ -173,12 +183,16 @@ function analyze(
 
 const none = new Float64Array();
 
+/** A copy of the row-major matrix `a` with one column taken from `b`. */
 function withColumn(a: Float64Array, b: Float64Array, column: number, width: number): Float64Array {
   const mixed = a.slice();
   for (let place = column; place < mixed.length; place += width) mixed[place] = b[place] ?? 0;
   return mixed;
 }
 
+/**
+ * Evaluates the outputs for sampled inputs. A `Variation` re-evaluates a profile after its inputs are changed in place.
+ */
 class Runner {
   readonly #variation: Variation;
   readonly #evaluate: () => void;
@@ -197,7 +211,9 @@ class Runner {
     this.#evaluate = this.#variation.evaluatorOf(outputs.flatMap(({ metrics }) => metrics));
   }
 
-  /** One output of each metric a sample, from the draws of all samples one after the other. */
+  /**
+   * Returns the value of each output in every sample. `uniforms` has one random number per draw, sample after sample.
+   */
   run(uniforms: Float64Array): readonly Float64Array[] {
     const outputs = this.#outputs.map(() => new Float64Array(this.#samples));
     const width = this.#draws.length;
@@ -209,7 +225,7 @@ class Runner {
     return outputs;
   }
 
-  /** Each metric with one draw at its low end and at its high end, the others at their likely values. */
+  /** Evaluates each output with one draw at both ends of its range, and all other inputs at their likely values. */
   ends(draw: Draw): readonly (readonly [low: number, high: number])[] {
     const first = this.#draws.slice(0, this.#draws.indexOf(draw)).flat().length;
     const likely = draw.map((_, index) => this.#likely.input(first + index));

@@ -9,10 +9,11 @@ import { configure } from '../recommend/configuration.ts';
 import { headlineSheetFor, selectedSheetFor } from './selected-sheet.ts';
 import { isHeadlineId } from '../results/headline.ts';
 
+/** The range of significant digits to try when a solution is rounded. */
 const fewestDigits = 4;
 const mostDigits = 15;
 
-/** Display units, the largest first. */
+/** The sizes of the units in which values are printed, the largest first: days, hours, minutes and so on. */
 const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
   s: [86_400, 3600, 60, 1, 1e-3],
   share: [0.01],
@@ -20,7 +21,10 @@ const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
   'B/row': [1e3, 1],
 };
 
-/** A round value near a boundary that still satisfies the condition as printed, or else the value itself. */
+/**
+ * Rounds a boundary value to as few digits as possible, such that the printed value still satisfies the condition.
+ * Returns the value unchanged if no rounding does.
+ */
 function roundedInside(value: number, unit: Unit, holds: (value: number) => boolean): number {
   const scale = (scales[unit] ?? [1]).find((size) => size <= value) ?? 1;
   for (let digits = fewestDigits; digits <= mostDigits; digits++) {
@@ -42,24 +46,26 @@ function roundings(value: number, digits: number): readonly number[] {
 const isNear = (one: number, other: number, digits: number): boolean =>
   Math.abs(one - other) <= 2 * 10 ** (1 - digits) * Math.abs(other);
 
+/** A comparison to solve for, such as `size <= 50 GB`. Its measured side is compared with a limit. */
 export interface Constraint {
   readonly text: string;
-  /** The side that is measured: the id of a metric, or arithmetic with metrics. */
+  /** The measured side: the id of a metric, or an expression of metrics. */
   readonly figure: string;
   /** The unit of that side, if it has a supported one. */
   readonly unit?: Unit;
   /** The metrics and inputs that both sides read. */
   readonly reads: readonly string[];
-  /** Whether a smaller value is closer to satisfying it. Absent for == and !=. */
+  /** Whether a smaller measured value is closer to satisfying the constraint. Absent for == and !=. */
   readonly wantsLess?: boolean;
-  /** For == and !=: whether the measured side is smaller. The sides may be equal where that changes. */
+  /** For == and !=: whether the measured side is the smaller one. Equality is searched for where this changes. */
   readonly isLess?: (read: FigureReader) => boolean;
   /** The measured side in its unit; NaN where it does not apply. */
   readonly measure: (read: FigureReader) => number;
-  /** Whether it holds; undefined where one of its numbers does not apply. */
+  /** Whether the constraint is satisfied; undefined if a metric or input that it reads does not apply. */
   readonly holds: (read: FigureReader) => boolean | undefined;
 }
 
+/** A `value` of the input, and the value of the constraint's measured side (`figure`) that results from it. */
 export interface SolvedPoint {
   readonly value: number;
   readonly figure: number;
@@ -69,20 +75,24 @@ export interface SolvedPoint {
 export interface Solution {
   readonly input: string;
   readonly constraint: Pick<Constraint, 'text' | 'figure' | 'unit'>;
-  /** What the input and the metric are now; absent where they do not apply. */
+  /** The input, the measured side and the result for the unchanged profile. Each is absent if it does not apply. */
   readonly now: { readonly value?: number; readonly figure?: number; readonly holds?: boolean };
-  /** Rounded inwards: every end satisfies the constraint as it is printed. Empty when nothing does. */
+  /**
+   * The ranges of the input that satisfy the constraint; empty if no value does. A missing end is unbounded. The ends
+   * are rounded inwards, so that their printed values satisfy it too.
+   */
   readonly intervals: readonly { readonly from?: SolvedPoint; readonly to?: SolvedPoint }[];
-  /** Why there is no value, or why every value will do (a template). */
+  /** A template that explains why no value, or every value, satisfies the constraint. */
   readonly reason?: string;
-  /** The value that comes nearest when none satisfies. */
+  /** The value that comes closest, if none satisfies the constraint. */
   readonly closest?: SolvedPoint;
 }
 
 /**
- * All values of a numeric input for which a constraint holds, with the rest of the profile and its chosen batch unchanged.
- * @param linked inputs that take the same value
- * @param stepsADecade fewer are quicker, but can miss a narrow interval
+ * Finds all values of a numeric input that satisfy a constraint. The rest of the profile stays unchanged, including the
+ * batch size that the planner chose.
+ * @param linked other inputs that take the same value
+ * @param stepsPerDecade scan steps per factor of 10; fewer are faster, but can miss a narrow interval
  */
 export function solve(
   profile: Profile,
@@ -114,6 +124,7 @@ export function solve(
   const point = (value: number): SolvedPoint => ({ value, figure: constraint.measure(at(value)) });
   const domain = domainOf(declaration);
   const { isLess } = constraint;
+  // A scan would step over the single point at which == holds, so the values next to each sign change are tested too.
   const meetings = isLess === undefined ? [] : boundariesOf((value) => isLess(at(value)), domain, stepsADecade);
   const also = [...present(valueNow), ...meetings.flatMap(({ holds: below, fails: above }) => [below, above])];
   const found = intervalsWhere(satisfied, domain, also, stepsADecade);

@@ -10,13 +10,16 @@ export type SweepScale = (typeof sweepScales)[number];
 
 export const sweepScales = ['log', 'linear'] as const;
 
-/** From this ratio between the ends, steps are logarithmic. */
+/** If the high end is at least this many times the low end, steps are logarithmic by default. */
 const farApart = 10;
 
 export const usualScale = (low: number, high: number): SweepScale =>
   low > 0 && high / low >= farApart ? 'log' : 'linear';
 
-/** At least two values, including both ends. A whole-number input gets each value once, so there may be fewer. */
+/**
+ * Returns `count` values from `low` to `high`, including both. For an integer input, repeats are removed after
+ * rounding, so there may be fewer.
+ */
 export function sweepSteps(
   low: number,
   high: number,
@@ -31,6 +34,7 @@ export function sweepSteps(
   return [...new Set([low, ...(isWhole ? inner.map(Math.round) : inner), high])];
 }
 
+/** An input that a sweep varies, with its values. */
 export interface SweepAxis {
   readonly path: string;
   /** Inputs that take the same value. */
@@ -50,6 +54,7 @@ export interface SweepFigure {
   readonly unit: Unit;
 }
 
+/** The recommended design (`answer`) and the findings at one point of a sweep. */
 export interface SweepVerdict {
   readonly answer: ScenarioDesign;
   /** Failures and warnings, in the order of the rules. */
@@ -60,14 +65,15 @@ export type SweepChange =
   | { readonly kind: 'recommendation'; readonly from: ScenarioDesign; readonly to: ScenarioDesign }
   | { readonly kind: 'finding'; readonly finding: ScenarioFinding; readonly appears: boolean };
 
+/** The results at one point of a sweep. */
 export interface SweepCell {
   /** The value of each input that varies. */
   readonly at: readonly number[];
-  /** NaN if a metric does not apply, Infinity if it is unbounded. */
+  /** The value of each metric in `Sweep.figures`: NaN if it does not apply, Infinity if it is unbounded. */
   readonly numbers: readonly number[];
-  /** An index into `verdicts`. */
+  /** An index into `Sweep.verdicts`. */
   readonly verdict: number;
-  /** Compared with the previous value of the first input. */
+  /** What changed since the previous value of the first input. */
   readonly changes: readonly SweepChange[];
 }
 
@@ -75,19 +81,22 @@ export interface Sweep {
   readonly profile: Profile;
   readonly axes: readonly SweepAxis[];
   readonly figures: readonly SweepFigure[];
-  /** The first input varies fastest. */
+  /** One cell per combination of values. The first input varies fastest. */
   readonly cells: readonly SweepCell[];
-  /** The different verdicts, in the order in which they occur. */
+  /** The distinct verdicts, in order of first occurrence. */
   readonly verdicts: readonly SweepVerdict[];
 }
 
-/** More would neither be read nor finish soon. */
+/** The maximum number of cells in a sweep. More would be too slow to compute and too many to read. */
 export const mostCells = 10_000;
 
 /** The number of metrics shown by default, for one input and for two. */
 const mostUsual = { 1: 4, 2: 2 } as const;
 
-/** Plans a profile at every value of one or two inputs. By default it reports the usual metrics that vary. */
+/**
+ * Plans a profile at every value of one or two inputs. Without `figureIds`, it reports the first few default metrics
+ * that vary.
+ */
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
   const [paths, sheetOf] = [axes.flatMap(listVaried), chooseSheet(profile, figureIds)];
   const [scenario, planAt] = [new Scenario(profile, paths, sheetOf), prepareScenarios(profile, paths, sheetOf)];
@@ -147,6 +156,7 @@ function changesBetween(before: SweepVerdict, after: SweepVerdict): readonly Swe
 
 const answerKey = ({ design, parts }: ScenarioDesign): string => [design, ...parts].join(' ');
 
+/** Collects distinct verdicts. `indexOf` adds a verdict that it has not seen yet. */
 class Verdicts {
   readonly all: SweepVerdict[] = [];
   readonly #places = new Map<string, number>();
@@ -163,7 +173,7 @@ class Verdicts {
   }
 }
 
-/** The usual metrics that depend on the inputs, starting with those that depend on all of them. */
+/** The default metrics that depend on the varied inputs. With two inputs, metrics that depend on both come first. */
 function usualFigures(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
   const reached = axes.map(
     (axis) => new Set(new Scenario(profile, listVaried(axis), chooseSheet(profile)).reached().map(([id]) => id)),
