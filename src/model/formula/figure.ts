@@ -4,12 +4,16 @@ import type { Unit } from '../../units/index.ts';
 export interface FigureDeclaration {
   readonly label: string;
   readonly unit: Unit;
-  /** mathjs syntax over inputs, other metrics, the constants and the functions of `vocabulary.ts`. */
+  /** The formula in mathjs syntax. It can use inputs, other metrics, constants and the functions of `vocabulary.ts`. */
   readonly expression: string;
   /** One sentence: what the number means. */
   readonly note: string;
+  /** Where the formula comes from, such as a manual or a measurement. */
   readonly source: string;
-  /** While this input is present, none of the metrics in the expression counts. */
+  /**
+   * The name of an input that shows that the user stated this value. If that input has a value, `explain` omits the
+   * metrics in the expression, because they do not affect the result.
+   */
   readonly statedBy?: string;
   /** A step towards other metrics. `explain` shows it, but its id is not public and can change in any release. */
   readonly isIntermediate?: true;
@@ -22,13 +26,13 @@ export const markIntermediate = (formula: FigureDeclaration): FigureDeclaration 
 
 export type Declarations = Readonly<Record<string, FigureDeclaration>>;
 
-/** Gives a group of formulas their source. One that has its own keeps it. */
+/** Sets the `source` of every formula in a group that does not have its own. */
 export const cite = (
   source: string,
   formulas: Readonly<Record<string, Omit<FigureDeclaration, 'source'> & { readonly source?: string }>>,
 ): Declarations => Object.fromEntries(Object.entries(formulas).map(([id, formula]) => [id, { source, ...formula }]));
 
-/** A formula that several tables share, with the id that each of its names stands for in one of them. */
+/** A formula that several tables share. `scope` maps a generic name such as `table.rows` to one table's metric id. */
 export interface ScopedDeclaration extends FigureDeclaration {
   readonly scope?: (name: string) => string;
 }
@@ -39,10 +43,12 @@ export interface Figure extends FigureDeclaration {
   readonly value: number;
   /** The inputs and metrics that the expression names, in order of appearance. */
   readonly reads: readonly string[];
-  /** Present if the value is only a bound, because the metrics in `without` are unknown. */
+  /** Present if the value is only a lower or upper bound, because the metrics in `without` are unknown. */
   readonly bound?: Bound;
   readonly without?: readonly string[];
-  /** It grows without limit, because a table is never cleaned. The value is that in one year, and a lower bound. */
+  /**
+   * The metric grows without limit, because a table is never cleaned up. `value` is a lower bound: that after one year.
+   */
   readonly grows?: true;
 }
 

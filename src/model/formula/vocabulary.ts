@@ -1,23 +1,28 @@
-/** A quotient this near to a whole number is that number: 0.3 / 0.1 is 3. */
+/** The relative error up to which a number counts as an integer, so that 0.3 / 0.1 is 3. */
 const rounding = 1e-9;
 
 const isWhole = (a: number): boolean => Math.abs(a - Math.round(a)) <= rounding * Math.abs(a);
 
-/** Functions that ignore absent (NaN) arguments, unlike arithmetic. Further arguments are folded from left to right. */
+/**
+ * The binary functions that formulas can call. A value that is unknown or does not apply is NaN, which `a !== a` tests
+ * for. Unlike arithmetic, these functions skip such a value. More than two arguments are folded from left to right.
+ */
 export const vocabulary = {
-  /** The sum of those that apply. */
+  /** The sum of the arguments that are not NaN. */
   total: (a: number, b: number): number => (a !== a ? b : b !== b ? a : a + b),
-  /** The longest (largest) of those that apply. */
+  /** The largest argument that is not NaN. */
   longest: (a: number, b: number): number => (a !== a ? b : b !== b ? a : a > b ? a : b),
-  /** The shortest (smallest) of those that apply. */
+  /** The smallest argument that is not NaN. */
   shortest: (a: number, b: number): number => (a !== a ? b : b !== b ? a : a < b ? a : b),
-  /** Unlike `shortest`, this stays absent if the value is. */
+  /** Caps `value` at `limit`. Unlike `shortest`, it returns NaN if `value` is NaN. */
   atMost: (value: number, limit: number): number => (value > limit ? limit : value),
-  /** The first that applies. */
+  /** The first argument that is not NaN. */
   either: (a: number, b: number): number => (a !== a ? b : a),
 } as const satisfies Record<string, (a: number, b: number) => number>;
 
-/** Newton's method on w + ln w = ln a. It converges from this start for every positive argument. */
+/**
+ * The Lambert W function, by Newton's method on w + ln w = ln a. The starting value converges for every positive `a`.
+ */
 function lambertW(a: number): number {
   if (!(a > 0)) return a;
   let w = Math.log1p(a);
@@ -25,23 +30,26 @@ function lambertW(a: number): number {
   return w;
 }
 
+/** The unary functions that formulas can call. Each returns NaN for NaN. */
 export const unaryVocabulary = {
   positive: (a: number): number => (a < 0 ? 0 : a),
   capped: (a: number): number => (a > 1 ? 1 : a),
-  /** One where the number applies, whatever it is. */
+  /** 1 for any number but NaN. Multiplying by it makes a formula apply only where its argument does. */
   given: (a: number): number => (a !== a ? a : 1),
-  /** Absent where the number has no bound. */
+  /** Turns Infinity into NaN, so that an unbounded value counts as unknown. */
   finite: (a: number): number => (a === Infinity ? Number.NaN : a),
-  /** The whole part, where a rounding error below a whole number does not count. */
+  /** Rounds down, except that a value just below an integer through floating-point error gives that integer. */
   floor: (a: number): number => (isWhole(a) ? Math.round(a) : Math.floor(a)),
-  /** The next whole number, where a rounding error above one does not count. */
+  /** Rounds up, except that a value just above an integer through floating-point error gives that integer. */
   ceil: (a: number): number => (isWhole(a) ? Math.round(a) : Math.ceil(a)),
   align8: (a: number): number => Math.ceil(a / 8) * 8,
   powerOfTwoAbove: (a: number): number => 2 ** Math.ceil(Math.log2(a)),
-  // The argument is usually absent, and Math is slow for NaN.
+  // These check for NaN first, because the argument is usually NaN and the Math functions are slow for it.
   exp: (a: number): number => (a !== a ? a : Math.exp(a)),
   log: (a: number): number => (a !== a ? a : Math.log(a)),
-  /** With this many random keys per page, the fraction of keys that are the first on their page. */
+  /**
+   * If random inserts hit each page `a` times on average, the fraction of them that are the first to touch their page.
+   */
   firstTouches: (a: number): number => (a !== a ? a : a === 0 ? 1 : -Math.expm1(-a) / a),
   lambertW,
   log2: (a: number): number => (a !== a ? a : Math.log2(a)),

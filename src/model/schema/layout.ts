@@ -5,9 +5,21 @@ import { parseSqlType } from './sql-types.ts';
 export type CleanupMethod = 'delete' | 'drop-partitions' | 'ttl' | 'never';
 
 export interface LayoutColumn extends TableColumn {
-  /** An `extra` column comes from the profile. A `name` is compared byte by byte, and a `label` is read as text. */
+  /**
+   * The purpose of the column.
+   * - `partition`: the time by which the table is partitioned.
+   * - `prefix`: the text that precedes each key in Redis.
+   * - `handler`: the handler that processed the message.
+   * - `key`: the dedup key, or a part of it.
+   * - `time`: the time of the insert.
+   * - `extra`: a column that the profile adds.
+   * - `name`: an identifier, which is compared byte by byte.
+   * - `label`: text that is only read, such as the topic in an outbox.
+   * - `progress`: the time up to which a partition has been consumed.
+   * - `value`: any other column.
+   */
   readonly use: 'partition' | 'prefix' | 'handler' | 'key' | 'time' | 'extra' | 'name' | 'label' | 'progress' | 'value';
-  /** The most bytes that it must accept, where `length` is the average. */
+  /** The maximum length that the column must accept, in bytes. `length` is the average. */
   readonly maxLength?: number;
   /** Its name in the user's own table. */
   readonly declaredAs?: string | undefined;
@@ -16,7 +28,7 @@ export interface LayoutColumn extends TableColumn {
 export interface LayoutIndex extends TableIndex {
   readonly name: string;
   readonly columns: readonly LayoutColumn[];
-  /** It exists only for cleanup. Store models report its size separately. */
+  /** The index exists only to find expired rows. Store models report its size separately. */
   readonly isForCleanup?: boolean;
 }
 
@@ -26,7 +38,9 @@ export interface Layout {
   readonly primaryKey: readonly LayoutColumn[];
   /** The secondary indexes. */
   readonly indexes: readonly LayoutIndex[];
-  /** The user's own table, if the profile has one. PostgreSQL and MySQL size it as it is. */
+  /**
+   * The user's own table, if the profile declares one. The PostgreSQL and MySQL models size it instead of this layout.
+   */
   readonly existing?: DeclaredTable | undefined;
 }
 
@@ -41,7 +55,7 @@ export const contentLength = ({ length }: Column): number => length ?? defaultLe
 export const sumOf = <Item>(items: readonly Item[], each: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + each(item), 0);
 
-/** A NOT NULL column of a SQL type. With `nulls: 0` it is nullable, and sized as filled. */
+/** Defines a NOT NULL column. To make it nullable, pass `nulls`, the fraction of NULLs: 0 sizes it as always filled. */
 export function defineColumn(name: string, type: string, traits: Partial<LayoutColumn> = {}): LayoutColumn {
   const sqlType = parseSqlType(type === 'timestamp' ? 'datetime(6)' : type);
   if (sqlType === undefined) throw new Error(`unknown column type ${type}`);
@@ -49,7 +63,9 @@ export function defineColumn(name: string, type: string, traits: Partial<LayoutC
   return { name, type: sqlType.base, sqlType, use: 'value', values, ...columnTraits, ...traits };
 }
 
+/** `at` is the `file:line` of a declaration, which only the user's own columns and indexes have. */
 const columnTraits = { isLengthAssumed: false, nulls: undefined, default: undefined, at: undefined };
+/** `rows` is the fraction of rows that have an entry. `equalNulls` lists the columns in which two NULLs conflict. */
 const indexTraits = { kind: 'index', included: [], rows: 1, where: undefined, equalNulls: [], at: undefined } as const;
 
 export function defineIndex(columns: readonly LayoutColumn[], traits: Partial<LayoutIndex> = {}): LayoutIndex {
@@ -67,7 +83,7 @@ export const listValueColumns = ({ columns, primaryKey }: Layout): readonly Layo
 export const listSecondaryIndexes = ({ indexes }: Layout): readonly LayoutIndex[] =>
   indexes.filter(({ isForCleanup, rows }) => isForCleanup !== true && rows > 0);
 
-/** The model adds no index to the user's own table. */
+/** The index for cleanup. Undefined for the user's own table, because the model adds no index to it. */
 export const findCleanupIndex = ({ indexes, existing }: Layout): LayoutIndex | undefined =>
   existing === undefined ? indexes.find(({ isForCleanup }) => isForCleanup === true) : undefined;
 
@@ -78,7 +94,10 @@ export function findSizedShape(layout: Layout): Shape {
   return { columns: layout.columns, indexes: [keyIndex, ...listSecondaryIndexes(layout)], keyIndex };
 }
 
-/** A sum over the secondary indexes; absent if there are none. */
+/**
+ * Sums a value over the secondary indexes, each weighted by the fraction of rows that it covers. Returns NaN ("does not
+ * apply") if there are none, unless the table is the user's own.
+ */
 export function sumOverIndexes(layout: Layout, each: (columns: readonly LayoutColumn[]) => number): number {
   const indexes = listSecondaryIndexes(layout);
   if (indexes.length === 0 && layout.existing === undefined) return Number.NaN;
@@ -95,6 +114,7 @@ export function perLayout<Result>(compute: (layout: Layout) => Result): (layout:
   };
 }
 
+/** The number of characters in a value of each fixed-size type when it is written as text. */
 const digits: Readonly<Record<string, number>> = {
   uuid: 36,
   int: 10,
@@ -104,6 +124,6 @@ const digits: Readonly<Record<string, number>> = {
   boolean: 1,
 };
 
-/** The length of these columns as text, joined by a separator. */
+/** The length of these columns as text, joined by a one-character separator. */
 export const countCharacters = (columns: readonly Column[]): number =>
   sumOf(columns, (column) => digits[column.type] ?? contentLength(column)) + Math.max(0, columns.length - 1);

@@ -6,7 +6,9 @@ import { isVariable } from '../schema/sql-types.ts';
 import { rowBytes, withoutBloat } from './row-bytes.ts';
 import type { LayoutInput, Store } from './store.ts';
 
-/** Bytes of a value: UTF-8, or for a number one byte for two digits and one more. */
+/**
+ * The size of an attribute value in bytes. A string takes its UTF-8 length, and a number 1 byte per two digits plus 1.
+ */
 function valueBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column);
   return { uuid: 16, int: 6, bigint: 11, timestamp: 8, smallint: 4, boolean: 1, text: 0, bytes: 0, jsonb: 0 }[
@@ -14,6 +16,7 @@ function valueBytes(column: Column): number {
   ];
 }
 
+/** The numbers that the formulas below read from the columns and indexes of a table. */
 const derived = {
   'table.dynamodb.keyData': {
     label: 'key value',
@@ -41,6 +44,7 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
+/** The size formulas. "Fresh" means before any deletes, and the "heap" is the items without their secondary indexes. */
 const bytes = cite(sections.otherStores, {
   'table.dynamodb.attributeBytes': {
     label: 'attribute bytes per item',
@@ -81,7 +85,7 @@ const bytes = cite(sections.otherStores, {
   },
 });
 
-/** DynamoDB: a put on the condition that the key is new, with a TTL. */
+/** DynamoDB as a dedup store. Each key is written with a conditional put, and expires by TTL. */
 export const dynamodb: Store = {
   id: 'dynamodb',
   name: 'DynamoDB',

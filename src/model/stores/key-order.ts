@@ -5,13 +5,20 @@ import { choice } from '../inputs/profile.ts';
 import type { Layout } from '../schema/layout.ts';
 import type { LayoutInput } from './store.ts';
 
-/** Reads the numbers of a store that treats time-ordered keys unlike ascending ones, which a layout does not tell apart. */
+/**
+ * Turns a function that computes several named numbers from a layout into one reader per number. The function is also
+ * told whether keys are time-ordered, because a layout does not distinguish those from strictly ascending keys.
+ */
 export const readLayout =
   <Name extends string>(layOut: (layout: Layout, isTimeOrdered: boolean) => Readonly<Record<Name, number>>) =>
   (name: Name): LayoutInput['value'] =>
   (layout, profile, section) =>
     layOut(layout, choice(profile, `${section}.key.order`) === 'time-ordered')[name];
 
+/**
+ * Expressions for the fraction of an index page that is filled, at a key jitter of 0, 200, 5,000 and 100,000 rows.
+ * Jitter is how far out of order an ascending key may arrive.
+ */
 export interface JitterFill {
   readonly none: string;
   readonly at200: string;
@@ -19,7 +26,9 @@ export interface JitterFill {
   readonly at100000: string;
 }
 
-/** Page fill by key jitter, interpolated between measured points on a logarithmic scale. */
+/**
+ * An expression for the page fill at the table's key jitter, interpolated between measurements on a logarithmic scale.
+ */
 export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
   const jitter = 'either(table.key.jitter, 0 * oneRow)';
   const between = (low: string, high: string, from: number, to: number): string =>
@@ -44,7 +53,7 @@ export const deletedShare = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
-/** The B-tree that each insert searches, as expressions. */
+/** Expressions that describe the B-tree that each insert searches. */
 export interface InsertTree {
   readonly bytesPerRow: string;
   readonly pageBytes: string;
@@ -52,10 +61,15 @@ export interface InsertTree {
   readonly isRandom?: string;
 }
 
-/** The insert rate lost, scaled from a measurement in which most reads missed the cache. */
+/**
+ * An expression for the fraction of the insert rate that cache misses cost. `rate` is the relative insert rate that was
+ * measured at the miss rate `missesMeasured`; the added time per insert is scaled to this table's miss rate.
+ */
 const slowed = (rate: string): string => `1 - 1 / (1 + (1 / ${rate} - 1) / missesMeasured * table.missShare)`;
 
-/** The pages that inserts touch, compared with the cache. */
+/**
+ * The formulas for the index pages that inserts touch, and for the reads that result if those do not fit in the cache.
+ */
 export function pageReads({
   bytesPerRow,
   pageBytes,
@@ -125,24 +139,30 @@ export function pageReads({
   });
 }
 
-/** A partition number and an offset. */
+/** The columns of a key that consists of a partition number and an offset. */
 export const integerPair: readonly Column[] = [{ type: 'int' }, { type: 'bigint' }];
 
 /**
- * PostgreSQL splits a page at the new entry only for two fixed-size columns of up to 16 bytes. A single bigint with 24
- * streams was measured at 51% fill.
+ * Whether a key consists of two fixed-size columns of up to 16 bytes in all. Only then does PostgreSQL split a page at
+ * the new entry, which keeps pages full when ascending sequences (streams) interleave. With a single bigint and 24
+ * streams, the measured fill was 51%.
  */
 export const isIntegerPair = (key: readonly Column[]): boolean =>
   key.length === 2 && key.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp');
 
-/** How PostgreSQL lays out a heap tuple and an ascending index tuple, and what deletes add to such an index. */
+/** The parts of the PostgreSQL size model that `integerKeyFigures` needs, as expressions. */
 interface Formulas {
+  /** The heap bytes per row for a tuple size. */
   readonly heap: (tuple: string) => string;
+  /** The bytes per row of an index with ascending keys, for a tuple size. */
   readonly index: (tuple: string) => string;
+  /** The factor by which deletes bloat that index. */
   readonly churn: string;
 }
 
-/** The size with an (int, bigint) key, for comparison with a key that interleaves streams. */
+/**
+ * The formulas for the size with an (int, bigint) key, to compare with a key that interleaves sequences in one column.
+ */
 export const integerKeyFigures = ({ heap, index, churn }: Formulas): Record<string, FigureDeclaration> =>
   cite(sections.postgres, {
     'table.integerKey.heapBytesPerRow': {

@@ -10,6 +10,7 @@ import { writeAhead } from './postgres-writes.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
+/** The numbers that the formulas below read from the columns and indexes of a table. */
 const derived = {
   'table.postgres.rowData': {
     label: 'column data per row',
@@ -73,23 +74,31 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
-/** Heap bytes per row. A page holds whole rows, and long values go to TOAST storage. */
+/** An expression for the heap bytes per row. A page holds only whole rows, and long values go to TOAST storage. */
 const heap = (tuple: string): string =>
   `${tuple} > toastThreshold ? ${tuple} * toastOverhead : heapPageBytes / (floor(heapPageUsable / ${tuple} / rowPerPage) * rowPerPage)`;
 
-/** B-tree bytes per row, including inner pages. */
+/** An expression for the B-tree bytes per row, including inner pages. `fill` is the fraction of a leaf page in use. */
 const tree = (tuple: string, fill: string): string =>
   `${tuple} / ${fill} * (heapPageBytes / indexPageUsable) * (1 + 1 / longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage)))`;
 
+/** The bytes per row of a fresh table, which means one without any deletes or bloat. */
 const freshRow = 'table.growthPerSecond / table.insertsPerSecond';
 
-/** The size of a further row. Most bloat of a small table is fixed: the vacuum threshold and the pauses of maintenance. */
+/**
+ * The bytes that each row of a peak or backlog adds. Such a row gets only part of the average bloat, because most bloat
+ * of a small table is a fixed amount, caused by the vacuum threshold and the intervals between maintenance runs.
+ */
 const addedRow = `${freshRow} + (table.bytesPerRow - ${freshRow}) * capped(longest(table.vacuumLag, 0.2) / (table.dueShare + table.postgres.deadShare))`;
 
+/**
+ * The factors by which deletes bloat an index with random and with ascending keys, fitted to measurements. They grow
+ * with the fractions of rows that are expired but not deleted (`dueShare`), and deleted but not vacuumed (`deadShare`).
+ */
 const randomChurn = '(randomChurnBase + randomChurnSlope * (table.dueShare + table.postgres.deadShare))';
 const ascendingChurn = '(1 + ascendingChurnSlope * (table.dueShare + table.postgres.deadShare))';
 
-/** Dead rows wait for a vacuum, and for the end of every transaction that could still see them. */
+/** The formulas for dead rows, which remain until a vacuum runs and every transaction that could see them has ended. */
 const dead = cite(sections.postgres, {
   'table.postgres.deadUntilVacuum': {
     label: 'dead rows before a vacuum',
@@ -118,6 +127,7 @@ const dead = cite(sections.postgres, {
   },
 });
 
+/** The size formulas. A "stream" is one of several ascending key sequences that are interleaved in the same index. */
 const bytes = cite(sections.postgres, {
   ...dead,
   'table.postgres.heapTuple': {
@@ -234,9 +244,9 @@ export const postgres: Store = {
   id: 'postgres',
   name: 'PostgreSQL',
   aliases: ['postgresql', 'pglite'],
-  // A third of a page less its bookkeeping: "index row size exceeds btree version 4 maximum 2704".
+  // A third of a page minus overhead, in bytes: "index row size exceeds btree version 4 maximum 2704".
   longestKey: 2704,
-  // 30 d of hourly partitions, and those that are kept ready.
+  // The most partitions that the generated SQL was tested with: 30 d of hourly ones, plus those created in advance.
   provenPartitions: 769,
   model,
   load: postgresLoad,

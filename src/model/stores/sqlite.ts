@@ -7,10 +7,10 @@ import { deletedShare, pageReads } from './key-order.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
-/** Content from this length on needs a type number of two bytes. */
+/** A text or blob of at least this many bytes needs two bytes for its serial type in the record header. */
 const longContent = 58;
 
-/** Content of a column and its type number in the record header; a time is milliseconds in six bytes. */
+/** The bytes of a column's content plus its serial type. A timestamp is stored as milliseconds, in six bytes. */
 function storedBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column) + (contentLength(column) >= longContent ? 2 : 1);
   return (
@@ -18,6 +18,7 @@ function storedBytes(column: Column): number {
   );
 }
 
+/** The numbers that the formulas below read from the columns and indexes of a table. */
 const derived = {
   'table.sqlite.keyData': {
     label: 'primary key data',
@@ -45,8 +46,13 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
+/** The factor by which the unusable part of each page increases the size. */
 const page = 'sqlitePageBytes / sqlitePageUsable';
 
+/**
+ * The size formulas. "Fresh" means before any deletes, and the "heap" is the table without its secondary indexes.
+ * `table.dueShare` is the fraction of rows that have expired and await cleanup.
+ */
 const bytes = cite(sections.otherStores, {
   'table.sqlite.pageFill': {
     label: 'page fill',

@@ -7,10 +7,20 @@ import { sharedKeyInputs } from './retention-limits.ts';
 import { placeTable } from './table.ts';
 import { uncleanedPaths } from './uncleaned.ts';
 
-/** The fraction of capacity that sampled eviction reliably retains; 63% to 74% was measured on Redis 7. */
+/**
+ * The fraction of its capacity that Redis reliably retains under a policy that samples old keys for eviction, such as
+ * LRU. 63% to 74% was measured on Redis 7.
+ */
 const sampledLeast = 0.6;
 
-/** What an eviction policy does to keys that are written once and read once, in the order in which they came. */
+/**
+ * Classifies the Redis eviction policy by its effect on dedup keys, which are written once and read once, in order of
+ * arrival.
+ * - `none`: the profile sets no policy.
+ * - `refuses`: nothing is evicted, so writes fail when memory is full.
+ * - `sampled`: approximately the oldest keys are evicted.
+ * - `random`: any key can be evicted. That includes LFU, because all keys are used equally often.
+ */
 function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random' {
   const policy = chosen(profile, 'inbox.eviction');
   if (policy === undefined) return 'none';
@@ -25,16 +35,24 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
 
 const expiresWhole = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
 
+/** Which keys the store removes when it reaches its count limit. */
 const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
 
+/** The number of sets of keys that are rotated, each expiring as a whole. NaN if keys are not kept in such sets. */
 const generations = (profile: Profile): number =>
   quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
 
-/** Whether the dedup table's window must outlast a consumer outage that the profile does not state. */
+/**
+ * Whether the planner must assume the length of a consumer outage. A TTL keeps running while consumers are down, so the
+ * dedup table's window must outlast an outage even if the profile states none.
+ */
 export const assumesOutage = (profile: Profile): boolean =>
   storeOf(profile).ttl !== undefined && !profile.inputs.has('horizons.outage');
 
-/** The choices that limit retention, as numbers. */
+/**
+ * The settings that limit key retention, as numbers for formulas. The `memory.*` ids describe any dedup store, and NaN
+ * means "does not apply".
+ */
 const limitInputs = {
   'memory.hasTtl': {
     label: 'keys expire by TTL',
@@ -106,6 +124,6 @@ export const retentionLimitInputs = {
   ...sharedKeyInputs,
 } as const satisfies Record<string, DerivedInput>;
 
-/** What a window depends on if the store evicts keys under memory pressure, as a clause; otherwise undefined. */
+/** If the store evicts keys under memory pressure, a clause that completes "the window is long enough only if". */
 export const evictionProviso = (profile: Profile): string | undefined =>
   (chosen(profile, 'inbox.eviction') ?? 'noeviction') === 'noeviction' ? undefined : 'nothing else fills the server';
