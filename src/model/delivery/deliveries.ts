@@ -14,6 +14,7 @@ import { hasTrait } from '../inputs/system.ts';
 /** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
 const rounding = 1e-9;
 
+/** The inputs that the delivery intervals depend on. */
 export const intervalPaths = [
   'source.kind',
   'source.lease',
@@ -26,8 +27,8 @@ export const intervalPaths = [
 ] as const;
 
 /**
- * The timeout of each delivery in seconds; the last one repeats. Renewal extends each one up to
- * the broker's maximum. Empty for a log, or without a timeout.
+ * The visibility timeout of each delivery of a message, in seconds; the last entry repeats. Renewal by the client
+ * extends each timeout, up to the broker's maximum. Empty for a log, or for a queue without a timeout.
  */
 export function deliveryIntervals(profile: Profile): readonly number[] {
   const bare = bareIntervals(profile);
@@ -37,7 +38,7 @@ export function deliveryIntervals(profile: Profile): readonly number[] {
   return bare.map((interval) => Math.min(Math.max(interval, renewed), longest));
 }
 
-/** The intervals without renewal: after a crash, and for buffered messages that the client does not renew. */
+/** The visibility timeouts without renewal. They apply after a crash, and to buffered messages that are not renewed. */
 export function bareIntervals(profile: Profile): readonly number[] {
   if (choice(profile, 'source.kind') !== 'queue') return [];
   const lease = quantity(profile, 'source.lease');
@@ -50,11 +51,11 @@ export function readList({ inputs }: Profile, path: 'source.backoff' | 'source.r
   return value === undefined ? [] : [value].flat().filter((item) => typeof item === 'number');
 }
 
-/** The entry for one delivery, counted from 1. The last entry repeats. */
+/** The interval for the nth delivery, counted from 1. The last entry of `intervals` repeats. */
 export const intervalOf = (intervals: readonly number[], delivery: number): number =>
   intervals[Math.min(delivery, intervals.length) - 1] ?? Number.NaN;
 
-/** Seconds between the starts of two deliveries: the timeout, and then the retry delay. */
+/** The seconds from the start of each delivery to the start of the next: its timeout plus its retry delay. */
 export function deliveryGaps(
   profile: Profile,
   timeouts: readonly number[] = deliveryIntervals(profile),
@@ -65,9 +66,12 @@ export function deliveryGaps(
   return Array.from({ length }, (_, index) => intervalOf(timeouts, index + 1) + intervalOf(delays, index + 1));
 }
 
-/** The age up to which a client renews. Infinity if only the renewal interval is known. */
+/**
+ * For how many seconds the client renews a message's visibility timeout (`lease`). 0 if it does not renew in time, and
+ * Infinity if only the renewal interval is known.
+ */
 function renewedUpTo(profile: Profile, lease: number | undefined): number {
-  // An endpoint can only answer the request.
+  // A push endpoint can only respond to the request; it cannot extend the timeout.
   if (flag(profile, 'source.pushes') === true) return 0;
   const until = quantity(profile, 'consumer.leaseRenewal');
   if (quantity(profile, 'consumer.renewEvery') === undefined) return until ?? 0;
@@ -76,14 +80,17 @@ function renewedUpTo(profile: Profile, lease: number | undefined): number {
 
 export const isRenewed = (profile: Profile): boolean => renewedUpTo(profile, bareIntervals(profile)[0]) > 0;
 
-/** Whether renewals are known to come before the timeout. */
+/** Whether the client is known to renew before the visibility timeout (`lease`, in seconds) expires. */
 export function renewsInTime(profile: Profile, lease: number | undefined): boolean {
   const every = quantity(profile, 'consumer.renewEvery');
   if (every === 0 || quantity(profile, 'consumer.leaseRenewal') === 0) return false;
   return every !== undefined && lease !== undefined && isShorter(every, lease);
 }
 
-/** The deliveries that start before the first one is processed. Processing that equals the timeout gives one. */
+/**
+ * Counts the deliveries that start while the first one is processed, including the first. A processing time that equals
+ * the timeout gives 1.
+ */
 export function deliveriesWithin(intervals: readonly number[], work: number): number {
   let start = 0;
   for (const [index, interval] of intervals.entries()) {
@@ -95,14 +102,14 @@ export function deliveriesWithin(intervals: readonly number[], work: number): nu
   return intervals.length + Math.ceil(further * (1 - rounding));
 }
 
-/** The first delivery whose interval covers the processing time, or Infinity. */
+/** The number, from 1, of the first delivery whose interval covers the processing time. Infinity if none does. */
 export function firstLongEnough(intervals: readonly number[], work: number): number {
   if (intervals.length === 0 || Number.isNaN(work)) return Number.NaN;
   const index = intervals.findIndex((interval) => !isShorter(interval, work));
   return index < 0 ? Infinity : index + 1;
 }
 
-/** The most deliveries that start within any period of this length; at least one. */
+/** The most deliveries of one message, out of `deliveries` in all, that start within any `span` seconds. At least 1. */
 export function mostWithin(intervals: readonly number[], span: number, deliveries: number): number {
   if (intervals.length === 0 || Number.isNaN(span)) return Number.NaN;
   let most = 1;
@@ -113,7 +120,7 @@ export function mostWithin(intervals: readonly number[], span: number, deliverie
   return most;
 }
 
-/** Limits the iteration for unrealistic delivery counts. */
+/** Deliveries beyond this number are extrapolated instead of simulated, so that unrealistic counts stay fast. */
 const walked = 1000;
 
 /** Seconds from the first delivery to the last. Each waits for its interval and for a free handler. */
@@ -132,9 +139,10 @@ export function lastOffset(intervals: readonly number[], deliveries: number, han
   return deliveries > listed ? walkedTo + (deliveries - listed) * pause : walkedTo;
 }
 
-/** Shorter by more than a rounding error. */
+/** Whether `one` is shorter than `other` by more than a floating-point error. */
 export const isShorter = (one: number, other: number): boolean => one < other * (1 - rounding);
 
+/** The inputs that the buffer size and the concurrency of an instance depend on. */
 export const bufferPaths = [
   'source.kind',
   'source.system',
@@ -149,12 +157,18 @@ export const bufferPaths = [
 /** A quorum queue replaces an unlimited prefetch with this limit: https://www.rabbitmq.com/docs/confirms */
 const quorumQueuePrefetch = 2000;
 
-/** Only quorum queues have a delivery limit, so a profile that states one without a type means a quorum queue. */
+/**
+ * On RabbitMQ only quorum queues have a delivery limit, so a profile with a limit and no queue type means a quorum
+ * queue.
+ */
 export const isQuorumQueue = (profile: Profile): boolean =>
   (chosen(profile, 'source.queueType') ?? (profile.inputs.has('source.deliveries') ? 'quorum' : 'classic')) ===
   'quorum';
 
-/** The unacknowledged messages that one instance can hold. Those of a batch wait under their timeout like a prefetch. */
+/**
+ * The number of unacknowledged messages that one instance can hold. A batch counts like a prefetch, because its
+ * messages also wait while their visibility timeout runs.
+ */
 export function bufferOf(profile: Profile): number {
   const prefetch = quantity(profile, 'consumer.prefetch');
   const batch = isQueue(profile) ? quantity(profile, 'consumer.batch') : undefined;
@@ -164,6 +178,7 @@ export function bufferOf(profile: Profile): number {
   return isQuorumQueue(profile) ? quorumQueuePrefetch : Infinity;
 }
 
+/** Whether the client finishes its whole buffer before it requests more messages, instead of refilling continuously. */
 function receivesWhole(profile: Profile): boolean {
   const receive = chosen(profile, 'consumer.receive');
   if (receive !== undefined) return receive === 'whole';
@@ -181,7 +196,7 @@ export function handlersOf(profile: Profile): number {
 export const handlersPerPartition = (profile: Profile): number =>
   quantity(profile, 'consumer.handlersPerPartition') ?? 1;
 
-/** The handlers that the stated partitions of a log can keep busy. */
+/** The most handlers that the partitions of a log can keep busy. Undefined if the partition count is only assumed. */
 export const findHandlerLimit = (profile: Profile): number | undefined =>
   isOpen(profile, 'source.partitions') ? undefined : countPartitionHandlers(profile);
 
@@ -190,7 +205,10 @@ function countPartitionHandlers(profile: Profile): number | undefined {
   return partitions && partitions * handlersPerPartition(profile);
 }
 
-/** Concurrent messages in all instances. Without an instance count it is the bound that stated partitions give, or else NaN. */
+/**
+ * The number of messages that all instances process concurrently. Without an instance count, it is the limit that the
+ * stated partitions impose, or else NaN.
+ */
 export function groupHandlersOf(profile: Profile): number {
   const instances = quantity(profile, 'consumer.instances');
   if (instances === undefined) return findHandlerLimit(profile) ?? Number.NaN;
@@ -204,15 +222,16 @@ export function meanWorkTime(profile: Profile): number {
   return slowShare === undefined || slowTime === undefined ? work : (1 - slowShare) * work + slowShare * slowTime;
 }
 
-/** NaN if no message is slow. */
+/** The processing time of a slow message, in seconds. NaN if no message is slow. */
 export const slowWorkTime = (profile: Profile): number =>
   quantity(profile, 'consumer.slowShare') === 0 ? Number.NaN : (quantity(profile, 'consumer.slowTime') ?? Number.NaN);
 
 export const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
 
 /**
- * Whether `source.order: none` only says that the sender keeps no order, and not that the handler needs none.
- * The callers of an API can wait for each response, so their requests may well be in order.
+ * Whether the source system is known to send messages out of order. `source.order: none` then comes from the system's
+ * defaults, and does not mean that the handler tolerates any order. An API does not count, because its callers can wait
+ * for each response and so keep their requests in order.
  */
 export const sendsOutOfOrder = (profile: Profile): boolean =>
   choice(profile, 'source.order') === 'none' &&
@@ -225,6 +244,7 @@ function settledTogether(profile: Profile): number {
   return isBatch ? (quantity(profile, 'consumer.batch') ?? Number.NaN) : Number.NaN;
 }
 
+/** The inputs that the time from delivery to acknowledgement depends on. */
 export const holdPaths = [
   'consumer.batchWindow',
   'consumer.acknowledgeInterval',
@@ -239,10 +259,13 @@ export const holdPaths = [
   'practices.progress',
 ] as const;
 
-/** No timeout of the broker then spans the handler. */
+/** Whether messages are acknowledged on receipt. The visibility timeout then does not limit the processing time. */
 export const acknowledgesFirst = (profile: Profile): boolean => chosen(profile, 'practices.progress') === 'on-receipt';
 
-/** Seconds that a handler spends on a message with this processing time, and on those acknowledged with it. */
+/**
+ * The seconds that one handler call takes: the given processing time of one message, plus the mean for each other
+ * message of its batch. The function timeout and the handler's time limit cap it.
+ */
 export function callTime(profile: Profile, work: number): number {
   const timeout = quantity(profile, 'consumer.functionTimeout');
   // A function reports on its whole batch at once.
@@ -251,7 +274,7 @@ export function callTime(profile: Profile, work: number): number {
   return Math.min(work + others, timeout ?? Infinity, quantity(profile, 'consumer.timeLimit') ?? Infinity);
 }
 
-/** Seconds from the delivery of such a message to its acknowledgement, without a backlog. */
+/** The seconds from delivery to acknowledgement for a message with the given processing time, without a backlog. */
 export function holdTime(profile: Profile, work: number): number {
   if (acknowledgesFirst(profile)) return Number.isNaN(work) ? work : 0;
   const run = callTime(profile, work);
@@ -265,7 +288,7 @@ const settlesSingly = (profile: Profile): boolean =>
   chosen(profile, 'consumer.acknowledge') !== 'batch' &&
   quantity(profile, 'consumer.acknowledgeInterval') === undefined;
 
-/** Choices about what an instance holds and how it settles. */
+/** The derived inputs that describe how an instance buffers and acknowledges messages. NaN means "does not apply". */
 export const bufferInputs = {
   'consumer.handlers': {
     label: 'concurrent messages per instance',

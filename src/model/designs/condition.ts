@@ -22,12 +22,13 @@ import type { DesignContext } from './design.ts';
 
 type Verdict = Pick<Condition, 'holds' | 'instead'>;
 
-/** The condition is met unless there is an objection. The first one is the reason. */
+/** The condition is met unless one of the objections is defined. The first objection becomes the reason. */
 export function unless(...against: readonly (string | undefined)[]): Verdict {
   const instead = against.find((words) => words !== undefined);
   return instead === undefined ? { holds: true } : { holds: false, instead };
 }
 
+/** A template clause that quotes an input's value as the reason why a condition fails. */
 export const because = (path: InputPath): string => `${path} is {${path}}`;
 
 /** Whether the system in a role supports a design; undefined if none is named. */
@@ -37,6 +38,7 @@ export const offered = (
   design: DesignId,
 ): boolean | undefined => profile.systems?.[role]?.designs.includes(design);
 
+/** An objection if the system in a role does not support a design, or else undefined. */
 export const refusedBy = (context: DesignContext, role: Role, design: DesignId): string | undefined =>
   offered(context, role, design) === false ? notOfferedBy(context.profile.systems?.[role]?.name ?? role) : undefined;
 
@@ -47,7 +49,10 @@ export function explainMissingIdempotence({ profile }: Pick<DesignContext, 'prof
   return without === undefined ? undefined : notOfferedBy(without.name);
 }
 
-/** Something that only a code review can tell, unless the profile answers it. */
+/**
+ * Defines a condition on how the service's code is written. It is met if the input at `path` has one of the given
+ * values, and undecided if that input is not set.
+ */
 export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
@@ -56,15 +61,20 @@ export function practice<Path extends ChoicePath>(
 ): Condition {
   const said = chosen(profile, path);
   const holds = said === undefined ? undefined : good.includes(said);
-  // Node.js 20 is slow to add fields after a leading spread, and this runs for every design in every decision.
+  // The spread comes last: Node.js 20 is slow to add fields after one, and this runs for every design in every
+  // decision.
   const condition = { holds, isPractice: true, input: path, ...words } as const;
   return holds === false ? { ...condition, instead: because(path) } : condition;
 }
 
+/**
+ * Whether an input applies only to a log and has more than its built-in default, which implies that the source is a
+ * log.
+ */
 const saysLog = ({ path, origin }: ResolvedInput): boolean =>
   origin.kind !== 'default' && inputAt(path)?.onlyWhen?.is.includes('log') === true;
 
-/** Whether a service's files were read, and nothing in them or in the profile says that it consumes a log. */
+/** Whether configuration files were read, and neither they nor the profile say that the service consumes a log. */
 function lacksSource(profile: Profile): boolean {
   const isNamed = ['design', 'practices.reliesOn', 'producer.system', 'source.kind'] as const;
   if (!isNamed.every((path) => isOpen(profile, path))) return false;
@@ -72,7 +82,7 @@ function lacksSource(profile: Profile): boolean {
   return inputs.some(({ origin }) => origin.kind === 'setting') && !inputs.some(saysLog);
 }
 
-// A sweep asks for every point, and the origins of its inputs never change.
+// Caches `lacksSource`, which a sweep calls at every point. It depends on the origins of inputs, which never change.
 const withoutSource = new WeakMap<Profile, boolean>();
 
 export function isSourceUnknown(profile: Profile): boolean {
@@ -92,7 +102,10 @@ export function sourceIsALog({ profile }: DesignContext): Condition {
   };
 }
 
-/** Whoever states a provider's key knows that the provider accepts one, unless the catalogue says otherwise. */
+/**
+ * Whether the stated design implies that the provider accepts an idempotency key. If the catalogue has an entry for
+ * that specific provider, the entry decides instead.
+ */
 function statesProviderKey(profile: Profile): boolean {
   const name = chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn');
   const system = profile.systems?.effect;
@@ -100,7 +113,10 @@ function statesProviderKey(profile: Profile): boolean {
   return (name === 'provider-key' || name === 'external-idempotency-key') && !isProviderNamed;
 }
 
-/** A provider's key also covers the interrupted call, so it is the better design wherever it exists. */
+/**
+ * Whether the effect is a call to a provider that accepts an idempotency key. Such a key also protects a call that a
+ * crash interrupts, so it is preferred to an inbox.
+ */
 export const hasProviderKey = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'external-call' &&
   (profile.inputs.has('effect.idempotencyKeyWindow') ||
@@ -110,12 +126,13 @@ export const hasProviderKey = (profile: Profile): boolean =>
 export function effectIsTransactional(context: DesignContext, design: DesignId): Condition {
   const { profile } = context;
   const kind = choice(profile, 'effect.kind');
-  // Keys in a store of their own need no transaction. The pipeline ranks that as a weaker guarantee.
+  // An inbox in a separate store needs no transaction. Design selection ranks it as a weaker guarantee.
   const keepsKeysElsewhere =
     design === 'keyed-inbox' &&
     keysAreSeparate(profile) &&
     (!hasProviderKey(profile) || findOwner(profile) !== undefined);
-  // A library either publishes through its outbox, or keeps its keys apart from the effect.
+  // Publishing to a broker is not transactional, so it rules the design out unless a library is used. A library either
+  // publishes through its outbox, or keeps its keys apart from the effect.
   const sendsAlone = kind === 'broker-write' && profile.library === undefined;
   return {
     id: 'effect-is-transactional',
@@ -159,7 +176,7 @@ export const duplicateIsAcknowledged = (context: DesignContext): Condition =>
     text: 'A detected duplicate is acknowledged, so that it is not redelivered.',
   });
 
-/** While one set is cleared, another still has the recent keys. */
+/** Whether keys are kept in rotating sets. Clearing a whole set is then safe, because another has the recent keys. */
 const rotatesSets = (profile: Profile): boolean => (quantity(profile, 'inbox.generations') ?? 1) > 1;
 
 export const keysExpire = (context: DesignContext): Condition =>
@@ -173,7 +190,10 @@ export const keysExpire = (context: DesignContext): Condition =>
     },
   );
 
-/** For every table in a store that keeps its keys in memory. The window checks judge another policy. */
+/**
+ * The conditions on an in-memory dedup store such as Redis: it must neither evict keys nor lose them in a restart.
+ * Another eviction policy leaves the first condition undecided here, because the window checks judge its effect.
+ */
 export function listEvictionConditions({ profile }: DesignContext): readonly Condition[] {
   if (storeOf(profile).medium !== 'memory') return [];
   const conditions: readonly Condition[] = [
@@ -202,7 +222,7 @@ export function conditionalUpdate(context: DesignContext): Condition {
     risk: 'a replaced consumer that keeps working',
     text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
-  // A token stops a replaced consumer, and says nothing about the update itself.
+  // A fencing token stops a replaced consumer, but does not show that the update is conditional.
   return chosen(context.profile, 'practices.fence') === 'token' ? { ...condition, holds: undefined } : condition;
 }
 
@@ -211,6 +231,7 @@ export const wordCoverage = (window: string, delay: string): Pick<Condition, 'te
   negation: `${window} does not cover ${delay}.`,
 });
 
+/** The condition that the dedup window covers the maximum delay of every cause of duplicates. */
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
   const coverage = missesOnlyTimeouts(value, value('window.effective') ?? 0) ? undefined : value('window.coverage');
   const given = assumed.map((path) => `${path} {${path}}`).join(', ');
@@ -226,12 +247,15 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
         ? 'the longest duplicate delay, which has no known bound'
         : `the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`})`,
     ),
-    // An assumed or unknown delay can fail a window, but cannot confirm one.
+    // A window that is too short fails. One that is long enough stays undecided if a delay is assumed or unknown, or if
+    // the store may evict keys.
     holds: coverage === undefined || (coverage >= 1 && isInDoubt()) ? undefined : coverage >= 1,
   };
 }
 
-/** A condition that a window covers a delay. Each is given as its words and its metric. */
+/**
+ * Defines a condition that a window covers a delay. Each is given as a phrase for messages and the id of its metric.
+ */
 export const defineCoverage =
   (id: string, step: 'correct' | 'sizing', [window, available]: Term, [delay, needed]: Term) =>
   ({ value }: DesignContext): Condition => {
@@ -260,7 +284,10 @@ export function brokerHasWindow(context: DesignContext): Condition {
   };
 }
 
-/** Fails only if the client would disable idempotence. Otherwise it can be enabled. */
+/**
+ * The condition that the producer is idempotent. It fails only if `acks` is not `all`, which disables idempotence. If
+ * idempotence is merely off, the condition is undecided, because the user can enable it.
+ */
 export function producerIsIdempotent({ profile }: DesignContext): Condition {
   const acks = chosen(profile, 'practices.acks');
   const isWeak = acks === 'leader' || acks === 'none';

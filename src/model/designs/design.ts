@@ -16,14 +16,17 @@ export interface DesignContext {
   readonly profile: Profile;
   /** The value of a metric, or undefined when it does not apply. */
   readonly value: Lookup<number | undefined>;
-  /** The system defaults that the maximum delays depend on. */
+  /** The paths of the inputs that the maximum delays depend on and whose values are only defaults of a system. */
   readonly assumed: readonly string[];
 }
 
-/** A wrong practice can be corrected, so it does not rule a design out. */
+/**
+ * Whether no condition rules a design out. A failed condition with `isPractice` does not, because code can be changed.
+ */
 export const isPossible = (conditions: readonly Condition[]): boolean =>
   conditions.every(({ holds, isPractice }) => holds !== false || isPractice === true);
 
+/** A template for a row count, followed by the size if that is known. `rows` and `bytes` are metric ids. */
 export const rowsAndBytes = ({ value }: DesignContext, rows: string, bytes: string): string =>
   value(bytes) === undefined ? `{${rows}}` : `{${rows}} ({${bytes}})`;
 
@@ -36,6 +39,7 @@ export interface Crossing<Id extends string = ValueId> {
   readonly finding?: { readonly rule: RuleId; readonly appears: string; readonly clears: string };
 }
 
+/** Formulas for some of the metrics that every design has, such as `rows`, `bytes` and `writesPerSecond`. */
 export type Expressions = Readonly<Partial<Record<DesignPart, string>>>;
 
 /** What a design and a mechanism have in common. */
@@ -43,19 +47,20 @@ interface Described {
   readonly name: string;
   /** One sentence: how it works. */
   readonly summary: string;
-  /** The duplicates that it lets through to the effect. */
+  /** For each cause, which duplicates still reach the effect: all, none, or those that arrive after a window. */
   readonly passes?: Coverage;
   /** Its tables, in the order in which a handler writes to them. */
   readonly tables: readonly TableSpec[];
-  /** State outside the user's databases, such as ids in a broker. */
+  /** The size and load of state outside the user's databases, such as message ids that a broker retains. */
   readonly otherState?: readonly Expressions[];
-  /** Where the state is, and for how long, in words. */
+  /** Where the state is kept, in words. */
   readonly where: string;
+  /** How long the state is kept, in words. */
   readonly window: string;
   readonly conditions: (context: DesignContext) => readonly Condition[];
   /** Possible thresholds, other than those of the capacity checks. */
   readonly crossings?: (context: DesignContext) => readonly Crossing[];
-  /** The producer-side duplicates that remain when it is added to a design, in words. */
+  /** For a mechanism: the producer-side duplicates that remain when it is added to a design, in words. */
   readonly leaves?: string;
 }
 
@@ -63,34 +68,39 @@ interface Described {
 export interface Mechanism extends Described {
   /** Its entry in the `parts` of a design. */
   readonly id: string;
-  /** It comes before the consumer, so it is named first. */
+  /** The mechanism precedes the consumer on a message's path, so it comes first in the name of a combined design. */
   readonly comesFirst?: true;
 }
 
 /** One design: what it removes, stores and requires. */
 export interface Design extends Described {
-  /** Unique. Its metrics are `design.<key>.*`. */
+  /** The unique key of the design. Its metrics are `design.<key>.*`. */
   readonly key: string;
-  /** For the comparison, if it has no table to be named after and its name is long. */
+  /**
+   * A shorter name for the summary's table of designs. Needed if `name` is long and the design has no table to name.
+   */
   readonly briefName?: string;
-  /** Its family and its parts, as JSON documents give them. */
+  /** The family of the design, as JSON documents name it. */
   readonly id: DesignId;
+  /** The ids of the mechanisms that are added to the design. */
   readonly parts: readonly string[];
   /** The values of `--design` that can select it, in addition to its family. */
   readonly choices?: readonly string[];
   /** For a combination, the mechanisms and the design that it consists of. */
   readonly components?: readonly Described[];
-  /** Expressions for what does not follow from its coverage and tables. */
+  /** Formulas for the metrics that cannot be derived from `passes` and `tables`. */
   readonly figures?: Expressions;
-  /** What it protects, what it does not, and the producer-side duplicates that it misses, in words. */
+  /** What the design protects, in words. */
   readonly covers: string;
+  /** What the design does not protect, in words. */
   readonly uncovered: string;
+  /** The producer-side duplicates that the design misses, in words. */
   readonly missedResends?: string;
   /** One sentence that is shown with the duplicate delays, if some of them need no window. */
   readonly delayNote?: string;
-  /** What its handler does, if it has no tables to derive that from. By default, it applies and then acknowledges. */
+  /** The steps of the handler, for a design without tables. By default, it applies the effect and then acknowledges. */
   readonly handlerSteps?: readonly string[];
-  /** It acknowledges before the effect, so a message is lost where it would be redelivered. */
+  /** The handler acknowledges before the effect, so a failure loses the message instead of causing a redelivery. */
   readonly acknowledgesFirst?: true;
   /** The effect itself absorbs duplicates, so none has to be removed. */
   readonly hasIdempotentEffect?: true;
@@ -100,15 +110,18 @@ export interface Design extends Described {
   readonly drawback: (context: DesignContext) => string;
   /** Why it is never recommended for a profile, although it is correct if the profile states it. */
   readonly objection?: (profile: Profile) => string | undefined;
-  /** Why it is recommended. */
+  /** Explains why the design is recommended, or names one of the explanations that compare it with other designs. */
   readonly explain: Comparison | ((context: DesignContext, design: Design) => Rationale);
-  /** Its guarantee, where that is weaker than its coverage implies. */
+  /** The design's guarantee, if that is weaker than `passes` implies. */
   readonly guarantee?: (profile: Profile) => Guarantee | undefined;
-  /** Whether an open condition of it, and not a part, deals with producer retries. */
+  /**
+   * Whether the design assumes that the producer is idempotent, and lists that as an undecided condition instead of
+   * adding the idempotent producer as a mechanism.
+   */
   readonly assumesIdempotence?: (profile: Profile) => boolean;
-  /** Price does not overturn it, because its cheaper variant protects less. */
+  /** A cheaper design never replaces this one as the recommendation, because the cheaper variant protects less. */
   readonly ignoresPrice?: boolean;
-  /** Whether it is a candidate for a profile. By default, always. */
+  /** Whether the design is a candidate for a profile. By default, it always is. */
   readonly combinesWhen?: (context: DesignContext) => boolean;
 }
 
@@ -116,7 +129,7 @@ export interface Design extends Described {
 export const findKeyTable = ({ tables }: Design): TableSpec | undefined =>
   tables.find(({ role }) => role !== 'offsets' && role !== 'outbox');
 
-/** Whether its keys expire with time partitions, in an inbox or in a dedup table. */
+/** Whether a design expires the keys of its inbox or dedup table by dropping time partitions. */
 export const dropsKeyPartitions = (profile: Profile, { tables }: Design): boolean =>
   tables.some(
     (table) => ['keys', 'dedup-table'].includes(table.role) && cleanupOf(profile, table) === 'drop-partitions',
@@ -124,15 +137,15 @@ export const dropsKeyPartitions = (profile: Profile, { tables }: Design): boolea
 
 export const hasTable = ({ tables }: Design, wanted: TableRole): boolean => tables.some(({ role }) => role === wanted);
 
-/** Whether `inbox.window` is the retention of one of its tables. */
+/** Whether `inbox.window` sets the retention of one of the design's tables. */
 export const usesWindow = ({ tables }: Design): boolean =>
   tables.some(({ bindings }) => bindings['window'] === 'window.requested');
 
-/** Whether it detects any duplicates within the window that this metric gives. */
+/** Whether the design detects some duplicates only within the window whose length is the given metric. */
 export const reliesOnWindow = ({ passes }: Design, metric: string): boolean =>
   passes !== undefined && listPassages(passes).some((each) => typeof each === 'object' && each.within.includes(metric));
 
-/** Whether every duplicate reaches the effect, and nothing makes up for that later. */
+/** Whether every duplicate reaches the effect, and no reconciliation undoes it later. */
 export const ignoresDuplicates = ({ passes, guarantee }: Design): boolean =>
   passes !== undefined && guarantee === undefined && listPassages(passes).every((each) => each === 'all');
 
@@ -151,16 +164,17 @@ export const sharesTransaction = (profile: Profile, { tables }: Design): boolean
       table.role === 'offsets' || (commitsWithEffect(profile, table) && table.steps(profile).includes('insert-key')),
   );
 
+/** Describes everything that a design does not protect, including the producer-side duplicates that it misses. */
 export const uncoveredBy = ({ missedResends = 'none', uncovered }: Design): string =>
   missedResends === 'none' ? uncovered : `${missedResends}; ${uncovered}`;
 
-/** Why a design is recommended. The texts are templates, see `Finding`. */
+/** Why a design is recommended. The texts are templates, in which `{inbox.bytes}` stands for that metric or input. */
 export interface Rationale {
   /** What to do, in one step or in several. */
   readonly headline: string | readonly string[];
-  /** What "Why" in the summary cannot take from the rows of the comparison. */
+  /** A reason for the "Why" section of the summary that its table of designs does not show. */
   readonly reason?: string | undefined;
-  /** A reason is left out if the plan lacks one of its numbers. */
+  /** The full list of reasons. One is omitted if the plan lacks a metric that it quotes. */
   readonly reasons: readonly string[];
   /** The deciding metrics and inputs, the most important first. */
   readonly decidedBy: readonly string[];
@@ -168,8 +182,8 @@ export interface Rationale {
 }
 
 /**
- * A rationale that weighs a design against others. That takes the ranking, which is built on the designs, so a design
- * only names it, and `plan/rationale.ts` writes it.
+ * The name of a rationale that compares a design with others. Writing one needs the ranking of all designs, which this
+ * folder cannot import, so `plan/rationale.ts` writes it.
  */
 export type Comparison = 'inbox' | 'offsets' | 'provider-key' | 'reconciliation';
 
@@ -178,7 +192,7 @@ export const otherEffects = 'Anything else the handler does, such as calls, mess
 /** The text if the condition is true, for spreading into a list. */
 export const when = (condition: boolean, text: string): readonly string[] => (condition ? [text] : []);
 
-/** Keeps the result for each context and design. The values of a context never change. */
+/** Caches the result of `compute` for each design. That is safe because the values of a context never change. */
 export function oncePerDesign<Result, Context extends DesignContext = DesignContext>(
   compute: (context: Context, design: Design) => Result,
 ): (context: Context, design: Design) => Result {
@@ -194,11 +208,14 @@ export function oncePerDesign<Result, Context extends DesignContext = DesignCont
   };
 }
 
-/** A part of the recommended design would seem to be rejected under its plain name. */
+/**
+ * The name of a design when it is compared with the recommended one. A component of the recommended design gets the
+ * suffix "alone", so that the report does not appear to reject something that it recommends.
+ */
 export const nameBeside = (recommended: Pick<Design, 'name'>, { name }: Pick<Design, 'name'>): string =>
   name !== recommended.name && recommended.name.split(' + ').includes(name) ? `${name} alone` : name;
 
-/** The outbox is the producer's, whatever the consumer does, so it always has a row of its own. */
+/** The tables of a design without the outbox, which belongs to the producer and is reported separately. */
 export const listOwnTables = ({ tables }: Design): readonly TableSpec[] =>
   tables.filter(({ role }) => role !== 'outbox');
 

@@ -16,16 +16,19 @@ import { once } from './once.ts';
 /** A cause of duplicates; its metrics are `duplicates.<id>` and, at the worst, `duplicates.<id>Worst`. */
 export interface Cause {
   readonly id: string;
+  /** `hop1` is the producer side, and `hop2` the consumer side. */
   readonly hop: 'hop1' | 'hop2';
   /** Its name in a sentence. */
   readonly words: string;
-  /** The inputs that it needs, each with a trial value at which the cause occurs. */
+  /** The inputs that are needed to compute its rate, each with a trial value at which the cause produces duplicates. */
   readonly needs: Readonly<Record<string, number>>;
-  /** The same for an input that only some profiles need. */
+  /** Further entries for `needs` that depend on the profile. */
   readonly needsToo?: (profile: Profile) => Readonly<Record<string, number>>;
+  /** Whether the cause is possible in this profile. */
   readonly occurs: (profile: Profile) => boolean;
 }
 
+/** Whether the source is a queue with a known visibility timeout. */
 const hasLease = (profile: Profile): boolean => bareIntervals(profile).length > 0;
 
 const needsFetch = (profile: Profile): Cause['needs'] => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {});
@@ -59,7 +62,7 @@ const causes: readonly Cause[] = [
     words: 'rebalances',
     needs: {},
     needsToo: (profile) => ({
-      // The trial needs rebalances that are no crashes, even if most are graceful.
+      // Crashes also count as rebalances. The trial rate is far above the crash rate, so that other rebalances remain.
       'consumer.rebalanceRate': 1 + 100 * (quantity(profile, 'consumer.crashRate') ?? 0),
       ...needsFetch(profile),
     }),
@@ -71,7 +74,7 @@ const causes: readonly Cause[] = [
     words: 'consumer crashes',
     needs: { 'consumer.crashRate': 1 },
     needsToo: needsFetch,
-    // On a log, the rebalances include them until they have a rate of their own.
+    // On a log, crashes are counted among the rebalances unless `consumer.crashRate` is set.
     occurs: (profile) => isQueue(profile) || isGiven(profile, 'consumer.crashRate'),
   },
   {
@@ -80,10 +83,11 @@ const causes: readonly Cause[] = [
     words: 'slow messages',
     needs: { 'consumer.slowShare': 1, 'consumer.slowTime': 1e7 },
     needsToo: (profile) => (hasLease(profile) ? {} : { 'source.lease': 1 }),
-    // A named system without a default timeout has none.
+    // A named system without a default visibility timeout has no such timeout, so slow messages are not redelivered.
     occurs: (profile) => isQueue(profile) && (hasLease(profile) || profile.systems?.source === undefined),
   },
   {
+    // The handler's processing of a message or batch takes longer than a deadline of the broker or client allows.
     id: 'lateRun',
     hop: 'hop2',
     words: 'runs past a deadline',
@@ -107,7 +111,7 @@ const causes: readonly Cause[] = [
   },
 ];
 
-/** The metrics with the mean and the worst case of each cause. */
+/** For each cause, the ids of the metrics for its mean and its worst-case rate. */
 export const causeFigures: readonly (readonly [mean: string, worst: string])[] = [
   ...causes.map(({ id }) => [`duplicates.${id}`, `duplicates.${id}Worst`] as const),
   ['duplicates.fullBuffer', 'duplicates.fullBufferWorst'],
@@ -116,12 +120,13 @@ export const causeFigures: readonly (readonly [mean: string, worst: string])[] =
 /** The causes with an unknown rate, and the metrics that are therefore only bounds. */
 export interface OpenCauses {
   readonly causes: readonly UnknownCause[];
+  /** Whether the value of a metric is only a bound, and if so, which unknown metrics it omits. */
   readonly of: (id: string, value: number) => Pick<Figure, 'bound' | 'without'>;
 }
 
 const nothingOpen: OpenCauses = { causes: [], of: () => ({}) };
 
-/** Each unknown cause is evaluated with a trial rate, to see which metrics it would raise or lower. */
+/** Finds the causes with an unknown rate. Each is evaluated with trial inputs, to see which metrics it would change. */
 export function openCauses(profile: Profile, { figures, read: now, vary }: Evaluation): OpenCauses {
   const unknown = causes.flatMap((cause) => {
     const figure = `duplicates.${cause.id}`;
@@ -139,11 +144,12 @@ export function openCauses(profile: Profile, { figures, read: now, vary }: Evalu
   return {
     causes: unknown.map((cause) => unknownCause(profile, cause)),
     of: (id, value) => {
-      // An unbounded total leaves its fraction without a value.
+      // The test is inequality, because a trial can make a total unbounded, which turns a fraction of it into NaN.
       const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
       const [first] = open;
       if (first === undefined) return {};
-      // A trial with very slow messages lowers the cap on duplicates, but a real cause only adds to them.
+      // Very slow trial messages lower the cap on consumer-side duplicates (`duplicates.hop2`). A real cause only adds
+      // duplicates, so a metric that falls together with that count is still a lower bound.
       const isLowered = first.read(id) < value && !(first.read('duplicates.hop2') < now('duplicates.hop2'));
       return { bound: isLowered ? 'at-most' : 'at-least', without: open.map(({ figure }) => figure) };
     },
@@ -189,10 +195,13 @@ export const headlineFigures = [
   'position.updatesPerSecond',
 ] as const;
 
+/** How to ask for a missing input, and how to test whether it matters. */
 interface Wanted {
+  /** How the user can find the value. */
   readonly readOff: string;
+  /** The value, in base units, with which the plan is evaluated to see what the input would change. */
   readonly trial: number;
-  /** A second value at which the recommendation is tested, if the first is only the usual one. */
+  /** A second trial value, for an input whose typical value in `trial` may not change the recommendation. */
   readonly extreme?: number;
 }
 
@@ -247,7 +256,8 @@ function isNeeded(input: string, profile: Profile, read: FigureReader): boolean 
 type Outcome = Pick<MissingInput, 'changes' | 'decides'>;
 
 /**
- * Each trial decides again, so it runs only when its outcome is read.
+ * Lists the inputs that are not set and would make the plan more complete. A trial repeats the choice of design, so it
+ * runs only when `changes` or `decides` is read.
  * @param sizing the inputs that size the tables of the recommended and the selected design
  * @param decides whether another design would be recommended with these metrics
  */

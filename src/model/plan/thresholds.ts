@@ -22,20 +22,22 @@ import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import { createRuleContext } from '../rules/rule.ts';
 
-/** Each pair of metrics crosses once, so a coarse scan finds the place. */
+/** Scan steps per factor of 10. Each pair of metrics crosses only once, so a coarse scan finds the crossing. */
 const stepsPerDecade = 1;
 
-/** Two numbers that are equal by their formulas differ by no more than this. */
+/** The relative floating-point error up to which two metrics count as equal. */
 const rounding = 1e-12;
 
-/** Far enough past a threshold to be clear of rounding, as a fraction of its value. */
+/** How far past a threshold to plan, as a fraction of its value, so that rounding cannot affect the result. */
 const margin = 1e-6;
 
+/** The significant digits of a reported threshold. */
 const digits = 6;
 
 /**
- * The input values at which the recommendation or a verdict changes. A design says which metrics may cross; a
- * plan on each side of a crossing then shows whether anything changes there.
+ * Finds the input values at which the recommendation or a verdict changes. Each design lists its crossings: pairs of
+ * metrics of which one may overtake the other as an input changes. Planning just below and just above a crossing shows
+ * whether anything changes there.
  */
 export function findThresholds(
   context: DesignContext,
@@ -45,12 +47,13 @@ export function findThresholds(
 ): FlipPoint[] {
   const found: FlipPoint[] = [];
   const own = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
-  // The summary shows the first few, so capacity comes before the delays.
+  // The summary shows only the first few thresholds, so those about size and capacity come before those about delays.
   const first = own.filter((crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window');
   const ofChecks = listCheckCrossings(context, design);
   const crossings = new Set<Candidate>([...first, ...ofChecks.filter((each) => !isDelay(each)), ...own, ...ofChecks]);
   const open = reopen(context.profile);
-  // Where the design changes, the load is another, and a batch may not be needed.
+  // The size at which an inbox stops being small is searched without the batch size and other values that the planner
+  // chose. The design changes at that point, and the other design may not need them.
   const unscaled = open === context.profile ? evaluation : evaluateProfile(open);
   for (const crossing of crossings) {
     if (found.length >= most) break;
@@ -67,7 +70,7 @@ export function findThresholds(
 
 const isDelay = ({ input }: Candidate): boolean => input === 'consumer.slowTime';
 
-/** A crossing of two metrics, or of the need and the capacity of a check. */
+/** A possible threshold: a crossing of two metrics, or of the demand and the capacity in a capacity check. */
 interface Candidate extends Crossing<string> {
   readonly check?: Check;
 }
@@ -84,7 +87,7 @@ function listCheckCrossings(context: DesignContext, design: Design): readonly Ca
     const { rule, available, threshold } = check;
     const [larger = rule] = check.reads ?? listNeeded(check);
     const isKnown = runCheck(context, check) !== undefined;
-    // The longest transaction or handler that causes no problem is worth knowing before it has been measured.
+    // The longest safe transaction or processing time is reported even if the profile does not state the actual one.
     const isUseful = (input: QuantityPath): boolean =>
       isKnown ||
       (commits && input === 'effect.transactionTime' && applies(profile, 'source.partitions')) ||
@@ -97,7 +100,10 @@ function listCheckCrossings(context: DesignContext, design: Design): readonly Ca
   });
 }
 
-/** Both limits of a small inbox are proportional to throughput, so only the tighter one can be a threshold. */
+/**
+ * An inbox counts as small while its size and its insert rate are below their limits. Both grow in proportion to the
+ * throughput, so only the limit that is reached first can be a threshold. Any other crossing passes this test.
+ */
 function isBinding(crossing: Crossing, read: FigureReader): boolean {
   const load = ({ larger, smaller }: Crossing): number => read(larger) / read(smaller);
   const isTighter = (other: Crossing): boolean => Number.isFinite(load(other)) && load(other) > load(crossing);
@@ -107,6 +113,7 @@ function isBinding(crossing: Crossing, read: FigureReader): boolean {
 const isSame = (one: FlipPoint, other: FlipPoint): boolean =>
   one.input === other.input && one.value === other.value && one.text === other.text;
 
+/** The two values that a crossing compares: `larger` and `smaller`, or the demand and the capacity of its check. */
 function readSides(
   profile: Profile,
   { larger, smaller, check }: Candidate,
@@ -131,18 +138,19 @@ function thresholdOf(
   const boundary = nearestCrossing(context.profile, crossing, evaluation);
   if (boundary === undefined) return undefined;
   const { input, finding } = crossing;
+  // The comparison has its current result at `boundary.fails`, and the opposite result at `boundary.holds`.
   const side = boundary.holds > boundary.fails ? 'above' : 'below';
   const outward = side === 'above' ? 1 + margin : 1 - margin;
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
   const planAt = (value: number): Configuration => reconfigure(context.profile, { [input]: value });
-  // Most crossings change nothing, which one decision shows.
+  // Most crossings change nothing. One choice of design shows that more cheaply than the two plans below.
   if (
     finding === undefined &&
     decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * outward })) === design
   )
     return undefined;
   const [within, beyond] = [planAt(boundary.fails / outward), planAt(boundary.holds * outward)];
-  // Otherwise the recommendation has already changed at a nearer threshold.
+  // If the design already differs before this crossing, it changed at a nearer threshold.
   if (within.choice.recommended !== design) return undefined;
   const appears = !exceeds(context.profile, crossing, evaluation.read);
   const [larger, smaller] = appears ? [crossing.larger, crossing.smaller] : [crossing.smaller, crossing.larger];
@@ -157,13 +165,13 @@ function thresholdOf(
   const { rule } = finding;
   if (Math.sign(rateFinding(beyond, rule) - rateFinding(within, rule)) === (appears ? 1 : -1))
     return { ...point, text: appears ? finding.appears : finding.clears, changes: { kind: 'finding', rule, appears } };
-  // The planner avoids the finding.
+  // The finding does not change, so the planner may have avoided it with another batch size. Report that instead.
   const [before, after] = [within, beyond].map((each) => quantity(each.context.profile, batchInput) ?? 1);
   const text = `The plan needs ${after} messages per transaction.`;
   return appears && before !== after ? { ...point, text, changes: { kind: 'figures', larger, smaller } } : undefined;
 }
 
-/** 0 without a warning or failure of this rule, and more for a graver one. */
+/** The severity of a rule's finding: 0 for none or a note, 1 for a warning and 2 for a failure. */
 function rateFinding({ context, evaluation, choice }: Configuration, id: string): number {
   const ruleContext = createRuleContext(context.profile, evaluation.read, () => choice);
   const rule = rules.find((each) => each.id === id);
@@ -178,7 +186,7 @@ function nearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: 
   // Another value of an input that is already set cannot supply a missing metric.
   if (declaration?.kind !== 'quantity' || (!Number.isNaN(now) && isIncomplete(read))) return undefined;
   const needed = crossing.check === undefined ? [larger] : (crossing.check.reads ?? listNeeded(crossing.check));
-  // A need that is computed can read any metric.
+  // A check that computes its demand in code lists no metrics and may read any, so all of them are evaluated.
   const at = vary([input], needed.length === 0 ? undefined : [...needed, smaller]);
   const today = exceeds(profile, crossing, read);
   const domain = domainOf(declaration);

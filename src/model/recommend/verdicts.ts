@@ -16,7 +16,7 @@ import { candidateOf } from './decide.ts';
 import { guaranteeOf } from './guarantee.ts';
 import { compareWith } from './review.ts';
 
-/** A verdict on each design: the recommended one first, then the others by how far they got and by their overhead. */
+/** Judges and ranks the designs. The recommended one comes first; `sortKey` gives the order of the others. */
 export function judgeDesigns(
   context: DesignContext,
   designs: readonly Design[],
@@ -34,7 +34,7 @@ export function judgeDesigns(
     .map(({ candidate, rejection }, index) => verdictOf(context, candidate, rejection, index + 1));
 }
 
-/** Adds the practices that would have to change for a design that is otherwise possible. */
+/** Appends a design's unmet conditions to the reason for its rejection, unless a condition already is that reason. */
 function withPractices({ conditions }: Candidate, rejection: Rejection): Rejection {
   if (rejection.condition !== undefined) return rejection;
   const unmet = conditions.filter(({ holds }) => holds === false);
@@ -75,6 +75,7 @@ function verdictOf(
 
 const crashBetweenWrites = 'a crash between the key write and the effect';
 
+/** Replaces the descriptions of an inbox whose keys cannot commit with the effect. */
 const inSeparateStore = {
   summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
   where: "in a store outside the effect's transaction",
@@ -82,8 +83,13 @@ const inSeparateStore = {
   uncovered: `${crashBetweenWrites}; duplicates whose key has expired or changed`,
 };
 
+/** The steps of design selection in reverse: a design that was rejected at a later step ranks higher. */
 const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correct', 'possible'];
 
+/**
+ * The numbers by which a design is ranked, lowest first: whether it is possible, the step that rejected it, the
+ * duplicates and lost messages that remain, and then its storage and writes.
+ */
 function sortKey(
   context: DesignContext,
   { design, conditions }: Candidate,
@@ -107,6 +113,7 @@ function compare(one: readonly number[], other: readonly number[]): number {
   return 0;
 }
 
+/** The published overhead measurements of a design on the systems that the profile names. */
 function costsOf({ profile }: DesignContext, { id, parts }: Design): readonly DesignCost[] {
   const named = roles.flatMap((role) => profile.systems?.[role] ?? []);
   if (named.length === 0) return [];
@@ -118,7 +125,7 @@ function costsOf({ profile }: DesignContext, { id, parts }: Design): readonly De
         return fact === undefined ? [] : [{ what, low, high, system: name, source: fact.source, grade: fact.grade }];
       }),
   );
-  // The same system in two roles publishes its costs once.
+  // A system that has two roles, such as producer and source, would otherwise list each measurement twice.
   return costs.filter(
     (cost, index) => costs.findIndex((other) => JSON.stringify(other) === JSON.stringify(cost)) === index,
   );
