@@ -126,12 +126,15 @@ export function loadProfile<const Values extends ProfileValues>({
 }: ProfileParts<Values>): Profile {
   if (file !== undefined && text !== undefined) throw new TypeError('loadProfile takes a file or a text, not both');
   const cwd = process.cwd();
-  const profile = file === undefined ? named(text) : readProfile(file, cwd);
-  const own = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
+  const profile = file === undefined ? toProfileText(text) : readProfile(file, cwd);
+  const userInputs = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
   const sources = profileSources(cwd);
   // Configuration files can describe several queues or consumers, each of which is a variant. A profile uses one.
-  const variant = settings && selectVariant(selectReading(settings, readStatedInputs(own, sources)));
-  const loaded = load({ ...own, ...requestSettings(variant), ...(preset === undefined ? {} : { preset }) }, sources);
+  const variant = settings && selectVariant(selectReading(settings, readStatedInputs(userInputs, sources)));
+  const loaded = load(
+    { ...userInputs, ...requestSettings(variant), ...(preset === undefined ? {} : { preset }) },
+    sources,
+  );
   if (variant !== undefined) refuseConflicts(variant, loaded);
   // Programs can still look up a renamed input by its old path.
   return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
@@ -139,7 +142,7 @@ export function loadProfile<const Values extends ProfileValues>({
 
 /** The plan as text: a one-screen summary, or the complete report with `full`. */
 export function renderText(plan: Plan, options: TextOptions & { readonly full?: boolean } = {}): string {
-  return (options.full ? renderFullText : renderTextOn)(plan, layoutOf(options));
+  return (options.full ? renderFullText : renderTextOn)(plan, terminalLayoutOf(options));
 }
 
 /** The plan as the JSON document `dedup-planner/plan/v1`, of which `planJsonSchema` is the schema. */
@@ -165,13 +168,13 @@ export function explain(
   id: string,
   options: TextOptions & { readonly full?: boolean } = {},
 ): string | undefined {
-  return renderExplanation(plan, id, layoutOf(options), options.full);
+  return renderExplanation(plan, id, terminalLayoutOf(options), options.full);
 }
 
-function named(text: string | undefined): ProfileText | undefined {
+function toProfileText(text: string | undefined): ProfileText | undefined {
   return text === undefined ? undefined : { name: 'profile', text };
 }
 
-function layoutOf({ width = 80, color = false }: TextOptions) {
+function terminalLayoutOf({ width = 80, color = false }: TextOptions) {
   return { width, color: new Chalk({ level: color ? 1 : 0 }) };
 }

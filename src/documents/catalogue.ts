@@ -24,7 +24,7 @@ const coverage = v.picklist(['removed', 'removed-within-window', 'left', 'not-ap
 const fact = described(text, 'The id of the supporting fact.');
 
 /** The fields that are present only when a single system is requested. */
-const details = {
+const systemDetails = {
   boundary: described(text, 'The limit of the dedup guarantee.'),
   defaults: described(
     v.record(
@@ -96,7 +96,7 @@ export const systemsSchema = documentSchema(
         names: v.exactOptional(texts),
         // hop1 is the producer side, hop2 the consumer side, and hop3 the effect.
         hops: v.object({ hop1: coverage, hop2: coverage, hop3: coverage }),
-        ...v.partial(v.object(details)).entries,
+        ...v.partial(v.object(systemDetails)).entries,
       }),
     ),
   },

@@ -46,7 +46,7 @@ const units = v.object({
 });
 
 /** The fields that findings and budget results share: their location in the profile, and whether they fail the run. */
-const remark = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
+const resultFields = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
 
 const headlineCost = v.exactOptional(
   described(
@@ -106,9 +106,9 @@ const profile = v.object({
       'Which of design, inbox.window, inbox.messagesPerTransaction and provision.shards the planner chose, because the profile does not set them.',
     ),
   ),
-  accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: remark.place }))),
-  findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...remark })),
-  budgets: v.array(v.object({ ...budget.entries, ...remark })),
+  accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: resultFields.place }))),
+  findings: v.array(v.object({ rule: text, level, message: text, advice: v.exactOptional(text), ...resultFields })),
+  budgets: v.array(v.object({ ...budget.entries, ...resultFields })),
   replacedBudgets,
   ignoredQueues,
   faults,

@@ -18,7 +18,7 @@ import {
 } from './document.ts';
 
 /** One of the two compared plans: `base` is the old plan, and `head` the new one. */
-const side = v.object({
+const comparedPlan = v.object({
   name: described(text, 'The command-line argument for this side.'),
   savedBy: v.exactOptional(described(text, 'The version that saved the plan; absent if it was computed in this run.')),
   recommendation: v.object(namedDesign),
@@ -65,8 +65,8 @@ export const diffSchema = documentSchema(
     description: 'Numbers are in the unit given with them. A value that one side lacks is absent on that side.',
   },
   {
-    base: side,
-    head: side,
+    base: comparedPlan,
+    head: comparedPlan,
     recommendation: v.object({ changed: flag, cause: v.exactOptional(cause), text }),
     inputs: changedInputs,
     figures: v.array(figure),

@@ -14,16 +14,16 @@ export interface About {
  * Defines one of the tool's JSON output formats. Its TypeScript type, JSON Schema and validation all derive from the
  * result. Unknown keys are allowed, so that a later release can add fields. Changing the meaning of a field requires a
  * new format version.
- * @param form the format's name and version, such as `plan/v1`, which each document states in its `schema` field
+ * @param format the format's name and version, such as `plan/v1`, which each document states in its `schema` field
  */
-export function documentSchema<const Form extends string, Entries extends v.ObjectEntries>(
-  form: Form,
+export function documentSchema<const Format extends string, Entries extends v.ObjectEntries>(
+  format: Format,
   { title, description }: About,
   entries: Entries,
-): TitledSchema<v.ObjectSchema<HeaderEntries<Form> & Entries, undefined>> {
+): TitledSchema<v.ObjectSchema<HeaderEntries<Format> & Entries, undefined>> {
   return v.pipe(
     v.object({
-      schema: v.literal(`dedup-planner/${form}`),
+      schema: v.literal(`dedup-planner/${format}`),
       version: described(v.string(), 'The version of dedup-planner that wrote the document.'),
       ...entries,
     }),
@@ -33,8 +33,8 @@ export function documentSchema<const Form extends string, Entries extends v.Obje
 }
 
 // Written out, because the inferred return type of documentSchema produces an invalid declaration file.
-type HeaderEntries<Form extends string> = {
-  readonly schema: v.LiteralSchema<`dedup-planner/${Form}`, undefined>;
+type HeaderEntries<Format extends string> = {
+  readonly schema: v.LiteralSchema<`dedup-planner/${Format}`, undefined>;
   readonly version: v.SchemaWithPipe<readonly [v.StringSchema<undefined>, v.DescriptionAction<string, string>]>;
 };
 
@@ -125,7 +125,7 @@ export const acceptance = v.object({
   ),
 });
 
-const measured = v.object({ value: number, unit: v.exactOptional(unit) });
+const quantity = v.object({ value: number, unit: v.exactOptional(unit) });
 
 /** A budget and the result of checking a plan against it. `figures` lists the ids of the metrics that it uses. */
 export const budget = v.object({
@@ -142,9 +142,9 @@ export const budget = v.object({
     described(text, 'Present if the budget limits a table that the selected design does not have.'),
   ),
   figures: texts,
-  measured: v.exactOptional(measured),
-  limit: v.exactOptional(measured),
-  baseline: v.exactOptional(measured),
+  measured: v.exactOptional(quantity),
+  limit: v.exactOptional(quantity),
+  baseline: v.exactOptional(quantity),
   origin,
 });
 

@@ -82,7 +82,7 @@ export const figure = v.object({
 });
 
 /** What a system does about the duplicates of one stage. `left` means that it does not remove them. */
-const hop = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
+const coverage = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
 
 /** A system that the profile names as its producer, source or effect (`role`). */
 const system = v.object({
@@ -90,7 +90,7 @@ const system = v.object({
   id: text,
   name: text,
   // hop1 is the producer side, hop2 the consumer side, and hop3 the effect.
-  hops: v.object({ hop1: hop, hop2: hop, hop3: hop }),
+  hops: v.object({ hop1: coverage, hop2: coverage, hop3: coverage }),
   // Where the system's dedup guarantee ends.
   boundary: text,
   window: v.exactOptional(described(memoryWindow, "The system's own dedup window.")),
@@ -103,10 +103,13 @@ const condition = v.object({
   holds: v.exactOptional(described(flag, 'Absent if only a code review can tell.')),
 });
 
-const step = described(v.picklist(['possible', 'correct', 'capacity', 'cost']), 'The step that rejected the design.');
+const rejectionStep = described(
+  v.picklist(['possible', 'correct', 'capacity', 'cost']),
+  'The step that rejected the design.',
+);
 
 const rejection = v.object({
-  step: v.exactOptional(step),
+  step: v.exactOptional(rejectionStep),
   reason: text,
   condition: v.exactOptional(described(text, 'The id of the condition that failed.')),
   figure: v.exactOptional(described(text, 'The id of the deciding metric, in whose unit value and limit are given.')),
@@ -240,7 +243,7 @@ const design = v.object({
 });
 
 /** A threshold: the plan changes when `input` moves above or below `value`. */
-const flipPoint = v.object({
+const threshold = v.object({
   input: text,
   value: number,
   unit: v.exactOptional(unit),
@@ -259,7 +262,7 @@ const recommendation = v.object({
   decidedBy: described(texts, 'The ids of the metrics and inputs that decide it.'),
   conditions: v.array(condition),
   rejected: v.array(v.object({ ...namedDesign, ...rejection.entries })),
-  flipPoints: v.array(flipPoint),
+  flipPoints: v.array(threshold),
   uncovered: texts,
 });
 

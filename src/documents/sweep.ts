@@ -14,12 +14,12 @@ import {
 } from './document.ts';
 
 const profile = v.object({ name: v.exactOptional(text) });
-const answer = v.object(namedDesign);
+const recommendation = v.object(namedDesign);
 const finding = v.object({ rule: text, level });
 
 /** A new recommended design, or a finding that appears or disappears. */
 const change = v.variant('kind', [
-  v.object({ kind: v.literal('recommendation'), from: answer, to: answer }),
+  v.object({ kind: v.literal('recommendation'), from: recommendation, to: recommendation }),
   v.object({ kind: v.literal('finding'), finding, appears: flag }),
 ]);
 

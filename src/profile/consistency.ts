@@ -9,14 +9,14 @@ import { retypeFlag, whereOf } from './provenance.ts';
 import { nameKey } from './input-names.ts';
 
 /** Two numeric inputs, by path, where `smaller` must not exceed `larger`. The error message includes `why`. */
-interface Order {
+interface OrderConstraint {
   readonly smaller: string;
   readonly larger: string;
   readonly unit: Unit;
   readonly why: string;
 }
 
-const orders: readonly Order[] = [
+const orderConstraints: readonly OrderConstraint[] = [
   {
     smaller: 'producer.upstreamRetryRate',
     larger: 'producer.upstreamShare',
@@ -55,17 +55,17 @@ const orders: readonly Order[] = [
  */
 export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
   return [
-    ...belowTheMean(merged),
-    ...orders.flatMap((order) => outOfOrder(merged, order)),
-    ...lengthOfFixed(merged, layers),
-    ...tooLongAKey(merged),
+    ...checkPeakFactor(merged),
+    ...orderConstraints.flatMap((order) => checkOrder(merged, order)),
+    ...checkFixedTypeLength(merged, layers),
+    ...checkKeyLength(merged),
   ];
 }
 
 const suggestValue = ({ origin, path, short }: Statement, text: string): string =>
   retypeFlag(origin, text) ?? `${short?.name ?? lastWord(path)}: ${text}`;
 
-function belowTheMean(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
+function checkPeakFactor(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const peak = merged.get('workload.peakFactor');
   if (peak === undefined || numberOf(peak, 'low') >= 1) return [];
   return [
@@ -79,7 +79,10 @@ function belowTheMean(merged: ReadonlyMap<string, Statement>): readonly Fault[] 
   ];
 }
 
-function outOfOrder(merged: ReadonlyMap<string, Statement>, { smaller, larger, unit, why }: Order): readonly Fault[] {
+function checkOrder(
+  merged: ReadonlyMap<string, Statement>,
+  { smaller, larger, unit, why }: OrderConstraint,
+): readonly Fault[] {
   const [part, whole] = [merged.get(smaller), merged.get(larger)];
   if (part === undefined || whole === undefined || numberOf(part, 'low') <= numberOf(whole, 'high')) return [];
   return [
@@ -98,15 +101,15 @@ function numberOf({ value, range }: Statement, end: 'low' | 'high'): number {
   return range?.[end] ?? (typeof value === 'number' ? value : Number.NaN);
 }
 
-const variable: readonly unknown[] = ['text', 'bytes'];
+const variableLengthTypes: readonly unknown[] = ['text', 'bytes'];
 
 /**
  * Rejects a key length for a fixed-size type such as uuid. A length from a source with lower precedence than the type
  * is ignored instead, because it was meant for the type that has been overridden.
  */
-function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
+function checkFixedTypeLength(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
   const [type, length] = [merged.get('inbox.key.type'), merged.get('inbox.key.length')];
-  if (type === undefined || length === undefined || variable.includes(type.value)) return [];
+  if (type === undefined || length === undefined || variableLengthTypes.includes(type.value)) return [];
   const depth = (path: string): number => layers.findIndex((layer) => layer.has(path));
   if (length.origin.kind === 'default' || depth('inbox.key.length') > depth('inbox.key.type')) return [];
   return [
@@ -121,11 +124,12 @@ function lengthOfFixed(merged: ReadonlyMap<string, Statement>, layers: readonly 
 }
 
 /** Rejects a dedup key that is longer than the store's unique index allows. */
-function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
+function checkKeyLength(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const [store, type, length] = ['inbox.store', 'inbox.key.type', 'inbox.key.length'].map((path) => merged.get(path));
   const model = findEngine(store?.value);
   const limit = model?.longestKey;
-  if (store === undefined || length === undefined || limit === undefined || !variable.includes(type?.value)) return [];
+  if (store === undefined || length === undefined || limit === undefined || !variableLengthTypes.includes(type?.value))
+    return [];
   if (numberOf(length, 'low') <= limit) return [];
   return [
     {
@@ -139,38 +143,40 @@ function tooLongAKey(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
 }
 
 /** When a log client commits offsets: periodically, every N messages, after each fetch or after each message. */
-const rules: readonly CommitRule[] = ['timer', 'count', 'fetch', 'each'];
+const commitRules: readonly CommitRule[] = ['timer', 'count', 'fetch', 'each'];
 
 /** Rejects a value of `consumer.commitBy` that the source's client does not support. */
 export function foreignCommitRule(
   merged: ReadonlyMap<string, Statement>,
   source: NamedSystem | undefined,
 ): readonly Fault[] {
-  const said = merged.get('consumer.commitBy');
-  const known = rules.filter((rule) => source?.commits?.[rule] !== undefined);
-  if (said === undefined || source === undefined || known.length === 0) return [];
-  if (known.some((rule) => rule === said.value)) return [];
+  const commitBy = merged.get('consumer.commitBy');
+  const supportedRules = commitRules.filter((rule) => source?.commits?.[rule] !== undefined);
+  if (commitBy === undefined || source === undefined || supportedRules.length === 0) return [];
+  if (supportedRules.some((rule) => rule === commitBy.value)) return [];
   return [
     {
-      ...whereOf(said),
-      given: said.written,
-      message: `${source.name} does not support commitBy "${said.written}"`,
-      expected: `one of: ${known.join(', ')}`,
-      example: suggestValue(said, known[0] ?? ''),
+      ...whereOf(commitBy),
+      given: commitBy.written,
+      message: `${source.name} does not support commitBy "${commitBy.written}"`,
+      expected: `one of: ${supportedRules.join(', ')}`,
+      example: suggestValue(commitBy, supportedRules[0] ?? ''),
     },
   ];
 }
 
 /** Inputs that do not describe the service, and so are not enough to make a plan. */
-const besidesThePlan: ReadonlySet<string> = new Set(['budgets', 'accept', 'ties', 'cost.service', 'cost.prices']);
+const nonServiceInputs: ReadonlySet<string> = new Set(['budgets', 'accept', 'ties', 'cost.service', 'cost.prices']);
 
 /**
  * Rejects a profile that states no input. No single input is required, but such a plan would show only defaults. The
  * error suggests starting with the throughput and the dedup window.
  */
 export function nothingGiven(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
-  const given = [...merged.values()].some(({ path, origin }) => origin.kind !== 'default' && !besidesThePlan.has(path));
-  if (given) return [];
+  const hasInput = [...merged.values()].some(
+    ({ path, origin }) => origin.kind !== 'default' && !nonServiceInputs.has(path),
+  );
+  if (hasInput) return [];
   return [
     {
       place: 'throughput',

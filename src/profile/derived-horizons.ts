@@ -8,23 +8,23 @@ import { isTyped, type Profile, precedenceOf } from '../model/inputs.ts';
  * The delay is kept if those inputs give no result, or only a lower bound.
  */
 export function withoutOutdated(profile: Profile): Profile {
-  return inputDelays.reduce((sofar, { id, input: path, metric, alternatives = [], settings = [] }) => {
-    const ingredients = [...alternatives, ...settings];
-    const weight = precedenceOf(sofar, path);
+  return inputDelays.reduce((current, { id, input: path, metric, alternatives = [], settings = [] }) => {
+    const sourceInputs = [...alternatives, ...settings];
+    const precedence = precedenceOf(current, path);
     // A delay of 0 states that this cause of duplicates does not occur, so there is nothing to recompute.
-    const doesNotHappen = sofar.inputs.get(path)?.value === 0;
+    const doesNotHappen = current.inputs.get(path)?.value === 0;
     // A configuration file's dead-letter retention sets both the delay and its alternative input. If the user overrides
     // the alternative, the delay from the file is out of date too.
     const isOverridden =
       id === 'deadLetter' &&
-      sofar.inputs.get(path)?.origin.kind === 'setting' &&
-      alternatives.some((each) => isTyped(sofar.inputs.get(each)));
-    const isOutweighed = ingredients.some((ingredient) => precedenceOf(sofar, ingredient) > weight);
-    if (weight === 0 || doesNotHappen || !(isOverridden || isOutweighed)) return sofar;
-    const inputs = new Map(sofar.inputs);
+      current.inputs.get(path)?.origin.kind === 'setting' &&
+      alternatives.some((each) => isTyped(current.inputs.get(each)));
+    const isOutranked = sourceInputs.some((sourceInput) => precedenceOf(current, sourceInput) > precedence);
+    if (precedence === 0 || doesNotHappen || !(isOverridden || isOutranked)) return current;
+    const inputs = new Map(current.inputs);
     inputs.delete(path);
-    const without = { ...sofar, inputs };
-    const isLowerBound = id === 'redelivery' && redeliversWithoutEnd(without);
-    return isLowerBound || Number.isNaN(evaluateProfile(without).read(metric)) ? sofar : without;
+    const withoutDelay = { ...current, inputs };
+    const isLowerBound = id === 'redelivery' && redeliversWithoutEnd(withoutDelay);
+    return isLowerBound || Number.isNaN(evaluateProfile(withoutDelay).read(metric)) ? current : withoutDelay;
   }, profile);
 }

@@ -6,17 +6,17 @@ export const MOST_KEPT = 60;
 
 /** Collects the input errors of one file in any order, and returns them sorted by position. */
 export class FaultList {
-  readonly #found: { readonly position: SourcePosition | undefined; readonly fault: Fault }[] = [];
+  readonly #entries: { readonly position: SourcePosition | undefined; readonly fault: Fault }[] = [];
   #firstDropped: Fault | undefined;
 
   /** Builds the error lazily. Beyond the limit, only the first error is built, to locate the "further errors" note. */
   add(position: SourcePosition | undefined, make: () => Fault): void {
-    if (this.#found.length < MOST_KEPT) this.#found.push({ position, fault: make() });
+    if (this.#entries.length < MOST_KEPT) this.#entries.push({ position, fault: make() });
     else this.#firstDropped ??= make();
   }
 
   inOrder(): Fault[] {
-    const inOrder = this.#found.toSorted((left, right) => before(left.position, right.position));
+    const inOrder = this.#entries.toSorted((left, right) => comparePositions(left.position, right.position));
     const faults = inOrder.map(({ fault }) => fault);
     if (this.#firstDropped === undefined) return faults;
     const { place, position } = this.#firstDropped;
@@ -27,6 +27,6 @@ export class FaultList {
   }
 }
 
-function before(left: SourcePosition | undefined, right: SourcePosition | undefined): number {
+function comparePositions(left: SourcePosition | undefined, right: SourcePosition | undefined): number {
   return (left?.line ?? 0) - (right?.line ?? 0) || (left?.column ?? 0) - (right?.column ?? 0);
 }

@@ -57,23 +57,23 @@ export function flagTree(
   provenance: Provenance,
   faults: FaultList,
 ): Tree | undefined {
-  const words = text.trim();
-  if (words === '') return { kind: 'empty' };
-  const single = declaration !== undefined && SINGLE.has(declaration.kind);
-  if (!single && /^[[{]/.test(words)) {
-    const tree = readYaml(words, provenance, faults);
+  const trimmed = text.trim();
+  if (trimmed === '') return { kind: 'empty' };
+  const isScalar = declaration !== undefined && SCALAR_KINDS.has(declaration.kind);
+  if (!isScalar && /^[[{]/.test(trimmed)) {
+    const tree = readYaml(trimmed, provenance, faults);
     return tree && withoutPositions(tree);
   }
-  if (declaration === undefined || single) return scalar(words);
-  return { kind: 'list', items: words.split(BETWEEN_ITEMS).map((item) => scalar(item)) };
+  if (declaration === undefined || isScalar) return scalar(trimmed);
+  return { kind: 'list', items: trimmed.split(ITEM_SEPARATOR).map((item) => scalar(item)) };
 }
 
-const SINGLE: ReadonlySet<string> = new Set(['quantity', 'choice', 'switch', 'text']);
+const SCALAR_KINDS: ReadonlySet<string> = new Set(['quantity', 'choice', 'switch', 'text']);
 
 /**
  * A comma that separates items: before a space, or after a unit (`30s,5min`). The one in `1,5 h` is a decimal comma.
  */
-const BETWEEN_ITEMS = /\s*,\s+|(?<=[a-z%])\s*,/i;
+const ITEM_SEPARATOR = /\s*,\s+|(?<=[a-z%])\s*,/i;
 
 /** Removes line and column numbers, which would be misleading in an error about a flag. */
 function withoutPositions(tree: Tree): Tree {
@@ -101,30 +101,32 @@ export type ProfileValue =
   string | number | boolean | null | undefined | readonly ProfileValue[] | { readonly [key: string]: ProfileValue };
 
 /** Short names whose values are not type-checked, because existing callers may pass a value of any type for them. */
-type OpenKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
+type UncheckedKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
 
 /**
  * Type-checks the values of short names such as `window`. An object with an index signature has no known keys, so it is
  * validated only at run time.
  */
-export type CheckedValues<Values> = string extends keyof Values ? unknown : ProfileValues & Omit<ShortValues, OpenKey>;
+export type CheckedValues<Values> = string extends keyof Values
+  ? unknown
+  : ProfileValues & Omit<ShortValues, UncheckedKey>;
 
 /** The nesting limit, well above the depth of any valid profile. */
-const DEEPEST = 32;
+const MAX_DEPTH = 32;
 
 /**
  * Converts library values to a tree. Undefined properties are skipped. A circular or too deeply nested object becomes
  * an empty node.
  */
-export function programTree(value: ProfileValue, above: readonly object[] = []): Tree {
+export function programTree(value: ProfileValue, ancestors: readonly object[] = []): Tree {
   if (value === null || value === undefined) return { kind: 'empty' };
   if (typeof value !== 'object') return scalar(value);
-  if (above.length > DEEPEST || above.includes(value)) return { kind: 'empty' };
-  const here = [...above, value];
-  if (isList(value)) return { kind: 'list', items: value.map((item) => programTree(item, here)) };
+  if (ancestors.length > MAX_DEPTH || ancestors.includes(value)) return { kind: 'empty' };
+  const lineage = [...ancestors, value];
+  if (isList(value)) return { kind: 'list', items: value.map((item) => programTree(item, lineage)) };
   const entries: Entry[] = Object.entries(value)
     .filter(([, entry]) => entry !== undefined)
-    .map(([key, entry]) => ({ key, value: programTree(entry, here) }));
+    .map(([key, entry]) => ({ key, value: programTree(entry, lineage) }));
   return { kind: 'mapping', entries };
 }
 

@@ -6,23 +6,23 @@ import { exampleOf, expectedOf, knownWords, mayBeBare } from './value.ts';
 import { migrations } from './migration.ts';
 import { listSpellings, shortNames } from './short-names.ts';
 
-type Shape = v.GenericSchema<unknown, unknown>;
+type Schema = v.GenericSchema<unknown, unknown>;
 
 /**
  * The valibot schema of a profile, from which the JSON Schema for editors is generated. `loadProfile` does not use it,
  * because it must report every error with its line and a spelling suggestion. A test checks that both agree.
  */
-export function profileShape(): Shape {
+export function profileShape(): Schema {
   const root = new Section();
-  root.set(['name'], described(v.string(), { title: 'name', description: 'The name shown in reports.' }));
+  root.set(['name'], annotate(v.string(), { title: 'name', description: 'The name shown in reports.' }));
   root.set(
     ['description'],
-    described(v.string(), { title: 'description', description: 'A one-sentence description of the workload.' }),
+    annotate(v.string(), { title: 'description', description: 'A one-sentence description of the workload.' }),
   );
   const paths = v.union([v.string(), v.array(v.string())]);
   root.set(
     ['extends'],
-    described(paths, {
+    annotate(paths, {
       title: 'extends',
       description:
         'A preset, a file relative to this one, or a list in which later files win. This profile overrides their values.',
@@ -31,7 +31,7 @@ export function profileShape(): Shape {
   );
   root.set(
     ['from'],
-    described(paths, {
+    annotate(paths, {
       title: 'from',
       description:
         'The configuration of this service: files, directories or globs relative to this file. #NAME selects a queue, client or environment.',
@@ -39,21 +39,21 @@ export function profileShape(): Shape {
     }),
   );
   for (const [path, declaration] of Object.entries<InputDeclaration>(inputs)) {
-    const shape = leafShape(path, declaration);
+    const shape = inputSchema(path, declaration);
     root.set(path.split('.'), shape);
     root.set([path], shape);
   }
   for (const { from, to, values } of migrations) {
-    const shape = valueShape(to, inputs[to]);
+    const shape = valueSchema(to, inputs[to]);
     const withOldValues = values === undefined ? shape : v.union([shape, v.picklist([...values.keys()])]);
-    const words = { title: inputs[to].label, description: `Deprecated. Use ${to}.` };
-    const deprecated = v.pipe(described(withOldValues, words), v.metadata({ deprecated: true }));
+    const annotations = { title: inputs[to].label, description: `Deprecated. Use ${to}.` };
+    const deprecated = v.pipe(annotate(withOldValues, annotations), v.metadata({ deprecated: true }));
     root.set(from.split('.'), deprecated);
     root.set([from], deprecated);
   }
   for (const short of shortNames) {
     const input: InputDeclaration = { ...inputs[short.path], note: short.note };
-    const shape = leafShape(
+    const shape = inputSchema(
       short.path,
       input.kind === 'choice' ? { ...input, choices: [...input.choices, ...Object.keys(input.synonyms ?? {})] } : input,
     );
@@ -64,51 +64,51 @@ export function profileShape(): Shape {
 
 /** Builds the schema of a section, such as `inbox`. Each key holds a value or a nested section. */
 class Section {
-  readonly #keys = new Map<string, Shape | Section>();
+  readonly #keys = new Map<string, Schema | Section>();
 
-  set([key, ...rest]: readonly string[], shape: Shape): void {
+  set([key, ...rest]: readonly string[], shape: Schema): void {
     if (key === undefined) return;
-    const known = this.#keys.get(key);
+    const existing = this.#keys.get(key);
     if (rest.length === 0) {
       // A short name such as `source` is also a section.
-      this.#keys.set(key, known instanceof Section ? v.union([known.shape(), shape]) : shape);
+      this.#keys.set(key, existing instanceof Section ? v.union([existing.shape(), shape]) : shape);
       return;
     }
-    const section = known instanceof Section ? known : new Section();
+    const section = existing instanceof Section ? existing : new Section();
     this.#keys.set(key, section);
     section.set(rest, shape);
   }
 
-  shape(): Shape {
-    const entries = [...this.#keys].map(([key, part]): [string, Shape] => [
+  shape(): Schema {
+    const entries = [...this.#keys].map(([key, part]): [string, Schema] => [
       key,
       v.optional(this.#partShape(key, part)),
     ]);
     return v.strictObject(Object.fromEntries(entries));
   }
 
-  #partShape(key: string, part: Shape | Section): Shape {
+  #partShape(key: string, part: Schema | Section): Schema {
     if (!(part instanceof Section)) return part;
     // A composite dedup key is written as a list of columns in place of the `key` section.
-    return key === 'key' ? v.union([part.shape(), columns()]) : part.shape();
+    return key === 'key' ? v.union([part.shape(), columnsSchema()]) : part.shape();
   }
 }
 
-interface Words {
+interface Annotations {
   readonly title: string;
   readonly description: string;
   readonly examples?: readonly unknown[];
   readonly default?: unknown;
 }
 
-function described(shape: Shape, { title, description, examples, default: value }: Words): Shape {
+function annotate(shape: Schema, { title, description, examples, default: value }: Annotations): Schema {
   const metadata = { ...(examples && { examples: [...examples] }), ...(value !== undefined && { default: value }) };
   return v.pipe(shape, v.title(title), v.description(description), v.metadata(metadata));
 }
 
-function leafShape(path: string, declaration: InputDeclaration): Shape {
+function inputSchema(path: string, declaration: InputDeclaration): Schema {
   const { label, note } = declaration;
-  return described(valueShape(path, declaration), {
+  return annotate(valueSchema(path, declaration), {
     title: label,
     description: `${note} Expected: ${expectedOf(declaration)}.`,
     ...('example' in declaration && !isListKind(declaration) && { examples: examplesOf(path, declaration) }),
@@ -120,20 +120,21 @@ function leafShape(path: string, declaration: InputDeclaration): Shape {
 
 /** The values that an editor offers as completions: all known values of the input, or else one example. */
 function examplesOf(path: string, declaration: InputDeclaration): readonly unknown[] {
-  const words = knownWords(path);
-  return words.length > 0 ? words : [exampleOf(declaration)];
+  const annotations = knownWords(path);
+  return annotations.length > 0 ? annotations : [exampleOf(declaration)];
 }
 
 const isListKind = ({ kind }: InputDeclaration): boolean =>
   ['quantities', 'texts', 'columns', 'records', 'ties'].includes(kind);
 
 /** A quantity is a string such as `7 d`. If the unit is optional, a number is accepted too. */
-const amount = (bare: boolean): Shape => (bare ? v.union([v.string(), v.pipe(v.number(), v.minValue(0))]) : v.string());
+const quantitySchema = (isUnitOptional: boolean): Schema =>
+  isUnitOptional ? v.union([v.string(), v.pipe(v.number(), v.minValue(0))]) : v.string();
 
-function valueShape(path: string, declaration: InputDeclaration): Shape {
+function valueSchema(path: string, declaration: InputDeclaration): Schema {
   switch (declaration.kind) {
     case 'quantity':
-      return amount(mayBeBare(path, declaration.unit));
+      return quantitySchema(mayBeBare(path, declaration.unit));
     case 'choice':
       return v.picklist(declaration.choices);
     case 'switch':
@@ -141,18 +142,18 @@ function valueShape(path: string, declaration: InputDeclaration): Shape {
     case 'text':
       return declaration.pattern === undefined ? v.string() : v.pipe(v.string(), v.regex(declaration.pattern));
     case 'quantities':
-      return v.pipe(v.array(amount(mayBeBare(path, declaration.unit))), v.minLength(1));
+      return v.pipe(v.array(quantitySchema(mayBeBare(path, declaration.unit))), v.minLength(1));
     case 'texts':
       return v.pipe(v.array(v.string()), v.minLength(1));
     case 'columns':
-      return columns();
+      return columnsSchema();
     case 'ties':
       return v.pipe(v.array(v.pipe(v.array(v.string()), v.minLength(2))), v.minLength(1));
     default: {
-      if (path === 'accept') return acceptances();
+      if (path === 'accept') return acceptancesSchema();
       const [subject, ...others] = declaration.fields;
-      const optional = others.map((field): [string, Shape] => [field, v.optional(v.string())]);
-      const required: [string, Shape][] = subject === undefined ? [] : [[subject, v.string()]];
+      const optional = others.map((field): [string, Schema] => [field, v.optional(v.string())]);
+      const required: [string, Schema][] = subject === undefined ? [] : [[subject, v.string()]];
       const record = v.strictObject(Object.fromEntries([...required, ...optional]));
       return v.array(path === 'budgets' ? v.union([record, v.string()]) : record);
     }
@@ -160,18 +161,18 @@ function valueShape(path: string, declaration: InputDeclaration): Shape {
 }
 
 /** The schema of `accept`, which lists the rules whose findings the user accepts. */
-function acceptances(): Shape {
+function acceptancesSchema(): Schema {
   const rule = v.picklist(ruleCatalogue.map(({ id }) => id));
   return v.array(v.strictObject({ rule, reason: v.pipe(v.string(), v.regex(/\S/)) }));
 }
 
-function columns(): Shape {
+function columnsSchema(): Schema {
   const type = v.union([v.picklist(sqlTypeNames), v.pipe(v.string(), v.regex(/^[a-z ]+\([\d, ]+\)$/))]);
-  return v.pipe(v.array(v.strictObject({ type, length: v.optional(amount(true)) })), v.minLength(1));
+  return v.pipe(v.array(v.strictObject({ type, length: v.optional(quantitySchema(true)) })), v.minLength(1));
 }
 
 /** A URN instead of a URL, because the schema is not hosted anywhere. */
-const ID = 'urn:dedup-planner:profile:v1';
+const SCHEMA_ID = 'urn:dedup-planner:profile:v1';
 
 /**
  * The JSON Schema (draft 2020-12) of a profile, generated from the input declarations that the loader uses. Import this
@@ -181,10 +182,10 @@ export function profileJsonSchema(): Readonly<Record<string, unknown>> {
   const schema = toJsonSchema(profileShape(), { target: 'draft-2020-12', typeMode: 'input' });
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    $id: ID,
+    $id: SCHEMA_ID,
     title: 'dedup-planner profile',
     description: 'The inputs of a plan. Every key is optional; the plan lists important inputs that are missing.',
-    ...withoutDialect(schema),
+    ...omitSchemaKeyword(schema),
     properties: Object.fromEntries(
       Object.entries(schema.properties ?? {}).map(([key, part]) => [key, exposeSection(part)]),
     ),
@@ -203,6 +204,6 @@ function exposeSection(part: JsonSchema | boolean): JsonSchema | boolean {
 }
 
 /** Removes `$schema`, which the caller sets as the first key. */
-function withoutDialect(schema: object): Record<string, unknown> {
+function omitSchemaKeyword(schema: object): Record<string, unknown> {
   return Object.fromEntries(Object.entries(schema).filter(([key]) => key !== '$schema'));
 }

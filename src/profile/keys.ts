@@ -9,7 +9,7 @@ export type Heading = (typeof HEADINGS)[number];
 export const isHeading = (key: string): key is Heading => HEADINGS.some((heading) => heading === key);
 
 /** The path of every section, which is a key that contains other keys: `workload`, `inbox`, `inbox.key`. */
-export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(sectionsAbove));
+export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(listParentSections));
 
 /** Whether a path is an input (under its current or a deprecated name), a section or a metadata key. */
 export const isProfileKey = (path: string): boolean =>
@@ -18,10 +18,10 @@ export const isProfileKey = (path: string): boolean =>
 /** The keys directly inside a section, in declaration order. The section '' is the top level of the profile. */
 export function keysOf(section: string): string[] {
   const prefix = section === '' ? '' : `${section}.`;
-  const below = inputPaths
+  const childKeys = inputPaths
     .filter((path) => path.startsWith(prefix))
     .map((path) => firstWord(path.slice(prefix.length)));
-  return [...new Set([...(section === '' ? HEADINGS : []), ...below])];
+  return [...new Set([...(section === '' ? HEADINGS : []), ...childKeys])];
 }
 
 export const lastWord = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
@@ -33,7 +33,7 @@ export function splitAtKnownSection(path: string): { readonly section: string; r
   return { section, rest: section === '' ? path : path.slice(section.length + 1) };
 }
 
-function sectionsAbove(path: string): string[] {
-  const words = path.split('.');
-  return words.slice(1).map((_word, index) => words.slice(0, index + 1).join('.'));
+function listParentSections(path: string): string[] {
+  const segments = path.split('.');
+  return segments.slice(1).map((_word, index) => segments.slice(0, index + 1).join('.'));
 }

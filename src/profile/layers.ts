@@ -36,8 +36,8 @@ export interface Chain {
 }
 
 /** Limits on the depth of `extends` and on the total number of bases. */
-const LONGEST_CHAIN = 16;
-const MOST_EXTENDED = 100;
+const MAX_CHAIN_DEPTH = 16;
+const MAX_BASES = 100;
 
 /** One file or preset in a chain of `extends`. */
 interface Link {
@@ -46,16 +46,16 @@ interface Link {
   readonly preset: boolean;
 }
 
-const chains = new WeakMap<ProfileText, { readonly sources: ProfileSources; readonly chain: Chain }>();
+const chainCache = new WeakMap<ProfileText, { readonly sources: ProfileSources; readonly chain: Chain }>();
 
 /**
  * Reads a profile file and its bases. The result is cached, because it is needed twice: to find the configuration files
  * listed under `from`, and then to load the profile.
  */
 export function readFileChain(text: ProfileText, sources: ProfileSources): Chain {
-  const known = chains.get(text);
-  const chain = known?.sources === sources ? known.chain : readChain({ ...text, preset: false }, sources);
-  chains.set(text, { sources, chain });
+  const cache = chainCache.get(text);
+  const chain = cache?.sources === sources ? cache.chain : readChain({ ...text, preset: false }, sources);
+  chainCache.set(text, { sources, chain });
   return chain;
 }
 
@@ -84,7 +84,12 @@ export function readPresetChain(name: string, sources: ProfileSources): Chain {
   const text = sources.preset(name);
   if (text !== undefined) return readChain({ name, text, preset: true }, sources);
   const names = sources.presetNames();
-  const unknown = unknownPreset(name, names, { place: '--preset' }, `--preset ${names[0] ?? 'payments-ledger'}`);
+  const unknown = describeUnknownPreset(
+    name,
+    names,
+    { place: '--preset' },
+    `--preset ${names[0] ?? 'payments-ledger'}`,
+  );
   // A URL also contains slashes, but must not be reported as a profile file.
   const isFile = looksLikeFile(name) && !name.includes('://');
   return { layers: [], files: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
@@ -112,20 +117,22 @@ function readChain(first: Link, sources: ProfileSources): Chain {
   const files: Statements[] = [];
   const presets: Statements[] = [];
   const faults: Fault[] = [];
-  const seen: Link[] = [];
-  const visit = (link: Link, above: readonly Link[]): void => {
-    if (seen.some((other) => isSameLink(link, other))) return;
-    seen.push(link);
-    const { statements, faults: own } = above.length > 0 || link.preset ? readBase(link, sources) : readLink(link);
+  const visitedLinks: Link[] = [];
+  const visit = (link: Link, ancestors: readonly Link[]): void => {
+    if (visitedLinks.some((other) => isSameLink(link, other))) return;
+    visitedLinks.push(link);
+    const { statements, faults: own } = ancestors.length > 0 || link.preset ? readBase(link, sources) : readLink(link);
     faults.push(...own);
     if (statements === undefined) return;
-    const path = [...above, link];
+    const path = [...ancestors, link];
     let hasFile = false;
     try {
       for (const base of statements.headings.get('extends') ?? []) {
-        if (seen.length > MOST_EXTENDED) throw reject(base, `the profile extends more than ${MOST_EXTENDED} others`);
-        const next = follow(base, link, path, sources);
-        if (next.preset && hasFile) throw reject(base, 'a preset cannot override a file', 'presets first, then files');
+        if (visitedLinks.length > MAX_BASES)
+          throw createExtendsError(base, `the profile extends more than ${MAX_BASES} others`);
+        const next = followExtends(base, link, path, sources);
+        if (next.preset && hasFile)
+          throw createExtendsError(base, 'a preset cannot override a file', 'presets first, then files');
         hasFile ||= !next.preset;
         visit(next, path);
       }
@@ -139,7 +146,7 @@ function readChain(first: Link, sources: ProfileSources): Chain {
   return { layers: [...files, ...presets], files: files.length, faults };
 }
 
-const reject = (
+const createExtendsError = (
   heading: ProfileHeading,
   message: string,
   expected = 'a short extends chain without cycles',
@@ -148,18 +155,21 @@ const reject = (
     { ...whereOf(heading), given: heading.text, message, expected, example: 'extends: payments-ledger' },
   ]);
 
-interface LinkReading {
+interface ParsedLink {
   readonly statements: Statements | undefined;
   readonly faults: readonly Fault[];
 }
 
-function readLink(link: Link): LinkReading {
+function readLink(link: Link): ParsedLink {
   const provenance: Provenance = link.preset ? inPreset(link.name) : inFile(link.name);
-  const found = new FaultList();
-  const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, found) : link.text;
-  const statements = tree && readStatements(tree, '', provenance, found);
+  const faultList = new FaultList();
+  const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, faultList) : link.text;
+  const statements = tree && readStatements(tree, '', provenance, faultList);
   const isSaved = typeof link.text === 'string' && link.text.trimStart().startsWith('# Written by dedup-planner plan.');
-  return { statements: statements && !isSaved ? respellDesign(statements) : statements, faults: found.inOrder() };
+  return {
+    statements: statements && !isSaved ? disambiguateAtLeastOnce(statements) : statements,
+    faults: faultList.inOrder(),
+  };
 }
 
 /**
@@ -171,7 +181,7 @@ function readLink(link: Link): LinkReading {
  * window but another short name. `readLink` skips files saved by `plan`, since 0.5.0 saved copies of old profiles with
  * short names.
  */
-function respellDesign(statements: Statements): Statements {
+function disambiguateAtLeastOnce(statements: Statements): Statements {
   const { byPath } = statements;
   const design = byPath.get('design');
   const hasShortKeys = [...byPath.values()].some(({ path, short }) => short !== undefined && short.name !== path);
@@ -182,35 +192,38 @@ function respellDesign(statements: Statements): Statements {
 }
 
 /** The size limit of the cache of bases. Further bases are parsed each time. */
-const MOST_BASES = 100;
-const bases = new WeakMap<ProfileSources, Map<string, LinkReading>>();
+const MAX_CACHED_BASES = 100;
+const baseCache = new WeakMap<ProfileSources, Map<string, ParsedLink>>();
 
 /** Parses a base once per `ProfileSources`, because thousands of profiles in one run may extend the same few bases. */
-function readBase(link: Link, sources: ProfileSources): LinkReading {
-  const known = bases.get(sources) ?? new Map<string, LinkReading>();
-  bases.set(sources, known);
+function readBase(link: Link, sources: ProfileSources): ParsedLink {
+  const cache = baseCache.get(sources) ?? new Map<string, ParsedLink>();
+  baseCache.set(sources, cache);
   const key = JSON.stringify([link.preset, link.name, link.preset ? '' : link.text]);
-  const reading = known.get(key) ?? readLink(link);
-  if (known.size < MOST_BASES) known.set(key, reading);
-  return reading;
+  const parsed = cache.get(key) ?? readLink(link);
+  if (cache.size < MAX_CACHED_BASES) cache.set(key, parsed);
+  return parsed;
 }
 
 /** Resolves one `extends` entry. Throws an InputError for a missing base, a cycle or a chain that is too long. */
-function follow(heading: ProfileHeading, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
-  const next = find(heading, from, sources);
+function followExtends(heading: ProfileHeading, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
+  const next = resolveBase(heading, from, sources);
   const chain = [...visited, next].map(({ name }) => name).join(' → ');
-  if (visited.some((link) => isSameLink(link, next))) throw reject(heading, `the profile extends itself: ${chain}`);
-  if (visited.length >= LONGEST_CHAIN)
-    throw reject(heading, `the extends chain is longer than ${LONGEST_CHAIN} profiles: ${chain}`);
+  if (visited.some((link) => isSameLink(link, next)))
+    throw createExtendsError(heading, `the profile extends itself: ${chain}`);
+  if (visited.length >= MAX_CHAIN_DEPTH)
+    throw createExtendsError(heading, `the extends chain is longer than ${MAX_CHAIN_DEPTH} profiles: ${chain}`);
   return next;
 }
 
-function find(heading: ProfileHeading, from: Link, sources: ProfileSources): Link {
+function resolveBase(heading: ProfileHeading, from: Link, sources: ProfileSources): Link {
   const { text: target } = heading;
   const preset = sources.preset(target);
   if (preset !== undefined) return { name: target, text: preset, preset: true };
   if (from.preset || !looksLikeFile(target)) {
-    throw new InputError([unknownPreset(target, sources.presetNames(), whereOf(heading), 'extends: payments-ledger')]);
+    throw new InputError([
+      describeUnknownPreset(target, sources.presetNames(), whereOf(heading), 'extends: payments-ledger'),
+    ]);
   }
   try {
     return { ...sources.file(target, from.name), preset: false };
@@ -221,14 +234,14 @@ function find(heading: ProfileHeading, from: Link, sources: ProfileSources): Lin
   }
 }
 
-function unknownPreset(name: string, names: readonly string[], where: Where, example: string): Fault {
-  const meant = nearest(name, names);
+function describeUnknownPreset(name: string, names: readonly string[], where: Where, example: string): Fault {
+  const suggestion = nearest(name, names);
   return {
     ...where,
     given: name,
     message: `unknown preset "${name}"`,
     expected: `one of ${names.join(', ')}${where.place === '--preset' ? '' : ', or a path to a file'}`,
     example,
-    ...(meant !== undefined && { suggestion: `"${meant}"` }),
+    ...(suggestion !== undefined && { suggestion: `"${suggestion}"` }),
   };
 }

@@ -29,12 +29,12 @@ import { nameKey } from './input-names.ts';
 export function readQuantities({ unit }: QuantityListInput, tree: Tree): ValueReading<number[]> {
   const expected = expectedQuantity(unit);
   return readList(tree, `a list, each item ${expected}`, (item) =>
-    readSingle(item, expected, (given) => readQuantity({ unit }, given)),
+    readSingle(item, expected, (node) => readQuantity({ unit }, node)),
   );
 }
 
 export function readTexts(tree: Tree): ValueReading<string[]> {
-  return readList(tree, 'a list of strings', (item) => readSingle(item, 'a string', (given) => readText({}, given)));
+  return readList(tree, 'a list of strings', (item) => readSingle(item, 'a string', (node) => readText({}, node)));
 }
 
 export function readColumns(tree: Tree): ValueReading<Column[]> {
@@ -51,17 +51,17 @@ export function readRecords(
   { fields }: RecordListInput,
   tree: Tree,
   required: readonly string[] = fields.slice(0, 1),
-  readField: (key: string, given: Scalar) => ValueReading<string> = (_key, given) => readText({}, given),
+  readField: (key: string, node: Scalar) => ValueReading<string> = (_key, node) => readText({}, node),
 ): ValueReading<Records> {
   const expected = `a mapping with the keys ${fields.join(', ')}`;
   return readList(tree, `a list, each item ${expected}`, (item) => {
-    if (item.kind !== 'mapping') return refused(wrongShape(item, expected));
-    const problems: ValueProblem[] = unknownKeys(item, fields);
+    if (item.kind !== 'mapping') return refused(describeWrongShape(item, expected));
+    const problems: ValueProblem[] = findUnknownKeys(item, fields);
     const record = new Map<string, string>();
     for (const { key, value } of item.entries.filter((entry) => fields.includes(entry.key))) {
-      const reading = readSingle(value, 'a string', (given) => readField(key, given));
-      if (reading.ok) record.set(key, reading.value);
-      else problems.push(...within(`.${key}`, reading.problems));
+      const result = readSingle(value, 'a string', (node) => readField(key, node));
+      if (result.ok) record.set(key, result.value);
+      else problems.push(...prefixLocation(`.${key}`, result.problems));
     }
     for (const field of required.filter((key) => entryOf(item, key) === undefined)) {
       problems.push({ ...at(item), message: `has no ${field}`, expected });
@@ -83,55 +83,62 @@ export function readBudgets(declaration: RecordListInput, tree: Tree): ValueRead
  */
 export function readAcceptances(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
   if (tree.kind === 'list' && tree.items.length === 0) return accepted([], written(tree));
-  return readRecords(declaration, tree, declaration.fields, (key, given) =>
-    key === 'rule' ? readRuleId(given) : readText({}, given),
+  return readRecords(declaration, tree, declaration.fields, (key, node) =>
+    key === 'rule' ? readRuleId(node) : readText({}, node),
   );
 }
 
-function readRuleId(given: Scalar): ValueReading<string> {
-  const reading = readText({}, given);
+function readRuleId(node: Scalar): ValueReading<string> {
+  const result = readText({}, node);
   const ids = ruleCatalogue.map(({ id }) => id);
-  if (!reading.ok || ids.includes(reading.value)) return reading;
+  if (!result.ok || ids.includes(result.value)) return result;
   return refused({
-    ...at(given),
-    given: reading.value,
-    message: `unknown rule "${reading.value}"`,
+    ...at(node),
+    given: result.value,
+    message: `unknown rule "${result.value}"`,
     expected: 'a rule id, as listed by dedup-planner rules',
-    ...suggest(nearest(reading.value, ids)),
+    ...suggest(nearest(result.value, ids)),
   });
 }
 
 const COLUMN_KEYS = ['type', 'length'];
-const COLUMN = `a column such as {type: text, length: 12}; the types are ${columnTypes.join(', ')}`;
+const EXPECTED_COLUMN = `a column such as {type: text, length: 12}; the types are ${columnTypes.join(', ')}`;
 
 function readColumn(tree: Tree): ValueReading<Column> {
-  if (tree.kind !== 'mapping') return refused(wrongShape(tree, COLUMN));
-  const problems: ValueProblem[] = unknownKeys(tree, COLUMN_KEYS);
+  if (tree.kind !== 'mapping') return refused(describeWrongShape(tree, EXPECTED_COLUMN));
+  const problems: ValueProblem[] = findUnknownKeys(tree, COLUMN_KEYS);
   const type = entryOf(tree, 'type');
   const length = entryOf(tree, 'length');
-  if (type === undefined) return refused(...problems, { ...at(tree), message: 'has no type', expected: COLUMN });
+  if (type === undefined)
+    return refused(...problems, { ...at(tree), message: 'has no type', expected: EXPECTED_COLUMN });
 
-  const typeRead = readSingle(type.value, COLUMN, (given): ValueReading<SqlType> => {
-    const known = parseSqlType(String(given.value));
+  const typeResult = readSingle(type.value, EXPECTED_COLUMN, (node): ValueReading<SqlType> => {
+    const known = parseSqlType(String(node.value));
     if (known !== undefined) return accepted(known, known.name);
-    const word = String(given.value);
+    const word = String(node.value);
     const message = `unknown column type "${word}"`;
-    return refused({ ...at(given), given: word, message, expected: COLUMN, ...suggest(nearest(word, columnTypes)) });
+    return refused({
+      ...at(node),
+      given: word,
+      message,
+      expected: EXPECTED_COLUMN,
+      ...suggest(nearest(word, columnTypes)),
+    });
   });
-  if (!typeRead.ok) return refused(...problems, ...within('.type', typeRead.problems));
+  if (!typeResult.ok) return refused(...problems, ...prefixLocation('.type', typeResult.problems));
 
-  const column: { type: Column['type']; length?: number } = { type: typeRead.value.base };
-  if (typeRead.value.length !== undefined) column.length = typeRead.value.length;
+  const column: { type: Column['type']; length?: number } = { type: typeResult.value.base };
+  if (typeResult.value.length !== undefined) column.length = typeResult.value.length;
   if (length !== undefined) {
-    const lengthRead = readSingle(length.value, 'a size above zero', (given) =>
-      readQuantity({ unit: 'B', positive: true, whole: true }, given, 'B'),
+    const lengthResult = readSingle(length.value, 'a size above zero', (node) =>
+      readQuantity({ unit: 'B', positive: true, whole: true }, node, 'B'),
     );
-    if (!lengthRead.ok) problems.push(...within('.length', lengthRead.problems));
+    if (!lengthResult.ok) problems.push(...prefixLocation('.length', lengthResult.problems));
     else if (!isVariable(column)) {
       const message = `cannot be set for a column of type ${column.type}`;
       const problem = { ...at(length.value), message, expected: 'a length for text, bytes and jsonb only' };
-      problems.push(...within('.length', [problem]));
-    } else column.length = lengthRead.value;
+      problems.push(...prefixLocation('.length', [problem]));
+    } else column.length = lengthResult.value;
   }
   return problems.length > 0 ? refused(...problems) : accepted(column, written(tree));
 }
@@ -142,25 +149,25 @@ function readList<Item>(
   expected: string,
   readItem: (item: Tree) => ValueReading<Item>,
 ): ValueReading<Item[]> {
-  if (tree.kind !== 'list') return refused(wrongShape(tree, expected));
+  if (tree.kind !== 'list') return refused(describeWrongShape(tree, expected));
   if (tree.items.length === 0) return refused({ ...at(tree), message: 'is an empty list', expected });
   const values: Item[] = [];
   const problems: ValueProblem[] = [];
   for (const [index, item] of tree.items.entries()) {
-    const reading = readItem(item);
-    if (reading.ok) values.push(reading.value);
-    else problems.push(...within(`[${index + 1}]`, reading.problems));
+    const result = readItem(item);
+    if (result.ok) values.push(result.value);
+    else problems.push(...prefixLocation(`[${index + 1}]`, result.problems));
   }
   return problems.length > 0 ? refused(...problems) : accepted(values, written(tree));
 }
 
 /** The error for the wrong kind of node, such as a list where a mapping is expected. */
-function wrongShape(tree: Tree, expected: string): ValueProblem {
+function describeWrongShape(tree: Tree, expected: string): ValueProblem {
   if (tree.kind === 'empty') return { ...at(tree), message: 'has no value', expected };
   return { ...at(tree), given: written(tree), message: `is ${shapeName(tree)}`, expected };
 }
 
-function unknownKeys(mapping: Mapping, known: readonly string[]): ValueProblem[] {
+function findUnknownKeys(mapping: Mapping, known: readonly string[]): ValueProblem[] {
   return mapping.entries
     .filter(({ key }) => !known.includes(key))
     .map(({ key, keyPosition }) => ({
@@ -176,7 +183,7 @@ const entryOf = (mapping: Mapping, key: string): Entry | undefined =>
   mapping.entries.find((entry) => entry.key === key);
 
 /** Prefixes the location of each problem with the enclosing item or field, such as `[2]` or `.type`. */
-function within(part: string, problems: readonly ValueProblem[]): ValueProblem[] {
+function prefixLocation(part: string, problems: readonly ValueProblem[]): ValueProblem[] {
   return problems.map((problem) => ({ ...problem, within: `${part}${problem.within ?? ''}` }));
 }
 
@@ -184,45 +191,45 @@ function within(part: string, problems: readonly ValueProblem[]): ValueProblem[]
 export const tiesExpected =
   'a list of groups of two or more correlated inputs; prefix a key with - for an inverse correlation';
 
-const TIE = 'a list of two or more inputs, such as [peak, retry-rate]';
-const PATH = 'a numeric input such as retry-rate; prefix it with - for an inverse correlation';
+const EXPECTED_TIE = 'a list of two or more inputs, such as [peak, retry-rate]';
+const EXPECTED_TIED_INPUT = 'a numeric input such as retry-rate; prefix it with - for an inverse correlation';
 
 /**
  * Parses `ties`: groups of inputs whose ranges are correlated when they are sampled. An input may appear only once
  * across all groups.
  */
 export function readTies(tree: Tree): ValueReading<string[][]> {
-  const seen = new Set<string>();
+  const tiedPaths = new Set<string>();
   return readList(tree, tiesExpected, (item): ValueReading<string[]> => {
-    if (item.kind !== 'list') return refused(wrongShape(item, TIE));
+    if (item.kind !== 'list') return refused(describeWrongShape(item, EXPECTED_TIE));
     if (item.items.length < 2)
-      return refused({ ...at(item), message: 'a tie needs at least two inputs', expected: TIE });
-    return readList(item, TIE, (path) => readPath(path, seen));
+      return refused({ ...at(item), message: 'a tie needs at least two inputs', expected: EXPECTED_TIE });
+    return readList(item, EXPECTED_TIE, (path) => readPath(path, tiedPaths));
   });
 }
 
-function readPath(tree: Tree, seen: Set<string>): ValueReading<string> {
-  return readSingle(tree, PATH, (given) => {
-    const words = readText({}, given);
-    if (!words.ok) return words;
-    const isReversed = words.value.startsWith('-');
-    const key = words.value.replace(/^-\s*/, '');
+function readPath(tree: Tree, tiedPaths: Set<string>): ValueReading<string> {
+  return readSingle(tree, EXPECTED_TIED_INPUT, (node) => {
+    const textResult = readText({}, node);
+    if (!textResult.ok) return textResult;
+    const isReversed = textResult.value.startsWith('-');
+    const key = textResult.value.replace(/^-\s*/, '');
     // A short name such as `batch-size` means a different input on a log than on a queue, so it is ambiguous here.
     const [path, onLog] = [resolveKey(key), resolveKey(key, 'log')];
     const problem =
       path === onLog
-        ? problemWith(path, seen)
+        ? checkTiedInput(path, tiedPaths)
         : { message: `a tie needs the path of ${key}: ${path} on a queue, or ${onLog} on a log` };
-    if (problem !== undefined) return refused({ ...at(given), given: path, expected: PATH, ...problem });
-    seen.add(path);
+    if (problem !== undefined) return refused({ ...at(node), given: path, expected: EXPECTED_TIED_INPUT, ...problem });
+    tiedPaths.add(path);
     const text = `${isReversed ? '-' : ''}${path}`;
     return accepted(text, text);
   });
 }
 
-function problemWith(
+function checkTiedInput(
   path: string,
-  seen: ReadonlySet<string>,
+  tiedPaths: ReadonlySet<string>,
 ): Pick<ValueProblem, 'message' | 'suggestion'> | undefined {
   const declaration = inputAt(path);
   if (declaration === undefined) {
@@ -232,5 +239,5 @@ function problemWith(
     return { message: `"${path}" is not an input`, ...suggestion };
   }
   if (declaration.kind !== 'quantity') return { message: `${path} is not numeric, so it cannot have a range` };
-  return seen.has(path) ? { message: `${path} is tied twice; put all correlated inputs in one list` } : undefined;
+  return tiedPaths.has(path) ? { message: `${path} is tied twice; put all correlated inputs in one list` } : undefined;
 }

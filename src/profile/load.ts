@@ -86,41 +86,50 @@ export interface ProfileRequest {
  * @throws InputError with the errors of all files and flags.
  */
 export function loadProfile(request: ProfileRequest, sources: ProfileSources): Profile {
-  const { written, spoken, settings, evidence = request.base?.evidence, faults: unread } = readLayers(request, sources);
-  for (const deprecation of spoken.flatMap(({ deprecations }) => deprecations)) request.onDeprecation?.(deprecation);
-  const said = merge(written);
-  const systems = systemDefaults((path) => said.get(path));
-  const library = resolveLibrary(said);
+  const {
+    layers: statedLayers,
+    parsedSources,
+    settings,
+    evidence = request.base?.evidence,
+    faults: readFaults,
+  } = readLayers(request, sources);
+  for (const deprecation of parsedSources.flatMap(({ deprecations }) => deprecations))
+    request.onDeprecation?.(deprecation);
+  const statedInputs = merge(statedLayers);
+  const systems = systemDefaults((path) => statedInputs.get(path));
+  const library = resolveLibrary(statedInputs);
   const merged = merge([
-    ...written,
-    ...[library.layer, ...systems.layers, defaultStore(written), defaults].map((layer) => withoutUnknown(layer, said)),
+    ...statedLayers,
+    ...[library.layer, ...systems.layers, defaultStore(statedLayers), defaults].map((layer) =>
+      omitUnknownDefaults(layer, statedInputs),
+    ),
   ]);
-  unifyTimeouts(merged, written);
+  unifyTimeouts(merged, statedLayers);
   const faults: Fault[] = [
-    ...unread,
-    ...contradictions(written),
-    ...designConflicts(said),
+    ...readFaults,
+    ...contradictions(statedLayers),
+    ...designConflicts(statedInputs),
     ...findTableFaults(merged),
     ...systems.faults,
     ...library.faults,
-    ...inconsistencies(merged, written),
+    ...inconsistencies(merged, statedLayers),
     ...foreignCommitRule(merged, systems.named.source),
   ];
   if (faults.length > 0) throw new InputError(faults);
-  const lacking = nothingGiven(merged);
-  if (lacking.length > 0) throw new InputError(lacking);
+  const emptyProfileFaults = nothingGiven(merged);
+  if (emptyProfileFaults.length > 0) throw new InputError(emptyProfileFaults);
   const { store, ...prices } = resolvePricing(merged, sources, request.base);
   if (store !== undefined) merged.set(store.path, store);
-  const named = withTypedNames(systems.named, request.flags ?? []);
-  const [, ...replacedBudgets] = written.flatMap((layer) => layer.get('budgets') ?? []);
+  const namedSystems = withTypedNames(systems.named, request.flags ?? []);
+  const [, ...replacedBudgets] = statedLayers.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   return shareWindow({
     ...withMeasuredWindow(
-      withoutOutdated(withStatedCapacity(profileOf(merged, settings, spoken, named, request.base))),
+      withoutOutdated(withStatedCapacity(buildProfile(merged, settings, parsedSources, namedSystems, request.base))),
     ),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
-    ...listVariants(named),
+    ...listVariants(namedSystems),
     ...library.records,
     ...prices,
     ...(replacedBudgets.length > 0 && { replacedBudgets }),
@@ -131,13 +140,13 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
 
 /** The inputs that a request states, without defaults. Ignores errors, which `loadProfile` reports. */
 export const readStatedInputs = (request: ProfileRequest, sources: ProfileSources): Layer =>
-  merge(readLayers(request, sources).written);
+  merge(readLayers(request, sources).layers);
 
 interface RequestLayers {
   /** The stated inputs of each source, highest precedence first. */
-  readonly written: readonly Layer[];
+  readonly layers: readonly Layer[];
   /** The flags, library values, files and presets as parsed, with their metadata and deprecations. */
-  readonly spoken: readonly Statements[];
+  readonly parsedSources: readonly Statements[];
   /** The values of the configuration files that apply to this service. */
   readonly settings: Layer | undefined;
   readonly evidence: Evidence | undefined;
@@ -149,35 +158,35 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ...(request.profile ? [readFileChain(request.profile, sources)] : []),
     ...(request.preset === undefined ? [] : [readPresetChain(request.preset, sources)]),
   ];
-  const texts = chains.flatMap(({ layers }) => layers);
+  const fileLayers = chains.flatMap(({ layers }) => layers);
   // The service's configuration ranks below profile files and above presets, so the layers are split there.
-  const files = chains[0]?.files ?? 0;
+  const fileCount = chains[0]?.files ?? 0;
   const found = new FaultList();
-  const program = request.values && readStatements(programTree(request.values), '', inProgram, found);
+  const libraryValues = request.values && readStatements(programTree(request.values), '', inProgram, found);
   const flags = (request.flags ?? []).map((flag) => readFlag(flag, found));
-  const spoken: Statements[] = [...flags.toReversed(), ...(program ? [program] : []), ...texts];
+  const parsedSources: Statements[] = [...flags.toReversed(), ...(libraryValues ? [libraryValues] : []), ...fileLayers];
   const above: Layer[] = [
     new Map(flags.flatMap(({ byPath }) => [...byPath])),
-    ...(program ? [program] : []).map(({ byPath }) => byPath),
-    ...texts.slice(0, files).map(({ byPath }) => byPath),
+    ...(libraryValues ? [libraryValues] : []).map(({ byPath }) => byPath),
+    ...fileLayers.slice(0, fileCount).map(({ byPath }) => byPath),
   ];
   const below: Layer[] = [
-    ...texts.slice(files).map(({ byPath }) => byPath),
+    ...fileLayers.slice(fileCount).map(({ byPath }) => byPath),
     ...(request.base ? [layerOf(request.base)] : []),
   ];
   const stated = [...above, ...below];
   const others = request.settings && merge([...stated, defaultStore(stated)]);
-  const counts = ({ onlyWhen }: Pick<SettingsValue, 'onlyWhen'>): boolean => meets(others, onlyWhen);
-  const settings = request.settings && layerOfSettings([...request.settings.values()].filter(counts));
+  const isApplicable = ({ onlyWhen }: Pick<SettingsValue, 'onlyWhen'>): boolean => meetsCondition(others, onlyWhen);
+  const settings = request.settings && layerOfSettings([...request.settings.values()].filter(isApplicable));
   const paths = chains.flatMap(listFromPaths);
   const evidence = request.evidence && {
     ...request.evidence,
-    unread: request.evidence.unread.filter(counts),
+    unread: request.evidence.unread.filter(isApplicable),
     paths: paths.map(({ text }) => text),
   };
-  const settled = settleShortNames(
+  const withShortNames = settleShortNames(
     withoutOverridden([
-      ...above.map((layer) => addUnread(nameClient(layer, settings), settings)),
+      ...above.map((layer) => mergeUnreadSettings(preferConfiguredClient(layer, settings), settings)),
       ...(settings ? [settings] : []),
       ...below,
     ]),
@@ -185,17 +194,19 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   const faults = [
     ...chains.flatMap((chain) => chain.faults),
     ...found.inOrder(),
-    ...[...flags, ...(program ? [program] : [])].flatMap(rejectFileKeys),
-    ...(request.settings === undefined ? paths.slice(0, 1).map(reportUnread) : []),
+    ...[...flags, ...(libraryValues ? [libraryValues] : [])].flatMap(rejectFileKeys),
+    ...(request.settings === undefined ? paths.slice(0, 1).map(describeUnreadFrom) : []),
   ];
-  const grown = settleCapacities(withoutReplaced(omitInputs(unifyStore(settled.layers), request.unset ?? [])));
+  const withCapacities = settleCapacities(
+    withoutReplaced(omitInputs(unifyStore(withShortNames.layers), request.unset ?? [])),
+  );
   // An invalid value is absent from its layer, so the later steps could wrongly report it as missing.
   return {
-    written: grown.layers,
-    spoken,
+    layers: withCapacities.layers,
+    parsedSources,
     settings,
     evidence,
-    faults: faults.length > 0 ? faults : [...settled.faults, ...grown.faults],
+    faults: faults.length > 0 ? faults : [...withShortNames.faults, ...withCapacities.faults],
   };
 }
 
@@ -203,7 +214,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
  * If the layer's source is a broker (Kafka) and the configuration files use one of its clients (KafkaJS), makes that
  * client the source, so that the client's defaults still apply.
  */
-function nameClient(layer: Layer, settings: Layer | undefined): Layer {
+function preferConfiguredClient(layer: Layer, settings: Layer | undefined): Layer {
   const [stated, found] = [layer.get('source.system'), settings?.get('source.system')];
   const source = stated && found && selectSource(stated, [found], ({ written }) => written);
   return stated && source
@@ -215,13 +226,15 @@ function nameClient(layer: Layer, settings: Layer | undefined): Layer {
  * `practices.unread` lists the settings that could not be read from the configuration files. A saved profile has an
  * older copy of that list, which would override the current one, so this merges the two.
  */
-function addUnread(layer: Layer, settings: Layer | undefined): Layer {
+function mergeUnreadSettings(layer: Layer, settings: Layer | undefined): Layer {
   const path = 'practices.unread';
   const [stated, found] = [layer.get(path), settings?.get(path)];
   if (stated === undefined || found === undefined) return layer;
-  const fresh = listRecords(found.value);
-  const others = listRecords(stated.value).filter((old) => !fresh.some((each) => each['setting'] === old['setting']));
-  return new Map([...layer, [path, { ...found, value: [...fresh, ...others] }]]);
+  const currentEntries = listRecords(found.value);
+  const others = listRecords(stated.value).filter(
+    (old) => !currentEntries.some((each) => each['setting'] === old['setting']),
+  );
+  return new Map([...layer, [path, { ...found, value: [...currentEntries, ...others] }]]);
 }
 
 function omitInputs(layers: readonly Layer[], paths: readonly string[]): readonly Layer[] {
@@ -282,7 +295,7 @@ function rejectFileKeys({ headings }: Statements): Fault[] {
 }
 
 /** The error for a profile that lists configuration files under `from` when the caller has not read them. */
-const reportUnread = (heading: ProfileHeading): Fault => ({
+const describeUnreadFrom = (heading: ProfileHeading): Fault => ({
   ...whereOf(heading),
   message: 'names configuration files, which cannot be read here',
   expected: 'the command line, or a program that reads them first',
@@ -293,15 +306,15 @@ const reportUnread = (heading: ProfileHeading): Fault => ({
  * The value from the configuration files that a user's value overrides. Only values with `excerpts` qualify, because
  * those come from an actual setting. An inferred value, such as the name of the broker, has no excerpts.
  */
-function findHidden(statement: Statement, settings: Layer | undefined): ResolvedInput | undefined {
+function findOverriddenSetting(statement: Statement, settings: Layer | undefined): ResolvedInput | undefined {
   const { path, value, written, origin, excerpts } = settings?.get(statement.path) ?? statement;
   return isTyped(statement) && excerpts ? { path, value, written, origin, excerpts } : statement.hides;
 }
 
-function profileOf(
+function buildProfile(
   merged: ReadonlyMap<string, Statement>,
   settings: Layer | undefined,
-  spoken: readonly Statements[],
+  parsedSources: readonly Statements[],
   systems: NamedSystems,
   base: Profile | undefined,
 ): Profile {
@@ -310,7 +323,7 @@ function profileOf(
     const statement = merged.get(path);
     if (statement === undefined) continue;
     const { value, range, written, origin, alias, growth, excerpts } = statement;
-    const hides = findHidden(statement, settings);
+    const hides = findOverriddenSetting(statement, settings);
     inputs.set(path, {
       path,
       value,
@@ -324,8 +337,8 @@ function profileOf(
       ...(outranksWindow(statement) && { outranksWindow: true }),
     });
   }
-  const name = headingOf('name', spoken)?.text ?? base?.name;
-  const description = headingOf('description', spoken)?.text ?? base?.description;
+  const name = findMetadata('name', parsedSources)?.text ?? base?.name;
+  const description = findMetadata('description', parsedSources)?.text ?? base?.description;
   return {
     ...(name !== undefined && { name }),
     ...(description !== undefined && { description }),
@@ -336,22 +349,22 @@ function profileOf(
 
 /** The stated inputs of a loaded profile. Defaults and derived values are left out, so that they are computed again. */
 function layerOf(profile: Profile): Layer {
-  const said = [...profile.inputs.values()].filter(({ path }) => isExplicit(profile, path));
-  return new Map(said.map((input) => [input.path, { ...input, place: input.path }]));
+  const statedInputs = [...profile.inputs.values()].filter(({ path }) => isExplicit(profile, path));
+  return new Map(statedInputs.map((input) => [input.path, { ...input, place: input.path }]));
 }
 
 /**
  * Removes the defaults of the inputs listed in `practices.unknown`. The service configures these inputs, but their
  * values could not be read, so a default would be misleading.
  */
-function withoutUnknown(layer: Layer, said: Layer): Layer {
-  const unknown = said.get('practices.unknown')?.value;
+function omitUnknownDefaults(layer: Layer, statedInputs: Layer): Layer {
+  const unknown = statedInputs.get('practices.unknown')?.value;
   if (!Array.isArray(unknown)) return layer;
   return new Map([...layer].filter(([path]) => !unknown.some((each) => each === path)));
 }
 
 /** Whether the input at `condition.path` has one of the listed values. A database product matches its engine's id. */
-function meets(layer: Layer | undefined, condition: Applicability | undefined): boolean {
+function meetsCondition(layer: Layer | undefined, condition: Applicability | undefined): boolean {
   if (condition === undefined) return true;
   const value = layer?.get(condition.path)?.value;
   return typeof value === 'string' && condition.is.includes(findEngine(value)?.id ?? value);
@@ -368,16 +381,16 @@ function layerOfSettings(inputs: readonly SettingsValue[]): Layer {
   );
 }
 
-const headingOf = (heading: string, spoken: readonly Statements[]): ProfileHeading | undefined =>
-  spoken.map(({ headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
+const findMetadata = (heading: string, parsedSources: readonly Statements[]): ProfileHeading | undefined =>
+  parsedSources.map(({ headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
 
-const defaults: Layer = new Map(inputPaths.flatMap((path) => declaredDefault(path, inputAt(path))));
+const defaults: Layer = new Map(inputPaths.flatMap((path) => readDeclaredDefault(path, inputAt(path))));
 
-function declaredDefault(path: string, declaration: InputDeclaration | undefined): [string, Statement][] {
+function readDeclaredDefault(path: string, declaration: InputDeclaration | undefined): [string, Statement][] {
   if (declaration === undefined || !('default' in declaration) || declaration.default === undefined) return [];
-  const reading = readValue(path, declaration, scalar(declaration.default));
-  if (!reading.ok) throw new Error(`the default of ${path} does not read: ${reading.problems[0]?.message}`);
-  const { value, written } = reading;
+  const result = readValue(path, declaration, scalar(declaration.default));
+  if (!result.ok) throw new Error(`the default of ${path} does not read: ${result.problems[0]?.message}`);
+  const { value, written } = result;
   const origin = byDefault.origin(undefined);
   return [[path, { path, value, written, origin, ...byDefault.where(undefined, path) }]];
 }

@@ -15,30 +15,30 @@ export type Layer = ReadonlyMap<string, Statement>;
  */
 interface AlternativeInputs {
   /** The input paths of each alternative. */
-  readonly ways: readonly (readonly string[])[];
+  readonly alternatives: readonly (readonly string[])[];
   /** The explanation in the error message. */
   readonly why: string;
   /** One layer may use several alternatives, and all of them then apply. Otherwise, that is an error. */
-  readonly together?: true;
+  readonly canCombine?: true;
 }
 
 const alternativeInputs: readonly AlternativeInputs[] = [
   {
-    ways: [['consumer.commitInterval'], ['consumer.commitEvery'], ['consumer.commitBytes']],
+    alternatives: [['consumer.commitInterval'], ['consumer.commitEvery'], ['consumer.commitBytes']],
     why: 'committing by count disables the timer unless both are set',
-    together: true,
+    canCombine: true,
   },
   {
-    ways: [['horizons.producerRetry'], ['horizons.retryDelays'], ['horizons.retryBase']],
+    alternatives: [['horizons.producerRetry'], ['horizons.retryDelays'], ['horizons.retryBase']],
     why: 'the maximum retry delay is either set directly or computed from a retry schedule',
   },
   {
-    ways: [['inbox.responseSize'], ['inbox.columns']],
+    alternatives: [['inbox.responseSize'], ['inbox.columns']],
     why: 'the first extra column is the response, unless its size is set too',
-    together: true,
+    canCombine: true,
   },
   {
-    ways: [['inbox.key.columns'], ['inbox.key.type', 'inbox.key.length']],
+    alternatives: [['inbox.key.columns'], ['inbox.key.type', 'inbox.key.length']],
     why: 'a key is either one column or a list of columns',
   },
 ];
@@ -49,21 +49,21 @@ const alternativeInputs: readonly AlternativeInputs[] = [
  */
 export function unifyTimeouts(merged: Map<string, Statement>, layers: readonly Layer[]): void {
   const paths = ['source.consumerTimeout', 'source.lease'];
-  const deciding = statementIn(
-    layers.find((layer) => isSaid(paths, layer)),
+  const winner = findStatement(
+    layers.find((layer) => hasAnyPath(paths, layer)),
     paths,
   );
-  if (deciding === undefined || !merged.has('source.consumerTimeout')) return;
-  for (const path of paths) merged.set(path, { ...deciding, path });
+  if (winner === undefined || !merged.has('source.consumerTimeout')) return;
+  for (const path of paths) merged.set(path, { ...winner, path });
 }
 
 /** Takes each input from the highest layer that has it, and drops the alternatives that a higher layer has replaced. */
 export function merge(layers: readonly Layer[]): Map<string, Statement> {
-  const unsaid = new Set(alternativeInputs.flatMap((group) => overriddenPaths(group, layers)));
+  const replacedPaths = new Set(alternativeInputs.flatMap((group) => listOverriddenPaths(group, layers)));
   const merged = new Map<string, Statement>();
   for (const layer of layers) {
     for (const [path, statement] of layer) {
-      if (!merged.has(path) && !unsaid.has(path)) merged.set(path, statement);
+      if (!merged.has(path) && !replacedPaths.has(path)) merged.set(path, statement);
     }
   }
   return merged;
@@ -72,10 +72,10 @@ export function merge(layers: readonly Layer[]): Map<string, Statement> {
 /** Reports mutually exclusive inputs in the same layer, unless a higher layer overrides them. */
 export function contradictions(layers: readonly Layer[]): Fault[] {
   return alternativeInputs
-    .filter(({ together }) => together !== true)
-    .flatMap(({ ways, why }) => {
-      const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
-      const [first, ...others] = ways.flatMap((paths) => statementIn(deciding, paths) ?? []);
+    .filter(({ canCombine }) => canCombine !== true)
+    .flatMap(({ alternatives, why }) => {
+      const winner = layers.find((layer) => alternatives.some((paths) => hasAnyPath(paths, layer)));
+      const [first, ...others] = alternatives.flatMap((paths) => findStatement(winner, paths) ?? []);
       if (first === undefined) return [];
       return others.map((other) => ({
         ...whereOf(other),
@@ -88,13 +88,13 @@ export function contradictions(layers: readonly Layer[]): Fault[] {
 }
 
 /** The paths of the alternatives that the deciding layer does not use. */
-function overriddenPaths({ ways }: AlternativeInputs, layers: readonly Layer[]): readonly string[] {
-  const deciding = layers.find((layer) => ways.some((paths) => isSaid(paths, layer)));
-  return deciding === undefined ? [] : ways.filter((paths) => !isSaid(paths, deciding)).flat();
+function listOverriddenPaths({ alternatives }: AlternativeInputs, layers: readonly Layer[]): readonly string[] {
+  const winner = layers.find((layer) => alternatives.some((paths) => hasAnyPath(paths, layer)));
+  return winner === undefined ? [] : alternatives.filter((paths) => !hasAnyPath(paths, winner)).flat();
 }
 
-const isSaid = (paths: readonly string[], layer: Layer): boolean => paths.some((path) => layer.has(path));
+const hasAnyPath = (paths: readonly string[], layer: Layer): boolean => paths.some((path) => layer.has(path));
 
-function statementIn(layer: Layer | undefined, paths: readonly string[]): Statement | undefined {
+function findStatement(layer: Layer | undefined, paths: readonly string[]): Statement | undefined {
   return paths.map((path) => layer?.get(path)).find((statement) => statement !== undefined);
 }

@@ -15,27 +15,27 @@ export interface WrittenInput {
 /**
  * Prints a profile as YAML, with a comment after each value. Inputs without a value follow as commented-out lines for
  * the user to fill in.
- * @param extended the preset or file to name under `extends`
+ * @param base the preset or file to name under `extends`
  * @param profile decides which key each input is written under, such as `window` for `inbox.window`
  */
 export function profileText(
   name: string,
-  extended: string | undefined,
+  base: string | undefined,
   inputs: readonly WrittenInput[],
   profile: Profile,
 ): string {
-  const keyed = assignKeys(inputs, profile);
+  const keyedInputs = assignKeys(inputs, profile);
   const print = (isSet: boolean): readonly string[] =>
-    keyed.filter(({ value }) => (value !== undefined) === isSet).map((input) => inputLine(input.key, input));
-  const head = [`name: ${scalar(name)}`, ...(extended === undefined ? [] : [`extends: ${scalar(extended)}`])];
-  return [head, print(true), print(false)]
+    keyedInputs.filter(({ value }) => (value !== undefined) === isSet).map((input) => printInputLine(input.key, input));
+  const headerLines = [`name: ${printScalar(name)}`, ...(base === undefined ? [] : [`extends: ${printScalar(base)}`])];
+  return [headerLines, print(true), print(false)]
     .flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`))
     .join('\n');
 }
 
-function inputLine(key: string, { value, example, comment }: WrittenInput): string {
-  return value === undefined ? `# ${key}: ${example} # ${comment}` : `${key}: ${scalar(value)} # ${comment}`;
+function printInputLine(key: string, { value, example, comment }: WrittenInput): string {
+  return value === undefined ? `# ${key}: ${example} # ${comment}` : `${key}: ${printScalar(value)} # ${comment}`;
 }
 
 /** Prints a YAML scalar. Numeric strings bypass `stringify`, which would put them in quotes. */
-const scalar = (text: string): string => (/^\d+(\.\d+)?$/.test(text) ? text : stringify(text).trimEnd());
+const printScalar = (text: string): string => (/^\d+(\.\d+)?$/.test(text) ? text : stringify(text).trimEnd());

@@ -22,14 +22,14 @@ export interface Provenance {
   readonly example: (path: string, text: string) => string;
 }
 
-const leafOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
+const lastSegment = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
 
 /** A profile in a file, or on standard input, under the name by which the user knows it. */
 export function inFile(name: string): Provenance {
   return {
     where: (position, path) => {
       const filePlace = { file: name, ...(position && { line: position.line, column: position.column }) };
-      return { place: at(name, position, path), position: filePlace, path };
+      return { place: formatPlace(name, position, path), position: filePlace, path };
     },
     origin: (position) => ({
       kind: 'file',
@@ -39,16 +39,16 @@ export function inFile(name: string): Provenance {
       ...(position?.counted !== undefined && { counted: position.counted }),
       ...(position?.measured !== undefined && { measured: position.measured }),
     }),
-    example: (path, text) => `${leafOf(path)}: ${text}`,
+    example: (path, text) => `${lastSegment(path)}: ${text}`,
   };
 }
 
 /** A built-in preset. */
 export function inPreset(preset: string): Provenance {
   return {
-    where: (position, path) => ({ place: at(`preset ${preset}`, position, path), path }),
+    where: (position, path) => ({ place: formatPlace(`preset ${preset}`, position, path), path }),
     origin: (position) => ({ kind: 'preset', preset, line: position?.line ?? 1 }),
-    example: (path, text) => `${leafOf(path)}: ${text}`,
+    example: (path, text) => `${lastSegment(path)}: ${text}`,
   };
 }
 
@@ -56,7 +56,7 @@ export function inPreset(preset: string): Provenance {
 export const inProgram: Provenance = {
   where: (_position, path) => ({ place: `values ${path}`.trim(), path }),
   origin: () => ({ kind: 'program' }),
-  example: (path, text) => `${leafOf(path)}: ${JSON.stringify(text)}`,
+  example: (path, text) => `${lastSegment(path)}: ${JSON.stringify(text)}`,
 };
 
 /** One command-line flag. Messages name `--set` and `--vary` together with the key as typed: `--set window`. */
@@ -90,7 +90,7 @@ export function inSystem(system: string, fact: string, source: string): Provenan
   return {
     where: (_position, path) => ({ place: `system ${system} ${path}`, path }),
     origin: () => ({ kind: 'system', system, fact, source }),
-    example: (path, text) => `${leafOf(path)}: ${text}`,
+    example: (path, text) => `${lastSegment(path)}: ${text}`,
   };
 }
 
@@ -98,9 +98,9 @@ export function inSystem(system: string, fact: string, source: string): Provenan
 export const byDefault: Provenance = {
   where: (_position, path) => ({ place: `default ${path}`, path }),
   origin: () => ({ kind: 'default' }),
-  example: (path, text) => `${leafOf(path)}: ${text}`,
+  example: (path, text) => `${lastSegment(path)}: ${text}`,
 };
 
-function at(name: string, position: SourcePosition | undefined, path: string): string {
+function formatPlace(name: string, position: SourcePosition | undefined, path: string): string {
   return `${name}${position === undefined ? '' : `:${position.line}:${position.column}`} ${path}`.trim();
 }

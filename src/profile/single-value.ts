@@ -44,7 +44,7 @@ export function refused(...problems: ValueProblem[]): { readonly ok: false; read
 export function readSingle<Value>(
   tree: Tree,
   expected: string,
-  read: (given: Scalar) => ValueReading<Value>,
+  read: (node: Scalar) => ValueReading<Value>,
 ): ValueReading<Value> {
   if (tree.kind === 'scalar') return read(tree);
   const message = tree.kind === 'empty' ? 'has no value' : `is ${shapeName(tree)}, not a single value`;
@@ -64,20 +64,20 @@ type NumberRules = Pick<QuantityInput, 'unit'> & {
   readonly whole?: boolean | undefined;
 };
 
-/** Parses a number with a unit, such as `7 d`. `bareUnit` is the unit to assume for an integer that has none. */
+/** Parses a number with a unit, such as `7 d`. `impliedUnit` is the unit to assume for an integer that has none. */
 export function readQuantity(
   { unit, positive, whole, example }: NumberRules,
-  given: Scalar,
-  bareUnit?: string,
+  node: Scalar,
+  impliedUnit?: string,
 ): ValueReading<number> {
-  if (typeof given.value === 'number') return checkNumber(given.value, { unit, positive, whole }, given);
-  const text = String(given.value);
-  const asked = bareUnit !== undefined && /^\s*\d+\s*$/.test(text) ? `${text} ${bareUnit}` : text;
-  const parsed = parseQuantity(asked, unit);
+  if (typeof node.value === 'number') return checkNumber(node.value, { unit, positive, whole }, node);
+  const text = String(node.value);
+  const textWithUnit = impliedUnit !== undefined && /^\s*\d+\s*$/.test(text) ? `${text} ${impliedUnit}` : text;
+  const parsed = parseQuantity(textWithUnit, unit);
   if (parsed.ok) {
     if (positive && parsed.value === 0) {
       return refused({
-        ...at(given),
+        ...at(node),
         given: text,
         message: 'is zero',
         expected: `${expectedQuantity(unit)} above zero`,
@@ -85,7 +85,7 @@ export function readQuantity(
     }
     if (whole && !Number.isInteger(parsed.value)) {
       return refused({
-        ...at(given),
+        ...at(node),
         given: text,
         message: `"${text}" is not a whole number`,
         expected: 'a whole number',
@@ -95,61 +95,61 @@ export function readQuantity(
   }
   const { reason, expected, suggestion } = parsed.problem;
   return refused({
-    ...at(given),
+    ...at(node),
     given: text,
     message: reason,
     expected: positive ? `${expected} above zero` : expected,
-    ...suggest(suggestion && (likeExample(text, example) ?? suggestion)),
+    ...suggest(suggestion && (appendExampleUnit(text, example) ?? suggestion)),
   });
 }
 
 /**
  * Appends the unit of the input's example to a plain number, so that the suggestion for `window: 7` is 7 d, not 7 s.
  */
-function likeExample(text: string, example = ''): string | undefined {
+function appendExampleUnit(text: string, example = ''): string | undefined {
   const unit = /^[\d.]+(\s*\D+)$/.exec(example)?.[1];
   return unit !== undefined && /^\s*[\d.]+\s*$/.test(text) ? text.trim() + unit : undefined;
 }
 
 /** Validates a number that was passed to the library, which is already in base units. */
-function checkNumber(value: number, { unit, positive, whole }: NumberRules, given: Scalar): ValueReading<number> {
-  const refuse = (message: string): ValueReading<number> =>
+function checkNumber(value: number, { unit, positive, whole }: NumberRules, node: Scalar): ValueReading<number> {
+  const reject = (message: string): ValueReading<number> =>
     refused({
-      ...at(given),
+      ...at(node),
       given: String(value),
       message,
       expected: `${expectedQuantity(unit)} as a number in ${unit}`,
     });
-  if (!Number.isFinite(value)) return refuse(`${value} is not a finite number`);
-  if (value < 0) return refuse(`${value} is negative`);
-  if (positive && value === 0) return refuse('is zero');
-  if (whole && !Number.isInteger(value)) return refuse(`${value} is not a whole number`);
-  if (unit === 'share' && value > 1) return refuse(`${value} is above 1 (100%)`);
+  if (!Number.isFinite(value)) return reject(`${value} is not a finite number`);
+  if (value < 0) return reject(`${value} is negative`);
+  if (positive && value === 0) return reject('is zero');
+  if (whole && !Number.isInteger(value)) return reject(`${value} is not a whole number`);
+  if (unit === 'share' && value > 1) return reject(`${value} is above 1 (100%)`);
   return accepted(value, printExact(value, unit));
 }
 
-export function readChoice({ choices, synonyms = {} }: ChoiceInput, given: Scalar): ValueReading<string> {
-  const word = String(given.value).trim();
+export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueReading<string> {
+  const word = String(node.value).trim();
   if (choices.includes(word)) return accepted(word, word);
-  const meant = nearest(word, [...choices, ...Object.keys(synonyms)]);
+  const intended = nearest(word, [...choices, ...Object.keys(synonyms)]);
   return refused({
-    ...at(given),
+    ...at(node),
     given: word,
     message: `"${word}" is not a valid choice`,
     expected: `one of ${choices.join(', ')}`,
-    ...suggest(meant && (synonyms[meant] ?? meant)),
+    ...suggest(intended && (synonyms[intended] ?? intended)),
   });
 }
 
 const YES = ['true', 'yes', 'on'];
 const NO = ['false', 'no', 'off'];
 
-export function readSwitch(given: Scalar): ValueReading<boolean> {
-  const word = String(given.value).trim();
+export function readSwitch(node: Scalar): ValueReading<boolean> {
+  const word = String(node.value).trim();
   if (YES.includes(word.toLowerCase())) return accepted(true, word);
   if (NO.includes(word.toLowerCase())) return accepted(false, word);
   return refused({
-    ...at(given),
+    ...at(node),
     given: word,
     message: `"${word}" is not a boolean`,
     expected: 'true or false',
@@ -157,36 +157,36 @@ export function readSwitch(given: Scalar): ValueReading<boolean> {
   });
 }
 
-const LONGEST_WORDS = 2000;
+const MAX_TEXT_LENGTH = 2000;
 
-export function readText({ pattern }: Pick<TextInput, 'pattern'>, given: Scalar): ValueReading<string> {
-  const words = String(given.value).trim();
-  const refuse = (message: string, expected: string): ValueReading<string> =>
-    refused({ ...at(given), given: words, message, expected });
-  if (words === '') return refuse('is empty', 'a short string');
-  if (words.length > LONGEST_WORDS) return refuse('is too long', `at most ${LONGEST_WORDS} characters`);
+export function readText({ pattern }: Pick<TextInput, 'pattern'>, node: Scalar): ValueReading<string> {
+  const text = String(node.value).trim();
+  const reject = (message: string, expected: string): ValueReading<string> =>
+    refused({ ...at(node), given: text, message, expected });
+  if (text === '') return reject('is empty', 'a short string');
+  if (text.length > MAX_TEXT_LENGTH) return reject('is too long', `at most ${MAX_TEXT_LENGTH} characters`);
   // Reports print this text unescaped, so it must not contain terminal controls or bidirectional overrides.
   // oxlint-disable-next-line no-control-regex -- these are what is refused
-  if (/[\0-\x08\x0B-\x1F\x7F-\x9F\u202A-\u202E\u2066-\u2069]/.test(words)) {
-    return refuse('contains control characters', 'printable characters');
+  if (/[\0-\x08\x0B-\x1F\x7F-\x9F\u202A-\u202E\u2066-\u2069]/.test(text)) {
+    return reject('contains control characters', 'printable characters');
   }
-  if (pattern !== undefined && !pattern.test(words)) {
-    return refuse(`"${words}" has an invalid format`, 'the format shown in the example');
+  if (pattern !== undefined && !pattern.test(text)) {
+    return reject(`"${text}" has an invalid format`, 'the format shown in the example');
   }
-  return accepted(words, words);
+  return accepted(text, text);
 }
 
 /** Reads an ISO 8601 date, optionally followed by a time or a remark. */
-export function readDate(given: Scalar): ValueReading<string> {
-  const reading = readText({}, given);
-  if (!reading.ok) return reading;
+export function readDate(node: Scalar): ValueReading<string> {
+  const result = readText({}, node);
+  if (!result.ok) return result;
   const [, day, time = '00:00'] =
-    /^(\d{4}-\d{2}-\d{2})(?!\d)(?:[T ](\d{2}:\d{2}(?::\d{2})?))?/.exec(reading.value) ?? [];
+    /^(\d{4}-\d{2}-\d{2})(?!\d)(?:[T ](\d{2}:\d{2}(?::\d{2})?))?/.exec(result.value) ?? [];
   const instant = Date.parse(`${day}T${time}Z`);
   // Date.parse turns 30 February into March, so the result is compared with the input.
-  if (Number.isFinite(instant) && new Date(instant).toISOString().slice(0, 10) === day) return reading;
-  const message = `"${reading.value}" is not a valid date`;
-  return refused({ ...at(given), given: reading.value, message, expected: 'a date as YYYY-MM-DD' });
+  if (Number.isFinite(instant) && new Date(instant).toISOString().slice(0, 10) === day) return result;
+  const message = `"${result.value}" is not a valid date`;
+  return refused({ ...at(node), given: result.value, message, expected: 'a date as YYYY-MM-DD' });
 }
 
 /** Describes a valid quantity in this unit, such as `a duration`, with the same wording as the quantity parser. */
@@ -198,43 +198,43 @@ export const expectedQuantity = (unit: Unit): string => EXPECTATIONS[unit].expec
  */
 export function readRangeOrQuantity(
   declaration: Pick<QuantityInput, 'unit' | 'positive' | 'whole'>,
-  given: Scalar,
-  bareUnit?: string,
+  node: Scalar,
+  impliedUnit?: string,
 ): ValueReading<number> {
-  if (typeof given.value !== 'string') return readQuantity(declaration, given, bareUnit);
-  if (isRangeText(given.value)) return readRange(declaration, given, given.value, bareUnit);
-  const reading = readQuantity(declaration, given, bareUnit);
-  const meant = reading.ok ? undefined : meantAsRange(given.value, declaration.unit);
-  if (reading.ok || meant === undefined) return reading;
+  if (typeof node.value !== 'string') return readQuantity(declaration, node, impliedUnit);
+  if (isRangeText(node.value)) return readRange(declaration, node, node.value, impliedUnit);
+  const result = readQuantity(declaration, node, impliedUnit);
+  const intended = result.ok ? undefined : meantAsRange(node.value, declaration.unit);
+  if (result.ok || intended === undefined) return result;
   return refused({
-    ...at(given),
-    given: given.value,
-    message: `"${given.value}" looks like a range; separate the bounds with two dots`,
+    ...at(node),
+    given: node.value,
+    message: `"${node.value}" looks like a range; separate the bounds with two dots`,
     expected: `${expectedQuantity(declaration.unit)}, or a range low..high`,
-    suggestion: `"${meant}"`,
+    suggestion: `"${intended}"`,
   });
 }
 
 function readRange(
   { unit, positive, whole }: Pick<QuantityInput, 'unit' | 'positive' | 'whole'>,
-  given: Scalar,
+  node: Scalar,
   text: string,
-  bareUnit: string | undefined,
+  impliedUnit: string | undefined,
 ): ValueReading<number> {
-  const parsed = parseRange(withUnit(text, bareUnit), unit);
+  const parsed = parseRange(withUnit(text, impliedUnit), unit);
   if (!parsed.ok) {
     const { reason, expected, suggestion } = parsed.problem;
     const suggested = suggestion === undefined ? {} : { suggestion: `"${suggestion}"` };
-    return refused({ ...at(given), given: text, message: reason, expected, ...suggested });
+    return refused({ ...at(node), given: text, message: reason, expected, ...suggested });
   }
   const { range } = parsed;
   if (positive && range.low === 0) {
     const expected = `a range of ${expectedQuantity(unit)} above zero`;
-    return refused({ ...at(given), given: text, message: `"${text}" has a lower bound of zero`, expected });
+    return refused({ ...at(node), given: text, message: `"${text}" has a lower bound of zero`, expected });
   }
   if (whole && ![range.low, range.likely ?? 0, range.high].every(Number.isInteger)) {
     return refused({
-      ...at(given),
+      ...at(node),
       given: text,
       message: `"${text}" contains a fraction`,
       expected: 'whole numbers',
@@ -247,5 +247,5 @@ function readRange(
 }
 
 /** Appends the implied unit to a range that ends in a plain integer: `20..40` becomes `20..40 B`. */
-const withUnit = (text: string, bareUnit: string | undefined): string =>
-  bareUnit !== undefined && /\.\.\s*\d+\s*$/.test(text) ? `${text} ${bareUnit}` : text;
+const withUnit = (text: string, impliedUnit: string | undefined): string =>
+  impliedUnit !== undefined && /\.\.\s*\d+\s*$/.test(text) ? `${text} ${impliedUnit}` : text;

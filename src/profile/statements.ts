@@ -40,7 +40,7 @@ export function readStatements(tree: Tree, path: string, provenance: Provenance,
   return reader.statements();
 }
 
-const headingForms: Readonly<Record<Heading, { expected: string; example: string; takesList?: true }>> = {
+const metadataFormats: Readonly<Record<Heading, { expected: string; example: string; takesList?: true }>> = {
   name: { expected: 'a name', example: 'payments-ledger' },
   description: { expected: 'a sentence', example: 'payments-ledger' },
   extends: { expected: 'a preset or a file', example: 'payments-ledger', takesList: true },
@@ -59,7 +59,7 @@ class StatementReader {
   readonly #deprecations: Deprecation[] = [];
   readonly #faults: FaultList;
   /** No top-level key resembles a profile key, so the file is probably not a profile. */
-  #knowsNothing = false;
+  #isNotProfile = false;
 
   constructor(provenance: Provenance, faults: FaultList) {
     this.#provenance = provenance;
@@ -75,20 +75,20 @@ class StatementReader {
     // `source`, `effect` and `cost` are short names if their value is a scalar, and sections otherwise.
     const short =
       sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
-    if (short !== undefined) this.#short(tree, path, short);
-    else if (declaration !== undefined) this.#value(tree, path, declaration);
-    else if (isHeading(path)) this.#heading(tree, path);
+    if (short !== undefined) this.#readShortName(tree, path, short);
+    else if (declaration !== undefined) this.#readInput(tree, path, declaration);
+    else if (isHeading(path)) this.#readMetadata(tree, path);
     else if (path.endsWith('.key') && sections.has(path) && tree.kind === 'list') this.read(tree, `${path}.columns`);
-    else if (path === '' || sections.has(path)) this.#section(tree, path);
-    else this.#unknown(path, keyPosition, tree);
+    else if (path === '' || sections.has(path)) this.#readSection(tree, path);
+    else this.#rejectUnknownKey(path, keyPosition, tree);
   }
 
-  #section(tree: Tree, path: string): void {
-    if (path === '') this.#knowsNothing = knowsNothingOf(tree);
+  #readSection(tree: Tree, path: string): void {
+    if (path === '') this.#isNotProfile = isNotProfile(tree);
     // A single unknown key may be a typo in a new profile, so it gets an error of its own instead of "no profile keys".
-    const isForeign = path === '' && this.#knowsNothing && tree.kind === 'mapping' && tree.entries.length > 1;
+    const isForeign = path === '' && this.#isNotProfile && tree.kind === 'mapping' && tree.entries.length > 1;
     if (tree.kind === 'mapping' && !isForeign) {
-      for (const entry of tree.entries) this.#entry(entry, path);
+      for (const entry of tree.entries) this.#readEntry(entry, path);
       return;
     }
     const keys = keysOf(path);
@@ -97,36 +97,37 @@ class StatementReader {
       ...where,
       // Do not echo a whole file. It was probably passed by mistake, and may contain secrets.
       ...(tree.kind !== 'empty' && path !== '' && { given: written(tree) }),
-      message: path === '' ? notAProfile(tree) : `must be a mapping, but found ${shapeName(tree)}`,
+      message: path === '' ? describeNonProfile(tree) : `must be a mapping, but found ${shapeName(tree)}`,
       expected: `a mapping with the keys ${keys.join(', ')}`,
-      example: exampleIn(path, keys, this.#provenance),
-      ...this.#asConfiguration(where),
+      example: printSectionExample(path, keys, this.#provenance),
+      ...this.#suggestFromFlag(where),
     }));
   }
 
   /** Suggests `--from` for a YAML file that is not a profile, since it is most likely the service's configuration. */
-  #asConfiguration({ position }: Where): Pick<Fault, 'suggestion'> {
-    return this.#knowsNothing && position !== undefined
+  #suggestFromFlag({ position }: Where): Pick<Fault, 'suggestion'> {
+    return this.#isNotProfile && position !== undefined
       ? { suggestion: `--from ${quoteForShell(position.file)}, which reads the configuration of a service` }
       : {};
   }
 
-  #entry({ key, keyPosition, value }: Entry, section: string): void {
+  #readEntry({ key, keyPosition, value }: Entry, section: string): void {
     const path = section === '' ? key : `${section}.${key}`;
     const isWholePath = section === '' && inputAt(migratePath(key)) !== undefined;
-    if (key.includes('.') && !isWholePath) this.#flat(path, key, keyPosition, value);
-    else if (key === '') this.#unknown(path, keyPosition, value);
+    if (key.includes('.') && !isWholePath) this.#rejectDottedKey(path, key, keyPosition, value);
+    else if (key === '') this.#rejectUnknownKey(path, keyPosition, value);
     else this.read(value, path, keyPosition);
   }
 
-  #flat(path: string, key: string, keyPosition: SourcePosition | undefined, value: Tree): void {
-    if (inputAt(migratePath(path)) === undefined && !sections.has(path)) return this.#unknown(path, keyPosition, value);
+  #rejectDottedKey(path: string, key: string, keyPosition: SourcePosition | undefined, value: Tree): void {
+    if (inputAt(migratePath(path)) === undefined && !sections.has(path))
+      return this.#rejectUnknownKey(path, keyPosition, value);
     this.#faults.add(keyPosition, () => ({
       ...this.#provenance.where(keyPosition, path),
       given: key,
       message: `dotted key "${key}" is not the full path of an input`,
       expected: 'nested keys, or a full path at the top level',
-      example: nested(path, written(value)),
+      example: printNested(path, written(value)),
     }));
   }
 
@@ -134,20 +135,21 @@ class StatementReader {
    * Reads the value of a short name, such as `database`. The error for a URL, list or mapping omits the value, because
    * the file may be another tool's configuration and contain a password.
    */
-  #short(tree: Tree, key: string, short: ShortName): void {
+  #readShortName(tree: Tree, key: string, short: ShortName): void {
     const declaration = inputs[short.path];
     const isUrl = written(tree).includes('://');
-    if (tree.kind !== 'mapping' && tree.kind !== 'list' && !isUrl) return this.#value(tree, key, declaration, short);
-    const wanted = /\.(?:system|store)$/.test(short.path) ? 'the name of a system' : expectedOf(declaration);
+    if (tree.kind !== 'mapping' && tree.kind !== 'list' && !isUrl)
+      return this.#readInput(tree, key, declaration, short);
+    const expected = /\.(?:system|store)$/.test(short.path) ? 'the name of a system' : expectedOf(declaration);
     this.#faults.add(tree.position, () => ({
       ...this.#provenance.where(tree.position, key),
-      message: `takes ${wanted} here, not ${tree.kind === 'scalar' ? 'a URL' : shapeName(tree)}`,
+      message: `takes ${expected} here, not ${tree.kind === 'scalar' ? 'a URL' : shapeName(tree)}`,
       example: this.#provenance.example(key, exampleOf(declaration)),
     }));
   }
 
   /** Errors name the key as the user wrote it; the value is stored under its current path. */
-  #value(given: Tree, path: string, declared: InputDeclaration, short?: ShortName): void {
+  #readInput(given: Tree, path: string, declared: InputDeclaration, short?: ShortName): void {
     const { current, tree, alias } = resolveNames(path, given);
     const declaration = inputAt(current) ?? declared;
     // Some values depend on other inputs, and are resolved after all sources are read. A peak given as a rate gets the
@@ -157,13 +159,13 @@ class StatementReader {
     const target = short?.onLog === undefined ? current : short.name;
     // A multiple of the throughput, such as `3x`, is also converted to a rate later.
     const factor = readMultiple(current, written(tree));
-    const reading = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
-    if (reading.ok) {
-      const { value, range } = reading;
+    const result = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
+    if (result.ok) {
+      const { value, range } = result;
       // In profiles saved by version 0.4.0, `at-least-once` can mean that calls carry an idempotency key. Its synonyms
       // always mean no dedup, so their text is recorded as `none` to keep the two apart.
       const isNone = current === 'design' && value === 'at-least-once' && written(given).trim() !== value;
-      const text = isNone ? 'none' : reading.written;
+      const text = isNone ? 'none' : result.written;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(
@@ -183,9 +185,9 @@ class StatementReader {
       this.#store(statement, short?.onLog === undefined ? (short?.path ?? path) : target, tree.position);
       return;
     }
-    for (const problem of reading.problems) {
+    for (const problem of result.problems) {
       this.#faults.add(problem.position ?? tree.position, () =>
-        this.#fault(path, problem, tree, exampleOf(declaration)),
+        this.#createFault(path, problem, tree, exampleOf(declaration)),
       );
     }
   }
@@ -204,19 +206,19 @@ class StatementReader {
     this.#byKey.set(key, statement);
   }
 
-  #heading(tree: Tree, path: Heading): void {
-    const { expected, example, takesList } = headingForms[path];
+  #readMetadata(tree: Tree, path: Heading): void {
+    const { expected, example, takesList } = metadataFormats[path];
     const items = (takesList && tree.kind === 'list' ? tree.items : [tree]).flatMap((item) => {
-      const reading = readSingle(item, expected, (given: Scalar) => readText({}, given));
-      if (reading.ok) return { text: reading.value, ...this.#provenance.where(item.position, path) };
+      const result = readSingle(item, expected, (given: Scalar) => readText({}, given));
+      if (result.ok) return { text: result.value, ...this.#provenance.where(item.position, path) };
       const hint =
         path === 'from' && item.kind === 'empty' ? ". A value that starts with # needs quotes: '#staging'" : '';
-      for (const found of reading.problems) {
+      for (const found of result.problems) {
         const problem = { ...found, message: found.message + hint };
         // Omit a URL from the error, because it can contain a password.
-        const { given = '', ...unquoted } = problem;
+        const { given = '', ...withoutValue } = problem;
         this.#faults.add(item.position, () =>
-          this.#fault(path, given.includes('://') ? unquoted : problem, item, example),
+          this.#createFault(path, given.includes('://') ? withoutValue : problem, item, example),
         );
       }
       return [];
@@ -224,7 +226,7 @@ class StatementReader {
     if (items.length > 0 || (takesList && tree.kind === 'list')) this.#headings.set(path, items);
   }
 
-  #fault(path: string, problem: ValueProblem, tree: Tree, example: string): Fault {
+  #createFault(path: string, problem: ValueProblem, tree: Tree, example: string): Fault {
     const { within = '', position = tree.position, given, message, expected, instead } = problem;
     const suggestion =
       instead === undefined ? problem.suggestion : writeAssignment(instead.path, instead.text, this.#provenance);
@@ -238,7 +240,7 @@ class StatementReader {
     };
   }
 
-  #unknown(path: string, keyPosition: SourcePosition | undefined, value: Tree): void {
+  #rejectUnknownKey(path: string, keyPosition: SourcePosition | undefined, value: Tree): void {
     this.#faults.add(keyPosition, () => {
       const { section, rest } = splitAtKnownSection(path);
       const key = firstWord(rest);
@@ -246,7 +248,8 @@ class StatementReader {
       const where = this.#provenance.where(keyPosition, path);
       if (keys.includes(key) && key !== rest) {
         const input = section === '' ? key : `${section}.${key}`;
-        const example = exampleFor(input, value, this.#provenance) ?? exampleIn(section, keys, this.#provenance);
+        const example =
+          printKeyExample(input, value, this.#provenance) ?? printSectionExample(section, keys, this.#provenance);
         return {
           ...where,
           message: `${input} takes a value and has no nested keys`,
@@ -254,8 +257,8 @@ class StatementReader {
           example,
         };
       }
-      const near = this.#knowsNothing && value.kind === 'mapping' ? [] : suggestPaths(path);
-      const meant = near.toSorted(
+      const similarKeys = this.#isNotProfile && value.kind === 'mapping' ? [] : suggestPaths(path);
+      const intended = similarKeys.toSorted(
         (left, right) => Number(acceptsValue(right, value)) - Number(acceptsValue(left, value)),
       );
       // For a typo inside a section of a file, suggest the path in that section instead of a top-level short name.
@@ -270,8 +273,10 @@ class StatementReader {
           section === ''
             ? `the name of an input flag of plan, a dotted path, or one of ${keys.join(', ')}`
             : `one of ${keys.join(', ')}`,
-        example: exampleFor(meant.map(name)[0], value, this.#provenance) ?? exampleIn(section, keys, this.#provenance),
-        ...(meant.length > 0 ? { suggestion: meant.map(name).join(' or ') } : this.#asConfiguration(where)),
+        example:
+          printKeyExample(intended.map(name)[0], value, this.#provenance) ??
+          printSectionExample(section, keys, this.#provenance),
+        ...(intended.length > 0 ? { suggestion: intended.map(name).join(' or ') } : this.#suggestFromFlag(where)),
       };
     });
   }
@@ -294,7 +299,7 @@ function findDeprecatedTies(tree: Tree): Deprecation[] {
 }
 
 /** Whether a document is clearly not a profile: it is not a mapping, or none of its keys resembles a profile key. */
-function knowsNothingOf(tree: Tree): boolean {
+function isNotProfile(tree: Tree): boolean {
   if (tree.kind !== 'mapping') return tree.kind !== 'empty';
   const known = keysOf('');
   // Fuzzy matching is slow, so only the first keys of a huge file get it.
@@ -309,18 +314,20 @@ function knowsNothingOf(tree: Tree): boolean {
   );
 }
 
-const notAProfile = (tree: Tree): string =>
+const describeNonProfile = (tree: Tree): string =>
   tree.kind === 'mapping' ? 'contains no profile keys' : `is ${shapeName(tree)}, not a profile`;
 
-function exampleFor(meant: string | undefined, value: Tree, provenance: Provenance): string | undefined {
-  const declaration = meant === undefined ? undefined : inputAt(resolveKey(meant));
-  if (meant === undefined || declaration === undefined) return undefined;
-  const reading = readValue(resolveKey(meant), declaration, value);
-  const text = reading.ok ? reading.written : exampleOf(declaration);
-  return provenance.origin(undefined).kind === 'flag' ? provenance.example(meant, text) : nested(meant, text);
+function printKeyExample(intended: string | undefined, value: Tree, provenance: Provenance): string | undefined {
+  const declaration = intended === undefined ? undefined : inputAt(resolveKey(intended));
+  if (intended === undefined || declaration === undefined) return undefined;
+  const result = readValue(resolveKey(intended), declaration, value);
+  const text = result.ok ? result.written : exampleOf(declaration);
+  return provenance.origin(undefined).kind === 'flag'
+    ? provenance.example(intended, text)
+    : printNested(intended, text);
 }
 
-function exampleIn(section: string, keys: readonly string[], provenance: Provenance): string {
+function printSectionExample(section: string, keys: readonly string[], provenance: Provenance): string {
   for (const key of section === '' ? [] : keys) {
     const path = `${section}.${key}`;
     const declaration = inputAt(path);
@@ -331,11 +338,13 @@ function exampleIn(section: string, keys: readonly string[], provenance: Provena
 
 /** Prints an example that sets the input at `path`: as a flag if the error is in a flag, and otherwise as YAML. */
 function writeAssignment(path: string, text: string, provenance: Provenance): string {
-  return provenance.origin(undefined).kind === 'flag' ? writeArguments(resolveKey(path), text) : nested(path, text);
+  return provenance.origin(undefined).kind === 'flag'
+    ? writeArguments(resolveKey(path), text)
+    : printNested(path, text);
 }
 
 /** Prints a value as nested YAML on one line: `workload: {throughput: 2000 msg/s}`. */
-function nested(path: string, text: string): string {
-  const words = path.split('.');
-  return `${words.join(': {')}: ${text}${'}'.repeat(words.length - 1)}`;
+function printNested(path: string, text: string): string {
+  const segments = path.split('.');
+  return `${segments.join(': {')}: ${text}${'}'.repeat(segments.length - 1)}`;
 }

@@ -43,66 +43,73 @@ function listImplied(source: Statement | undefined): ReadonlyMap<string, Stateme
   const [system, [meaning]] = [findSystem(source?.written ?? ''), listMeanings(source?.alias ?? source?.written)];
   return new Map(
     Object.entries(meaning?.sets ?? {}).flatMap(([path, value = '']) =>
-      system === undefined ? [] : [[path, stateDefault(system, { path, value, fact: 'name' })] as const],
+      system === undefined ? [] : [[path, toDefaultStatement(system, { path, value, fact: 'name' })] as const],
     ),
   );
 }
 
-/** Collects the defaults of the named systems. `stated` looks up the stated value of an input by its path. */
-export function systemDefaults(stated: (path: string) => Statement | undefined): SystemDefaults {
-  const implied = listImplied(stated('source.system'));
-  const named = (path: string): Statement | undefined => stated(path) ?? implied.get(path);
+/** Collects the defaults of the named systems. `findStated` looks up the stated value of an input by its path. */
+export function systemDefaults(findStated: (path: string) => Statement | undefined): SystemDefaults {
+  const implied = listImplied(findStated('source.system'));
+  const findInput = (path: string): Statement | undefined => findStated(path) ?? implied.get(path);
   const layers = [implied];
   const faults: Fault[] = [];
-  const found: Partial<Record<Role, NamedSystem>> = {};
+  const systemsByRole: Partial<Record<Role, NamedSystem>> = {};
   for (const role of systemRoles) {
-    const statement = named(`${role}.system`);
+    const statement = findInput(`${role}.system`);
     if (statement === undefined) continue;
-    const record = findSystem(statement.written, role);
-    if (record?.roles.includes(role) !== true) {
+    const catalogueEntry = findSystem(statement.written, role);
+    if (catalogueEntry?.roles.includes(role) !== true) {
       faults.push(describeMisplacedLibrary(statement) ?? describeUnlistedSystem(statement, role));
       continue;
     }
-    const isQueued = isSender(record, role) && hasQueueBehind(named);
-    const system = isQueued ? queueSender(record, named) : record;
+    const isQueued = isSender(catalogueEntry, role) && hasQueueBehind(findInput);
+    const system = isQueued ? adaptSenderToQueue(catalogueEntry, findInput) : catalogueEntry;
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
-    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, named));
+    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, findInput));
     // The inputs that decide which defaults apply. They must not be reported as unused.
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless, retryWaits }) =>
       [onlyWhen?.path ?? [], onlyWith, unless ?? [], retryWaits ? retryLimits : []].flat(),
     );
     const [product] = listMeanings(statement.alias);
-    found[role] = {
+    systemsByRole[role] = {
       ...(product ? nameProduct(system, product) : system),
       settings: isQueued ? {} : findSettingNames(system.id, role),
       selectors,
     };
   }
-  if (found.source !== undefined) layers.push(publishingDefaults(found.source, named));
+  if (systemsByRole.source !== undefined) layers.push(listPublishDefaults(systemsByRole.source, findInput));
   const defaults = merge(layers);
-  const selecting = ['consumer.framework', 'source.kind'];
-  const [runner, kind] = selecting.map((path) => (named(path) ?? defaults.get(path))?.written);
-  const framework = findFramework(runner, found.source?.id, kind);
+  const frameworkSelectors = ['consumer.framework', 'source.kind'];
+  const [frameworkName, kind] = frameworkSelectors.map((path) => (findInput(path) ?? defaults.get(path))?.written);
+  const framework = findFramework(frameworkName, systemsByRole.source?.id, kind);
   // A framework replaces the broker's own client, but not the defaults that selected it.
   if (framework !== undefined)
     layers.unshift(
       new Map(
-        [...defaultsOf(framework, 'source', named)].filter(
-          ([path]) => !selecting.includes(path) || !defaults.has(path),
+        [...defaultsOf(framework, 'source', findInput)].filter(
+          ([path]) => !frameworkSelectors.includes(path) || !defaults.has(path),
         ),
       ),
     );
-  const isUnnamed = kind === 'queue' && !found.source && !framework && named('source.pushes')?.value !== true;
-  return { layers, faults, named: found, framework, unnamedQueue: isUnnamed ? findSystem('generic-queue') : undefined };
+  const isUnnamed =
+    kind === 'queue' && !systemsByRole.source && !framework && findInput('source.pushes')?.value !== true;
+  return {
+    layers,
+    faults,
+    named: systemsByRole,
+    framework,
+    unnamedQueue: isUnnamed ? findSystem('generic-queue') : undefined,
+  };
 }
 
 /** The defaults that apply only if another input has a certain value, so that a fix to that input can swap them. */
-export function listVariants(named: NamedSystems): Pick<Profile, 'variants'> {
+export function listVariants(findInput: NamedSystems): Pick<Profile, 'variants'> {
   const variants = systemRoles.flatMap((role) => {
-    const system = findSystem(named[role]?.id ?? '');
+    const system = findSystem(findInput[role]?.id ?? '');
     return (
       system?.defaults[role]?.flatMap((each) =>
-        each.onlyWhen === undefined ? [] : { when: each.onlyWhen, input: stateDefault(system, each) },
+        each.onlyWhen === undefined ? [] : { when: each.onlyWhen, input: toDefaultStatement(system, each) },
       ) ?? []
     );
   });
@@ -110,15 +117,15 @@ export function listVariants(named: NamedSystems): Pick<Profile, 'variants'> {
 }
 
 /** Messages are published to the broker that they are read from, so its limits apply even without `producer.system`. */
-function publishingDefaults(
+function listPublishDefaults(
   source: NamedSystem,
-  named: (path: string) => Statement | undefined,
+  findInput: (path: string) => Statement | undefined,
 ): ReadonlyMap<string, Statement> {
-  const producer = findSystem(named('producer.system')?.written ?? '');
+  const producer = findSystem(findInput('producer.system')?.written ?? '');
   // If the producer is itself a broker, its own defaults already include its limits.
   if (producer?.roles.includes('source') === true) return new Map();
-  const defaults = defaultsOf(findSystem(source.id), 'producer', named);
-  const reliesOnBroker = (named('design') ?? named('practices.reliesOn'))?.value === 'broker-dedup';
+  const defaults = defaultsOf(findSystem(source.id), 'producer', findInput);
+  const reliesOnBroker = (findInput('design') ?? findInput('practices.reliesOn'))?.value === 'broker-dedup';
   if (reliesOnBroker && source.designs.includes('broker-dedup')) return defaults;
   return new Map([...defaults].filter(([path]) => publishLimits.has(path)));
 }
@@ -135,19 +142,19 @@ export function readDefault(path: string, value: string): ValueReading | undefin
   return declaration && tree && readValue(path, declaration, tree);
 }
 
-function stateDefault(
+function toDefaultStatement(
   { id, facts }: System,
   { path, value, fact }: Record<'path' | 'value' | 'fact', string>,
 ): Statement {
-  const reading = readDefault(path, value);
-  if (reading?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
+  const result = readDefault(path, value);
+  if (result?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
   const provenance = inSystem(
     id,
     fact,
     facts.find((candidate) => candidate.id === fact)?.source ?? 'the name of the source',
   );
   const origin = provenance.origin(undefined);
-  return { path, value: reading.value, written: reading.written, origin, ...provenance.where(undefined, path) };
+  return { path, value: result.value, written: result.written, origin, ...provenance.where(undefined, path) };
 }
 
 /** Whether the system is a sender: one that pushes messages to the consumer, as a webhook provider does. */
@@ -157,11 +164,12 @@ const isSender = ({ defaults }: System, role: Role): boolean =>
 /**
  * Whether the profile states that the consumer polls, which means that a queue or log sits between it and the sender.
  */
-const hasQueueBehind = (named: (path: string) => Statement | undefined): boolean =>
-  named('source.pushes')?.value === false || named('source.kind')?.value === 'log';
+const hasQueueBehind = (findInput: (path: string) => Statement | undefined): boolean =>
+  findInput('source.pushes')?.value === false || findInput('source.kind')?.value === 'log';
 
 /** The defaults that model a sender's own retries as the redeliveries of a queue. */
-const asQueue = /^(?:source\.(?:pushes|lease|deliveries|retryDelays|lateAcknowledgement)|horizons\.deadLetter)$/;
+const redeliveryPaths =
+  /^(?:source\.(?:pushes|lease|deliveries|retryDelays|lateAcknowledgement)|horizons\.deadLetter)$/;
 
 const sumSeconds = (durations: Statement | undefined): number =>
   [durations?.value ?? 0].flat().reduce((sum: number, each) => sum + Number(each), 0);
@@ -170,29 +178,29 @@ const sumSeconds = (durations: Statement | undefined): number =>
  * Adapts a sender whose messages reach the consumer through a real queue. Drops the defaults that describe redelivery,
  * and models the sender's retries as upstream resends, which the queue's delivery limit does not shorten.
  */
-function queueSender(system: System, named: (path: string) => Statement | undefined): System {
+function adaptSenderToQueue(system: System, findInput: (path: string) => Statement | undefined): System {
   const { source = [] } = system.defaults;
   const resends = source
     .filter(({ path }) => path === 'source.retryDelays' || path === 'horizons.redelivery')
     .map((retries): DefaultValue => {
       // A stated retry schedule may describe either the sender or the queue, so use the longer of it and the default.
-      const seconds = Math.max(sumSeconds(stateDefault(system, retries)), sumSeconds(named(retries.path)));
+      const seconds = Math.max(sumSeconds(toDefaultStatement(system, retries)), sumSeconds(findInput(retries.path)));
       return { path: 'producer.upstreamHorizon', value: printExact(seconds, 's'), fact: retries.fact };
     });
-  const kept = source.filter(({ path }) => !asQueue.test(path));
-  return { ...system, defaults: { ...system.defaults, source: [...kept, ...resends] } };
+  const otherDefaults = source.filter(({ path }) => !redeliveryPaths.test(path));
+  return { ...system, defaults: { ...system.defaults, source: [...otherDefaults, ...resends] } };
 }
 
 /** Raises a sender's default delivery limit so that it covers every retry of a stated schedule. */
-function countDeliveries(usual: string, named: (path: string) => Statement | undefined): string {
-  const schedule = named('source.retryDelays')?.value;
-  return String(Math.max(Number(usual), Array.isArray(schedule) ? schedule.length + 1 : 0));
+function countDeliveries(defaultText: string, findInput: (path: string) => Statement | undefined): string {
+  const schedule = findInput('source.retryDelays')?.value;
+  return String(Math.max(Number(defaultText), Array.isArray(schedule) ? schedule.length + 1 : 0));
 }
 
 const retryLimits = ['consumer.retryLimit', 'source.deliveries'];
 
 /** Caps the sum of retry waits. With increasing backoff, this many retries take longer than any service lives. */
-const mostRetries = 100;
+const maxRetries = 100;
 
 /**
  * The seconds until the last retry, rounded up to whole minutes, or to whole days if above one day. The wait before
@@ -200,13 +208,13 @@ const mostRetries = 100;
  */
 function sumRetryWaits(
   coefficients: readonly number[],
-  named: (path: string) => Statement | undefined,
+  findInput: (path: string) => Statement | undefined,
 ): number | undefined {
-  const [retries, deliveries] = retryLimits.map((path) => named(path)?.value);
+  const [retries, deliveries] = retryLimits.map((path) => findInput(path)?.value);
   const limit = retries ?? (typeof deliveries === 'number' ? deliveries - 1 : undefined);
   if (typeof limit !== 'number') return undefined;
   let seconds = 0;
-  for (let retry = 0; retry < Math.min(limit, mostRetries); retry++)
+  for (let retry = 0; retry < Math.min(limit, maxRetries); retry++)
     seconds += coefficients.reduce((wait, factor, power) => wait + factor * retry ** power, 0);
   const step = seconds > 86_400 ? 86_400 : 60;
   return Math.max(1, Math.ceil(seconds / step)) * step;
@@ -215,19 +223,21 @@ function sumRetryWaits(
 function defaultsOf(
   system: System | undefined,
   role: Role,
-  named: (path: string) => Statement | undefined,
+  findInput: (path: string) => Statement | undefined,
 ): ReadonlyMap<string, Statement> {
   const statements = new Map<string, Statement>();
   if (system === undefined) return statements;
-  const isStated = (path: string): boolean => (named(path)?.value ?? false) !== false;
+  const isStated = (path: string): boolean => (findInput(path)?.value ?? false) !== false;
   for (const { path, value, fact, onlyWhen, onlyWith, unless, halfOf, retryWaits } of system.defaults[role] ?? []) {
-    if (onlyWhen?.is.some((word) => word === named(onlyWhen.path)?.value) === false) continue;
+    if (onlyWhen?.is.some((word) => word === findInput(onlyWhen.path)?.value) === false) continue;
     if (onlyWith?.some(isStated) === false || (unless !== undefined && isStated(unless))) continue;
-    const whole = halfOf && named(halfOf)?.value;
-    const seconds = typeof whole === 'number' ? whole / 2 : retryWaits && sumRetryWaits(retryWaits, named);
-    const usual = seconds === undefined ? value : printExact(seconds, 's');
-    const written = path === 'source.deliveries' && isSender(system, role) ? countDeliveries(value, named) : usual;
-    statements.set(path, stateDefault(system, { path, value: written, fact }));
+    const fullDuration = halfOf && findInput(halfOf)?.value;
+    const seconds =
+      typeof fullDuration === 'number' ? fullDuration / 2 : retryWaits && sumRetryWaits(retryWaits, findInput);
+    const defaultText = seconds === undefined ? value : printExact(seconds, 's');
+    const written =
+      path === 'source.deliveries' && isSender(system, role) ? countDeliveries(value, findInput) : defaultText;
+    statements.set(path, toDefaultStatement(system, { path, value: written, fact }));
   }
   return statements;
 }

@@ -43,14 +43,14 @@ import { listSystemsNamed } from './system-names.ts';
 export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueReading {
   switch (declaration.kind) {
     case 'quantity':
-      return readSingle(tree, expectedOf(declaration), (given) => readNumber(path, declaration, given));
+      return readSingle(tree, expectedOf(declaration), (node) => readNumber(path, declaration, node));
     case 'choice':
-      return readSingle(tree, expectedOf(declaration), (given) => readWord(path, declaration, given));
+      return readSingle(tree, expectedOf(declaration), (node) => readChoiceInput(path, declaration, node));
     case 'switch':
       return readSingle(tree, expectedOf(declaration), readSwitch);
     case 'text':
-      return readSingle(tree, expectedOf(declaration), (given) =>
-        DATES.has(path) ? readDate(given) : readText(declaration, given),
+      return readSingle(tree, expectedOf(declaration), (node) =>
+        DATE_INPUTS.has(path) ? readDate(node) : readText(declaration, node),
       );
     case 'quantities':
       return readQuantities(declaration, tree);
@@ -99,7 +99,7 @@ export function findMisplacedChoice(
       message: `"${word}" is a system, not a kind of effect. The input database also takes a service that you call`,
       instead: { path: 'database', text: system },
     };
-  const time = acknowledgementTimes.find(([words]) => words.test(word.trim()))?.[1];
+  const time = acknowledgementTimes.find(([pattern]) => pattern.test(word.trim()))?.[1];
   if (path !== 'consumer.acknowledge' || time === undefined) return undefined;
   return {
     message: `"${word}" is not a valid choice. practices.progress says whether a message is acknowledged before or after processing`,
@@ -107,30 +107,30 @@ export function findMisplacedChoice(
   };
 }
 
-function readWord(path: string, declaration: ChoiceInput, given: Scalar): ValueReading<string> {
-  const word = normalizeChoice(path, String(given.value));
+function readChoiceInput(path: string, declaration: ChoiceInput, node: Scalar): ValueReading<string> {
+  const word = normalizeChoice(path, String(node.value));
   const misplaced = findMisplacedChoice(path, word);
-  if (misplaced === undefined) return readChoice(declaration, { ...given, value: word });
-  return refused({ ...at(given), given: word, expected: expectedOf(declaration), ...misplaced });
+  if (misplaced === undefined) return readChoice(declaration, { ...node, value: word });
+  return refused({ ...at(node), given: word, expected: expectedOf(declaration), ...misplaced });
 }
 
-function readNumber(path: string, declaration: QuantityInput, given: Scalar): ValueReading<number> {
-  const text = String(given.value);
+function readNumber(path: string, declaration: QuantityInput, node: Scalar): ValueReading<number> {
+  const text = String(node.value);
   if (declaration.none && /^\s*none\s*$/i.test(text)) return accepted(0, 'none');
-  const instead = UNLIMITED.get(path);
+  const instead = UNLIMITED_ALTERNATIVES.get(path);
   if (instead !== undefined && /^\s*(?:forever|never|none|unlimited|permanent|inf(?:inite|inity)?)\s*$/i.test(text))
     return refused({
-      ...at(given),
+      ...at(node),
       given: text,
       message: `"${text}" is not a duration`,
       expected: expectedOf(declaration),
       instead,
     });
-  const reading = readRangeOrQuantity(declaration, given, BARE.get(path));
-  if (reading.ok || declaration.perSecond !== true) return reading;
+  const result = readRangeOrQuantity(declaration, node, IMPLIED_UNITS.get(path));
+  if (result.ok || declaration.perSecond !== true) return result;
   const value = text.replaceAll(/ ?(?:iops|i\/?os?\/s)\b/gi, '/s');
-  const rate = readRangeOrQuantity({ ...declaration, unit: 'msg/s' }, { ...given, value });
-  return rate.ok ? { ...rate, written: text } : reading;
+  const rate = readRangeOrQuantity({ ...declaration, unit: 'msg/s' }, { ...node, value });
+  return rate.ok ? { ...rate, written: text } : result;
 }
 
 /** Describes the valid values of an input, for an error message: `a duration above zero`, `one of log, queue`. */
@@ -172,10 +172,10 @@ export function exampleOf(declaration: InputDeclaration): string {
   }
 }
 
-const DATES: ReadonlySet<string> = new Set(['inbox.measured.at']);
+const DATE_INPUTS: ReadonlySet<string> = new Set(['inbox.measured.at']);
 
 /** Durations that do not accept `forever`, each with the assignment that expresses "no limit" instead. */
-const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
+const UNLIMITED_ALTERNATIVES: ReadonlyMap<string, ValueProblem['instead']> = new Map([
   ['inbox.window', { path: 'window', text: 'forever' }],
   ['inbox.shortWindow.length', { path: 'window', text: 'forever' }],
   ['inbox.rowRetention', { path: 'practices.expiry', text: 'none' }],
@@ -183,14 +183,14 @@ const UNLIMITED: ReadonlyMap<string, ValueProblem['instead']> = new Map([
 ]);
 
 /** The implied unit of inputs that are usually written without one, as in SQL types: `length: 30` means 30 bytes. */
-const BARE: ReadonlyMap<string, string> = new Map([
+const IMPLIED_UNITS: ReadonlyMap<string, string> = new Map([
   ['inbox.key.length', 'B'],
   ['outbox.key.length', 'B'],
 ]);
 
 /** Whether the input accepts a number without a unit. */
 export function mayBeBare(path: string, unit: Unit): boolean {
-  return BARE.has(path) || parseQuantity('1', unit).ok;
+  return IMPLIED_UNITS.has(path) || parseQuantity('1', unit).ok;
 }
 
 /**

@@ -25,7 +25,7 @@ import { sections } from './keys.ts';
 /**
  * The nesting limit, well above any valid profile. Each indentation level, bracket and token on a line counts as one.
  */
-const DEEPEST = 32;
+const MAX_DEPTH = 32;
 
 // Marker tokens that the `yaml` lexer emits. They are not part of the source text.
 const DOCUMENT_START = '\u0002';
@@ -36,7 +36,7 @@ const SCALAR_FOLLOWS = '\u001f';
  * The position at which the text exceeds the nesting limit, if it does. The YAML parser is recursive, and a long run of
  * brackets can crash the process, so the depth is counted on the lexer's tokens before parsing.
  */
-function tooDeep(text: string): SourcePosition | undefined {
+function findExcessiveNesting(text: string): SourcePosition | undefined {
   const indents: number[] = [];
   let brackets = 0;
   let line = 1;
@@ -55,7 +55,7 @@ function tooDeep(text: string): SourcePosition | undefined {
       while ((indents.at(-1) ?? 0) > column) indents.pop();
       if ((indents.at(-1) ?? 0) < column) indents.push(column);
     }
-    if (indents.length + brackets > DEEPEST) return { line, column };
+    if (indents.length + brackets > MAX_DEPTH) return { line, column };
 
     const lastBreak = token.lastIndexOf('\n');
     if (lastBreak < 0) column += token.length;
@@ -68,14 +68,14 @@ function tooDeep(text: string): SourcePosition | undefined {
   return undefined;
 }
 
-const LONGEST_COMMENT = 120;
-const LONGEST_TEXT = 256 * 1024;
-export const TOO_LONG: string = `is longer than ${LONGEST_TEXT / 1024} KiB`;
+const MAX_COMMENT_LENGTH = 120;
+const MAX_TEXT_LENGTH = 256 * 1024;
+export const TOO_LONG: string = `is longer than ${MAX_TEXT_LENGTH / 1024} KiB`;
 
 /** The description and example of valid content that accompany a syntax error. */
 export type Expectation = Required<Pick<Fault, 'expected' | 'example'>>;
 
-const PROFILE: Expectation = {
+const PROFILE_EXPECTATION: Expectation = {
   expected: 'a YAML or JSON mapping of sections',
   example: 'throughput: 2000 msg/s',
 };
@@ -86,17 +86,17 @@ const PROFILE: Expectation = {
  * to `faults`. Returns undefined if the text cannot be parsed at all.
  */
 export function readYaml(
-  given: string,
+  source: string,
   provenance: Provenance,
   faults: FaultList,
-  expectation: Expectation = PROFILE,
+  expectation: Expectation = PROFILE_EXPECTATION,
 ): Tree | undefined {
-  const text = given.startsWith('\uFEFF') ? given.slice(1) : given;
-  const refuse = (position: SourcePosition | undefined, message: string): undefined => {
+  const text = source.startsWith('\uFEFF') ? source.slice(1) : source;
+  const reject = (position: SourcePosition | undefined, message: string): undefined => {
     faults.add(position, () => ({ ...provenance.where(position, ''), message, ...expectation }));
   };
-  const refused = refusedUnread(text);
-  if (refused !== undefined) return refuse(refused.position, refused.message);
+  const problem = checkBeforeParsing(text);
+  if (problem !== undefined) return reject(problem.position, problem.message);
 
   const lineCounter = new LineCounter();
   // Duplicate keys are detected while building the tree, because the parser's own check takes quadratic time.
@@ -110,11 +110,11 @@ export function readYaml(
     // Below a list item, the parser reports the token after a tab instead of the tab itself. Report the tab, unless the
     // text is JSON, which allows tabs.
     const followsTab = text[pos[0] - position.column + 1] === '\t' && !/^\s*[[{]/.test(text);
-    refuse(position, sentenceOf(followsTab ? 'TAB_AS_INDENT' : code, message));
+    reject(position, describeSyntaxError(followsTab ? 'TAB_AS_INDENT' : code, message));
   }
   if (document.errors.length > 0) return undefined;
-  if (document.contents === null || isEmptyScalar(document.contents)) return refuse(undefined, 'is empty');
-  return new TreeMaker(positionAt, refuse).tree(document.contents);
+  if (document.contents === null || isEmptyScalar(document.contents)) return reject(undefined, 'is empty');
+  return new TreeBuilder(positionAt, reject).convert(document.contents);
 }
 
 interface LocatedEntry extends Entry {
@@ -122,65 +122,65 @@ interface LocatedEntry extends Entry {
 }
 
 /** Converts the parser's nodes to a tree. Recursion is safe, because the nesting depth has already been checked. */
-class TreeMaker {
+class TreeBuilder {
   readonly #positionAt: (offset: number) => SourcePosition;
-  readonly #refuse: (position: SourcePosition, message: string) => void;
+  readonly #reject: (position: SourcePosition, message: string) => void;
 
   constructor(
     positionAt: (offset: number) => SourcePosition,
-    refuse: (position: SourcePosition, message: string) => void,
+    reject: (position: SourcePosition, message: string) => void,
   ) {
     this.#positionAt = positionAt;
-    this.#refuse = refuse;
+    this.#reject = reject;
   }
 
-  tree(node: unknown): Tree {
+  convert(node: unknown): Tree {
     if (isAlias(node)) {
       const position = this.#positionOf(node);
-      this.#refuse(position, `YAML aliases are not supported (*${node.source}); write the value out or use extends`);
+      this.#reject(position, `YAML aliases are not supported (*${node.source}); write the value out or use extends`);
       return { kind: 'empty', position };
     }
     if (!isCollection(node) && !isScalar(node)) return { kind: 'empty' };
     const position = { ...this.#positionOf(node), ...readOriginComment(node) };
     if (node.anchor !== undefined)
-      this.#refuse(position, `YAML anchors are not supported (&${node.anchor}); use extends to share values`);
+      this.#reject(position, `YAML anchors are not supported (&${node.anchor}); use extends to share values`);
     // Collections and scalars carry a tag only when the text wrote one.
-    if (node.tag !== undefined) this.#refuse(position, `YAML tags are not supported (${node.tag})`);
-    if (isMap(node)) return { kind: 'mapping', entries: this.#entries(node), position };
-    if (isSeq(node)) return { kind: 'list', items: node.items.map((item) => this.#item(item)), position };
-    if (isScalar(node) && !isEmptyScalar(node)) return scalar(asWritten(node), position);
+    if (node.tag !== undefined) this.#reject(position, `YAML tags are not supported (${node.tag})`);
+    if (isMap(node)) return { kind: 'mapping', entries: this.#convertEntries(node), position };
+    if (isSeq(node)) return { kind: 'list', items: node.items.map((item) => this.#convertItem(item)), position };
+    if (isScalar(node) && !isEmptyScalar(node)) return scalar(readSourceText(node), position);
     return { kind: 'empty', position };
   }
 
   /** `[a: 1]` is a list of one-key mappings, which the parser gives as bare pairs. */
-  #item(item: unknown): Tree {
-    return isPair(item) ? { kind: 'mapping', entries: this.#entry(item) } : this.tree(item);
+  #convertItem(item: unknown): Tree {
+    return isPair(item) ? { kind: 'mapping', entries: this.#convertEntry(item) } : this.convert(item);
   }
 
-  #entries(map: YAMLMap): LocatedEntry[] {
-    const seen = new Map<string, SourcePosition>();
+  #convertEntries(map: YAMLMap): LocatedEntry[] {
+    const firstPositions = new Map<string, SourcePosition>();
     return map.items.flatMap((pair) =>
-      this.#entry(pair).filter(({ key, keyPosition }) => {
-        if (!seen.has(key)) return seen.set(key, keyPosition);
+      this.#convertEntry(pair).filter(({ key, keyPosition }) => {
+        if (!firstPositions.has(key)) return firstPositions.set(key, keyPosition);
         const hint =
           findShortName(key) && sections.has(key)
             ? `; next to "${key}: NAME", write other keys of this section as ${key}.KEY`
             : '';
-        this.#refuse(keyPosition, `duplicate key "${key}" (first on line ${seen.get(key)?.line})${hint}`);
+        this.#reject(keyPosition, `duplicate key "${key}" (first on line ${firstPositions.get(key)?.line})${hint}`);
         return false;
       }),
     );
   }
 
-  #entry({ key, value }: Pair): LocatedEntry[] {
+  #convertEntry({ key, value }: Pair): LocatedEntry[] {
     const keyPosition = this.#positionOf(isNode(key) ? key : undefined);
     if (!isScalar(key) || isEmptyScalar(key)) {
-      this.#refuse(keyPosition, 'keys must be strings');
+      this.#reject(keyPosition, 'keys must be strings');
       return [];
     }
     if (key.anchor !== undefined || key.tag !== undefined)
-      this.#refuse(keyPosition, 'keys cannot have an anchor or a tag');
-    return [{ key: asWritten(key), keyPosition, value: this.tree(value) }];
+      this.#reject(keyPosition, 'keys cannot have an anchor or a tag');
+    return [{ key: readSourceText(key), keyPosition, value: this.convert(value) }];
   }
 
   #positionOf(node: Node | undefined): SourcePosition {
@@ -194,12 +194,12 @@ class TreeMaker {
  */
 function readOriginComment({ comment }: Node): Pick<SourcePosition, 'counted' | 'measured'> {
   const text = comment?.trim() ?? '';
-  if (/^measured \d{4}-\d{2}-\d{2} on /.test(text)) return { measured: text.slice(0, LONGEST_COMMENT) };
-  return text.startsWith(countedComment) ? { counted: text.slice(0, LONGEST_COMMENT) } : {};
+  if (/^measured \d{4}-\d{2}-\d{2} on /.test(text)) return { measured: text.slice(0, MAX_COMMENT_LENGTH) };
+  return text.startsWith(countedComment) ? { counted: text.slice(0, MAX_COMMENT_LENGTH) } : {};
 }
 
-function refusedUnread(text: string): { position?: SourcePosition; message: string } | undefined {
-  if (text.length > LONGEST_TEXT) return { message: TOO_LONG };
+function checkBeforeParsing(text: string): { position?: SourcePosition; message: string } | undefined {
+  if (text.length > MAX_TEXT_LENGTH) return { message: TOO_LONG };
   // oxlint-disable-next-line no-control-regex -- these are what must not be in a profile
   const control = /[\0-\x08\x0B\x0C\x0E-\x1F\x7F]/.exec(text);
   if (control !== null) {
@@ -211,7 +211,7 @@ function refusedUnread(text: string): { position?: SourcePosition; message: stri
   }
   const mistake = findMistake(text);
   if (mistake !== undefined) return { position: positionIn(text, mistake.offset), message: mistake.message };
-  const deep = tooDeep(text);
+  const deep = findExcessiveNesting(text);
   return deep && { position: deep, message: 'is nested too deeply' };
 }
 
@@ -221,13 +221,13 @@ function positionIn(text: string, offset: number): SourcePosition {
 }
 
 /** The source text of an unquoted scalar, so that the quantity parser interprets `1e3` or `007` instead of YAML. */
-function asWritten(node: YamlScalar): string {
+function readSourceText(node: YamlScalar): string {
   return node.type === 'PLAIN' && node.source !== undefined ? node.source : String(node.value);
 }
 
 const isEmptyScalar = (node: unknown): boolean => isScalar(node) && node.value === null;
 
-function sentenceOf(code: string, message: string): string {
+function describeSyntaxError(code: string, message: string): string {
   if (code === 'MULTIPLE_DOCS') return 'must be a single YAML document';
   if (code === 'TAB_AS_INDENT') return 'is indented with a tab; YAML requires spaces';
   return `invalid YAML: ${message.replace(/\s+/g, ' ')}`;
