@@ -13,8 +13,8 @@ import { createHash } from 'node:crypto';
  */
 
 /** GitHub's limit for a comment. The `check` command keeps its report below it, but error output can exceed it. */
-const mostCharacters = 65_536;
-const cutNote = '\n\nThe rest is in the job log.';
+const maxCommentLength = 65_536;
+const truncationNote = '\n\nThe rest is in the job log.';
 
 /**
  * Markers contain hashes, because the raw text could contain `-->` and end the HTML comment.
@@ -29,12 +29,16 @@ const hash = (text) => createHash('sha256').update(text).digest('hex').slice(0, 
  * @param {Thread} thread @param {{ key: string, report: string, isNews: boolean }} comment
  */
 export async function publishComment(thread, { key, report, isNews }) {
-  const head = `<!-- dedup-planner ${hash(key)} -->\n<!-- step ${hash(thread.step)} run ${thread.run} -->\n\n`;
+  const header = `<!-- dedup-planner ${hash(key)} -->\n<!-- step ${hash(thread.step)} run ${thread.run} -->\n\n`;
   // Name the commit, so that readers can tell that the comment is stale if a later run fails to update it.
-  const foot = `\n\n<sub>Checked commit ${thread.commit}</sub>`;
-  const room = mostCharacters - head.length - foot.length;
+  const footer = `\n\n<sub>Checked commit ${thread.commit}</sub>`;
+  const maxReportLength = maxCommentLength - header.length - footer.length;
   const body =
-    head + (report.length <= room ? report.trimEnd() : report.slice(0, room - cutNote.length) + cutNote) + foot;
+    header +
+    (report.length <= maxReportLength
+      ? report.trimEnd()
+      : report.slice(0, maxReportLength - truncationNote.length) + truncationNote) +
+    footer;
   const earlier = await findComment(thread, key);
   if (earlier === undefined) {
     if (isNews) await thread.create(body);

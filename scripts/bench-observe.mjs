@@ -24,16 +24,20 @@ const folder = mkdtempSync(join(tmpdir(), 'bench-observe-'));
  * @param {string[]} args
  * @returns {{ seconds: number, megabytes: number, stdout: string }}
  */
-function measured(args) {
-  const note = `process.on('exit', () => {
+function measureProcess(args) {
+  const usageHook = `process.on('exit', () => {
     const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
     process.stderr.write('used ' + (userCPUTime + systemCPUTime) + ' ' + maxRSS);
   })`;
-  const child = spawnSync(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(note)}`, ...args], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 2 ** 28,
-  });
+  const child = spawnSync(
+    process.execPath,
+    ['--import', `data:text/javascript,${encodeURIComponent(usageHook)}`, ...args],
+    {
+      cwd: root,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    },
+  );
   if (child.status !== 0) throw new Error(child.stderr);
   const [, microseconds, kilobytes] = /used (\d+) (\d+)$/.exec(child.stderr) ?? [];
   return { seconds: Number(microseconds) / 1e6, megabytes: Number(kilobytes) / 1024, stdout: child.stdout };
@@ -43,8 +47,8 @@ function measured(args) {
  * @param {string} sql
  * @param {string} memory
  */
-const inDuckDB = (sql, memory = '1GB') =>
-  measured([
+const measureQuery = (sql, memory = '1GB') =>
+  measureProcess([
     '--input-type=module',
     '--eval',
     `import { DuckDBInstance } from '@duckdb/node-api';
@@ -57,20 +61,23 @@ const inDuckDB = (sql, memory = '1GB') =>
  * 279 repeats the key of one of the previous 100,000 events.
  * @param {number} count
  */
-function generated(count) {
+function generateLog(count) {
   const file = join(folder, `${count}.parquet`);
-  const copied = `hash(i) % 279 = 0 AND i > 100000`;
-  const key = `md5(CAST(CASE WHEN ${copied} THEN i - 1 - CAST(hash(i + 7) % 100000 AS BIGINT) ELSE i END AS VARCHAR)) || '-key'`;
+  const isDuplicateSql = `hash(i) % 279 = 0 AND i > 100000`;
+  const key = `md5(CAST(CASE WHEN ${isDuplicateSql} THEN i - 1 - CAST(hash(i + 7) % 100000 AS BIGINT) ELSE i END AS VARCHAR)) || '-key'`;
   const time = `make_timestamptz(1793491200000000 + CAST(i * (604800000000 / ${count}) AS BIGINT))`;
-  inDuckDB(`COPY (SELECT ${key} AS k, ${time} AS t FROM range(${count}) AS r(i)) TO '${file}' (FORMAT parquet)`, '2GB');
+  measureQuery(
+    `COPY (SELECT ${key} AS k, ${time} AS t FROM range(${count}) AS r(i)) TO '${file}' (FORMAT parquet)`,
+    '2GB',
+  );
   return file;
 }
 
 function measureSpeed() {
-  const log = generated(events);
+  const log = generateLog(events);
   const args = ['observe', log, '--key', 'k', '--time', 't', '--format', 'json'];
   const cli = join(root, 'bin/dedup-planner.js');
-  /** @type {(name: string, run: ReturnType<typeof measured>) => ReturnType<typeof measured>} */
+  /** @type {(name: string, run: ReturnType<typeof measureProcess>) => ReturnType<typeof measureProcess>} */
   const report = (name, run) => {
     console.log(
       `${name.padEnd(24)} ${run.seconds.toFixed(1).padStart(6)} s CPU ${run.megabytes.toFixed(0).padStart(6)} MiB`,
@@ -78,24 +85,26 @@ function measureSpeed() {
     return run;
   };
   console.log(`${events.toLocaleString('en')} events; memory target: below 1 GB`);
-  report('reading only the keys', inDuckDB(`SELECT SUM(STRLEN(k)), BIT_XOR(HASH(k)) FROM '${log}'`));
-  const all = report('observe', measured([cli, ...args]));
+  report('reading only the keys', measureQuery(`SELECT SUM(STRLEN(k)), BIT_XOR(HASH(k)) FROM '${log}'`));
+  const fullRun = report('observe', measureProcess([cli, ...args]));
   /** @type {{ duplicates: { share: { likely: number } } } & Record<string, unknown>} */
-  const result = JSON.parse(all.stdout);
+  const result = JSON.parse(fullRun.stdout);
   // The expected fraction of duplicates is below 1/279. The first 100,000 events have none, and an event that copies
   // the index of another duplicate gets a key that has not occurred before.
-  const repeated = (1 / 279) * (278 / 279) * (1 - 100_000 / events);
-  console.log(`  duplicate rate ${result.duplicates.share.likely}, expected ${repeated / (1 - repeated)}`);
+  const duplicateFraction = (1 / 279) * (278 / 279) * (1 - 100_000 / events);
+  console.log(
+    `  duplicate rate ${result.duplicates.share.likely}, expected ${duplicateFraction / (1 - duplicateFraction)}`,
+  );
   if (flags.baseline !== undefined) {
-    const baseline = report('baseline', measured([flags.baseline, ...args]));
+    const baseline = report('baseline', measureProcess([flags.baseline, ...args]));
     /** @type {Record<string, unknown>} */
     const other = JSON.parse(baseline.stdout);
     const changed = Object.keys(other).filter((field) => !isDeepStrictEqual(other[field], result[field]));
     console.log(
-      `  CPU ratio ${(all.seconds / baseline.seconds).toFixed(2)}; changed fields: ${changed.join(', ') || 'none'}`,
+      `  CPU ratio ${(fullRun.seconds / baseline.seconds).toFixed(2)}; changed fields: ${changed.join(', ') || 'none'}`,
     );
   }
-  report('observe --sample 1/64', measured([cli, ...args, '--sample', '1/64']));
+  report('observe --sample 1/64', measureProcess([cli, ...args, '--sample', '1/64']));
 }
 
 async function measureAccuracy() {
@@ -116,12 +125,12 @@ async function measureAccuracy() {
   const percent = (/** @type {number} */ value) => `${(100 * value).toFixed(1)}%`;
   console.log('\nlog                    window      bias    ±  coverage   naive bias  coverage');
   for (const [name, { shape, windows }] of Object.entries({ ...shapes, 'rare late duplicates': rarelySeen })) {
-    const plain = qualityOf(naive, shape, windows, 200);
+    const naiveQuality = qualityOf(naive, shape, windows, 200);
     for (const [index, { bias, error, coverage }] of qualityOf(ours, shape, windows, 200).entries()) {
-      const other = plain[index];
+      const other = naiveQuality[index];
       const cells = [`${windows[index]} s`, percent(bias), percent(error), percent(coverage)];
-      const beside = other === undefined ? [] : [percent(other.bias), percent(other.coverage)];
-      console.log(name.padEnd(20), [...cells, ...beside].map((cell) => cell.padStart(9)).join(' '));
+      const naiveCells = other === undefined ? [] : [percent(other.bias), percent(other.coverage)];
+      console.log(name.padEnd(20), [...cells, ...naiveCells].map((cell) => cell.padStart(9)).join(' '));
     }
   }
 }

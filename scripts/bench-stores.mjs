@@ -7,18 +7,18 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runTypeScript } from './run-typescript.mjs';
 
-const starter = fileURLToPath(new URL('../bin/dedup-planner.js', import.meta.url));
+const cli = fileURLToPath(new URL('../bin/dedup-planner.js', import.meta.url));
 const { values: options } = parseArgs({ options: { rows: { type: 'string' }, only: { type: 'string' } } });
 
 /** @type {Readonly<Record<string, string>>} */
-const embedded = { pglite: 'pglite', sqlite: 'sqlite:bench.db' };
+const embeddedAddresses = { pglite: 'pglite', sqlite: 'sqlite:bench.db' };
 /** @type {Readonly<Record<string, string>>} */
-const freshRows = { postgres: '500k', mariadb: '1M' };
+const rowsWithoutChurn = { postgres: '500k', mariadb: '1M' };
 
 /** Servers have no default address, so the benchmark never loads one by accident. @param {string} store */
 function findAddress(store) {
   const variable = `TEST_${store.toUpperCase()}_URL`;
-  const address = embedded[store] ?? process.env[variable];
+  const address = embeddedAddresses[store] ?? process.env[variable];
   if (address === undefined) throw new Error(`Set ${variable}, or run this through scripts/with-servers.mjs.`);
   return address;
 }
@@ -27,28 +27,28 @@ const innodb = ['mysql', 'mariadb'];
 const redis = ['redis', 'redis8', 'valkey'];
 const relational = ['pglite', 'postgres', ...innodb, 'sqlite'];
 const postgres = ['pglite', 'postgres'];
-const text = ['--key-type', 'text', '--key-length', '30'];
+const textKeyFlags = ['--key-type', 'text', '--key-length', '30'];
 /** Simulates ongoing cleanup: inserts and deletes keys for three dedup windows, deleting 1/24 of the rows at a time. */
-const churned = ['--churn', '3', '--delete-batch', '1 in 24'];
+const churnFlags = ['--churn', '3', '--delete-batch', '1 in 24'];
 /** @param {string[]} values */
 const set = (...values) => values.flatMap((value) => ['--set', value]);
 // A user-defined inbox table instead of the generated one.
-const declared = set(
+const declaredTableFlags = set(
   'inbox.table.columns=[{name: id, type: bigserial}, {name: message_id, type: uuid}, {name: status, type: text}, {name: created_at, type: timestamp}]',
   'inbox.table.indexes=[{columns: id, kind: primary}, {columns: message_id, kind: unique}, {columns: "status, created_at"}]',
 );
 
-/** @type {readonly (readonly [shape: string, flags: readonly string[], stores: readonly string[]])[]} */
+/** @type {readonly (readonly [label: string, flags: readonly string[], stores: readonly string[]])[]} */
 // Each case has a label, the flags of `measure`, and the stores to run it on. "text 30" is a 30-byte text key.
 // "Streams" are interleaved ascending key sequences, and "jitter" is how many positions a key can arrive out of order.
-const shapes = [
-  ['text 30, ascending', [...text, '--order', 'ascending'], relational],
-  ['text 30, random', [...text, '--order', 'random'], [...relational, ...redis]],
-  ['text 30, 2 streams', [...text, '--order', 'ascending', '--streams', '2'], postgres],
-  ['text 30, 24 streams', [...text, '--order', 'ascending', '--streams', '24'], [...postgres, ...innodb]],
-  ['text 30, jitter 200', [...text, '--order', 'ascending', '--jitter', '200'], ['postgres', ...innodb]],
-  ['text 30, jitter 5,000', [...text, '--order', 'ascending', '--jitter', '5000'], ['postgres', ...innodb]],
-  ['text 30, time-ordered', [...text, '--order', 'time-ordered'], ['postgres']],
+const cases = [
+  ['text 30, ascending', [...textKeyFlags, '--order', 'ascending'], relational],
+  ['text 30, random', [...textKeyFlags, '--order', 'random'], [...relational, ...redis]],
+  ['text 30, 2 streams', [...textKeyFlags, '--order', 'ascending', '--streams', '2'], postgres],
+  ['text 30, 24 streams', [...textKeyFlags, '--order', 'ascending', '--streams', '24'], [...postgres, ...innodb]],
+  ['text 30, jitter 200', [...textKeyFlags, '--order', 'ascending', '--jitter', '200'], ['postgres', ...innodb]],
+  ['text 30, jitter 5,000', [...textKeyFlags, '--order', 'ascending', '--jitter', '5000'], ['postgres', ...innodb]],
+  ['text 30, time-ordered', [...textKeyFlags, '--order', 'time-ordered'], ['postgres']],
   ['text 64, random', ['--key-length', '64', '--order', 'random'], [...postgres, ...redis]],
   ['uuid, random', ['--key-type', 'uuid', '--order', 'random'], [...relational, ...redis]],
   ['uuid, time-ordered', ['--key-type', 'uuid', '--order', 'time-ordered'], ['postgres', ...innodb]],
@@ -71,7 +71,11 @@ const shapes = [
     ],
     ['postgres'],
   ],
-  ['text 30, random, index on a uuid', [...text, '--set', 'inbox.indexes=[{type: uuid}]'], [...relational, ...redis]],
+  [
+    'text 30, random, index on a uuid',
+    [...textKeyFlags, '--set', 'inbox.indexes=[{type: uuid}]'],
+    [...relational, ...redis],
+  ],
   [
     'text 30, ascending, 3 handlers',
     ['--order', 'ascending', ...set('design=inbox-table', 'workload.handlers=3')],
@@ -88,26 +92,30 @@ const shapes = [
     set('effect.system=stripe', 'inbox.store=postgres', 'inbox.window=7d', 'horizons.replay=3d'),
     [...relational, ...redis],
   ],
-  ['declared table', declared, relational],
+  ['declared table', declaredTableFlags, relational],
   [
     'text 30, ascending, response of 200 B',
-    [...text, '--order', 'ascending', '--set', 'inbox.columns=[{type: bytes, length: 200}]'],
+    [...textKeyFlags, '--order', 'ascending', '--set', 'inbox.columns=[{type: bytes, length: 200}]'],
     ['postgres', ...innodb, ...redis],
   ],
   [
     'text 30, ascending, 3 windows, vacuum each',
-    [...text, '--order', 'ascending', ...churned],
+    [...textKeyFlags, '--order', 'ascending', ...churnFlags],
     ['postgres', ...innodb],
   ],
   [
     'text 30, ascending, 3 windows, autovacuum',
-    [...text, '--order', 'ascending', ...churned, '--vacuum', 'autovacuum'],
+    [...textKeyFlags, '--order', 'ascending', ...churnFlags, '--vacuum', 'autovacuum'],
     ['postgres'],
   ],
-  ['text 30, random, 3 windows, vacuum each', [...text, '--order', 'random', ...churned], ['postgres', ...innodb]],
+  [
+    'text 30, random, 3 windows, vacuum each',
+    [...textKeyFlags, '--order', 'random', ...churnFlags],
+    ['postgres', ...innodb],
+  ],
   [
     'text 30, random, 3 windows, autovacuum',
-    [...text, '--order', 'random', ...churned, '--vacuum', 'autovacuum'],
+    [...textKeyFlags, '--order', 'random', ...churnFlags, '--vacuum', 'autovacuum'],
     ['postgres'],
   ],
 ];
@@ -123,50 +131,50 @@ const shapes = [
  * @param {readonly string[]} flags
  * @returns {Measured}
  */
-function measured(store, flags) {
+function measureStore(store, flags) {
   const address = findAddress(store);
   // Runs with --churn are slow, so they use fewer rows. InnoDB needs more, because it allocates whole extents.
   const churnedRows = innodb.includes(store) ? '200k' : '100k';
-  const fewer = flags.includes('--churn') ? churnedRows : (freshRows[store] ?? '200k');
-  const count = ['--rows', options.rows ?? fewer];
-  const args = [starter, 'measure', '--store', address, '--format', 'json', ...count, ...flags];
+  const defaultRows = flags.includes('--churn') ? churnedRows : (rowsWithoutChurn[store] ?? '200k');
+  const count = ['--rows', options.rows ?? defaultRows];
+  const args = [cli, 'measure', '--store', address, '--format', 'json', ...count, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   if (status !== 0) throw new Error(`${store} ended with ${status}: ${stderr}`);
   return JSON.parse(stdout);
 }
 
 /** @param {number | undefined} value */
-const bytes = (value) => (value === undefined ? 'n/a' : value.toFixed(1));
+const printBytes = (value) => (value === undefined ? 'n/a' : value.toFixed(1));
 
 /** @param {number | undefined} error */
-const percent = (error) => (error === undefined ? 'n/a' : `${error > 0 ? '+' : ''}${(100 * error).toFixed(1)}%`);
+const printPercent = (error) => (error === undefined ? 'n/a' : `${error > 0 ? '+' : ''}${(100 * error).toFixed(1)}%`);
 
 /** @param {Part} part */
-const pair = ({ modelledBytesPerRow, measuredBytesPerRow }) =>
-  `${bytes(modelledBytesPerRow)} / ${bytes(measuredBytesPerRow)}`;
+const printEstimatedAndMeasured = ({ modelledBytesPerRow, measuredBytesPerRow }) =>
+  `${printBytes(modelledBytesPerRow)} / ${printBytes(measuredBytesPerRow)}`;
 
 if (options.only?.startsWith('mongodb') !== true) {
   console.log('| key | store | rows | heap, model / measured | unique index | other indexes | all, B/row | error |');
   console.log('| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |');
 }
-for (const [shape, flags, on] of shapes) {
-  for (const store of on.filter((name) => options.only === undefined || name === options.only)) {
-    const { server, rows, parts, total } = measured(store, flags);
+for (const [label, flags, stores] of cases) {
+  for (const store of stores.filter((name) => options.only === undefined || name === options.only)) {
+    const { server, rows, parts, total } = measureStore(store, flags);
     /** @param {(name: string) => boolean} matches */
     const cell = (matches) =>
       parts
         .filter(({ part }) => matches(part))
-        .map(pair)
+        .map(printEstimatedAndMeasured)
         .join('; ');
     const cells = [
-      shape,
+      label,
       server,
       rows.toLocaleString('en'),
       cell((part) => part === 'heap' || part === 'clustered row'),
       cell((part) => part === 'unique index'),
       cell((part) => part.startsWith('index') || part === 'cleanup index'),
-      pair(total),
-      percent(total.error),
+      printEstimatedAndMeasured(total),
+      printPercent(total.error),
     ];
     console.log(`| ${cells.join(' | ')} |`);
   }

@@ -14,15 +14,15 @@ import './generate.mjs';
 const { peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 /** @type {import('esbuild').BuildOptions} */
-const shared = { bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' };
+const sharedOptions = { bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' };
 
 /**
  * Options for the executables. They bundle their dependencies, because loading those file by file would dominate the
  * start-up time.
  * @satisfies {import('esbuild').BuildOptions}
  */
-const program = {
-  ...shared,
+const executableOptions = {
+  ...sharedOptions,
   metafile: true,
   outdir: 'dist/bundle',
   minify: true,
@@ -58,7 +58,7 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
   rmSync('dist', { recursive: true, force: true });
 
   await build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: ['src/index.ts'],
     outdir: 'dist',
     chunkNames: 'chunks/[name]-[hash]',
@@ -67,13 +67,13 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
 
   const bundles = await Promise.all([
     build({
-      ...program,
+      ...executableOptions,
       entryPoints: { cli: 'src/cli/main.ts' },
       plugins: [coreChunk('src/cli/run.ts'), onDemand],
     }),
-    build({ ...program, ...onDemandBundles }),
+    build({ ...executableOptions, ...onDemandBundles }),
     // The drill's consumer process is built separately, so that it does not load the planner.
-    build({ ...program, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
+    build({ ...executableOptions, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
   ]);
 
   const embedded = ['grammar', 'page'].flatMap(listEmbeddedFiles);

@@ -5,11 +5,11 @@ import { basename } from 'node:path';
 /**
  * Returns a note for each test file that takes over 3% of the time of `npm test`. This does not fail the run, because
  * times vary with the load of the machine.
- * @param {[file: string, seconds: number][]} quick the duration of each file that `npm test` runs
+ * @param {[file: string, seconds: number][]} fileTimes the duration of each file that `npm test` runs
  */
-function listOutgrown(quick) {
-  const total = quick.reduce((sum, [, seconds]) => sum + seconds, 0);
-  return quick
+function listSlowFiles(fileTimes) {
+  const total = fileTimes.reduce((sum, [, seconds]) => sum + seconds, 0);
+  return fileTimes
     .filter(([, seconds]) => seconds > 0.03 * total)
     .map(
       ([file, seconds]) =>
@@ -22,7 +22,7 @@ const times = [];
 /** @type {string[]} */
 const failures = [];
 /** @type {string[]} */
-const outgrown = [];
+const slowFileNotes = [];
 let [passed, failed, skipped] = [0, 0, 0];
 for (const file of process.argv.slice(2)) {
   /**
@@ -33,24 +33,24 @@ for (const file of process.argv.slice(2)) {
    */
   const report = JSON.parse(readFileSync(file, 'utf8'));
   // A file that fails to load has no tests to count.
-  const unloaded = report.testResults.filter(({ status, assertionResults }) => {
+  const loadFailures = report.testResults.filter(({ status, assertionResults }) => {
     return status === 'failed' && assertionResults.length === 0;
   });
   /** @type {typeof times} */
-  const own = JSON.parse(readFileSync(`${file}.times`, 'utf8'));
-  times.push(...own);
-  if (basename(file) === 'quick.json') outgrown.push(...listOutgrown(own));
+  const reportTimes = JSON.parse(readFileSync(`${file}.times`, 'utf8'));
+  times.push(...reportTimes);
+  if (basename(file) === 'quick.json') slowFileNotes.push(...listSlowFiles(reportTimes));
   for (const { name, assertionResults } of report.testResults.filter(({ status }) => status === 'failed')) {
     const tests = assertionResults.filter(({ status }) => status === 'failed');
     failures.push(`Failed: ${name}`, ...tests.map(({ fullName }) => `  ${fullName}`));
   }
   passed += report.numPassedTests;
-  failed += report.numFailedTests + unloaded.length;
+  failed += report.numFailedTests + loadFailures.length;
   skipped += report.numPendingTests + report.numTodoTests;
 }
 console.log('The slowest files:');
 for (const [file, seconds] of times.toSorted((one, other) => other[1] - one[1]).slice(0, 20))
   console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
-for (const line of [...outgrown, ...failures]) console.log(line);
+for (const line of [...slowFileNotes, ...failures]) console.log(line);
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 if (passed === 0 || failed + skipped > 0) process.exitCode = 1;

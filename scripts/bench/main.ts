@@ -13,18 +13,18 @@ import { buildRevision } from '../release/revision.ts';
 const reference = 'd42d6b7';
 
 const [revision = reference] = process.argv.slice(2);
-const starter = 'bin/dedup-planner.js';
+const cli = 'bin/dedup-planner.js';
 const preset = 'payments-ledger';
-const planning = ['plan', '--preset', preset];
+const planArgs = ['plan', '--preset', preset];
 const rounds = 21;
 /** The highest allowed ratio of this checkout's CPU time to that of the earlier revision. */
-const mostSlowdown = 1;
-const ranges = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
+const maxSlowdown = 1;
+const rangeArgs = '--format json --retry-rate 0.02%..0.2% --throughput 1000..4000/s --window 5d..9d'.split(' ');
 
 // Loading extra CA certificates can triple the start-up time of Node.js, which would pull every ratio towards 1.
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, LC_ALL: 'C' };
 
-const rows: { what: string; measured: string; target: string; reached: boolean | undefined }[] = [];
+const results: { what: string; measured: string; target: string; reached: boolean | undefined }[] = [];
 
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
@@ -32,7 +32,7 @@ const median = (values: readonly number[]): number =>
 /**
  * Runs Node.js and returns its CPU time in milliseconds. Uses bash's `time`, as Node.js does not report it for a child.
  */
-function milliseconds(args: readonly string[]): number {
+function measureCpuMs(args: readonly string[]): number {
   const script = 'TIMEFORMAT="%3U %3S"; time "$@" > /dev/null';
   const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], {
     env,
@@ -47,21 +47,21 @@ function milliseconds(args: readonly string[]): number {
  * Records the CPU time of a command as a multiple of a cold start, which is a plain `plan` in a new process. The two
  * run alternately `pairs` times, and the median ratio must be below `limit`.
  */
-function inColdStarts(what: string, args: readonly string[], limit: number, pairs: number): void {
+function compareWithColdStart(what: string, args: readonly string[], limit: number, pairs: number): void {
   const ratios = Array.from({ length: pairs }, () => {
-    const start = milliseconds([starter, ...planning]);
-    return milliseconds(args) / start;
+    const start = measureCpuMs([cli, ...planArgs]);
+    return measureCpuMs(args) / start;
   });
   const ratio = median(ratios);
-  rows.push({ what, measured: `${ratio.toFixed(2)} cold starts`, target: `below ${limit}`, reached: ratio < limit });
+  results.push({ what, measured: `${ratio.toFixed(2)} cold starts`, target: `below ${limit}`, reached: ratio < limit });
 }
 
 /** Times the `settings` command on a generated repository of 5,000 files, of which 50 contain consumer settings. */
-function settingsOfRepository() {
+function benchmarkSettings() {
   const folder = mkdtempSync(join(tmpdir(), 'bench-settings-'));
   try {
     const code = 'export const value = 1; // nothing to see here\n'.repeat(60);
-    const texts = `title: page\nitems:\n${'  - name: entry\n    text: nothing to see here\n'.repeat(40)}`;
+    const unrelatedYaml = `title: page\nitems:\n${'  - name: entry\n    text: nothing to see here\n'.repeat(40)}`;
     for (let index = 0; index < 5000; index++) {
       const part = join(folder, `part-${index % 100}`);
       mkdirSync(part, { recursive: true });
@@ -69,18 +69,18 @@ function settingsOfRepository() {
         index % 100 === 0
           ? ['consumer.properties', `group.id=group-${index}\nmax.poll.records=${index + 1}\n`]
           : index % 5 === 0
-            ? [`${index}.yaml`, texts]
+            ? [`${index}.yaml`, unrelatedYaml]
             : [`${index}.ts`, code];
       writeFileSync(join(part, index % 100 === 0 ? `${index}-${name}` : name), text);
     }
     const what = 'settings of a repository of 5,000 files, 50 of them telling';
-    inColdStarts(what, [starter, 'settings', folder, '--format', 'json'], 5, 5);
+    compareWithColdStart(what, [cli, 'settings', folder, '--format', 'json'], 5, 5);
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function processorSeconds() {
+function readCpuSeconds() {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
@@ -94,11 +94,11 @@ function compare(what: string, pairs: number, measureNow: () => number, measureE
   );
   const ratio = median(times.map(({ now, earlier }) => now / earlier));
   const time = median(times.map(({ now }) => now));
-  rows.push({
+  results.push({
     what,
     measured: `${ratio.toFixed(2)} times ${revision} (${Number(time.toPrecision(3))} ms)`,
-    target: `at most ${mostSlowdown}`,
-    reached: ratio <= mostSlowdown,
+    target: `at most ${maxSlowdown}`,
+    reached: ratio <= maxSlowdown,
   });
 }
 
@@ -107,13 +107,13 @@ function compareCommands(earlier: string): void {
     compare(
       what,
       pairs,
-      () => measure(starter),
-      () => measure(join(earlier, starter)),
+      () => measure(cli),
+      () => measure(join(earlier, cli)),
     );
   const sample = (program: string, samples: number): number =>
-    milliseconds([program, ...planning, ...ranges, '--samples', String(samples)]);
-  compareRuns('cold start of a plan', rounds, (program) => milliseconds([program, ...planning]));
-  compareRuns('verify', 11, (program) => milliseconds([program, 'verify']));
+    measureCpuMs([program, ...planArgs, ...rangeArgs, '--samples', String(samples)]);
+  compareRuns('cold start of a plan', rounds, (program) => measureCpuMs([program, ...planArgs]));
+  compareRuns('verify', 11, (program) => measureCpuMs([program, 'verify']));
   compareRuns('a plan with 10,000 samples of its ranges', 7, (program) => sample(program, 10_000));
   // Only the first 10,000 samples get a recommendation. The others measure the evaluation of the formulas.
   compareRuns('a plan with 100,000 samples of its ranges', 5, (program) => sample(program, 100_000));
@@ -150,19 +150,19 @@ function compareWithRevision(): void {
  * Checks that planning does not slow down over 10,000 profiles in one process. Compares the fastest batch of the last
  * quarter with the fastest of the first, because the speed of a shared machine varies.
  */
-function growth() {
+function benchmarkRepeatedPlans() {
   const [batches, size] = [100, 100];
   // Warm up the JIT compiler.
   for (let index = 0; index < 500; index++) plan(loadProfile({ preset }));
   const times = Array.from({ length: batches }, (_, batch) => {
-    const start = processorSeconds();
+    const start = readCpuSeconds();
     // Every batch covers the whole range of throughputs, because a high throughput takes longer to plan.
     for (let index = 1; index <= size; index++)
       plan(loadProfile({ preset, values: { workload: { throughput: index * batches - batch } } }));
-    return processorSeconds() - start;
+    return readCpuSeconds() - start;
   });
   const ratio = Math.min(...times.slice(-batches / 4)) / Math.min(...times.slice(0, batches / 4));
-  rows.push({
+  results.push({
     what: 'the last quarter of 10,000 plans, against the first',
     measured: ratio.toFixed(2),
     target: 'linear: at most 1.2',
@@ -171,16 +171,16 @@ function growth() {
 }
 
 /** Checks that the time of an uncertainty analysis is linear in the number of samples. */
-function growthOfSamples() {
+function benchmarkSampleScaling() {
   const planned = plan(loadProfile({ preset, values: { workload: { throughput: '1000..4000 msg/s' } } }));
-  const seconds = (samples: number) => {
-    const start = processorSeconds();
+  const timeSampling = (samples: number) => {
+    const start = readCpuSeconds();
     withUncertainty(planned, { samples, seed: 1 });
-    return processorSeconds() - start;
+    return readCpuSeconds() - start;
   };
-  seconds(20_000);
-  const ratio = seconds(200_000) / seconds(20_000) / 10;
-  rows.push({
+  timeSampling(20_000);
+  const ratio = timeSampling(200_000) / timeSampling(20_000) / 10;
+  results.push({
     what: 'time a sample with 200,000, in that with 20,000',
     measured: ratio.toFixed(2),
     target: 'linear: at most 1.2',
@@ -188,9 +188,9 @@ function growthOfSamples() {
   });
 }
 
-function memory() {
+function recordPeakMemory() {
   const peak = process.resourceUsage().maxRSS / 1024;
-  rows.push({
+  results.push({
     what: 'largest memory of this process',
     measured: `${peak.toFixed(0)} MiB`,
     target: '',
@@ -201,21 +201,21 @@ function memory() {
 const libraryScript = `import { loadProfile, plan, renderText } from './dist/index.js';
 console.log(renderText(plan(loadProfile({ preset: '${preset}' }))));`;
 
-inColdStarts('a priced plan', [starter, ...planning, '--cost', 'aws-rds'], 1.2, 9);
-inColdStarts(
+compareWithColdStart('a priced plan', [cli, ...planArgs, '--cost', 'aws-rds'], 1.2, 9);
+compareWithColdStart(
   'a script that imports the library and prints a plan',
   ['--input-type=module', '--eval', libraryScript],
   1.5,
   9,
 );
-settingsOfRepository();
-growth();
-growthOfSamples();
-memory();
+benchmarkSettings();
+benchmarkRepeatedPlans();
+benchmarkSampleScaling();
+recordPeakMemory();
 compareWithRevision();
 
-for (const { what, measured, target, reached } of rows) {
+for (const { what, measured, target, reached } of results) {
   const verdict = reached === undefined ? '' : reached ? `reached (${target})` : `NOT reached (${target})`;
   console.log(`${what.padEnd(58)}  ${measured.padEnd(44)}  ${verdict}`.trimEnd());
 }
-process.exitCode = rows.some(({ reached }) => reached === false) ? 1 : 0;
+process.exitCode = results.some(({ reached }) => reached === false) ? 1 : 0;

@@ -3,12 +3,15 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { globSync } from 'tinyglobby';
 
 /** The files that every build step depends on. */
-const common = ['package*.json', 'tsconfig*.json', 'scripts/*.mjs', 'scripts/build', 'scripts/generate'];
+const commonPatterns = ['package*.json', 'tsconfig*.json', 'scripts/*.mjs', 'scripts/build', 'scripts/generate'];
 
 /** @param {readonly string[]} patterns @param {readonly string[]} imported */
 function computeChecksum(patterns, imported) {
   const hash = createHash('sha256');
-  const files = [...globSync([...common, ...patterns]).toSorted(), ...imported.filter((file) => existsSync(file))];
+  const files = [
+    ...globSync([...commonPatterns, ...patterns]).toSorted(),
+    ...imported.filter((file) => existsSync(file)),
+  ];
   for (const file of files) hash.update(file).update(readFileSync(file));
   return hash.digest('hex');
 }
@@ -22,8 +25,8 @@ function computeChecksum(patterns, imported) {
  */
 export async function runStep(name, patterns, run) {
   const stamp = `src/generated/.${name}.checksum`;
-  const [recorded, ...known] = existsSync(stamp) ? readFileSync(stamp, 'utf8').split('\n') : [];
-  if (recorded === computeChecksum(patterns, known)) return;
+  const [recordedChecksum, ...recordedImports] = existsSync(stamp) ? readFileSync(stamp, 'utf8').split('\n') : [];
+  if (recordedChecksum === computeChecksum(patterns, recordedImports)) return;
   mkdirSync('src/generated', { recursive: true });
   rmSync(stamp, { force: true });
   // Files in node_modules are left out, because the checksum already covers package-lock.json.
