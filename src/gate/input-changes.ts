@@ -111,8 +111,10 @@ export const isConfigured = (change: InputChange): boolean =>
  */
 export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
+  // The cleanup method and `practices.reliesOn` also say which design is used, so an edit to `design` can change them.
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')
     return isByAuthor(edit) ? undefined : design;
+  // A system's default follows from the `system` input of the same section, such as `source.system`.
   if (edit.head?.origin.kind === 'system' && !isByAuthor(edit))
     return edits.find((each) => each.path === edit.path.replace(/\..*/, '.system') && isByAuthor(each));
   if (edit.path !== 'inbox.shortWindow.length') return undefined;

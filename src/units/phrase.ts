@@ -88,7 +88,6 @@ function readBottom(text: string, cursor: TokenCursor, expectation: Expectation)
   return 'fault' in unitWord ? addSizeSuggestion(text, word, unitWord, undefined) : unitWord;
 }
 
-/** Whether a word is a unit of time. */
 function isTimeUnit(word: Token | undefined): boolean {
   const unitWord = word?.kind === 'word' ? measureOf(word.text) : undefined;
   return unitWord !== undefined && !('fault' in unitWord) && unitWord.kinds.includes('second');

@@ -93,7 +93,7 @@ function readUnitSuffix(text: string): UnitSuffix {
   return { full, withoutMultiplier: magnitudeOf(letters) === undefined ? full : full.slice(word.length) };
 }
 
-/** Appends the unit of the upper bound (`last`) to a part of the range that has no unit. */
+/** Appends the unit of the upper bound to a part of the range that has no unit. */
 function inheritUnit(part: string, upperBoundText: string): string {
   const { full, withoutMultiplier } = readUnitSuffix(upperBoundText);
   if (NUMBER.exec(part)?.[0] === part) return part + full;
@@ -105,9 +105,9 @@ const isUnitless = (part: string): boolean => NUMBER.test(part) && readUnitSuffi
 
 /**
  * Lists the distinct values that the lower bound or the likely value can mean. A number without a unit can be taken as
- * it is, or inherit the upper bound's unit with or without its multiplier: in `1..2k msg/s`, `1` is 1,000 msg/s or 1
- * msg/s. Values above the upper bound are dropped. If all are above it, the first is kept so that the caller can report
- * the wrong order.
+ * it is, or inherit the upper bound's unit with or without its multiplier: in `1..2k msg/s`, `1` is `1k msg/s` or
+ * `1 msg/s`. Values above the upper bound are dropped. If all are above it, the first is kept so that the caller can
+ * report the wrong order.
  */
 function listPossibleValues(part: string, upperBoundText: string, high: number, unit: Unit): readonly number[] {
   const readValues = (text: string): number[] => {
