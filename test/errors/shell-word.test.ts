@@ -23,7 +23,7 @@ const words = fc.sample(fc.string({ unit: fc.constantFrom(...fragments), maxLeng
 describe.each(['sh', 'bash'])('%s', (shell) => {
   const read = (quoted: readonly string[]): readonly string[] => splitAsShell(quoted.join(' '), folderWith(), shell);
 
-  test('reads every quoted word back', () => {
+  test('parses every quoted argument back to the original text', () => {
     expect(read(words.map(quoteForShell))).toEqual(words);
   });
 
@@ -32,7 +32,7 @@ describe.each(['sh', 'bash'])('%s', (shell) => {
     ['one line', onOneLine],
     ['wrapped prose', (text) => wrap(`The consumer's fix: ${text} or none.`, 10, 2).at(-2) ?? ''],
     ['Markdown', (text) => /^Use (`+)(.*)\1\.$/.exec(markdownText(`Use ${text}.`))?.[2] ?? ''],
-  ])('reads it back from %s', (_name, print) => {
+  ])('parses a quoted argument correctly after it is printed in %s', (_name, print) => {
     const files = words.map((word) => `${word} .sql`);
     const printed = files.map((file) => print(`--from ${quoteForShell(file)}`));
     expect(read(printed)).toEqual(files.flatMap((file) => ['--from', file]));
@@ -43,21 +43,21 @@ test('Markdown adds no invisible character to an argument without quotes', () =>
   expect(markdownText('Use --from packages/@shop/infra.')).toBe('Use `--from packages/@shop/infra`.');
 });
 
-test('text that only looks like an argument cannot leave its line or its cell', () => {
+test('Markdown escapes newlines and pipes in text that resembles a shell argument', () => {
   expect(markdownText("--x '`\n# a'")).toBe("`` --x '` # a' ``");
   const table = markdownBlock({ kind: 'table', columns: [{ head: 'h', align: 'left' }], rows: [["--x 'a|b'"]] });
   expect(table).toContain("| `--x 'a\\|b'` |");
 });
 
-test('text that only looks like an argument cannot pair its backticks with others', () => {
+test('Markdown escapes a backtick that follows text that resembles a shell argument', () => {
   expect(markdownText("--x '<b>'` a")).toBe("`--x '<b>'`\\` a");
 });
 
-test('an error leaves out a command that it would have to cut', () => {
+test('an error omits a suggested command that is too long to print in full', () => {
   const suggestion = `--from ${quoteForShell('a '.repeat(300))}`;
   expect(new InputError([{ place: 'a', message: 'is wrong', suggestion }]).message).toBe('a: is wrong');
 });
 
-test('the end of an argument does not hide a link from the escapes', () => {
+test('Markdown prevents an autolink that starts inside an argument and continues after it', () => {
   expect(markdownText('--x www.é.invalid')).toBe('`--x www.`é.invalid');
 });

@@ -18,7 +18,7 @@ test.each([
   expect(findMatches([toPattern(operand, win32)], cwd, {})).toEqual(names.map((name) => join(cwd, name)));
 });
 
-test('elsewhere, a backslash escapes a character', () => {
+test('outside Windows, a backslash in a glob escapes a character', () => {
   expect(toPattern(String.raw`p/\[x\].*`, posix)).toBe(String.raw`p/\[x\].*`);
 });
 

@@ -15,12 +15,12 @@ async function check(cwd: string) {
   return runInMemory(['check', join(cwd, 'a.yaml')], { cwd, env: { COLUMNS: '300' } });
 }
 
-test('check quotes an error in a checkout that is reached through a link', async () => {
+test('check shows the details of an error in a checkout that is reached through a symbolic link', async () => {
   const { stdout } = await check(linkCheckout({ 'real/a.yaml': 'throughput: 5/s\nwindow: 7 dayz' }));
   expect(stdout).toContain('7 days');
 });
 
-test('such a checkout reads the files under from', async () => {
+test('check reads the files under the key "from" in a symlinked checkout', async () => {
   const cwd = linkCheckout({
     'real/a.yaml': 'throughput: 5/s\nfrom: main.tf',
     'real/main.tf': 'resource "aws_sqs_queue" "a" {}',
@@ -28,7 +28,7 @@ test('such a checkout reads the files under from', async () => {
   expect(await check(cwd)).toMatchObject({ code: 0, stdout: expect.stringContaining('main.tf:1') });
 });
 
-test('such a checkout still does not quote a file outside it', async () => {
+test('check does not quote a file outside a symlinked checkout', async () => {
   const { code, stdout } = await check(linkCheckout({ 'real/a.yaml': 'extends: ../outside.yaml' }));
   expect([code, stdout.includes('secret')]).toEqual([2, false]);
 });

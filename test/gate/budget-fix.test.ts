@@ -34,7 +34,7 @@ it.each([
   ['a window that misses resends', `${log}resend-delay: 6 h`, 'size <= 1 GB'],
   ['less of a window that is already too short', `${queue}window: 1 d`, 'size <= 500 MB'],
   ['less traffic', log, 'traffic.perSecond <= 500 msg/s'],
-])('no fix asks for %s', async (_, profile, budget) => {
+])('no fix proposes %s', async (_, profile, budget) => {
   expect(await findFix(profile, budget)).toBeUndefined();
 });
 
@@ -45,7 +45,7 @@ it('a limit relative to the baseline has a fix too', async () => {
   expect((await run(['check', 'a.yaml', '--baseline', 'base.yaml'], files)).stdout).toContain('resend-window to 14 h');
 });
 
-it('the summary of a plan has the fix, and says what it costs', async () => {
+it('the summary of a plan shows the fix and its drawback', async () => {
   const { stdout } = await run(['plan', 'a.yaml', '--budget', 'size <= 5 GB'], { 'a.yaml': queue });
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
     '5 d, which gives 4.32 GB. A later duplicate is then applied twice.',

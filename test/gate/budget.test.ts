@@ -22,13 +22,13 @@ describe('the expression of a budget', () => {
     ['inbox.deletesPerSecond == 0', 0],
     ['inbox.bytes ≤ 50 GB', 50e9],
     ['(inbox.bytes < 5 GB)', 5e9],
-  ])('%s reads its quantity in what it is compared with', (text, expected) => {
+  ])('%s parses its literal in the unit of the other side', (text, expected) => {
     const [budget] = budgetsOf(text);
     const read = [...(budget?.quantities.values() ?? [])].at(-1);
     expect(read).toBeCloseTo(expected, 6);
   });
 
-  it('names the figures it reads, each once', () => {
+  it('lists the metrics that it refers to, once per occurrence', () => {
     const [budget] = budgetsOf('inbox.bytes + position.bytes < 200 GB - inbox.bytes');
     expect([...(budget?.figures.values() ?? [])].map(({ id }) => id)).toEqual([
       'inbox.bytes',
@@ -37,14 +37,14 @@ describe('the expression of a budget', () => {
     ]);
   });
 
-  it('suggests the figure that a misspelt one is near to', () => {
+  it('suggests the closest metric for a misspelled id', () => {
     expect(problemOf('inbox.byts <= 50 GB')).toMatchObject({
       message: 'unknown metric "inbox.byts"',
       suggestion: 'inbox.bytes',
     });
   });
 
-  it('says of an input that it is none of the figures', () => {
+  it('rejects an input, and says that it is not a metric', () => {
     expect(problemOf('inbox.window <= 7 d').message).toBe('"inbox.window" is an input, not a metric');
   });
 
@@ -53,7 +53,7 @@ describe('the expression of a budget', () => {
     ['inbox.bytes < inbox.rows', ['inbox.bytes (a size, B)', 'inbox.rows (a number of rows, row)']],
     ['inbox.bytes + 7 d < 5 GB', ['adds inbox.bytes (a size, B)', '7 d (a duration, s)']],
     ['inbox.bytes * inbox.rows < 5 GB', ['inbox.bytes * inbox.rows (B · row)', '5 GB (a size, B)']],
-  ])('%s is refused, and the message names both dimensions', (text, parts) => {
+  ])('%s is rejected, and the message names both dimensions', (text, parts) => {
     const { message } = problemOf(text);
     for (const part of parts) expect(message).toContain(part);
   });
@@ -79,17 +79,17 @@ describe('the expression of a budget', () => {
     ['1 + (inbox.bytes < 5 GB)', 'chained comparisons are not supported'],
     ['2 inbox.bytes < 5 GB', 'missing operator between two values'],
     ['inbox.bytes < 5 GBB', 'unknown unit'],
-  ])('%s is refused: %s', (text, message) => {
+  ])('%s is rejected: %s', (text, message) => {
     expect(problemOf(text).message).toContain(message);
   });
 
-  it('refuses a level that is none, and suggests one', () => {
+  it('rejects an unknown level with a suggestion, and defaults to failure', () => {
     expect(problemOf('inbox.bytes < 5 GB', { level: 'warnin' })).toMatchObject({ suggestion: 'warning' });
     expect(budgetsOf('inbox.bytes < 5 GB')[0]?.level).toBe('failure');
     expect(budgetsOf('inbox.bytes < 5 GB', { level: 'warning' })[0]?.level).toBe('warning');
   });
 
-  it('with a baseline besides its limit is two budgets', () => {
+  it('yields two budgets if it has both a comparison and a baseline limit', () => {
     const budgets = budgetsOf('inbox.bytes <= 50 GB', { baseline: '+10%' });
     expect(budgets.map(({ expression }) => expression)).toEqual([
       'inbox.bytes <= 50 GB',
@@ -101,15 +101,15 @@ describe('the expression of a budget', () => {
     ['10%', 'needs a sign', '+10%'],
     ['+5 rows', 'number of rows', undefined],
     ['+ten', 'invalid baseline', undefined],
-  ])('refuses the baseline %s', (baseline, message, suggestion) => {
+  ])('rejects the baseline limit %s', (baseline, message, suggestion) => {
     const problem = problemOf('inbox.bytes', { baseline });
     expect(problem.message).toContain(message);
     expect(problem.suggestion).toBe(suggestion);
   });
 });
 
-describe('a reader of many budgets', () => {
-  it('reads each text once and gives each its own message and place', () => {
+describe('the caching budget parser', () => {
+  it('parses equal expressions once, but keeps the message and origin of each', () => {
     const read = budgetReader();
     const one = read({ expression: 'inbox.bytes < 5 GB', message: 'one', origin: { kind: 'program' } });
     const two = read({ expression: 'inbox.bytes < 5 GB', origin: { kind: 'flag', flag: '--budget' } });

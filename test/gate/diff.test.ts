@@ -10,7 +10,7 @@ const recommend = (profile: Profile): string => designKey(plan(profile).recommen
 const diffOf = (base: Profile, head: Profile): PlanDiff => diffPlans(snapshotOf(base), snapshotOf(head), recommend);
 
 describe('a diff of two plans', () => {
-  it('of one profile with itself is empty', () => {
+  it('is empty for identical profiles', () => {
     expect(diffOf(profileWith(), profileWith())).toMatchObject({
       inputs: [],
       figures: [],
@@ -18,7 +18,7 @@ describe('a diff of two plans', () => {
     });
   });
 
-  it('tells the inputs that changed, and not those that are only written otherwise', () => {
+  it('lists the changed inputs, and ignores an equal value in another unit', () => {
     const { inputs } = diffOf(profileWith(), profileWith({ 'inbox.window': '168 h', 'workload.throughput': '4k/s' }));
     expect(inputs).toMatchObject([
       { path: 'workload.throughput', base: { value: 2000 }, head: { value: 4000 } },
@@ -27,7 +27,7 @@ describe('a diff of two plans', () => {
     ]);
   });
 
-  it('tells figures absolutely and as a share of the base', () => {
+  it('reports the absolute and relative change of a metric', () => {
     const { figures } = diffOf(profileWith(), profileWith({ 'inbox.window': '14 d' }));
     expect(figures.find(({ id }) => id === 'inbox.bytes')).toEqual({
       id: 'inbox.bytes',
@@ -41,14 +41,14 @@ describe('a diff of two plans', () => {
     expect(figures.map(({ id }) => id)).not.toContain('duplicates.total');
   });
 
-  it('tells a figure that only one side has', () => {
+  it('reports a metric that only one plan has', () => {
     const { figures } = diffOf(profileWith(), profileWith({ 'horizons.deadLetter': '14 d' }));
     const came = figures.find(({ id }) => id === 'horizon.deadLetter');
     expect(came).toMatchObject({ head: 1_209_600 });
     expect(came).not.toHaveProperty('absolute');
   });
 
-  it('tells the findings that came and those that went', () => {
+  it('lists new and resolved findings', () => {
     const short = profileWith({ 'inbox.window': '1 h', 'horizons.replay': '3 d' });
     const { findings } = diffOf(profileWith({ 'horizons.replay': '3 d' }), short);
     expect(findings.came.map(({ rule }) => rule)).toContain('window.not-covered');
@@ -57,7 +57,7 @@ describe('a diff of two plans', () => {
   });
 });
 
-describe('the cause of another recommendation', () => {
+describe('the cause of a changed recommendation', () => {
   it('is the one input that changes it alone, among others that change nothing', () => {
     const head = profileWith({ 'source.kind': 'queue', 'workload.throughput': '4k/s', 'inbox.window': '2 d' });
     expect(diffOf(profileWith(), head).cause).toEqual({ kind: 'alone', inputs: ['source.kind'] });
@@ -74,7 +74,7 @@ describe('the cause of another recommendation', () => {
     expect(cause).toEqual({ kind: 'needed', inputs: expect.arrayContaining(Object.keys(long)) });
   });
 
-  it('is as few inputs together as do it, where several ways lead there', () => {
+  it('is a minimal set of inputs, if several sets are sufficient', () => {
     // Either of two pairs is enough, so that no single input is needed and none is enough.
     const said = (profile: Profile, path: string): boolean => profile.inputs.get(path)?.value === 2;
     const either = (profile: Profile): string => {
@@ -99,7 +99,7 @@ describe('the cause of another recommendation', () => {
     });
   });
 
-  it('is the tool where the same inputs give the same answer today', () => {
+  it('is the planner version, if this version recommends the same for both profiles', () => {
     const [base, head] = [snapshotOf(profileWith()), snapshotOf(profileWith())];
     const saved = {
       ...base,
@@ -109,7 +109,7 @@ describe('the cause of another recommendation', () => {
     expect(diffPlans(saved, head, recommend).cause).toEqual({ kind: 'tool', inputs: [] });
   });
 
-  it('is found for a system of the catalogue as well', () => {
+  it('is also found when the source system changes', () => {
     const { cause } = diffOf(profileWith(), profileWith({}, 'payments-ledger-queue'));
     expect(cause).toEqual({ kind: 'alone', inputs: ['source.system', 'source.kind'] });
   });

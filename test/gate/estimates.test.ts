@@ -91,16 +91,19 @@ describe.each(allDesigns)('$name', (design) => {
     return { data: read('provision.dataBytes'), size: size?.value ?? Number.NaN };
   };
 
-  test.each(['postgres', 'mysql', 'dynamodb', 'mongodb', 'redis'])('has a whole size or none in %s', (store) => {
-    const [low, high, unknown] = [measure(store, 100), measure(store, 1000), measure(store, undefined)];
-    expect(Math.sign(low.data)).toBe(stateless.has(design.key) ? 0 : 1);
-    // A size that follows the throughput cannot be known without it.
-    const partial = (['data', 'size'] as const).filter((name) => high[name] > low[name] && unknown[name] >= 0);
-    expect(partial).toEqual([]);
-  });
+  test.each(['postgres', 'mysql', 'dynamodb', 'mongodb', 'redis'])(
+    'has a complete size estimate or none, never a partial one, in %s',
+    (store) => {
+      const [low, high, unknown] = [measure(store, 100), measure(store, 1000), measure(store, undefined)];
+      expect(Math.sign(low.data)).toBe(stateless.has(design.key) ? 0 : 1);
+      // A size that follows the throughput cannot be known without it.
+      const partial = (['data', 'size'] as const).filter((name) => high[name] > low[name] && unknown[name] >= 0);
+      expect(partial).toEqual([]);
+    },
+  );
 });
 
-test('the offsets alone are not the size of a design with a dedup table', async () => {
+test('without a throughput, the size of stored offsets with a dedup table is unknown', async () => {
   const flags = '--source kafka --database postgres --set source.partitions=24'.split(' ');
   expect((await runInMemory(['explain', 'size', ...flags])).stdout).toMatch(/^Size: n\/a.*\nAdd --throughput/);
   expect((await runInMemory(['plan', ...flags])).stdout).not.toContain('not estimated for PostgreSQL');
@@ -111,7 +114,7 @@ test('the offsets alone are not the size of a design with a dedup table', async 
 describe('a failed budget', () => {
   const busy = { ...log, 'workload.throughput': '2000/s' };
 
-  test('names the chosen inputs that it depends on, and no others', async () => {
+  test('names only the inputs that the planner chose and that affect the metric', async () => {
     const [size, traffic, met] = await judge(
       busy,
       'provision.dataBytes <= 1 GB',
@@ -124,7 +127,7 @@ describe('a failed budget', () => {
     expect((await judge(stated, 'provision.dataBytes <= 1 GB'))[0]?.note).not.toContain('the planner chose');
   });
 
-  test('names a chosen batch', async () => {
+  test('names a batch size that the planner chose', async () => {
     const given = {
       ...insert,
       'effect.kind': 'relative',

@@ -53,7 +53,7 @@ const additions = fc.tuple(
 );
 
 test.each(sampleCases(routes, 4).map((route, seed) => ({ route, seed })))(
-  'a plan of $route matches its schema and opens, also with extreme values',
+  'a plan of $route matches its schema and can be loaded, also with extreme values',
   ({ route, seed }) => {
     const base = { ...route, throughput: '5/s', 'processing-time': '2s' };
     expectToOpen(save(base));
@@ -70,7 +70,7 @@ test.each([
   '--source kinesis --set consumer.framework=lambda --set MaximumRetryAttempts=-1',
   // The dedup table of a design that cannot run has no window.
   '--source jetstream --effect external-call --design stored-offsets --set outbox.checkpointInterval=15min',
-])('a plan with %s is its own baseline', async (flags) => {
+])('a saved plan with %s can be used as its own baseline', async (flags) => {
   const cwd = folderWith({});
   const line = ['plan', '--database=postgres', '--throughput=5/s', ...flags.split(' ')];
   const { stdout } = await runInMemory([...line, '--json'], { cwd });

@@ -20,7 +20,7 @@ describe.each([
 ])('keys in the rows of %s', (database, bytes) => {
   const perDay = 250 * 86_400 * bytes;
 
-  test('are judged for 30 d by size, and for one year by a metric', async () => {
+  test('are counted over 30 d in size, and over one year in provision.dataBytes', async () => {
     const limits = ['size <= 1 GB', 'size <= 70 GB', 'provision.dataBytes <= 70 GB', 'provision.dataBytes <= 1 TB'];
     expect(await judge({ ...insert, database }, ...limits)).toMatchObject([
       expectVerdict('broken', 30 * perDay, 'keys of 30 d'),
@@ -30,13 +30,13 @@ describe.each([
     ]);
   });
 
-  test('are judged for a stated retention', async () => {
+  test('are counted over the row retention, if it is stated', async () => {
     expect(await judge({ ...insert, database, 'inbox.rowRetention': '20d' }, 'size <= 500 GB')).toMatchObject([
       expectVerdict('met', 20 * perDay, 'keys of 20 d'),
     ]);
   });
 
-  test('have that size in the summary and in explain', () => {
+  test('are shown with their size over 30 d in the summary and in explain', () => {
     const planned = planOf({ ...insert, database });
     for (const text of [renderText(planned), explain(planned, 'size')])
       expect(text?.replaceAll(/\s+/g, ' ')).toContain(`${((30 * perDay) / 1e9).toFixed(1)} GB`);
@@ -74,7 +74,7 @@ describe('an outbox', () => {
     expect([both[0]?.note, both[1]?.outcome]).toEqual([undefined, 'broken']);
   });
 
-  test('is the size of a producer alone', async () => {
+  test('is counted in size if the service only publishes', async () => {
     const [verdict] = await judge({ ...outbox, effect: 'none' }, 'size <= 10 GB');
     expect(verdict?.outcome).toBe('broken');
     expect(verdict?.note ?? '').not.toContain('not counted');

@@ -3,8 +3,8 @@ import { type Fault, InputError, loadProfile } from '../../src/profile/index.ts'
 import { faultyRow, fleetOf } from '../../src/gate/index.ts';
 import { fleet, row } from './fleet-fixture.ts';
 
-describe('a fleet', () => {
-  it('adds up what can be added, and counts what there is of each kind', () => {
+describe('the totals over several profiles', () => {
+  it('sum the additive metrics, and count statuses, findings and budget outcomes', () => {
     expect(fleet().totals).toEqual({
       profiles: 4,
       passing: 2,
@@ -24,13 +24,13 @@ describe('a fleet', () => {
     });
   });
 
-  it('counts a figure that does not apply as nothing', () => {
+  it('count a missing size as zero, but omit an unknown duplicate rate', () => {
     expect(fleetOf([row('a', { figures: {} })]).totals.figures['inbox.bytes']).toBe(0);
     expect(fleetOf([row('a', { figures: {} })]).totals.figures).not.toHaveProperty(['duplicates.total']);
   });
 });
 
-describe('the row of a profile that cannot be planned', () => {
+describe('the check result of an invalid profile', () => {
   const files = new Map([
     ['base.yaml', 'workload:\n  throughput: many\n'],
     ['wrong.yaml', 'workload:\n  throughput: many\n'],
@@ -51,7 +51,7 @@ describe('the row of a profile that cannot be planned', () => {
       'extending.yaml: base.yaml:2:15 workload.throughput',
     ],
     ['empty.yaml', { file: 'empty.yaml' }, 'empty.yaml: throughput'],
-  ])('of %s has the line of the fault', (name, place, at) => {
+  ])('has the location of the error in %s', (name, place, at) => {
     let faults: readonly Fault[] = [];
     try {
       loadProfile({ profile: { name, text: files.get(name) ?? '' } }, sources);

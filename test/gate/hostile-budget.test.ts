@@ -7,7 +7,7 @@ import { problemOf } from './reading.ts';
 
 const origin = { kind: 'program' } as const;
 
-describe('an expression that is not meant well', () => {
+describe('a malicious budget expression', () => {
   it.each([
     'import("fs")',
     'import({a: 1}, {override: true}) < 1',
@@ -43,7 +43,7 @@ describe('an expression that is not meant well', () => {
     '\u0000',
     '\u202Einbox.bytes < 5 GB',
     '𝟙 < 𝟚',
-  ])('%j is refused', (text) => {
+  ])('%j is rejected', (text) => {
     expect(problemOf(text).message).not.toBe('');
   });
 
@@ -57,7 +57,7 @@ describe('an expression that is not meant well', () => {
     ['words that could be units', `inbox.rows < 1 ${'a b '.repeat(70)}`],
     ['digits and dots', `inbox.rows < ${'1.'.repeat(140)}`],
     ['digits and spaces', `inbox.rows < ${'1 000 '.repeat(45)}`],
-  ])('of %s takes no time', (_, text) => {
+  ])('with %s is processed in less than a second', (_, text) => {
     const before = readCpuTime();
     readBudget({ expression: text, origin });
     readBudget({ expression: 'inbox.rows', baseline: text, origin });

@@ -17,7 +17,7 @@ function verdictOf(text: string, given = figures(), baseline: Baseline = noBasel
 
 const before = (given: Readonly<Record<string, number>>): Baseline => ({ kind: 'plan', figures: figures(given) });
 
-describe('a budget held against a plan', () => {
+describe('a budget evaluated against a plan', () => {
   it.each([
     ['inbox.bytes <= 145.152 GB', 'met'],
     ['inbox.bytes < 145.152 GB', 'broken'],
@@ -37,7 +37,7 @@ describe('a budget held against a plan', () => {
     expect(verdictOf(text).outcome).toBe(outcome);
   });
 
-  it('says what is and what may be, in the unit of the figure', () => {
+  it('reports the value and the limit in the unit of the metric', () => {
     expect(verdictOf('duplicates.total <= 1 msg/s')).toMatchObject({
       outcome: 'broken',
       measured: { value: 186_400, unit: 'msg/day' },
@@ -47,7 +47,7 @@ describe('a budget held against a plan', () => {
   });
 
   it.each(['window.required <= 14 d', '14 d >= window.required', 'window.required >= 0', 'window.required != 3 d'])(
-    '%s does not hold where the figure does not apply',
+    '%s does not pass if the metric does not apply',
     (text) => {
       const gate = judgeBudgets(budgetsOf(text), figures(), noBaseline);
       expect(gate).toMatchObject({ worst: 'failure', budgets: [{ outcome: 'unknown' }] });
@@ -55,7 +55,7 @@ describe('a budget held against a plan', () => {
     },
   );
 
-  describe('on a figure that lacks a cause', () => {
+  describe('on a metric that is only a lower bound', () => {
     const lacking: ReturnType<typeof figures> = new Map([
       ...figures(),
       ['duplicates.total', { value: 186_400, bound: 'at-least', without: ['duplicates.upstreamResend'] }],
@@ -76,7 +76,7 @@ describe('a budget held against a plan', () => {
       expect(verdictOf(text, lacking).outcome).toBe(outcome);
     });
 
-    it('says what is not known', () => {
+    it('names the unknown cause of duplicates', () => {
       expect(verdictOf('duplicates.total <= 200,000 msg/day', lacking).reason).toBe(
         'cannot be decided: duplicates.total is only a lower bound while duplicates.upstreamResend is unknown',
       );
@@ -92,12 +92,12 @@ describe('a budget held against a plan', () => {
     expect(verdictOf(`${ids.join('+')} >= 1 B`, bounds).reason).toContain('cannot be decided');
   });
 
-  it('that divides by zero does not hold', () => {
+  it('does not pass if it divides by zero', () => {
     const verdict = verdictOf('inbox.insertsPerSecond / inbox.deletesPerSecond > 3');
     expect(verdict).toMatchObject({ outcome: 'unknown', reason: expect.stringContaining('divides by zero') });
   });
 
-  it('of every public metric accepts the value itself as it prints, and is broken just above', () => {
+  it('on any public metric is met at exactly its limit, and broken just above it', () => {
     const known = [...listKnownFigures()].filter(([, { isIntermediate }]) => !isIntermediate);
     const figure = fc.constantFrom(...known.map(([id, { unit }]) => ({ id, unit })));
     const share = fc.double({ min: 1e-6, max: 0.9, noNaN: true });
@@ -113,7 +113,7 @@ describe('a budget held against a plan', () => {
     );
   });
 
-  it('gives the gravest level of those that do not hold', () => {
+  it('reports the highest severity among the budgets that do not pass', () => {
     const warning = budgetsOf('inbox.bytes < 1 B', { level: 'warning' });
     const failure = budgetsOf('inbox.rows < 1');
     const met = budgetsOf('inbox.rows > 1');
@@ -144,21 +144,21 @@ describe('a budget against a baseline', () => {
     expect(found.baseline).toEqual({ value: 100, unit: 'B' });
   });
 
-  it('takes rounding for no change, and a part in a million million for one', () => {
+  it('ignores a rounding error, but detects a relative change of 1e-11', () => {
     const outcome = (now: number): string =>
       verdictOf('inbox.bytes', figures({ 'inbox.bytes': now }), before({ 'inbox.bytes': 1e9 }), '+0%').outcome;
     expect(outcome(1e9 * (1 + 2 ** -50))).toBe('met');
     expect(outcome(1e9 * (1 + 1e-11))).toBe('broken');
   });
 
-  it('takes a percentage of a share as a part of it, and a plain number as the share itself', () => {
+  it('on a fraction treats a percentage as a relative change, and a plain number as an absolute one', () => {
     const id = 'duplicates.shareOfUnique';
     const now = figures({ [id]: 0.0012 });
     expect(verdictOf(id, now, before({ [id]: 0.001 }), '+10%').outcome).toBe('broken');
     expect(verdictOf(id, now, before({ [id]: 0.001 }), '+0.001').outcome).toBe('met');
   });
 
-  it('does not hold when nobody named a baseline, and does when the baseline is older than the profile', () => {
+  it('does not pass without a baseline, but passes for a newly added profile', () => {
     const missing: Baseline = { kind: 'missing', outcome: 'new', reason: 'main does not have it' };
     expect(verdictOf('inbox.bytes', figures(), noBaseline, '+10%').outcome).toBe('unknown');
     expect(verdictOf('inbox.bytes', figures(), missing, '+10%')).toMatchObject({
@@ -169,19 +169,19 @@ describe('a budget against a baseline', () => {
     expect(holds('unknown')).toBe(false);
   });
 
-  it('does not hold when the figure does not apply to the baseline', () => {
+  it('does not pass if the metric does not apply to the baseline', () => {
     const found = verdictOf('window.required', figures({ 'window.required': 1 }), before({}), '+10%');
     expect(found).toMatchObject({ outcome: 'unknown', reason: 'window.required does not apply to the baseline plan' });
   });
 
-  it('that was zero may stay zero and not grow by a share', () => {
+  it('of zero allows no growth under a percentage limit', () => {
     const id = 'duplicates.total';
     expect(verdictOf(id, figures({ [id]: 0 }), before({ [id]: 0 }), '+10%').outcome).toBe('met');
     expect(verdictOf(id, figures({ [id]: 1 }), before({ [id]: 0 }), '+10%').outcome).toBe('broken');
   });
 });
 
-describe('a small change of a large percentage', () => {
+describe('a change that is small in absolute terms but large as a percentage', () => {
   it.each([
     [1.9e9, 'met'],
     [2.1e9, 'broken'],

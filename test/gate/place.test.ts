@@ -14,8 +14,8 @@ const budgetIn = (file: string): BudgetVerdict => ({
   figures: ['inbox.bytes'],
 });
 
-describe('the place of what a gate refuses', () => {
-  it('is the line of the budget where that stands in the profile itself', () => {
+describe('the source position of a failed budget or a finding', () => {
+  it('is the line of the budget, if the budget is in the profile', () => {
     expect(placeOfBudget(planned, 'service.yaml', budgetIn('service.yaml'))).toEqual({
       file: 'service.yaml',
       line: 9,
@@ -23,13 +23,13 @@ describe('the place of what a gate refuses', () => {
     });
   });
 
-  it('is the line of the input that decides it where the budget stands in a file of its own', () => {
+  it('is the line of an input of the metric, if the budget is in a separate file', () => {
     const place = placeOfBudget(planned, 'service.yaml', budgetIn('budgets.yaml'));
     expect(place).toMatchObject({ file: 'service.yaml' });
     expect([2, 4, 5]).toContain(place?.line);
   });
 
-  it('is the input nearest to the figures, and none where nothing of them stands in a file', () => {
+  it('is that of the most direct input of the metric, or undefined if no file sets one', () => {
     expect(placeOfFigures(planned, ['window.requested'])).toEqual({ file: 'service.yaml', line: 5, column: 11 });
     expect(placeOfFigures(planned, ['position.rows'])).toBeUndefined();
   });

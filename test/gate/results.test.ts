@@ -86,7 +86,7 @@ test.each(services)('the summary, budgets and a sweep agree for %j', async (serv
 describe('the worked example', () => {
   const rows = 2000 * 7 * 86_400;
 
-  test('has its published figures in the summary', () => {
+  test('has its documented metrics in the summary', () => {
     expect(summarize(planOf(example))).toMatchObject({
       design: 'inbox-table',
       recommended: 'stored-offsets',
@@ -121,7 +121,7 @@ describe('the worked example', () => {
   test.each([
     ['inbox', 1],
     ['offsets', 1.1],
-  ])('has a window of %s that solve, sweep and sensitivity vary', async (design, factor) => {
+  ])('with the design %s lets solve, sweep and sensitivity vary the window', async (design, factor) => {
     const profile = loadProfile({ values: { ...example, design, window: '1d..2d' } });
     const perSecond = 2000 * 120 * factor;
     const { intervals } = await solve(profile, 'window', 'size <= 50 GB');
@@ -152,7 +152,7 @@ test.each([
   expect(await judge({ ...queue, ...values }, budget)).toMatchObject(verdict);
 });
 
-test('a baseline limits growth, and lets the first price pass', async () => {
+test('a baseline limits growth, and a cost that it lacks passes as new', async () => {
   const baseline = planOf({ ...queue, cost: undefined, throughput: 200 });
   const { budgets } = await check(planOf(queue), {
     baseline,
@@ -162,7 +162,7 @@ test('a baseline limits growth, and lets the first price pass', async () => {
 });
 
 test.each(['', '--effect insert', '--set cost.existing.instance=db.t4g.micro'])(
-  'cost is the price in the text, with "%s"',
+  'summary.cost equals the price in the text report, with "%s"',
   async (more) => {
     const argv = `--source sqs --database pg --throughput 290/s --cost aws-rds ${more}`.trim().split(' ');
     const { summary }: { summary: { cost: number } } = JSON.parse((await runInMemory([...argv, '--json'])).stdout);
@@ -184,7 +184,7 @@ test('check reads a file of plain budgets, and gives an invalid profile a summar
   ]);
 });
 
-test('sweep shows every figure that is asked for, in that order', async () => {
+test('sweep shows every requested metric, in the requested order', async () => {
   const { stdout } = await runInMemory(
     'sweep --database pg --vary throughput=10/s..20/s --width 200 --show iops,rows,size,disk,writes,window,vcpus'.split(
       ' ',
@@ -194,7 +194,7 @@ test('sweep shows every figure that is asked for, in that order', async () => {
 });
 
 test.each(sampleCases(['size <= 2 TB', 'cost <= 400 USD', 'writes <= 30000/s'], 3))(
-  'a plan at the rate that solve finds for %s has its figure',
+  'a plan at the throughput that solve finds for %s has the value that solve reported',
   async (budget) => {
     const values = {
       ...queue,
@@ -212,7 +212,7 @@ test.each(sampleCases(['size <= 2 TB', 'cost <= 400 USD', 'writes <= 30000/s'], 
   },
 );
 
-test('solve says if a plan at its limit would choose another batch', async () => {
+test('solve says if a plan at its limit would choose another batch size', async () => {
   const profile = loadProfile({ values: { ...queue, source: 'kafka', design: 'offsets', window: '1h' } });
   expect((await solve(profile, 'throughput', 'writes <= 90000/s')).reason).toContain('plan would choose others');
   expect((await solve(profile, 'throughput', 'writes <= 900/s')).reason).not.toContain('plan would choose others');

@@ -25,7 +25,7 @@ test.each(Array.from({ length: byEffort(5, 200) }, (_, seed) => seed))(
   (seed) => expectSameAgain(withoutKind(drawService(seed).given)),
 );
 
-test('so is one whose measured retention replaces the default of a framework', () => {
+test('a saved plan whose measured retention replaces a framework default is planned again with the same metrics', () => {
   const text = `workload: { throughput: 50/s }
 source: { system: rabbitmq }
 effect: { system: masstransit }
@@ -37,22 +37,25 @@ test.each([
   ['this version', 'an edited price file', version, 1],
   ['this version', 'the same price file', version, 0],
   ['an earlier version', 'the same price file', '0.2.0', 0],
-])('a priced plan that %s saved, against %s', async (_name, change, savedBy, code) => {
-  const cwd = folderWith({
-    'prices.yaml': 'services: { aws-rds: { prices: { storage: 1 } } }',
-    'a.yaml': 'extends: rabbitmq-to-postgres\ncost: { service: aws-rds, prices: prices.yaml }',
-    'budgets.yaml': '[{ expression: cost.monthly, baseline: ±1% }]',
-  });
-  const run = (line: string) => runInMemory(line.split(' '), { cwd });
-  await run('plan a.yaml --output saved.json');
-  if (savedBy !== version) {
-    // The earlier model had other costs.
-    const saved = readFileSync(join(cwd, 'saved.json'), 'utf8')
-      .replace(`"version": "${version}"`, `"version": "${savedBy}"`)
-      .replace(/("cost\.monthly": \{\s*"value": )[\d.]+/, (_match, start: string) => `${start}1`);
-    writeFileSync(join(cwd, 'saved.json'), saved);
-  }
-  if (change === 'an edited price file')
-    writeFileSync(join(cwd, 'prices.yaml'), 'services: { aws-rds: { prices: { storage: 2 } } }');
-  expect(await run('check a.yaml --baseline saved.json --budgets budgets.yaml')).toMatchObject({ code });
-});
+])(
+  'a cost budget on a baseline that %s saved fails only if prices changed, given %s',
+  async (_name, change, savedBy, code) => {
+    const cwd = folderWith({
+      'prices.yaml': 'services: { aws-rds: { prices: { storage: 1 } } }',
+      'a.yaml': 'extends: rabbitmq-to-postgres\ncost: { service: aws-rds, prices: prices.yaml }',
+      'budgets.yaml': '[{ expression: cost.monthly, baseline: ±1% }]',
+    });
+    const run = (line: string) => runInMemory(line.split(' '), { cwd });
+    await run('plan a.yaml --output saved.json');
+    if (savedBy !== version) {
+      // The earlier model had other costs.
+      const saved = readFileSync(join(cwd, 'saved.json'), 'utf8')
+        .replace(`"version": "${version}"`, `"version": "${savedBy}"`)
+        .replace(/("cost\.monthly": \{\s*"value": )[\d.]+/, (_match, start: string) => `${start}1`);
+      writeFileSync(join(cwd, 'saved.json'), saved);
+    }
+    if (change === 'an edited price file')
+      writeFileSync(join(cwd, 'prices.yaml'), 'services: { aws-rds: { prices: { storage: 2 } } }');
+    expect(await run('check a.yaml --baseline saved.json --budgets budgets.yaml')).toMatchObject({ code });
+  },
+);

@@ -19,7 +19,7 @@ function refusalOf(text: string): string {
 }
 
 describe('a saved plan', () => {
-  it('reads with its numbers as they were', () => {
+  it('is loaded with its metrics unchanged', () => {
     const { version, figures, findings } = planIn(saved());
     expect(version).toBe('0.1.0');
     expect(figures.get('inbox.bytes')).toEqual({ value: 145_152_000_000, unit: 'B', label: 'inbox size' });
@@ -27,7 +27,7 @@ describe('a saved plan', () => {
   });
 
   it.each(['payments-ledger', 'payments-ledger-queue', 'webhook-ledger', 'telemetry'])(
-    'of %s has the profile that plans to the same again',
+    'of %s contains a profile that reproduces the same plan',
     (preset) => {
       const profile = profileWith({}, preset);
       const again = plan(planIn(renderJson(plan(profile), '0.1.0')).profile);
@@ -35,7 +35,7 @@ describe('a saved plan', () => {
     },
   );
 
-  it('of a later release reads despite unknown fields', () => {
+  it('from a later release is loaded despite unknown fields', () => {
     expect(planIn(saved().replace('"version": "0.1.0"', '"version": "0.9.0", "later": {"a": 1}'))).toMatchObject({
       version: '0.9.0',
     });
@@ -51,12 +51,12 @@ describe('a saved plan', () => {
     ['inbox.window', '"long"', 's', 'profile.inputs.inbox.window: the value is not a finite number'],
     ['inbox.window', '1', 'B', 'profile.inputs.inbox.window: the unit must be s'],
     ['producer.retryRate', '2', 'share', 'profile.inputs.producer.retryRate: 2 is above 100%'],
-  ])('with %s = %s %s is rejected with the place', (id, value, unit, message) => {
+  ])('with %s = %s %s is rejected, and the error names the field', (id, value, unit, message) => {
     const entry = new RegExp(String.raw`"${id}": \{\s*"value": [^,]+,\s*"unit": "[^"]+"`);
     expect(refusalOf(saved().replace(entry, `"${id}": {"value": ${value}, "unit": "${unit}"`))).toContain(message);
   });
 
-  it('with an unknown choice is rejected with the place', () => {
+  it('with an unknown choice is rejected, and the error names the field', () => {
     expect(refusalOf(saved().replace('"value": "log"', '"value": "pile"'))).toContain('profile.inputs.source.kind');
   });
 
@@ -66,22 +66,22 @@ describe('a saved plan', () => {
     ['check/v1', 'has document type "check", not "plan"'],
     ['diff/v1', 'has document type "diff", not "plan"'],
     ['plan', 'unknown document schema "dedup-planner/plan"'],
-  ])('of the form %s is refused with the reason', (form, message) => {
+  ])('with the schema %s is rejected with the reason', (form, message) => {
     expect(refusalOf(saved().replace('dedup-planner/plan/v1', `dedup-planner/${form}`))).toBe(message);
   });
 
-  it('that is damaged is refused with the place', () => {
+  it('that is corrupt is rejected, and the error names the field', () => {
     expect(refusalOf(saved().replace(/(?<="value": ?)145152000000/, '"many"'))).toContain(
       'invalid saved plan: figures.inbox.bytes.value',
     );
     expect(refusalOf('{"schema": "dedup-planner/plan/v1"}')).toContain('invalid saved plan');
   });
 
-  it('reads behind a byte order mark', () => {
+  it('is loaded despite a byte order mark', () => {
     expect(planIn(`\ufeff${saved()}`).figures.get('inbox.bytes')?.value).toBe(145_152_000_000);
   });
 
-  it.each([100, 5000, -2])('that ends at character %d is told from a profile', (end) => {
+  it.each([100, 5000, -2])('that ends at character %d is reported as truncated, not read as a profile', (end) => {
     expect(refusalOf(saved().slice(0, end))).toContain('may be truncated');
   });
 
@@ -93,7 +93,7 @@ describe('a saved plan', () => {
     'workload: {throughput: 2000 msg/s}',
     '{"workload": {"throughput": "2000 msg/s"}}',
     'null',
-  ])('is not what %j is, which may be a profile', (text) => {
+  ])('is not detected in %j, which may be a profile', (text) => {
     expect(readSavedPlan(text)).toBeUndefined();
   });
 });

@@ -26,7 +26,7 @@ test('shifting moves the point and rounds nothing', () => {
   expect(printDecimal(shiftDecimal(toDecimal(0), 3))).toBe('0');
 });
 
-test('the shortest digits are the number itself', () => {
+test('an unrounded decimal parses back to the same number', () => {
   fc.assert(
     fc.property(fc.double({ min: 0, noNaN: true, noDefaultInfinity: true }), (value) => {
       expect(Number(printDecimal(toDecimal(value)).replaceAll(',', ''))).toBe(value + 0);

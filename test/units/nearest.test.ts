@@ -19,11 +19,11 @@ test.each([
   ['WINDOW', 'window'],
   ['retenton', 'retention'],
   ['troughput', 'throughput'],
-])('%j is near to %j', (text, meant) => {
+])('%j gets the suggestion %j', (text, meant) => {
   expect(nearest(text, ['window', 'retention', 'throughput', 'rows'])).toBe(meant);
 });
 
-test('a text that is near to nothing has no suggestion', () => {
+test('a text that resembles no candidate gets no suggestion', () => {
   expect(nearest('florins', ['window', 'rows'])).toBeUndefined();
   expect(nearest('xy', ['xz', 'h'])).toBeUndefined();
   expect(nearest('', ['a', 'ab'])).toBeUndefined();
@@ -35,17 +35,17 @@ test('of two equally near candidates the one of the same length wins, then the f
   expect(nearest('rowx', ['rowa', 'rowb'])).toBe('rowa');
 });
 
-test('the last word of a path stands for the first path that ends in it', () => {
+test('the last segment of a path suggests the first path that ends in it', () => {
   expect(nearest('bytes', ['inbox.rows', 'inbox.bytes', 'position.bytes'])).toBe('inbox.bytes');
   expect(nearest('ytes', ['inbox.bytes'])).toBeUndefined();
 });
 
-test('the first word of a name stands for the first name that begins with it', () => {
+test('the first word of a hyphenated name suggests the first name that begins with it', () => {
   expect(nearest('rabbitmq', ['kafka-to-postgres', 'rabbitmq-to-postgres'])).toBe('rabbitmq-to-postgres');
   expect(nearest('rabbit', ['rabbitmq-to-postgres'])).toBeUndefined();
 });
 
-test('a long text costs nothing against short candidates', () => {
+test('a very long text is not compared with short candidates', () => {
   expect(nearest('x'.repeat(10_000_000), ['window'])).toBeUndefined();
 });
 

@@ -19,13 +19,13 @@ test.each([
   expect(readNumeral(run)).toEqual({ mantissa, exponent: 0 });
 });
 
-test('an exponent out of all reach stays a number', () => {
+test('a huge exponent is clamped', () => {
   expect(readNumeral(`1e${'9'.repeat(150)}`)).toEqual({ mantissa: '1', exponent: 9999 });
   expect(readNumeral(`1e-${'9'.repeat(150)}`)).toEqual({ mantissa: '1', exponent: -9999 });
 });
 
 test.each(['1,20,000', '12,345,67', '1234,567', '0,500', '1.2.3', '1,234 567', '1.234,567', "1'00"])(
-  '%j leaves open where its fraction begins',
+  '%j has ambiguous separators',
   (run) => {
     expect(readNumeral(run)).toHaveProperty('grouped');
     expect(readNumeral(run)).toHaveProperty('fractional');
@@ -37,7 +37,7 @@ test('a power of ten moves the point and does not round', () => {
   expect(amountOf([{ mantissa: '0.07', exponent: 0 }], -2)).toBe(0.0007);
 });
 
-test('a number that vanishes or is undefined is a fault', () => {
+test('underflow to zero, and zero times infinity, are errors', () => {
   expect(amountOf([{ mantissa: '1', exponent: -9999 }], 0)).toHaveProperty('fault');
   expect(
     amountOf(

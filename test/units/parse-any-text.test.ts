@@ -4,7 +4,7 @@ import { parseQuantity } from '../../src/units/index.ts';
 import { readCpuTime } from '../cpu-time.ts';
 import { fragments, UNITS } from './quantities.ts';
 
-describe('no text makes the parser fail', () => {
+describe('the parser handles arbitrary text', () => {
   const texts = fc.oneof(
     fc.string({ unit: 'binary' }),
     fragments,

@@ -245,7 +245,7 @@ const ACCEPTED: Readonly<Record<Unit, readonly (readonly [text: string, value: n
   ],
 };
 
-describe('what people write is read as what they mean', () => {
+describe('common ways to write a quantity are parsed correctly', () => {
   for (const unit of UNITS) {
     test.each(ACCEPTED[unit])(`%j in ${unit} is %d`, (text, value) => {
       expect(parseQuantity(text, unit)).toEqual({ ok: true, value });

@@ -28,7 +28,7 @@ describe.each(UNITS)('printExact in %s', (unit) => {
 });
 
 describe('printTogether', () => {
-  test('prints as printQuantity does where nothing clashes', () => {
+  test('prints as printQuantity does if no two values look equal', () => {
     const quantities = [
       { value: 604_800, unit: 's' },
       { value: 2000, unit: 'msg/s' },
@@ -39,7 +39,7 @@ describe('printTogether', () => {
     expect(printTogether(quantities)).toEqual(['7 d', '2,000 msg/s', '2,000 msg/s', 'n/a', 'n/a']);
   });
 
-  test('adds as many digits as tell two values apart, and only to those', () => {
+  test('adds digits only to values that look equal, and only as many as needed', () => {
     const quantities = [
       { value: 1_234_567, unit: 'msg/s' },
       { value: 1_234_568, unit: 'msg/s' },
@@ -48,7 +48,7 @@ describe('printTogether', () => {
     expect(printTogether(quantities)).toEqual(['1,234,567 msg/s', '1,234,568 msg/s', '7,654,320 msg/s']);
   });
 
-  test('tells a round value from one a hair above it', () => {
+  test('distinguishes a round value from a slightly larger one', () => {
     expect(
       printTogether([
         { value: 5400, unit: 's' },

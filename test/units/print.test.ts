@@ -4,7 +4,7 @@ import { parseQuantity, printQuantity, printSignificant, type Unit } from '../..
 import { UNITS, valuesOf } from './quantities.ts';
 import { byEffort } from '../effort.ts';
 
-test.each(UNITS)('what is not zero never reads as zero, however small: %s', (unit) => {
+test.each(UNITS)('a tiny non-zero value is never printed as zero: %s', (unit) => {
   fc.assert(
     fc.property(fc.double({ min: 1e-15, max: 1, noNaN: true }), fc.integer({ min: 1, max: 6 }), (value, digits) => {
       for (const text of [printQuantity(value, unit), printSignificant(value, unit, digits)]) {
@@ -78,7 +78,7 @@ test.each(PRINTED)('%d in %s is printed in the unit a person expects: %s', (valu
   expect(printQuantity(value, unit)).toBe(text);
 });
 
-describe.each(UNITS)('what is printed in %s', (unit) => {
+describe.each(UNITS)('a value printed in %s', (unit) => {
   test('parses back to the value within rounding, and then prints the same', () => {
     fc.assert(
       fc.property(valuesOf(unit), (value) => {

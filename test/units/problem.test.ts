@@ -152,7 +152,7 @@ describe.each([
   });
 });
 
-test('a problem says what belongs there and gives an example', () => {
+test('an error says what is expected and gives an example', () => {
   expect(problemOf('7 dayz', 's')).toEqual({
     reason: '"7 dayz" has the unknown unit "dayz"',
     expected: 'a duration',

@@ -38,7 +38,7 @@ describe('a range', () => {
     expect(isRangeText(text)).toBe(true);
   });
 
-  it('of two exact quantities reads back', () => {
+  it('of two exactly printed quantities parses back to the same bounds', () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1e9, noNaN: true }),
@@ -61,7 +61,7 @@ describe('a range', () => {
   });
 });
 
-describe('a text that is no range', () => {
+describe('an invalid range', () => {
   it.each<[string, Unit, string, string | undefined]>([
     ['0.2%..0.02%', 'share', 'has a lower bound above its upper bound', '0.02%..0.2%'],
     ['10..5 s', 's', 'has a lower bound above its upper bound', '5 s..10 s'],
@@ -80,14 +80,14 @@ describe('a text that is no range', () => {
     expect(found.expected).toContain('low..likely..high');
   });
 
-  it('is told what is wrong with the one value that is', () => {
+  it('reports the error of its invalid bound', () => {
     expect(problem('5 s..10 dayz', 's').reason).toContain('"dayz"');
     expect(problem('5 GB..10 s', 's').reason).toContain('is a size, not a duration');
     expect(problem('5..10', 's').reason).toContain('has no unit');
     expect(problem(`${'1'.repeat(300)}..2`, '1').reason).toContain('characters long');
   });
 
-  it('with another sign between its ends is understood', () => {
+  it('with another separator gets a corrected suggestion', () => {
     expect(meantAsRange('5-10 s', 's')).toBe('5..10 s');
     expect(meantAsRange('0.02% to 0.2%', 'share')).toBe('0.02%..0.2%');
     expect(meantAsRange('5–10 min', 's')).toBe('5..10 min');

@@ -30,7 +30,7 @@ test('the samples cover every syntax, and hundreds of settings', () => {
   expect(samples.length).toBeGreaterThan(200);
 });
 
-describe('a change to nothing that a service reads keeps the exit code, and gets no comment', () => {
+describe('an unrelated change keeps the exit code and produces no review comment', () => {
   const moveLines = (files: Files): Files =>
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [name, name.endsWith('.json') ? `\n${text}` : `# Note\n\n${text}`]),
@@ -46,7 +46,7 @@ describe('a change to nothing that a service reads keeps the exit code, and gets
   };
 
   test.each(sampleCases(repositories, 4))('$name', ({ files }) => expectQuiet(files));
-  test.each(some(20))('$name, unread', (sample) => expectQuiet(writeUnknown(sample, 'first')));
+  test.each(some(20))('$name, with an unreadable value', (sample) => expectQuiet(writeUnknown(sample, 'first')));
 });
 
 /** The first fix of each finding, as flags. They change only the checked side. */
@@ -117,7 +117,7 @@ test.each(some(4, (sample) => !sample.isVariable))(
 const sizes = /^source\.(?:partitions|replicas|deadLetters)$|^consumer\.concurrency$/;
 
 test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
-  'a setting that becomes unreadable is a regression, which accept allows: $name',
+  'a setting that becomes unreadable is a regression, unless it is listed under accept: $name',
   async (sample) => {
     const head = writeUnknown(sample, 'first');
     const { code, regressions, fixes } = await review(sample.files, head);
@@ -131,9 +131,9 @@ test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
   },
 );
 
-describe('the comment names an edit', () => {
+describe('the review comment names the edited file', () => {
   test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
-    'behind the unread $name',
+    'for the unreadable setting $name',
     async (sample) => {
       const { comment } = await review(writeUnknown(sample, 'first'), writeUnknown(sample, 'second'));
       expect(comment).toContain(sample.file);
@@ -142,7 +142,7 @@ describe('the comment names an edit', () => {
   );
 
   test.each(some(4, (sample) => isUsed(sample) && listOtherTexts(sample).length > 0))(
-    'behind the hidden $name',
+    'for the setting $name, which the profile overrides',
     async (sample) => {
       const { input, value } = sample;
       const line = `${input}: ${writtenAs(input, value)}`;
@@ -154,7 +154,7 @@ describe('the comment names an edit', () => {
 });
 
 test.each(some(3, (sample) => isUsed(sample)))(
-  'a fix names the edited file, and no bookkeeping: $name',
+  'a fix names the edited file, and no internal input: $name',
   async (sample) => {
     for (const head of [sample.remove(), ...listOtherTexts(sample).map(sample.write)]) {
       const { fixes, comment, regressions } = await review(sample.files, head, '--fail-on=failure');
