@@ -22,7 +22,7 @@ const collected = [
   'redisbloom-232 redisbloom-9 sidekiq-964',
 ].flatMap((line) => line.split(' '));
 
-test('every collected report ships with the package', () => {
+test('every reference case ships with the package', () => {
   expect(reports.map(({ id }) => id)).toEqual(expect.arrayContaining(collected));
   expect(new Set(reports.map(({ id }) => id)).size).toBe(reports.length);
 });
@@ -92,7 +92,7 @@ describe.each(reports.flatMap(({ id, runs, tolerance }) => runs.map((run, index)
   },
 );
 
-test('verify prints source, expected and got of each, as text and as JSON', async () => {
+test('verify prints the source, expected value and actual value of each case, as text and as JSON', async () => {
   const text = await runInMemory(['verify', '--width', '100']);
   expect(text).toMatchObject({ code: 0, stderr: '' });
   expect(text.stdout).toContain('https://github.com/Particular/NServiceBus.Persistence.Sql/issues/778');

@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const copy = mkdtempSync(join(tmpdir(), 'verify-'));
 afterAll(() => rmSync(copy, { recursive: true }));
 
-test('verify exits with 1 and names the report when one does not hold', () => {
+test('verify exits with 1 and names the reference case that fails', () => {
   for (const part of ['bin', 'dist', 'cases', 'presets', 'package.json']) {
     cpSync(join(root, part), join(copy, part), { recursive: true });
   }

@@ -82,7 +82,7 @@ describe('docs/ci.md', () => {
   it.each([
     ['services', 0],
     ['other', 2],
-  ])('is right that unrelated profiles in .base/%s give exit code %i', async (directory, code) => {
+  ])('unrelated profiles in .base/%s give exit code %i, as documented', async (directory, code) => {
     const cwd = folderWith({
       'services/ledger.yaml': profile,
       [`.base/${directory}/a.yaml`]: profile,
@@ -105,7 +105,7 @@ describe('docs/ci.md', () => {
     ['Failed budget', `${profile}budgets: [{expression: inbox.rows < 5}]\n`],
     ['Regression', `${profile}design: at-least-once\n`],
     ['Invalid profile', 'workload: {}\n'],
-  ])('has the exit codes right: %s', async (result, text) => {
+  ])('documents the correct exit codes for: %s', async (result, text) => {
     const cwd = folderWith({ 'service.yaml': text, 'base.yaml': profile });
     const argv = ['check', 'service.yaml', ...(result === 'Regression' ? ['--baseline', 'base.yaml'] : [])];
     for (const failOn of ['unset', 'warning', 'failure', 'budget', 'never']) {
@@ -114,7 +114,7 @@ describe('docs/ci.md', () => {
     }
   });
 
-  it('has the exit code of an internal error right', () => {
+  it('documents the correct exit code for an internal error', () => {
     expect(readExitCode('Internal error', 'never')).toBe(exitCodes.toolFailed);
   });
 });

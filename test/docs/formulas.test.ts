@@ -10,7 +10,7 @@ import { listTableFormulas } from '../../src/model/tables/scope.ts';
 
 const page = fileURLToPath(new URL('../../docs/formulas.md', import.meta.url));
 
-test('docs/formulas.md is the sheet that is evaluated (UPDATE_GOLDEN=1 rewrites it)', async () => {
+test('docs/formulas.md matches the formulas of the model (UPDATE_GOLDEN=1 rewrites it)', async () => {
   const { stdout, code } = await runInMemory(['formulas']);
   expect(code).toBe(0);
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(page, stdout);

@@ -12,7 +12,7 @@ test('the table of lost messages is found', () => {
   expect(rows).toHaveLength(7);
 });
 
-test.each(rows)('$flags opens with $rule', async ({ flags, rule }) => {
+test.each(rows)('the first finding for $flags is $rule', async ({ flags, rule }) => {
   const { stdout } = await runInMemory(`plan --throughput 50/s --format json ${flags}`.split(' '));
   expect(JSON.parse(stdout)).toHaveProperty('findings.0.rule', rule);
 });

@@ -73,7 +73,7 @@ async function runExample(command: string): Promise<Outcome> {
 const commands = blocks('sh').flatMap((block) => block.replaceAll('\\\n', '').trim().split('\n'));
 const installing = 'npm ci && ';
 
-test('the pages show the commands that this test knows how to find', () => {
+test('this test finds the commands in the documentation', () => {
   expect(commands.length).toBeGreaterThanOrEqual(20);
   expect(blocks('console').length).toBeGreaterThan(0);
 });
@@ -95,7 +95,7 @@ test('the README installs the tarball of this version', () => {
   expect(packing).toEqual(['npm pack', `npm install --global ./dedup-planner-${version}.tgz`]);
 });
 
-test('the command that puts the clone on the PATH does so', () => {
+test('the documented command puts the clone on the PATH', () => {
   expect(readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8')).toContain('`npm link`');
   const prefix = join(project, 'global');
   mkdirSync(prefix);
@@ -110,12 +110,12 @@ const inSentences = [...everyPage.replaceAll(/^```.*?^```/gms, '').matchAll(/`((
   ([, command = '']) => command.replace('COMMAND', 'plan'),
 );
 
-describe('every command of the pages works as written', () => {
+describe('every command in the documentation works as written', () => {
   // Installing belongs to continuous integration, and `npm test` is this run.
   const here = commands
     .map((command) => command.replace(installing, ''))
     .filter((command) => !command.startsWith('npm '));
-  test('the first prints the same through npx as in this process', async () => {
+  test('the first command prints the same output through npx as in this process', async () => {
     const [command = ''] = here;
     const { status, stdout, stderr } = shell(command);
     expect({ code: status, stdout, stderr }).toEqual(await runExample(command));
@@ -135,7 +135,7 @@ describe('every command of the pages works as written', () => {
 const firstExample = `${commands[0]?.replace(installing, '')}\n${blocks('text stdout')[0]}`;
 
 test.each([firstExample, ...blocks('console')])(
-  'the output shown for a command is what it prints, in its order',
+  'the documented output of each command matches its real output, in order',
   async (block) => {
     const [command = '', ...lines] = block.trimEnd().split('\n');
     const { stdout } = await runExample(command.replace(/^\$ /, ''));

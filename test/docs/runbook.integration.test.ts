@@ -56,7 +56,7 @@ describe.each(servers)('the runbook on Kafka and $name', (server) => {
       return deployment;
     }
 
-    it('are the same log, whose corrected id repeats nothing', async () => {
+    it('the two ids identify the same topic, and correcting the stored id repeats nothing', async () => {
       const { consumer, session, tally } = await adopt();
       const [stored, passed] = await readIds(consumer.run());
       expect(readHexDigits(stored)).toBe(readHexDigits(passed));
@@ -65,7 +65,7 @@ describe.each(servers)('the runbook on Kafka and $name', (server) => {
       expect(await tally()).toEqual(once(110));
     });
 
-    it('differ after the topic is recreated', async () => {
+    it('the two ids differ after the topic is recreated', async () => {
       const { topic, consumer } = await adopt();
       await topic.recreate();
       const [stored, passed] = await readIds(consumer.run());

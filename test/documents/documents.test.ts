@@ -33,7 +33,7 @@ test.each([
   expect(validate(JSON.parse(stdout)), JSON.stringify(validate.errors)).toBe(true);
 });
 
-test('every form that programs read has a schema', () => {
+test('every machine-readable format has a schema', () => {
   // Search results are an explain document, validated above.
   expect([...Object.keys(documentSchemas), 'search'].toSorted()).toEqual(
     Object.keys(formats['json']?.of ?? {}).toSorted(),

@@ -11,7 +11,7 @@ const update = process.env['UPDATE_GOLDEN'] === '1';
 
 const cwd = fileURLToPath(new URL('./profiles/', import.meta.url));
 
-test.each(goldenRuns)('$name prints what it did before', async ({ name, argv, stdin = '' }) => {
+test.each(goldenRuns)('the output of $name matches its golden file', async ({ name, argv, stdin = '' }) => {
   const { code, stdout, stderr } = await runInMemory(argv, { stdin, cwd });
   const text = page({ argv, stdin }, masked(stdout), stderr, code);
   const file = new URL(`${name}.txt`, folder);
@@ -19,7 +19,7 @@ test.each(goldenRuns)('$name prints what it did before', async ({ name, argv, st
   expect(existsSync(file) ? readFileSync(file, 'utf8') : '(no file: UPDATE_GOLDEN=1 writes it)').toBe(text);
 });
 
-test('every file belongs to a run', () => {
+test('the golden files match the list of commands', () => {
   expect(readdirSync(folder).toSorted()).toEqual(goldenRuns.map(({ name }) => `${name}.txt`).toSorted());
 });
 

@@ -15,7 +15,7 @@ test('plans a preset as the command line does', async () => {
   expect(explain(planned, 'inbox.nothing')).toBeUndefined();
 });
 
-test('loads values over a file, and a text', () => {
+test('loads a profile from a file with overriding values, or from text', () => {
   const folder = folderWith({ 'service.yaml': text });
   const values = { workload: { throughput: 1000 } };
   const fromFile = loadProfile({ file: `${folder}/service.yaml`, values });
@@ -23,7 +23,7 @@ test('loads values over a file, and a text', () => {
   expect(loadProfile({ text }).inputs.get('workload.throughput')?.value).toBe(2000);
 });
 
-test('refuses wrong input with an InputError, and wrong use with a TypeError', () => {
+test('throws an InputError for invalid input, and a TypeError for invalid arguments', () => {
   expect(() => loadProfile({ text: 'workload:\n  throughput: 5 B\n' })).toThrow(InputError);
   expect(() => loadProfile({ file: 'nowhere.yaml' })).toThrow(InputError);
   expect(() => loadProfile({ file: 'a.yaml', text })).toThrow(TypeError);

@@ -164,7 +164,7 @@ describe('readSettings', () => {
     expect((await readSettings('.', { cwd })).document).toEqual(JSON.parse(stdout));
   });
 
-  it('feeds a profile once a queue is selected', async () => {
+  it('its result can be used in a profile once a queue is selected', async () => {
     const cwd = folderWith(files);
     const both = await readSettings('main.tf', { cwd });
     expect(() => loadProfile({ settings: both, values })).toThrow('orders, refunds');

@@ -56,19 +56,19 @@ const pieces = fc.constantFrom(...words, ...marks, ...oddities, ...values);
 const madeOf = (maxLength: number): fc.Arbitrary<string> =>
   fc.array(pieces, { maxLength }).map((parts) => parts.join(''));
 
-describe('whatever is given is a profile or an InputError', () => {
+describe('loading returns a profile or throws an InputError for', () => {
   it('any text', () => {
     fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => survives(() => load(text))));
   });
 
-  it('any text of the pieces of a profile', () => {
+  it('any text assembled from profile fragments', () => {
     fc.assert(
       fc.property(madeOf(60), (text) => survives(() => load(text))),
       { numRuns: byEffort(100, 500) },
     );
   });
 
-  it('any line put into a good profile', () => {
+  it('any line inserted into a valid profile', () => {
     fc.assert(
       fc.property(madeOf(6), fc.nat(2), (line, at) => {
         const lines = complete.split('\n');
@@ -90,7 +90,7 @@ describe('whatever is given is a profile or an InputError', () => {
     );
   });
 
-  it('any values of a program', () => {
+  it('any library values', () => {
     const leaf = fc.oneof(fc.double(), fc.string(), fc.boolean(), fc.constant(null), fc.constant(undefined));
     const key = fc.oneof(fc.constantFrom(...words), fc.string());
     const section = fc.dictionary(key, fc.oneof(leaf, fc.array(leaf), fc.dictionary(key, leaf)));

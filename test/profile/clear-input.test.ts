@@ -35,14 +35,14 @@ test.each([
   expect((await runInMemory(['plan', ...service, '--budget', budget])).code).toBe(code);
 });
 
-test('a size that may be grouped by a point gets a note, also in a profile', async () => {
+test('a size whose point may be a thousands separator gets a note, in a flag or a profile', async () => {
   expect((await runInMemory(['plan', ...service, '--row-size=1.024 B'])).stdout).toContain('1024 B');
   expect((await runInMemory(['plan', '-', ...service], { stdin: 'row-size: 1.024B' })).stdout).toContain('1024 B');
   expect((await runInMemory(['plan', ...service, '--row-size=1.024 kB'])).stdout).not.toContain('decimal point');
 });
 
 test.each(['postgres', 'mysql', 'redis', 'dynamodb', 'mongodb', 'oracle'])(
-  'response-size is one column in %s',
+  'response-size adds one column to the row in %s',
   (database) => {
     const size = (values: object) =>
       plan(
@@ -55,7 +55,7 @@ test.each(['postgres', 'mysql', 'redis', 'dynamodb', 'mongodb', 'oracle'])(
   },
 );
 
-test('the assumed response names its flag, and none is stored at 0', async () => {
+test('an assumed response size names its flag, and a size of 0 stores no response', async () => {
   expect((await runInMemory(['plan', ...service])).stdout).toContain('(--response-size)');
   expect((await runInMemory(['ddl', ...service, '--response-size=1kB'])).stdout).toContain('Stored response');
   expect((await runInMemory(['ddl', ...service, '--response-size=0'])).stdout).not.toContain('Stored response');

@@ -55,8 +55,8 @@ const contradictions: readonly (readonly [wrong: string, place: string, names: s
   ],
 ];
 
-describe('values that cannot be true together', () => {
-  it.each(contradictions)('%s is refused, with both places', (wrong, path, names, right) => {
+describe('contradictory values', () => {
+  it.each(contradictions)('%s is rejected, with the location of both values', (wrong, path, names, right) => {
     const [fault, ...others] = faultsOf(wrong);
     expect(others).toEqual([]);
     expect(fault?.place).toMatch(new RegExp(`^service.yaml:1:\\d+ ${path}$`));
@@ -65,7 +65,7 @@ describe('values that cannot be true together', () => {
     expect(load(right).inputs.size).toBeGreaterThan(0);
   });
 
-  it('takes the length of a preset for outdated when a file changes the type of the key', () => {
+  it('ignores the key length of a preset when a file changes the key type', () => {
     const presets = { base: 'inbox: {key: {type: text, length: 36}}' };
     expect(load('extends: base\ninbox: {key: {type: uuid}}', {}, { presets }).inputs.get('inbox.key.type')?.value).toBe(
       'uuid',

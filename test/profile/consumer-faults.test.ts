@@ -34,7 +34,7 @@ test.each<[what: string, path: string, text: string, beside?: Given]>([
     'each',
     { ...log, 'source.system': 'kafka-streams' },
   ],
-])('%s is refused, with the place and an example', (_, path, text, beside = {}) => {
+])('%s is rejected, with its location and an example', (_, path, text, beside = {}) => {
   const [fault, ...others] = faultsOf({ ...beside, [path]: text });
   expect(others).toEqual([]);
   expect(fault?.place).toContain(`--set ${path}`);
@@ -42,7 +42,7 @@ test.each<[what: string, path: string, text: string, beside?: Given]>([
   expect(fault?.example).toMatch(/\S/);
 });
 
-test('a commit rule that the client has is taken', () => {
+test('a commit trigger that the client supports is accepted', () => {
   const given: Given = { ...log, 'source.system': 'spring-kafka', 'consumer.commitBy': 'count' };
   expect(faultsOf({ ...given, 'consumer.commitEvery': '100 msg' })).toEqual([]);
 });

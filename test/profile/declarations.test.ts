@@ -22,12 +22,12 @@ describe('declarations', () => {
     expect(resolved.get(path)?.written.replaceAll('"', '')).toBe(example.replaceAll('"', ''));
   });
 
-  it.each(declared.filter(([, declaration]) => 'default' in declaration))('%s has a default that reads', (path) => {
+  it.each(declared.filter(([, declaration]) => 'default' in declaration))('%s has a valid default', (path) => {
     const resolved = load('workload: {throughput: 1/s}\nconsumer: {rebalanceRate: 1/day}').inputs.get(path);
     expect(resolved?.origin).toEqual({ kind: 'default' });
   });
 
-  it.each(systemIds)('system %s fills in values that read, in each of its roles', (id) => {
+  it.each(systemIds)('system %s has valid defaults in each of its roles', (id) => {
     const roles = findSystem(id)?.roles ?? [];
     for (const role of roles) {
       const flags = [readSetting(`${role}.system=${id}`), readSetting('consumer.rebalanceRate=1/day')];

@@ -3,7 +3,7 @@ import { InputError, loadProfile } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load, sourcesOf } from './sources.ts';
 
 describe('extends', () => {
-  it('follows files and presets to the end of the chain, and remembers where each value stands', () => {
+  it('follows files and presets to the end of the chain, and records the origin of each value', () => {
     const texts = {
       presets: { bottom: `${complete}inbox:\n  window: 1 d\n` },
       files: { 'middle.yaml': 'extends: bottom\ninbox:\n  rowSize: 80 B\n' },
@@ -19,7 +19,7 @@ describe('extends', () => {
     expect(inputs.get('inbox.window')?.origin).toEqual({ kind: 'preset', preset: 'bottom', line: 4 });
   });
 
-  it('asks for a file relative to the one that extends it', () => {
+  it('resolves a file relative to the file that extends it', () => {
     const asked: string[] = [];
     const sources = {
       ...sourcesOf({}),
@@ -39,13 +39,13 @@ describe('extends', () => {
     expect(fault?.message).toBe('the profile extends itself: service.yaml → a.yaml → b.yaml → a.yaml');
   });
 
-  it('refuses a profile that extends itself', () => {
+  it('rejects a profile that extends itself', () => {
     const presets = { base: 'extends: base' };
     const { faults } = inputErrorOf(() => loadProfile({ preset: 'base' }, sourcesOf({ presets })));
     expect(faults[0]?.message).toBe('the profile extends itself: base → base');
   });
 
-  it('refuses a chain that is long without being a cycle', () => {
+  it('rejects a chain that is too long, even without a cycle', () => {
     const endless = { ...sourcesOf({}), file: (path: string) => ({ name: `x${path}`, text: `extends: x${path}` }) };
     const error = inputErrorOf(() => loadProfile({ profile: { name: 's', text: 'extends: a.yaml' } }, endless));
     expect(error.faults[0]?.message).toContain('longer than 16 profiles');
@@ -62,13 +62,13 @@ describe('extends', () => {
     });
   });
 
-  it('does the same for --preset', () => {
+  it('suggests the intended preset for a typo in --preset', () => {
     const sources = sourcesOf({ presets: { telemetry: complete } });
     const { faults } = inputErrorOf(() => loadProfile({ preset: 'telemetri' }, sources));
     expect(faults[0]).toMatchObject({ place: '--preset', suggestion: '"telemetry"' });
   });
 
-  it('says where a file that cannot be read was asked for', () => {
+  it('reports an unreadable file at the extends entry that names it', () => {
     const [fault] = faultsOf('name: x\nextends: gone.yaml');
     expect(fault).toMatchObject({ place: 'service.yaml:2:10 extends', message: 'there is no such file' });
   });
@@ -78,7 +78,7 @@ describe('extends', () => {
     expect(() => loadProfile({ preset: 'sly' }, sourcesOf(texts))).toThrow(InputError);
   });
 
-  it('reports the faults of every text of the chain', () => {
+  it('reports the errors of every file and preset in the chain', () => {
     const presets = { base: 'inbox: {window: 7 dayz}' };
     expect(faultsOf('extends: base\neffect: {harm: lots}', {}, { presets }).map(({ place }) => place)).toEqual([
       'service.yaml:2:16 effect.harm',
@@ -86,7 +86,7 @@ describe('extends', () => {
     ]);
   });
 
-  it('belongs in a profile, not in a flag', () => {
+  it('is rejected in a flag', () => {
     const flags = [{ flag: '--set', path: 'extends', text: 'base' }];
     expect(faultsOf(complete, { flags })[0]).toMatchObject({ place: '--set extends', example: '--preset base' });
   });

@@ -4,7 +4,7 @@ import { complete, faultsOf, inputErrorOf, load } from './sources.ts';
 
 const suggestionFor = (text: string): string | undefined => faultsOf(text)[0]?.suggestion;
 
-describe('faults', () => {
+describe('input errors', () => {
   it('are reported all together, in the order of the file, then the flags', () => {
     const text = [
       'workload:',
@@ -29,7 +29,7 @@ describe('faults', () => {
     ]);
   });
 
-  it('name the place, what was given, what is expected, a correct example and what was meant', () => {
+  it('show the location, the given and expected values, an example and a suggestion', () => {
     const { message } = inputErrorOf(() => load(`${complete}inbox:\n  window: 7 dayz\n`));
     expect(message.split('\n')).toEqual([
       'service.yaml:4:11 inbox.window: "7 dayz" has the unknown unit "dayz"',
@@ -39,7 +39,7 @@ describe('faults', () => {
     ]);
   });
 
-  it('give an example in the form of the place', () => {
+  it('give an example in the syntax of the flag that has the error', () => {
     const flags = [
       { flag: '--throughput', path: 'workload.throughput', text: 'fast' },
       readSetting('inbox.window=0 s'),
@@ -50,23 +50,23 @@ describe('faults', () => {
     ]);
   });
 
-  it('do not also say that a value lacks which somebody tried to give', () => {
+  it('do not also report an invalid value as missing', () => {
     const faults = faultsOf('workload: {throughput: 2000}\nconsumer: {rebalanceRate: often}');
     expect(faults).toHaveLength(2);
   });
 
-  it('say nothing of what lacks when a text could not be read', () => {
+  it('do not report missing inputs when the file cannot be parsed', () => {
     expect(faultsOf('workload: [')).toHaveLength(1);
   });
 
-  it('print without control characters, whatever the keys and names hold', () => {
+  it('are printed on one bounded line, without control characters', () => {
     const error = new InputError([{ place: 'a\u001b[31m\nb', message: 'x\u202Ey'.repeat(500) }]);
     expect(error.message).not.toMatch(/\p{Cc}|\p{Cf}/u);
     expect(error.message.split('\n')).toHaveLength(1);
     expect(error.message.length).toBeLessThan(3000);
   });
 
-  it('are cut off after what a person reads', () => {
+  it('are truncated after the first 50', () => {
     const keys = Array.from({ length: 500 }, (_, index) => `key${index}: 1`).join('\n');
     const { message } = inputErrorOf(() => load(keys));
     expect(message).toContain('service.yaml:50:1 key49');
@@ -91,16 +91,16 @@ describe('unknown keys', () => {
     expect(suggestionFor(text)).toBe(meant);
   });
 
-  it('get no suggestion when nothing is near', () => {
+  it('get no suggestion when no key is similar', () => {
     expect(suggestionFor('zebra: 1\nworkload: {throughput: 5/s}')).toBeUndefined();
   });
 
-  it('of a file that knows nothing else are told as those of a configuration', () => {
+  it('get the suggestion --from if the file has no profile keys', () => {
     expect(suggestionFor('services: {db: {image: postgres}}')).toContain('--from service.yaml');
     expect(suggestionFor('spring: {}\nserver: {}')).toContain('--from service.yaml');
   });
 
-  it('are told from sections written in one word', () => {
+  it('are distinguished from a dotted section name, which gets a nested example', () => {
     const [fault] = faultsOf('inbox.key: {type: uuid}\nsource: {kind: queue}');
     expect(fault).toMatchObject({
       place: 'service.yaml:1:1 inbox.key',
@@ -109,7 +109,7 @@ describe('unknown keys', () => {
   });
 
   it.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])(
-    'are what %s is, and it changes no prototype',
+    'include %s, which does not pollute a prototype',
     (key) => {
       const faults = faultsOf(`${complete}${key}: {polluted: 1}\ninbox: {${key}: {polluted: 1}}`);
       expect(faults.map(({ given }) => given)).toEqual([key, key]);

@@ -7,7 +7,7 @@ const LONGEST = 256 * 1024;
 const LONG = 64 * 1024;
 const repeated = (piece: string, length = LONG): string => piece.repeat(Math.floor(length / piece.length));
 
-describe('what is no profile is refused with a place', () => {
+describe('text that is not a profile is rejected with a location', () => {
   it.each([
     ['an empty file', '', 'service.yaml', 'is empty'],
     ['nothing but comments', '# soon\n', 'service.yaml', 'is empty'],
@@ -35,7 +35,7 @@ describe('what is no profile is refused with a place', () => {
   });
 });
 
-describe('what is only unusual is read', () => {
+describe('unusual but valid text is accepted', () => {
   it('a byte order mark, without moving the column', () => {
     const { inputs } = load(`\uFEFF${complete}`);
     expect(inputs.get('workload.throughput')?.origin).toEqual({
@@ -46,7 +46,7 @@ describe('what is only unusual is read', () => {
     });
   });
 
-  it('line ends of Windows', () => {
+  it('Windows line endings', () => {
     const { inputs } = load(complete.replaceAll('\n', '\r\n'));
     expect(inputs.get('consumer.rebalanceRate')?.origin).toMatchObject({ line: 2, column: 27 });
   });
@@ -66,8 +66,8 @@ describe('what is only unusual is read', () => {
   });
 });
 
-describe('no text takes long or takes the process down', () => {
-  it('refuses what is longer than 256 KiB without reading it', () => {
+describe('hostile text cannot hang or crash the process', () => {
+  it('rejects text longer than 256 KiB without parsing it', () => {
     expect(faultsOf(repeated('#', LONGEST + 1))[0]?.message).toBe('is longer than 256 KiB');
   });
 
@@ -79,13 +79,13 @@ describe('no text takes long or takes the process down', () => {
     ['list items on one line', `${repeated('- ')}x`, undefined],
     ['explicit keys', repeated('? '), undefined],
     ['indentation', Array.from({ length: 500 }, (_, depth) => `${' '.repeat(depth)}a:`).join('\n'), undefined],
-  ])('refuses deep nesting by %s', (_name, text, column) => {
+  ])('rejects deep nesting by %s', (_name, text, column) => {
     const [fault] = faultsOf(text);
     expect(fault?.message).toBe('is nested too deeply');
     if (column !== undefined) expect(fault?.place).toBe(`service.yaml:1:${column}`);
   });
 
-  it('counts no bracket that stands in a comment, a text or a list of siblings', () => {
+  it('does not count brackets in comments or strings, or sibling list items, as nesting', () => {
     const text = `${complete}# ${repeated('[', 200)}\nname: "${repeated('{', 200)}"\nhorizons: {retryDelays: [${repeated('1 s, ', 500)}1 s]}\n`;
     expect(load(text).inputs.get('horizons.retryDelays')?.value).toHaveLength(101);
   });
@@ -113,7 +113,7 @@ describe('no text takes long or takes the process down', () => {
     ['one long word in a choice', `effect: {harm: ${repeated('x')}}`],
   ] as const;
 
-  it.each(sampleCases(floods, 4))('refuses a text full of %s within seconds', (_name, text) => {
+  it.each(sampleCases(floods, 4))('rejects a text full of %s within seconds', (_name, text) => {
     // CPU time, so that other load on the machine does not count.
     const started = process.cpuUsage();
     const error = (() => {

@@ -10,7 +10,7 @@ const schema = profileJsonSchema();
 const check = (text: string): string[] => violations(schema, parse(text));
 
 describe('the JSON Schema of a profile', () => {
-  it('says what it is', () => {
+  it('has a dialect, id and title, and forbids unknown keys', () => {
     expect(schema).toMatchObject({
       $schema: 'https://json-schema.org/draft/2020-12/schema',
       $id: 'urn:dedup-planner:profile:v1',
@@ -35,7 +35,7 @@ describe('the JSON Schema of a profile', () => {
     ['inbox: {window: [7 d]}', '$.inbox.window'],
     ['horizons: {retryDelays: []}', '$.horizons.retryDelays'],
     ['budgets: [{level: warning}]', '$.budgets[0]'],
-  ])('refuses %s', (text, place) => {
+  ])('rejects %s', (text, place) => {
     expect(check(text)).toContain(place);
   });
 

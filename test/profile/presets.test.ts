@@ -50,7 +50,7 @@ const behaviour: ReadonlySet<string> = new Set([
 const brokerLimits = /^source\.(?:\w+IdExpiration|offsetsRetention|transactionMaximum)$/;
 
 describe('presets', () => {
-  it('are the ones that readers look for', () => {
+  it('have the expected names', () => {
     expect(presets.map(({ name }) => name)).toEqual([
       'analytics-read-model',
       'flink-to-kafka',
@@ -82,7 +82,7 @@ describe('presets', () => {
     expect(profile.description).toMatch(/^[A-Z].+\.$/);
   });
 
-  it.each(byName)('%s says first who it is for', (_name, text) => {
+  it.each(byName)('%s starts with a comment that says who it is for', (_name, text) => {
     expect(text.split('\n')[0]).toMatch(/^# For (?:a|the) .+[.:?]/);
   });
 
@@ -90,20 +90,17 @@ describe('presets', () => {
     expect(linesWithoutReason(text)).toEqual([]);
   });
 
-  it.each(byName)(
-    '%s takes nothing from a system that it does not state itself, but how its client behaves and what its broker allows',
-    (name) => {
-      const { inputs } = loadProfile({ preset: name }, presetSources);
-      const filled = [...inputs.values()].filter(
-        ({ path, origin }) => origin.kind === 'system' && !behaviour.has(path) && !brokerLimits.test(path),
-      );
-      // That interval has to follow the processing guarantee.
-      expect(filled.map(({ path }) => path)).toEqual(name === 'kafka-to-kafka' ? ['consumer.commitInterval'] : []);
-    },
-  );
+  it.each(byName)('%s takes only client behaviour and broker limits from system defaults', (name) => {
+    const { inputs } = loadProfile({ preset: name }, presetSources);
+    const filled = [...inputs.values()].filter(
+      ({ path, origin }) => origin.kind === 'system' && !behaviour.has(path) && !brokerLimits.test(path),
+    );
+    // That interval has to follow the processing guarantee.
+    expect(filled.map(({ path }) => path)).toEqual(name === 'kafka-to-kafka' ? ['consumer.commitInterval'] : []);
+  });
 
   it.each(byName)(
-    '%s finds nothing new when it is kept as a profile, but what a client could switch on',
+    '%s has no new findings when copied to a profile file, except for disabled producer idempotence',
     (name, text) => {
       // Only the inputs of a profile are examined for their use.
       const found = (profile: Profile) =>
@@ -115,7 +112,7 @@ describe('presets', () => {
     },
   );
 
-  it.each(byName)('%s has a window that covers its horizons', (name) => {
+  it.each(byName)('%s has a window that covers its maximum delays', (name) => {
     const values = load(name);
     const horizons = ['producerRetry', 'redelivery', 'replay', 'deadLetter'].map((key) =>
       values.get(`horizons.${key}`),
@@ -157,7 +154,7 @@ describe('payments-ledger', () => {
     expect(load('payments-ledger').has('producer.upstreamRetryRate')).toBe(false);
   });
 
-  it('differs from its variant on a queue only in what a queue does differently', () => {
+  it('differs from payments-ledger-queue only in queue-related inputs', () => {
     const log = load('payments-ledger');
     const queue = load('payments-ledger-queue');
     const differing = inputPaths.filter(
@@ -182,7 +179,7 @@ describe('payments-ledger', () => {
   });
 });
 
-describe('presets made of public reports', () => {
+describe('presets based on reference cases', () => {
   it.each([
     ['webhook-ledger', 'workload.throughput', 1_160_000 / 86_400],
     ['webhook-ledger', 'inbox.window', 30 * 86_400],
@@ -192,7 +189,7 @@ describe('presets made of public reports', () => {
     ['iot-ingest', 'source.partitions', 60],
     ['small-webhooks', 'workload.throughput', 1_000_000 / (365 * 86_400)],
     ['small-webhooks', 'horizons.redelivery', 8 * 3600],
-  ])('%s: %s as reported', (name, path, value) => {
+  ])('%s: %s matches the published value', (name, path, value) => {
     expect(load(name).get(path)).toBeCloseTo(value, 6);
   });
 });

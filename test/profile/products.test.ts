@@ -41,7 +41,7 @@ describe('a product as the dedup store', () => {
     ['aurora-postgresql', 'aurora-pg', false],
     ['aurora-postgresql', 'postgres', false],
     ['postgres', 'pg', false],
-  ])('with %s as the database, %s is separate: %s', (database, store, isSeparate) => {
+  ])('with %s as the database, the store %s counts as separate: %s', (database, store, isSeparate) => {
     for (const key of ['store', 'inbox.store'])
       expect(summarize({ database, [key]: store }).problems.includes('design.keys-in-another-store')).toBe(isSeparate);
   });
@@ -73,7 +73,7 @@ describe('Aurora', () => {
     expect(planOf({ cost: 'aws', ...values }).cost?.service).toBe(service);
   });
 
-  test('prices the keys that a fix moves there', () => {
+  test('prices the keys that a fix moves into the database', () => {
     const values = { database: 'aurora-postgresql', cost: 'aws' };
     expect(planOf({ ...values, store: 'redis' }).corrected?.after.monthly).toBe(planOf(values).cost?.monthly);
   });
@@ -98,12 +98,15 @@ describe('Lambda on a queue', () => {
   } as const;
   const failing = { ...values, 'consumer.errorRate': '0.1%' };
 
-  test.each(['sqs', 'sqs-fifo', 'rabbitmq'])('returns its whole batch to %s, however it is named', (source) => {
-    const named = summarize({ ...failing, source, 'consumer.framework': 'lambda' });
-    // A batch fails with 1 − 0.999^10, repeats 5.5 messages, and is retried 4 times.
-    expect(named.figures.at(-1)).toBeCloseTo(((20 * 86_400) / 10) * (1 - 0.999 ** 10) * 5.5 * 4, 3);
-    expect(named.problems).toEqual(summarize({ ...failing, source, 'consumer.functionTimeout': '5s' }).problems);
-  });
+  test.each(['sqs', 'sqs-fifo', 'rabbitmq'])(
+    'a failure returns the whole batch to %s, whether Lambda is named or implied by its timeout',
+    (source) => {
+      const named = summarize({ ...failing, source, 'consumer.framework': 'lambda' });
+      // A batch fails with 1 − 0.999^10, repeats 5.5 messages, and is retried 4 times.
+      expect(named.figures.at(-1)).toBeCloseTo(((20 * 86_400) / 10) * (1 - 0.999 ** 10) * 5.5 * 4, 3);
+      expect(named.problems).toEqual(summarize({ ...failing, source, 'consumer.functionTimeout': '5s' }).problems);
+    },
+  );
 
   test.each([
     '--set consumer.framework=lambda',
@@ -116,14 +119,17 @@ describe('Lambda on a queue', () => {
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('from 37,800 to 6,912 per day');
   });
 
-  test('is not lost in the answer to --source lambda', async () => {
+  test('the error for --source lambda suggests setting Lambda as the framework', async () => {
     expect((await run('plan --source lambda')).stderr).toContain('--source sqs --set consumer.framework=lambda');
   });
 });
 
-test.each(['--design claim', '--window 7d'])('a write without a price is not free with %s', async (flags) => {
-  const { stdout } = await run(
-    `plan --source sqs --database s3 --store dynamodb --throughput 10/s --cost aws ${flags}`,
-  );
-  expect(stdout).toMatch(/→ upsert by key +– +– +unknown/);
-});
+test.each(['--design claim', '--window 7d'])(
+  'a write without a known price has an unknown cost with %s',
+  async (flags) => {
+    const { stdout } = await run(
+      `plan --source sqs --database s3 --store dynamodb --throughput 10/s --cost aws ${flags}`,
+    );
+    expect(stdout).toMatch(/→ upsert by key +– +– +unknown/);
+  },
+);

@@ -6,7 +6,7 @@ const given = (path: string, text: string) =>
 const faults = (path: string, text: string) => faultsOf(complete, { flags: [{ flag: '--set', path, text }] });
 
 describe('an input that is a range', () => {
-  it('keeps its ends, its text and its place; its value is the likely one', () => {
+  it('keeps its bounds, text and origin, and has the likely value as its value', () => {
     const profile = load('workload: {throughput: 1000..2000..4000 msg/s}\nconsumer: {rebalanceRate: 2/day}\n');
     expect(profile.inputs.get('workload.throughput')).toEqual({
       path: 'workload.throughput',
@@ -17,40 +17,40 @@ describe('an input that is a range', () => {
     });
   });
 
-  it('has the middle of its ends for a value where nobody says what is likely', () => {
+  it('has its midpoint as its value if no likely value is given', () => {
     expect(given('producer.retryRate', '0.02%..0.2%')).toMatchObject({
       value: 0.0011,
       range: { low: 0.0002, high: 0.002 },
     });
   });
 
-  it('is of whole numbers where only those make sense, the middle as well', () => {
+  it('requires integer bounds for an integer input, and rounds the midpoint', () => {
     expect(given('source.partitions', '12..25')).toMatchObject({ value: 19, range: { low: 12, high: 25 } });
     expect(faults('source.partitions', '1.5..3')[0]?.message).toBe('"1.5..3" contains a fraction');
   });
 
-  it('is a plain value when its ends are equal', () => {
+  it('is a single value when its bounds are equal', () => {
     expect(given('inbox.window', '7 d..7 d')).not.toHaveProperty('range');
   });
 
-  it('may be any quantity, with the bare numbers that a single value may have', () => {
+  it('accepts numbers without a unit wherever a single value does', () => {
     expect(given('inbox.key.length', '20..40')?.range).toEqual({ low: 20, high: 40 });
     expect(given('workload.peakFactor', '1..3')?.range).toEqual({ low: 1, high: 3 });
   });
 
-  it('is written as text by a program as well', () => {
+  it('can be passed to the library as a string', () => {
     const values = { workload: { throughput: '1..2 msg/s' }, consumer: { rebalanceRate: '2/day' } };
     expect(load('name: x', { values }).inputs.get('workload.throughput')?.range).toEqual({ low: 1, high: 2 });
   });
 
-  it('goes when a more specific layer gives one value', () => {
+  it('is replaced by a single value with higher precedence', () => {
     const text = 'workload: {throughput: 1000..4000 msg/s}\nconsumer: {rebalanceRate: 2/day}\n';
     const flags = [{ flag: '--throughput', path: 'workload.throughput', text: '3000/s' }];
     expect(load(text, { flags }).inputs.get('workload.throughput')).not.toHaveProperty('range');
   });
 });
 
-describe('a range that is wrong', () => {
+describe('an invalid range', () => {
   it.each([
     ['inbox.window', '30d..1h', 'has a lower bound above its upper bound', '"1h..30d"'],
     ['inbox.window', '1 d..40 d..30 d', 'outside its bounds', undefined],
@@ -62,7 +62,7 @@ describe('a range that is wrong', () => {
     ['producer.retryRate', '0.02..5%', 'is ambiguous', '"0.02%..5%"'],
     ['producer.retryRate', '0.02%..200%', 'is more than 100%', undefined],
     ['source.kind', 'log..queue', 'not a valid choice', undefined],
-  ])('%s=%s says so at its place', (path, text, message, suggestion) => {
+  ])('%s=%s gives one error at its flag', (path, text, message, suggestion) => {
     const [fault, ...others] = faults(path, text);
     expect(others).toEqual([]);
     expect(fault?.place).toBe(`--set ${path}`);
@@ -70,7 +70,7 @@ describe('a range that is wrong', () => {
     expect(fault?.suggestion).toBe(suggestion);
   });
 
-  it('is refused where a list has no ranges', () => {
+  it('is rejected as an item of a list', () => {
     const [fault] = faults('horizons.retryDelays', '[30 s..60 s, 5 min]');
     expect(fault?.message).toContain('looks like a range');
   });
@@ -80,7 +80,7 @@ describe('ties', () => {
   const ties = (text: string) => load(`${complete}ties: ${text}`).inputs.get('ties')?.value;
   const wrong = (text: string) => faultsOf(`${complete}ties: ${text}`);
 
-  it('are lists of paths, a minus for those that move the other way', () => {
+  it('are lists of paths, where a minus marks an inverse correlation', () => {
     expect(ties('[[workload.peakFactor, -producer.retryRate]]')).toEqual([
       ['workload.peakFactor', '-producer.retryRate'],
     ]);
@@ -94,7 +94,7 @@ describe('ties', () => {
     ['[workload.peakFactor, inbox.window]', 'is a single value', undefined],
     ['workload.peakFactor', 'is a single value', undefined],
     ['[]', 'is an empty list', undefined],
-  ])('%s says what is wrong', (text, message, suggestion) => {
+  ])('%s is rejected with a specific error', (text, message, suggestion) => {
     const [fault] = wrong(text);
     expect(fault?.place).toContain('service.yaml:3:');
     expect(fault?.message).toContain(message);

@@ -26,7 +26,7 @@ test.each([
   expect(read({ text: short })).toEqual(read({ text: nested }));
 });
 
-test('a more specific window replaces forever, and a more specific mean keeps the peak factor', () => {
+test('an overriding window replaces forever, and an overriding throughput keeps the peak factor', () => {
   expect(read({ text: 'window: forever', values: { window: '1d' } })).toEqual(read({ text: 'window: 1d' }));
   expect(read({ text: '{peak: 6/s, throughput: 2/s}', values: { throughput: 50 } })['workload.peakFactor']).toBe(3);
 });
@@ -77,7 +77,7 @@ test.each([
   expect(writeValue('a', `${text}\n`, { path, value, comment: 'new', kind: 'new' }, 'queue')).toBe(`${expected}\n`);
 });
 
-test('a sentence gets flags only for whole paths', () => {
+test('only complete input paths in a message are replaced by their flags', () => {
   const others = '{inbox.window}, app.inbox.window (inbox.window.yaml:3), dir/inbox.store and inbox.storeVersion.';
   expect(shortenPaths(others)).toBe(others);
   expect(shortenPaths('Set inbox.window (horizons.replay), or --set source.lease=1s.')).toBe(

@@ -26,7 +26,7 @@ test.each([
   ['effect', 'PostgreSQL', 'effect.system', 'postgres'],
   ['effect', 'mariadb', 'effect.system', 'mysql'],
   ['effect', 'SQL Server', 'effect.system', 'sqlserver'],
-])('%s.system %s is %s %s in a flag, a profile and the library', async (role, name, path, value) => {
+])('%s.system %s sets %s to %s in a flag, a profile and the library', async (role, name, path, value) => {
   const text = `${role}: {system: ${name}}`;
   expect(loadProfile({ text }).inputs.get(path)?.value).toBe(value);
   expect(loadProfile({ values: { [role]: { system: name } } }).inputs.get(path)?.value).toBe(value);
@@ -62,7 +62,7 @@ const inRoles = systemNames.flatMap((entry) =>
   (findSystem(entry.system ?? '')?.roles ?? []).map((role) => ({ ...entry, role, id: entry.words[0] })),
 );
 
-test.each(inRoles)('$id as the $role has the figures of $system', (entry) => {
+test.each(inRoles)('$id as the $role has the same metrics as $system', (entry) => {
   const { id, role, words, name, system, sets, traits, requires = [] } = entry;
   const path = `${role}.system`;
   const cleanup = traits?.includes('expires-rows') && { 'inbox.retention.kind': 'ttl' };
@@ -78,7 +78,7 @@ test.each(inRoles)('$id as the $role has the figures of $system', (entry) => {
   expect(knownWords(path)).toContain(name ? id : system);
 });
 
-test('no product has the id of a record or of another product', () => {
+test('no product has the id of a system or of another product', () => {
   const ids = [...systemIds, ...systemNames.flatMap(({ name, words }) => (name ? words : []))];
   expect(new Set(ids).size).toBe(ids.length);
 });
@@ -102,7 +102,7 @@ test.each(systemNames.filter(({ keys }) => keys).flatMap(({ words }) => words))(
 
 // A word that does not lead to a listed engine is planned like any other.
 test.each(systemNames.flatMap(({ keys, words: [id] }) => (keys || findEngine(id) ? [] : id)))(
-  'the store %s keeps the plan of an unknown word',
+  'the store %s is planned like an unknown store',
   (store) => expect(answer({ store })).toEqual(answer({ store: 'clay' })),
 );
 

@@ -7,16 +7,19 @@ async function print(command: string) {
   return { code, text: (stderr + stdout).replaceAll(/\s+/g, ' ') };
 }
 
-test.each(['source', 'database'])('an unknown %s is offered classes that plan, and no guess', async (flag) => {
-  const { code, text } = await print(`plan --${flag} homegrown`);
-  expect(code).toBe(2);
-  expect(text).not.toMatch(/did you mean|for example/);
-  const classes = /its class: (.+) $/.exec(text)?.[1]?.split(', ') ?? [];
-  expect(classes.length).toBeGreaterThan(3);
-  for (const name of classes) expect((await print(`plan --${flag} ${name}`)).code).toBe(0);
-});
+test.each(['source', 'database'])(
+  'the error for an unknown %s suggests generic system classes that all work, and guesses no name',
+  async (flag) => {
+    const { code, text } = await print(`plan --${flag} homegrown`);
+    expect(code).toBe(2);
+    expect(text).not.toMatch(/did you mean|for example/);
+    const classes = /its class: (.+) $/.exec(text)?.[1]?.split(', ') ?? [];
+    expect(classes.length).toBeGreaterThan(3);
+    for (const name of classes) expect((await print(`plan --${flag} ${name}`)).code).toBe(0);
+  },
+);
 
-test('the six numbers give the published figures on Oracle', () => {
+test('the six inputs of the worked example give its published metrics on Oracle', () => {
   const { figures } = planQuickly({
     database: 'oracle',
     throughput: '2000/s',
@@ -79,6 +82,6 @@ test.each([
   ['--database cockroachdb', /vCPU|PostgreSQL/],
   ['--database elasticsearch --effect upsert', /dedup key as/],
   ['--source sqs --store clay --row-size 100B', /--row-size/],
-])('%s borrows nothing from another system', async (flags, pattern) => {
+])('%s prints no advice that belongs to another system', async (flags, pattern) => {
   expect(await print(`plan ${flags}`)).toEqual({ code: 0, text: expect.not.stringMatching(pattern) });
 });

@@ -9,7 +9,7 @@ const valueOf = (path: string, text: string): InputValue | undefined => load(`${
 const setTo = (path: string, text: string): InputValue | undefined =>
   load(queue, { flags: [readSetting(`${path}=${text}`)] }).inputs.get(path)?.value;
 
-describe('a value in a text', () => {
+describe('a value in a profile file', () => {
   it('is read in the unit of its key and kept as it was written', () => {
     const { inputs } = load('workload: {throughput: 4M/min}\nconsumer: {rebalanceRate: 2/day}');
     expect(inputs.get('workload.throughput')?.value).toBeCloseTo(66_666.667, 2);
@@ -29,14 +29,14 @@ describe('a value in a text', () => {
     ['clean-up workers', 'inbox: {retention: {workers: 1.5}}'],
     ['key streams', 'inbox: {key: {streams: 2.4}}'],
     ['retry attempts', 'horizons: {retryBase: 1 s, retryAttempts: 3.5}'],
-  ])('is whole where it counts %s', (_what, text) => {
+  ])('must be an integer if it counts %s', (_what, text) => {
     const [fault] = faultsOf(
       `workload: {throughput: 1/s}\n${text.startsWith('source') ? '' : 'source: {kind: queue}\n'}${text}`,
     );
     expect(fault?.message).toContain('is not a whole number');
   });
 
-  it('is yes or no in the usual words', () => {
+  it('accepts true, yes and on, or false, no and off, for a boolean', () => {
     for (const word of ['true', 'yes', 'on', 'True']) {
       expect(valueOf('effect.transactional', `effect: {transactional: ${word}}`)).toBe(true);
     }
@@ -46,7 +46,7 @@ describe('a value in a text', () => {
     expect(faultsOf(`${queue}effect: {transactional: 1}`)[0]?.expected).toBe('true or false');
   });
 
-  it('is one word of a choice, and a near miss is named', () => {
+  it('must be one of the choices, and a typo gets a suggestion', () => {
     expect(valueOf('effect.harm', 'effect: {harm: none}')).toBe('none');
     expect(faultsOf(`${queue}effect: {harm: finacial}`)[0]).toMatchObject({
       expected: 'one of financial, user-visible, internal, none',
@@ -54,16 +54,16 @@ describe('a value in a text', () => {
     });
   });
 
-  it('has the form that its key asks for', () => {
+  it('must have the format that its input requires', () => {
     expect(valueOf('inbox.measured.at', 'inbox: {measured: {at: 2026-06-01}}')).toBe('2026-06-01');
     expect(faultsOf(`${queue}inbox: {measured: {at: yesterday}}`)[0]?.example).toBe('at: 2026-06-01');
   });
 
-  it('may hold no control characters, escaped ones neither', () => {
+  it('must not contain control characters, even escaped ones', () => {
     expect(faultsOf(`${queue}name: "a\\e[31mb"`)[0]?.message).toBe('contains control characters');
   });
 
-  it('cannot be zero where zero makes no sense', () => {
+  it('cannot be zero if its input must be positive', () => {
     expect(faultsOf(`${queue}inbox: {window: 0 s}`)[0]).toMatchObject({
       given: '0 s',
       message: 'is zero',
@@ -71,11 +71,14 @@ describe('a value in a text', () => {
     });
   });
 
-  it.each(['window:', 'window: ~', 'window: ""', 'window: [7 d]', 'window: {days: 7}'])('is missing in %s', (text) => {
-    expect(faultsOf(`${queue}inbox:\n  ${text}`)[0]?.place).toMatch(/^service\.yaml:4:\d+ inbox\.window$/);
-  });
+  it.each(['window:', 'window: ~', 'window: ""', 'window: [7 d]', 'window: {days: 7}'])(
+    'is reported at its key if it is empty or not a scalar: %s',
+    (text) => {
+      expect(faultsOf(`${queue}inbox:\n  ${text}`)[0]?.place).toMatch(/^service\.yaml:4:\d+ inbox\.window$/);
+    },
+  );
 
-  it('names the item of a list that is wrong, each one', () => {
+  it('gets an error for each invalid list item', () => {
     const faults = faultsOf(`${queue}horizons: {retryDelays: [30 s, soon, 5 min, later]}`);
     expect(faults.map(({ place }) => place)).toEqual([
       'service.yaml:3:32 horizons.retryDelays[2]',
@@ -83,7 +86,7 @@ describe('a value in a text', () => {
     ]);
   });
 
-  it('is a list where the key asks for one', () => {
+  it('must be a non-empty list if its input is a list', () => {
     expect(faultsOf(`${queue}horizons: {retryDelays: 30 s}`)[0]?.message).toBe('is a single value');
     expect(faultsOf(`${queue}horizons: {retryDelays: []}`)[0]?.message).toBe('is an empty list');
   });
@@ -114,13 +117,13 @@ describe('columns', () => {
 });
 
 describe('budgets', () => {
-  it('are records of texts', () => {
+  it('are mappings with string values', () => {
     expect(valueOf('budgets', 'budgets: [{expression: "inbox.bytes <= 50 GB", level: warning}]')).toEqual([
       { expression: 'inbox.bytes <= 50 GB', level: 'warning' },
     ]);
   });
 
-  it('need an expression and know their fields', () => {
+  it('require an expression and reject unknown fields', () => {
     expect(faultsOf(`${queue}budgets: [{levl: warning}]`).map(({ message }) => message)).toEqual([
       'has no expression',
       'unknown key "levl"',
@@ -129,7 +132,7 @@ describe('budgets', () => {
 });
 
 describe('a flag', () => {
-  it('reaches lists in YAML form and as words between commas', () => {
+  it('accepts a list as YAML or as comma-separated items', () => {
     expect(setTo('horizons.retryDelays', '[30 s, 5 min]')).toEqual([30, 300]);
     expect(setTo('horizons.retryDelays', '30 s, 5 min')).toEqual([30, 300]);
     expect(setTo('horizons.retryDelays', '30s,5min')).toEqual([30, 300]);
@@ -137,7 +140,7 @@ describe('a flag', () => {
     expect(setTo('inbox.uniqueColumns', 'provider, event_id')).toEqual(['provider', 'event_id']);
   });
 
-  it('reaches sections in braces', () => {
+  it('accepts a section as a YAML mapping in braces', () => {
     const { inputs } = load(queue, { flags: [readSetting('inbox.key={type: bytes, length: 16}')] });
     expect(inputs.get('inbox.key.type')?.value).toBe('bytes');
     expect(inputs.get('inbox.key.length')).toMatchObject({
@@ -150,13 +153,13 @@ describe('a flag', () => {
     expect(load(queue, { flags: [readSetting('name=mine')] }).name).toBe('mine');
   });
 
-  it.each(['inbox.window', '=7d', ''])('has to be a path and a value: "%s"', (argument) => {
+  it.each(['inbox.window', '=7d', ''])('is rejected unless it has the format KEY=VALUE: "%s"', (argument) => {
     const { faults } = inputErrorOf(() => readSetting(argument));
     expect(faults[0]).toMatchObject({ place: '--set', example: '--set window=24h' });
   });
 
   it.each(['inbox.window=', 'inbox.key=[', 'inbox={', 'inbox.key=[[[', 'inbox=7', '.=1', 'inbox..window=1 d'])(
-    'is refused by its own name: --set %s',
+    'is named in its error: --set %s',
     (argument) => {
       const [fault] = faultsOf(complete, { flags: [readSetting(argument)] });
       expect(fault?.place).toBe(`--set ${argument.split('=')[0]}`);
@@ -164,7 +167,7 @@ describe('a flag', () => {
   );
 });
 
-describe('a value of a program', () => {
+describe('a value passed to the library', () => {
   it('is a number in base units, or text', () => {
     const values = { inbox: { window: 3600, rowSize: '1 kB' }, producer: { retryRate: 0.0005, idempotent: true } };
     const { inputs } = load(queue, { values });
@@ -179,19 +182,19 @@ describe('a value of a program', () => {
     ['infinite', Infinity],
     ['negative', -1],
     ['zero', 0],
-  ])('is refused when it is %s', (_name, window) => {
+  ])('is rejected when it is %s', (_name, window) => {
     expect(faultsOf(queue, { values: { inbox: { window } } })[0]?.place).toBe('values inbox.window');
   });
 
-  it('is no share above the whole', () => {
+  it('is rejected if it is a fraction above 1', () => {
     expect(faultsOf(queue, { values: { producer: { retryRate: 1.5 } } })[0]?.message).toContain('above 1 (100%)');
   });
 
-  it('counts as not said when it is undefined', () => {
+  it('counts as not set when it is undefined', () => {
     expect(load(queue, { values: { inbox: { window: undefined } } }).inputs.get('inbox.window')?.value).toBe(604_800);
   });
 
-  it('may not hold itself', () => {
+  it('is rejected if it contains a circular reference', () => {
     const loop: { inbox?: ProfileValues; source?: ProfileValues } = {};
     Object.assign(loop, { inbox: loop, source: loop });
     expect(() => load(queue, { values: { ...loop } })).toThrow(InputError);

@@ -49,12 +49,12 @@ describe.each(readers)('$argv', ({ argv, yaml, json, example }) => {
     ]);
   });
 
-  test.each([480_000, 3_000_000])('names one limit for %d bytes', async (size) => {
+  test.each([480_000, 3_000_000])('reports the 256 KiB limit for a file of %d bytes', async (size) => {
     expect((await run('#'.repeat(size))).stderr).toContain('is longer than 256 KiB');
   });
 });
 
-test('names a tab below a list item', async () => {
+test('reports tab indentation below a list item', async () => {
   const cwd = folderWith({ file: '- expression: inbox.rows >= 1\n\tlevel: warning\n' });
   const { stderr } = await runInMemory(['plan', '--throughput', '5/s', '--budgets', 'file'], { cwd });
   expect(stderr).toMatch(/^file:2:\d+: is indented with a tab/);
@@ -67,7 +67,7 @@ test.each([
   `description: "a:${space}b /* c */" # d:${space}\`\`\``,
   'description: //server/share',
   'name: a\r\ndescription: b\r',
-])('accepts the same characters in %j', async (text) => {
+])('accepts suspicious characters where they are valid YAML: %j', async (text) => {
   const cwd = folderWith({ file: `workload: {throughput: 5${space}msg/s}\n${text}` });
   expect(await runInMemory(['plan', 'file'], { cwd })).toMatchObject({ code: 0, stderr: '' });
 });

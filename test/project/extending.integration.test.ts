@@ -233,7 +233,7 @@ describe('one file and one line in the registry add', () => {
     expect(run('check', 'preset:payments-ledger', '--format', 'sarif')).toContain('"ruleId": "paper.jam"');
   });
 
-  it('a format: to the commands that have it, help, completion and the endings of files', () => {
+  it('a format: to the commands that support it, help, completion and the known file extensions', () => {
     expect(run('plan', ...example, '--format', 'telegram')).toContain('STOP');
     expect(run('plan', '--help')).toContain('telegram for a wire');
     expect(run(completionRequest, 'plan', '--format', 'tele')).toContain('telegram');
@@ -259,7 +259,7 @@ describe('one file and one line in the registry add', () => {
     expect(run(completionRequest, 'ri')).toContain('ring');
   });
 
-  it('a store: to the size of a row, the schema of a profile, completion, and the answer of ddl', () => {
+  it('a store: to the row size, the profile schema, completion, and the output of ddl', () => {
     const flags = ['--set', 'inbox.key.type=uuid', '--throughput', '1/s'];
     const ofStore = (name: string) =>
       run('explain', 'inbox.bytesPerRow', '--full', '--set', `inbox.store=${name}`, ...flags);

@@ -80,7 +80,7 @@ describe('the tarball, installed in a project', { timeout }, () => {
     installAsInTutorial(project, tarball, env);
   }, timeout);
 
-  it('takes a reader through the tutorial', () => expectWorkingTutorial(project, env));
+  it('runs the tutorial', () => expectWorkingTutorial(project, env));
 
   it('plans the worked example', () => expectWorkedExample(project, cli));
 
@@ -114,7 +114,7 @@ console.log(result.budgets[0]?.outcome);`;
     expect(run(project, process.execPath, 'main.mjs')).toBe('broken\n');
   });
 
-  it('compiles and runs the lookups of earlier releases', () => {
+  it('compiles and runs a program that uses the input paths and metric ids of earlier releases', () => {
     const program = `import { loadProfile, plan } from 'dedup-planner';
 const { figures, profile } = plan(loadProfile({ preset: 'payments-ledger' }));
 const read = <Id extends string>(id: Id) => figures.get(id)?.value;

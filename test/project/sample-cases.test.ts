@@ -7,7 +7,7 @@ const count = (length: number) => Array.from({ length }, (_, at) => at);
 const listPairs = (cases: readonly number[][]) =>
   new Set(cases.flatMap((each) => combine(count(4), count(4)).map(([a, b]) => [a, each[a], b, each[b]].join())));
 
-test('a selection has every pair of values of its cases, also if they are no whole product', () => {
+test('a pairwise selection covers every pair of values, even if the cases are not a full Cartesian product', () => {
   const lists = fc.array(fc.array(fc.nat(3), { minLength: 4, maxLength: 4 }), { size: 'medium' });
   fc.assert(
     fc.property(lists, (cases) => {
@@ -16,7 +16,7 @@ test('a selection has every pair of values of its cases, also if they are no who
   );
 });
 
-test('the pairs take few more cases than the two longest lists need', () => {
+test('a pairwise selection is less than 30% larger than the product of the two longest lists', () => {
   const cases = combine(count(5), count(7), count(3), count(5), count(3));
   expect(cover(cases, Object.values, 'pairs').length).toBeLessThan(1.3 * 7 * 5);
 });
@@ -25,12 +25,12 @@ test('a rotation repeats the shorter list evenly', () => {
   expect(cover(combine(count(5), ['a', 'b']), Object.values, 'values').join(' ')).toBe('0,a 1,b 2,a 3,b 4,a');
 });
 
-test('an exhaustive run keeps the whole product', () => {
+test('an exhaustive run keeps every combination', () => {
   const cases = combine(count(3), count(3), count(3));
   for (const select of [selectPairs, rotateCases]) expect(select(cases).length === 27).toBe(isExhaustive);
 });
 
-describe('suites that take turns', () => {
+describe('suites that divide their cases between subjects', () => {
   const ran: string[] = [];
 
   describe.each(['a', 'b', 'other'])('on %s', (subject) => {
@@ -40,7 +40,7 @@ describe('suites that take turns', () => {
     it.each([1, 2])('run case %i of a list', record);
   });
 
-  test('have run every case between them, and all cases on another subject', () => {
+  test('together run every case, and run all cases on a subject outside the group', () => {
     expect(ran.join(' ')).toBe(`${byEffort('a0 a2 b1', 'a0 a1 a2 b0 b1 b2')} other0 other1 other2`);
   });
 });

@@ -19,7 +19,7 @@ function expand(pattern: string): readonly string[] {
   return group === undefined ? [pattern] : (names ?? '').split(',').map((name) => pattern.replace(group, name));
 }
 
-test('every name in the lists of the tiers is a file', () => {
+test('every pattern in the lists of test tiers matches a file', () => {
   const patterns = [...slow, ...independent, ...installing, ...fullRunOnly].flatMap(expand);
   expect(patterns.filter((pattern) => globSync(pattern, { cwd }).length === 0)).toEqual([]);
 });

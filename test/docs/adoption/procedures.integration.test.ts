@@ -12,7 +12,7 @@ startProducer();
 const [postgres] = prepareEngines();
 const exact = { lost: [], repeated: [] };
 
-test('no dedup to an inbox repeats only what an old consumer has processed', async () => {
+test('migrating from no dedup to an inbox repeats only what an old consumer has processed', async () => {
   const { traffic, install, start, waitForOwners, listUncommitted, readKeys, tally } = await deploy(postgres);
   const old = start();
   const before = await traffic.process();
@@ -32,7 +32,7 @@ test('no dedup to an inbox repeats only what an old consumer has processed', asy
 });
 
 test.each(['inbox-table', 'stored-offsets'])(
-  'no dedup to %s repeats nothing with the keys of the business data',
+  'migrating from no dedup to %s repeats nothing if keys are copied from the business data',
   async (design) => {
     const { traffic, install, start, follow, adopt, tally } = await deploy(postgres);
     const old = start();
@@ -49,7 +49,7 @@ test.each(['inbox-table', 'stored-offsets'])(
 );
 
 test.each(['stop', 'kill'] as const)(
-  'no dedup to stored offsets, after a %s, repeats only first resends and uncommitted records',
+  'migrating from no dedup to stored offsets after a %s repeats only first resends and uncommitted records',
   async (end) => {
     const { traffic, install, start, adopt, listUncommitted, tally } = await deploy(postgres);
     const old = start();
@@ -69,7 +69,7 @@ test.each(['stop', 'kill'] as const)(
   },
 );
 
-test('an inbox to stored offsets repeats only a resend beyond the new window', async () => {
+test('migrating from an inbox to stored offsets repeats only a resend that is later than the new window', async () => {
   const { schemas, traffic, install, start, follow, adopt, read, tally } = await deploy(postgres);
   const old = start(await install('old_dedup', 'inbox-table'));
   const longAgo = await traffic.process();
@@ -87,7 +87,7 @@ test('an inbox to stored offsets repeats only a resend beyond the new window', a
   expect(await tally()).toEqual({ lost: [], repeated: longAgo });
 });
 
-test('a plain inbox to time partitions repeats nothing in two rolling updates', async () => {
+test('migrating from a plain inbox to time partitions in two rolling updates repeats nothing', async () => {
   const { schemas, traffic, install, start, follow, read, waitForOwners, tally } = await deploy(postgres);
   /** Each of the two versions gets resends of what the other has applied. */
   const resendToAll = async (earlier: readonly number[]) => {
@@ -124,7 +124,7 @@ test('a plain inbox to time partitions repeats nothing in two rolling updates', 
 });
 
 test.each(['an inbox', 'no dedup'])(
-  'back from stored offsets to %s repeats only resends without a key',
+  'rolling back from stored offsets to %s repeats only resends whose key is not stored',
   async (target) => {
     const { schemas, traffic, install, start, follow, commitOffsets, read, tally } = await deploy(postgres);
     const offsets = await install('old_dedup', 'stored-offsets');
@@ -145,7 +145,7 @@ test.each(['an inbox', 'no dedup'])(
   },
 );
 
-test('control: the first offset minus 1 applies everything again', async () => {
+test('control: adopting the first offset minus 1 applies every message again', async () => {
   const { traffic, install, start, adopt, readKeys, tally } = await deploy(postgres);
   const old = start();
   await traffic.process();
