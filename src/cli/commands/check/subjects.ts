@@ -13,7 +13,7 @@ export interface Subject extends Partial<Service> {
 
 /**
  * Expands the arguments of `check` into the profiles and services to check.
- * @param outputs Files to skip even if a directory or glob matches them.
+ * @param skippedFiles Files to skip even if a directory or glob matches them.
  */
 export async function findSubjects(
   operands: readonly string[],
