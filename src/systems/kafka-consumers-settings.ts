@@ -27,7 +27,7 @@ export const librdkafka = (value: string): SettingDefault => ({
 });
 
 /** The rebalance protocol for a list of assignors. A single eager assignor makes rebalancing eager. */
-const assignment = (value: SettingValue): SettingValue | undefined => {
+const classifyAssignors = (value: SettingValue): SettingValue | undefined => {
   const assignors = Array.isArray(value) ? value.map(String) : String(value).split(',');
   if (assignors.every((name) => /cooperative/i.test(name))) return 'cooperative';
   return assignors.some((name) => /range|roundrobin|sticky/i.test(name)) ? 'eager' : undefined;
@@ -95,7 +95,7 @@ const offsetReset: Setting = {
  * Classifies a `group.instance.id` by the names of the variables in it. A host name is left unclassified, because it
  * survives a restart only in some deployments.
  */
-const memberIdOf = (variables: readonly string[]): SettingValue | undefined => {
+const classifyMemberId = (variables: readonly string[]): SettingValue | undefined => {
   const names = variables.join(' ');
   if (/random|uuid|\bpid\b|time/i.test(names)) return 'random-per-start';
   return /ordinal|index|instance|replica/i.test(names) ? 'stable-per-instance' : undefined;
@@ -105,10 +105,10 @@ const memberIdOf = (variables: readonly string[]): SettingValue | undefined => {
 const memberId: Setting = {
   names: ['group.instance.id'],
   measure: 'word',
-  reads: [{ input: 'consumer.memberId', as: idOf(memberIdOf) }],
-  fromVariables: memberIdOf,
+  reads: [{ input: 'consumer.memberId', as: idOf(classifyMemberId) }],
+  fromVariables: classifyMemberId,
   asks: (value) =>
-    idOf(memberIdOf)(value) === undefined
+    idOf(classifyMemberId)(value) === undefined
       ? {
           input: 'consumer.memberId',
           why: 'a fixed value; check that the deployment makes it unique per instance',
@@ -151,7 +151,7 @@ export const consumerSettings: readonly Setting[] = [
   {
     names: ['partition.assignment.strategy'],
     measure: 'words',
-    reads: [{ input: 'consumer.assignment', as: assignment }],
+    reads: [{ input: 'consumer.assignment', as: classifyAssignors }],
     defaults: [java('RangeAssignor, CooperativeStickyAssignor'), librdkafka('range,roundrobin')],
   },
   {
@@ -181,7 +181,7 @@ export const shared = [
 ].flatMap((line) => line.split(' '));
 
 /** Valid consumer settings that the planner does not read. */
-const consumerOthers = [
+const otherConsumerKeys = [
   'group.id group.remote.assignor key.deserializer value.deserializer fetch.min.bytes fetch.max.bytes',
   'fetch.max.wait.ms max.partition.fetch.bytes check.crcs exclude.internal.topics allow.auto.create.topics',
   'enable.partition.eof queued.min.messages queued.max.messages.kbytes fetch.wait.max.ms fetch.message.max.bytes',
@@ -235,7 +235,7 @@ export const kafkaConsumerKind: SettingsKind = {
   settings: [...consumerSettings, failureStrategy],
   // Not reported as unread: producer keys in a shared file, and SmallRye's default commit strategy.
   harmless: /^(?:acks|retries)=|producer |strategy=throttled$/,
-  others: [...shared, ...consumerOthers],
+  others: [...shared, ...otherConsumerKeys],
   fills: ({ client, has }) => {
     if (has('share.acknowledgement.mode') || has('share.acquire.mode'))
       return { 'source.system': 'kafka-share-group', 'source.kind': 'queue' };

@@ -33,18 +33,18 @@ const transactionalId: Setting = {
         },
 };
 
-const acksOf = words({ all: 'all', '-1': 'all', '1': 'leader', leader: 'leader', '0': 'none', none: 'none' });
+const parseAcks = words({ all: 'all', '-1': 'all', '1': 'leader', leader: 'leader', '0': 'none', none: 'none' });
 
 export const producerSettings: readonly Setting[] = [
   {
     names: ['acks', 'request.required.acks'],
     measure: 'word',
     reads: [
-      { input: 'practices.acks', as: acksOf },
+      { input: 'practices.acks', as: parseAcks },
       {
         input: 'producer.idempotent',
         as: (value, view) =>
-          !view.has('enable.idempotence') && acksOf(value, view) !== undefined && acksOf(value, view) !== 'all'
+          !view.has('enable.idempotence') && parseAcks(value, view) !== undefined && parseAcks(value, view) !== 'all'
             ? false
             : undefined,
       },
@@ -58,11 +58,13 @@ export const producerSettings: readonly Setting[] = [
       { input: 'producer.idempotent' },
       {
         input: 'practices.idempotenceDisabled',
-        as: (value, view) => (value === false && acksOf(view.value('acks') ?? 'all') !== 'all') || undefined,
+        as: (value, view) => (value === false && parseAcks(view.value('acks') ?? 'all') !== 'all') || undefined,
       },
     ],
     absent: (view) =>
-      view.client === 'librdkafka' && ['all', '-1', undefined].includes(wordOf(view.value('acks'))) ? false : undefined,
+      view.client === 'librdkafka' && ['all', '-1', undefined].includes(toLowerCaseText(view.value('acks')))
+        ? false
+        : undefined,
     defaults: [
       { ...java('true'), of: 'Java client from 3.0.1, 3.1.1 and 3.2.0', source: sources.kafkaHistory },
       librdkafka('false'),
@@ -123,11 +125,11 @@ export const producerSettings: readonly Setting[] = [
   plainly('transaction.two.phase.commit.enable', 'switch', 'practices.twoPhaseCommit'),
 ];
 
-const wordOf = (value: SettingValue | undefined): string | undefined =>
+const toLowerCaseText = (value: SettingValue | undefined): string | undefined =>
   value === undefined ? undefined : String(value).toLowerCase();
 
 /** Valid producer settings that the planner does not read. */
-const producerOthers = [
+const otherProducerKeys = [
   'key.serializer value.serializer batch.size buffer.memory compression.type compression.codec max.block.ms max.request.size',
   'partitioner.class partitioner.ignore.keys partitioner.adaptive.partitioning.enable metadata.max.idle.ms',
   'partitioner.availability.timeout.ms queue.buffering.max.messages queue.buffering.max.kbytes batch.num.messages',
@@ -157,6 +159,6 @@ export const kafkaProducerKind: SettingsKind = {
   settings: producerSettings,
   // Not reported as unread: consumer keys in a shared file.
   harmless: /consumer /,
-  others: [...shared, ...producerOthers],
+  others: [...shared, ...otherProducerKeys],
   fills: ({ client }) => ({ 'producer.system': client === 'librdkafka' ? 'librdkafka' : 'kafka' }),
 };

@@ -31,7 +31,7 @@ const exactlyOnceSupport: Setting = {
 const isEmbedded = (view: SectionView): boolean => view.prefix !== undefined || view.has('offset.storage');
 
 /** A Connect worker setting that is often put in a connector's configuration by mistake, where it has no effect. */
-const ofTheWorker: Setting = {
+const workerFlushInterval: Setting = {
   names: ['offset.flush.interval.ms'],
   measure: 'ms',
   dead: (view) => (isEmbedded(view) ? undefined : 'a setting of the Connect worker, not of a connector'),
@@ -56,7 +56,7 @@ export const connectorKind: SettingsKind = {
   settings: [
     { names: ['connector.class', 'class'], measure: 'word' },
     exactlyOnceSupport,
-    ofTheWorker,
+    workerFlushInterval,
     { names: ['offset.storage'], measure: 'word' },
     {
       names: ['transaction.boundary'],

@@ -12,17 +12,17 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = citeDefaults(sources.nats);
+const documentedDefault = citeDefaults(sources.nats);
 
 /**
  * Declares the stream settings for one configuration format. `durationUnit` is the unit of a bare number: nanoseconds
  * for the server, and seconds for the Terraform provider.
  */
-const streamKind = (
-  time: SettingUnit,
-  about: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys' | 'commonKeys'>,
+const defineStreamKind = (
+  durationUnit: SettingUnit,
+  identification: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys' | 'commonKeys'>,
 ): SettingsKind => ({
-  ...about,
+  ...identification,
   name: 'JetStream stream',
   system: 'jetstream',
   part: 'source',
@@ -30,13 +30,13 @@ const streamKind = (
   harmless: /^retention=|marker ttl|allow msg ttl=false/,
   groups: ['config'],
   settings: [
-    { ...plainly('max_age', time, 'source.retention'), none: [0, -1] },
+    { ...plainly('max_age', durationUnit, 'source.retention'), none: [0, -1] },
     { ...plainly('max_bytes', 'B', 'source.retentionBytes'), none: [0, -1] },
     { ...plainly('max_msgs', 'count', 'source.retentionCount'), none: [0, -1] },
     {
-      ...plainly(['duplicate_window', 'duplicates'], time, 'producer.brokerWindow'),
+      ...plainly(['duplicate_window', 'duplicates'], durationUnit, 'producer.brokerWindow'),
       zero: 'default',
-      defaults: [byDefault('2 min')],
+      defaults: [documentedDefault('2 min')],
     },
     { ...plainly(['num_replicas', 'replicas'], 'count', 'source.replicas'), zero: 'default' },
     {
@@ -58,16 +58,16 @@ const streamKind = (
  * With `ack_policy: none`, a message counts as acknowledged on delivery and is never redelivered. Returns `ack_policy`
  * in that case, as the setting that disables the redelivery settings.
  */
-const settledByDelivery = (view: SectionView): string | undefined =>
+const findDisabledAcks = (view: SectionView): string | undefined =>
   String(view.value('ack_policy')).toLowerCase() === 'none' ? 'ack_policy' : undefined;
 
 /** Declares the consumer settings for one configuration format, with the units of its bare numbers. */
-const consumerKind = (
-  time: SettingUnit,
-  times: SettingUnit,
-  about: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys'>,
+const defineConsumerKind = (
+  durationUnit: SettingUnit,
+  durationListUnit: SettingUnit,
+  identification: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys'>,
 ): SettingsKind => ({
-  ...about,
+  ...identification,
   name: 'JetStream consumer',
   system: 'jetstream',
   part: 'consumer',
@@ -82,21 +82,21 @@ const consumerKind = (
       ifMissing: () => 'source.retention',
     },
     {
-      ...plainly('ack_wait', time, 'source.lease'),
+      ...plainly('ack_wait', durationUnit, 'source.lease'),
       zero: 'default',
-      dead: (view) => settledByDelivery(view) ?? deadBeside('backoff')(view),
-      defaults: [byDefault('30 s')],
+      dead: (view) => findDisabledAcks(view) ?? deadBeside('backoff')(view),
+      defaults: [documentedDefault('30 s')],
     },
-    plainly('backoff', times, 'source.backoff'),
+    plainly('backoff', durationListUnit, 'source.backoff'),
     {
       names: ['max_deliver', 'max_delivery'],
       measure: 'count',
       reads: [{ input: 'source.deliveries', as: (value) => (Number(value) > 0 ? value : undefined) }, forEver],
       zero: -1,
-      dead: settledByDelivery,
-      absent: (view) => (settledByDelivery(view) === undefined ? -1 : undefined),
+      dead: findDisabledAcks,
+      absent: (view) => (findDisabledAcks(view) === undefined ? -1 : undefined),
       unlimited: deliveriesUnlimited,
-      defaults: [byDefault('-1')],
+      defaults: [documentedDefault('-1')],
     },
     {
       names: ['max_ack_pending'],
@@ -104,8 +104,8 @@ const consumerKind = (
       // A negative value removes the server's limit. The client's buffer still applies, so the prefetch stays unset.
       reads: [{ input: 'consumer.prefetch', as: (value) => (Number(value) < 0 ? undefined : value) }],
       zero: 'default',
-      dead: settledByDelivery,
-      defaults: [byDefault('1000')],
+      dead: findDisabledAcks,
+      defaults: [documentedDefault('1000')],
     },
     {
       names: ['ack_policy'],
@@ -114,36 +114,36 @@ const consumerKind = (
       reads: [{ input: 'practices.progress', as: words({ none: 'on-receipt' }) }],
       // The server's default is `none`, so assume it for raw configuration, which is the kind with identifying keys.
       // Assume nothing for Terraform and Kubernetes resources, whose tools may default to `explicit`.
-      absent: () => (about.identifyingKeys === undefined ? undefined : 'none'),
-      defaults: [byDefault('none in raw JSON, explicit in most clients')],
+      absent: () => (identification.identifyingKeys === undefined ? undefined : 'none'),
+      defaults: [documentedDefault('none in raw JSON, explicit in most clients')],
     },
   ],
   fills: () => ({ 'source.system': 'jetstream', 'source.kind': 'queue' }),
 });
 
-export const jetstreamStreamKind = streamKind('ns', {
+export const jetstreamStreamKind = defineStreamKind('ns', {
   id: 'jetstream-stream',
   resources: ['jetstream.nats.io/Stream'],
   identifyingKeys: ['duplicate_window', 'max_msgs_per_subject', 'num_replicas'],
   commonKeys: ['num_replicas'],
 });
 
-export const jetstreamConsumerKind = consumerKind('ns', 'times ns', {
+export const jetstreamConsumerKind = defineConsumerKind('ns', 'times ns', {
   id: 'jetstream-consumer',
   identifyingKeys: ['ack_wait', 'max_ack_pending', 'ack_policy', 'deliver_policy'],
 });
 
-export const jetstreamConsumerResourceKind = consumerKind('ns', 'times ns', {
+export const jetstreamConsumerResourceKind = defineConsumerKind('ns', 'times ns', {
   id: 'jetstream-consumer-resource',
   resources: ['jetstream.nats.io/Consumer'],
 });
 
-export const jetstreamStreamInSecondsKind = streamKind('s', {
+export const jetstreamStreamInSecondsKind = defineStreamKind('s', {
   id: 'jetstream-stream-in-seconds',
   resources: ['jetstream_stream'],
 });
 
-export const jetstreamConsumerInSecondsKind = consumerKind('s', 'times s', {
+export const jetstreamConsumerInSecondsKind = defineConsumerKind('s', 'times s', {
   id: 'jetstream-consumer-in-seconds',
   resources: ['jetstream_consumer'],
 });

@@ -81,7 +81,8 @@ export const nServiceBusKind: SettingsKind = {
 };
 
 /** Each name, and the same name with the prefix `CELERY_`. */
-const celery = (...names: readonly string[]): readonly string[] => names.flatMap((name) => [name, `CELERY_${name}`]);
+const withCeleryPrefix = (...names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => [name, `CELERY_${name}`]);
 
 /**
  * The source system for each scheme of `broker_url`; `celery` is Celery on Redis. The patterns are not anchored,
@@ -106,7 +107,12 @@ export const celeryKind: SettingsKind = {
   part: 'consumer',
   identifyingKeys: [
     'CELERY_BROKER_URL',
-    ...celery('task_acks_late', 'worker_prefetch_multiplier', 'worker_concurrency', 'broker_transport_options'),
+    ...withCeleryPrefix(
+      'task_acks_late',
+      'worker_prefetch_multiplier',
+      'worker_concurrency',
+      'broker_transport_options',
+    ),
     'CELERYD_PREFETCH_MULTIPLIER',
     'CELERYD_CONCURRENCY',
     'CELERY_ACKS_LATE',
@@ -114,13 +120,13 @@ export const celeryKind: SettingsKind = {
     'CELERY_VISIBILITY_TIMEOUT',
     'CELERYD_TASK_TIME_LIMIT',
     'CELERY_REJECT_ON_WORKER_LOST',
-    ...celery('task_reject_on_worker_lost'),
+    ...withCeleryPrefix('task_reject_on_worker_lost'),
   ],
   settings: [
     {
       ...plainly(
         [
-          ...celery('broker_transport_options.visibility_timeout'),
+          ...withCeleryPrefix('broker_transport_options.visibility_timeout'),
           'BROKER_TRANSPORT_OPTIONS.visibility_timeout',
           'CELERY_VISIBILITY_TIMEOUT',
         ],
@@ -131,25 +137,25 @@ export const celeryKind: SettingsKind = {
       defaults: [{ value: '3600', of: 'Celery on Redis', source: sources.celery, grade: 'official' }],
     },
     {
-      names: [...celery('task_acks_late'), 'CELERY_ACKS_LATE'],
+      names: [...withCeleryPrefix('task_acks_late'), 'CELERY_ACKS_LATE'],
       measure: 'switch',
       reads: [{ input: 'practices.progress', as: (value) => (value === true ? 'after-effect' : 'on-receipt') }],
       defaults: [{ value: 'false', source: sources.celery, grade: 'official' }],
     },
     {
       ...plainly(
-        [...celery('task_time_limit'), 'CELERYD_TASK_TIME_LIMIT', 'CELERY_TASK_HARD_TIME_LIMIT'],
+        [...withCeleryPrefix('task_time_limit'), 'CELERYD_TASK_TIME_LIMIT', 'CELERY_TASK_HARD_TIME_LIMIT'],
         's',
         'consumer.timeLimit',
       ),
       zero: 'default',
     },
     {
-      ...plainly([...celery('worker_concurrency'), 'CELERYD_CONCURRENCY'], 'count', 'consumer.concurrency'),
+      ...plainly([...withCeleryPrefix('worker_concurrency'), 'CELERYD_CONCURRENCY'], 'count', 'consumer.concurrency'),
       zero: 'default',
     },
     {
-      names: [...celery('worker_prefetch_multiplier'), 'CELERYD_PREFETCH_MULTIPLIER'],
+      names: [...withCeleryPrefix('worker_prefetch_multiplier'), 'CELERYD_PREFETCH_MULTIPLIER'],
       measure: 'count',
       reads: [
         {
@@ -168,34 +174,34 @@ export const celeryKind: SettingsKind = {
       defaults: [{ value: '4', source: sources.celery, grade: 'official' }],
     },
     plainly(
-      [...celery('task_reject_on_worker_lost'), 'CELERY_REJECT_ON_WORKER_LOST'],
+      [...withCeleryPrefix('task_reject_on_worker_lost'), 'CELERY_REJECT_ON_WORKER_LOST'],
       'switch',
       'consumer.requeuesKilled',
     ),
     {
-      names: [...celery('task_acks_on_failure_or_timeout'), 'CELERY_ACKS_ON_FAILURE_OR_TIMEOUT'],
+      names: [...withCeleryPrefix('task_acks_on_failure_or_timeout'), 'CELERY_ACKS_ON_FAILURE_OR_TIMEOUT'],
       measure: 'switch',
       // `true`, the default, leaves the input unset, because each task can still have its own soft time limit.
       reads: [{ input: 'consumer.onTimeLimit', as: (value) => (value === false ? 'requeue' : undefined) }],
     },
     {
-      names: [...celery('task_soft_time_limit'), 'CELERYD_TASK_SOFT_TIME_LIMIT'],
+      names: [...withCeleryPrefix('task_soft_time_limit'), 'CELERYD_TASK_SOFT_TIME_LIMIT'],
       measure: 's',
       reads: [
         {
           input: 'consumer.onTimeLimit',
           as: (value, view) => {
-            const hard = number(view.value('task_time_limit'));
+            const hardLimit = number(view.value('task_time_limit'));
             if (view.value('task_acks_on_failure_or_timeout') === false) return 'requeue';
-            if (hard === undefined || hard === 0 || value === 0) return undefined;
-            return Number(value) < hard ? 'soft-limit' : 'drop';
+            if (hardLimit === undefined || hardLimit === 0 || value === 0) return undefined;
+            return Number(value) < hardLimit ? 'soft-limit' : 'drop';
           },
         },
       ],
     },
-    { names: celery('broker_url'), measure: 'word' },
+    { names: withCeleryPrefix('broker_url'), measure: 'word' },
   ],
-  others: celery('result_backend', 'task_serializer'),
+  others: withCeleryPrefix('result_backend', 'task_serializer'),
   fills: ({ value }) => {
     const source = celeryTransports.find(([scheme]) => scheme.test(String(value('broker_url'))))?.[1];
     return { ...(source && { 'source.system': source }), 'source.kind': 'queue', 'consumer.framework': 'celery' };

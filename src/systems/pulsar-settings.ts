@@ -2,7 +2,7 @@
 import { citeDefaults, deadWhile, plainly, type SettingsKind } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = citeDefaults(sources.pulsar);
+const documentedDefault = citeDefaults(sources.pulsar);
 
 /** The settings in `broker.conf` or `standalone.conf`. */
 export const pulsarBrokerKind: SettingsKind = {
@@ -26,12 +26,12 @@ export const pulsarBrokerKind: SettingsKind = {
         value === false
           ? { input: 'producer.brokerWindow', why: 'disabled on the broker, but a namespace or topic can enable it' }
           : undefined,
-      defaults: [byDefault('false')],
+      defaults: [documentedDefault('false')],
     },
     {
       ...plainly('brokerDeduplicationProducerInactivityTimeoutMinutes', 'min', 'producer.brokerWindow'),
       dead: deadWhile('brokerDeduplicationEnabled', false),
-      defaults: [byDefault('360')],
+      defaults: [documentedDefault('360')],
     },
     { ...plainly('ttlDurationDefaultInSeconds', 's', 'source.retention'), none: [0] },
   ],

@@ -33,23 +33,25 @@ const queueType: Omit<Setting, 'names'> = {
 };
 
 /** A retry schedule with more delays than this is replaced by its longest delay. */
-const mostSteps = 100;
+const maxRetryDelays = 100;
 
 /**
  * The delay before each retry, in seconds. From RabbitMQ 4.3, it is `x-delayed-retry-min` times the delivery count, up
  * to `x-delayed-retry-max`. The list ends at that maximum or at the delivery limit, which defaults to 20.
  */
 function listRetryDelays(value: SettingValue, view: SectionView): readonly number[] | undefined {
-  const first = Number(value);
-  if (first <= 0) return undefined;
-  const longest = Math.max(first, number(view.value('x-delayed-retry-max')) ?? first);
+  const minDelay = Number(value);
+  if (minDelay <= 0) return undefined;
+  const maxDelay = Math.max(minDelay, number(view.value('x-delayed-retry-max')) ?? minDelay);
   const limit = number(view.value('x-delivery-limit')) ?? 20;
-  const length = Math.min(Math.ceil(longest / first), limit > 0 ? limit : Infinity);
-  return length > mostSteps ? [longest] : Array.from({ length }, (_, index) => Math.min(first * (index + 1), longest));
+  const length = Math.min(Math.ceil(maxDelay / minDelay), limit > 0 ? limit : Infinity);
+  return length > maxRetryDelays
+    ? [maxDelay]
+    : Array.from({ length }, (_, index) => Math.min(minDelay * (index + 1), maxDelay));
 }
 
 /** The delay settings have no effect unless `x-delayed-retry-type` is enabled. Returns that key if it is not. */
-const findRetrySwitch = (view: SectionView): string | undefined =>
+const findDisabledRetry = (view: SectionView): string | undefined =>
   view.has('x-delayed-retry-type') && view.value('x-delayed-retry-type') !== 'disabled'
     ? undefined
     : 'x-delayed-retry-type';
@@ -105,13 +107,13 @@ export const queueKind: SettingsKind = {
       names: ['x-delayed-retry-min', 'delayed-retry-min'],
       measure: 'ms',
       reads: [{ input: 'source.retryDelays', as: listRetryDelays }],
-      dead: findRetrySwitch,
+      dead: findDisabledRetry,
     },
     {
       names: ['x-delayed-retry-max', 'delayed-retry-max'],
       measure: 'ms',
       modifies: 'horizons.redelivery',
-      dead: findRetrySwitch,
+      dead: findDisabledRetry,
     },
     { names: ['rabbit_version', 'rabbitmq_version'], measure: 'word' },
     {
@@ -197,22 +199,27 @@ export const rabbitmqServerKind: SettingsKind = {
   fills: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
 };
 
-const progressOf = words({ auto: 'after-effect', none: 'on-receipt' });
+const parseAcknowledgeMode = words({ auto: 'after-effect', none: 'on-receipt' });
 
 /**
  * The settings of one type of Spring AMQP listener container. They have no effect if the other type is selected. The
  * last two arguments name the settings for the initial and the maximum number of consumers.
  */
-function container(type: 'simple' | 'direct', consumers: string, most: string): readonly Setting[] {
-  const dead = (view: SectionView): string | undefined =>
+function defineContainerSettings(
+  type: 'simple' | 'direct',
+  consumersKey: string,
+  maxConsumersKey: string,
+): readonly Setting[] {
+  const findTypeMismatch = (view: SectionView): string | undefined =>
     String(view.value('type') ?? 'simple').toLowerCase() === type ? undefined : 'type';
-  const at = (name: string): string => `${type}.${name}`;
-  const held = (view: SectionView): number => number(view.value(at(most))) ?? number(view.value(at(consumers))) ?? 1;
+  const qualifyKey = (name: string): string => `${type}.${name}`;
+  const countConsumers = (view: SectionView): number =>
+    number(view.value(qualifyKey(maxConsumersKey))) ?? number(view.value(qualifyKey(consumersKey))) ?? 1;
   return [
     {
-      names: [at('acknowledge-mode')],
+      names: [qualifyKey('acknowledge-mode')],
       measure: 'word',
-      reads: [{ input: 'practices.progress', as: progressOf }],
+      reads: [{ input: 'practices.progress', as: parseAcknowledgeMode }],
       asks: (value) =>
         String(value).toLowerCase() === 'manual'
           ? {
@@ -220,46 +227,51 @@ function container(type: 'simple' | 'direct', consumers: string, most: string): 
               why: 'manual, so the listener code determines when messages are acknowledged',
             }
           : undefined,
-      dead,
+      dead: findTypeMismatch,
       defaults: [{ value: 'auto', source: sources.springBoot, grade: 'memory' }],
     },
-    { ...plainly(at(consumers), 'count', 'consumer.concurrency'), dead },
-    ...(most === consumers ? [] : [{ names: [at(most)], measure: 'count', dead } satisfies Setting]),
+    { ...plainly(qualifyKey(consumersKey), 'count', 'consumer.concurrency'), dead: findTypeMismatch },
+    ...(maxConsumersKey === consumersKey
+      ? []
+      : [{ names: [qualifyKey(maxConsumersKey)], measure: 'count', dead: findTypeMismatch } satisfies Setting]),
     {
-      names: [at('prefetch')],
+      names: [qualifyKey('prefetch')],
       measure: 'count',
       reads: [
         {
           input: 'consumer.prefetch',
           as: (value: SettingValue, view: SectionView) => {
             const prefetch = number(value);
-            return prefetch === undefined ? undefined : prefetch * held(view);
+            return prefetch === undefined ? undefined : prefetch * countConsumers(view);
           },
         },
       ],
       // Prefetch limits unacknowledged messages, so it has no effect with `acknowledge-mode: none`.
       dead: (view) =>
-        dead(view) ?? (/^none$/i.test(String(view.value(at('acknowledge-mode')))) ? at('acknowledge-mode') : undefined),
+        findTypeMismatch(view) ??
+        (/^none$/i.test(String(view.value(qualifyKey('acknowledge-mode'))))
+          ? qualifyKey('acknowledge-mode')
+          : undefined),
       defaults: [{ value: '250', source: sources.springBoot, grade: 'memory' }],
     },
     {
-      names: [at('default-requeue-rejected')],
+      names: [qualifyKey('default-requeue-rejected')],
       measure: 'switch',
       reads: [{ input: 'consumer.retryLimit', as: (value) => (value === false ? 0 : undefined) }],
-      dead,
+      dead: findTypeMismatch,
     },
     {
-      names: [at('batch-size')],
+      names: [qualifyKey('batch-size')],
       measure: 'count',
       reads: [
         {
           input: 'consumer.batch',
-          as: (value, view) => (view.value(at('consumer-batch-enabled')) === true ? value : undefined),
+          as: (value, view) => (view.value(qualifyKey('consumer-batch-enabled')) === true ? value : undefined),
         },
       ],
-      dead,
+      dead: findTypeMismatch,
     },
-    { names: [at('consumer-batch-enabled')], measure: 'switch', dead },
+    { names: [qualifyKey('consumer-batch-enabled')], measure: 'switch', dead: findTypeMismatch },
   ];
 }
 
@@ -272,8 +284,8 @@ export const springRabbitKind: SettingsKind = {
   groups: ['spring.rabbitmq.listener'],
   settings: [
     { names: ['type'], measure: 'word', defaults: [{ value: 'simple', source: sources.springBoot, grade: 'memory' }] },
-    ...container('simple', 'concurrency', 'max-concurrency'),
-    ...container('direct', 'consumers-per-queue', 'consumers-per-queue'),
+    ...defineContainerSettings('simple', 'concurrency', 'max-concurrency'),
+    ...defineContainerSettings('direct', 'consumers-per-queue', 'consumers-per-queue'),
   ],
   fills: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
 };

@@ -2,10 +2,10 @@
 import { citeDefaults, plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = citeDefaults(sources.serviceBusTerraform);
+const documentedDefault = citeDefaults(sources.serviceBusTerraform);
 
 /** Service Bus writes "never expires" as the largest TimeSpan, so a TTL above 1e9 s (about 32 years) is dropped. */
-const expiring = (value: SettingValue): SettingValue | undefined => (Number(value) > 1e9 ? undefined : value);
+const dropUnlimitedTtl = (value: SettingValue): SettingValue | undefined => (Number(value) > 1e9 ? undefined : value);
 
 const windowName = 'duplicate_detection_history_time_window';
 
@@ -27,16 +27,16 @@ export const serviceBusKind: SettingsKind = {
   settings: [
     {
       ...plainly(['lock_duration', 'lockDuration'], 's', 'source.lease'),
-      defaults: [byDefault('PT1M')],
+      defaults: [documentedDefault('PT1M')],
     },
     {
       ...plainly(['max_delivery_count', 'maxDeliveryCount'], 'count', 'source.deliveries'),
-      defaults: [byDefault('10')],
+      defaults: [documentedDefault('10')],
     },
     {
       names: ['default_message_ttl', 'defaultMessageTimeToLive'],
       measure: 's',
-      reads: [{ input: 'source.retention', as: expiring, prevails: 'least' }],
+      reads: [{ input: 'source.retention', as: dropUnlimitedTtl, prevails: 'least' }],
     },
     {
       names: ['requires_duplicate_detection', 'requiresDuplicateDetection'],
@@ -48,7 +48,7 @@ export const serviceBusKind: SettingsKind = {
           as: (value, view) => (value === false && view.has(windowName) ? true : undefined),
         },
       ],
-      defaults: [byDefault('false')],
+      defaults: [documentedDefault('false')],
     },
     {
       names: [windowName, 'duplicateDetectionHistoryTimeWindow'],

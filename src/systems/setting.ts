@@ -200,7 +200,7 @@ export const forEver: Reads = {
 export const isForFailures = (name: string | undefined): boolean =>
   /dlq|dlx|dead.?letter|(?:^|[-_.])(?:dead|failed|failures?|poison|parking)/i.test(name ?? '');
 
-const idWords = ['random-per-start', 'stable-per-instance'];
+const idClasses = ['random-per-start', 'stable-per-instance'];
 
 /**
  * Returns a converter that classifies an instance id as `random-per-start` or `stable-per-instance`. It keeps a value
@@ -208,9 +208,9 @@ const idWords = ['random-per-start', 'stable-per-instance'];
  * without placeholders gives undefined.
  */
 export const idOf =
-  (ofVariables: (variables: readonly string[]) => SettingValue | undefined) =>
+  (classifyVariables: (variables: readonly string[]) => SettingValue | undefined) =>
   (value: SettingValue): SettingValue | undefined =>
-    idWords.find((word) => word === value) ?? ofVariables(String(value).match(/<[^>]*>/g) ?? []);
+    idClasses.find((word) => word === value) ?? classifyVariables(String(value).match(/<[^>]*>/g) ?? []);
 
 /** For a setting that has no effect while the setting `name` has this value. */
 export const deadWhile =

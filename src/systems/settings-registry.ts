@@ -84,8 +84,8 @@ export const settingsKinds: readonly SettingsKind[] = [
  * several kinds with the same display name, only the first is returned.
  */
 export function settingsOf(system: string): readonly SettingsKind[] {
-  const own = settingsKinds.filter(
+  const familyKinds = settingsKinds.filter(
     (kind) => kind.settings.length > 0 && findFamily(kind.system) === findFamily(system),
   );
-  return own.filter((kind) => own.find(({ name }) => name === kind.name) === kind);
+  return familyKinds.filter((kind) => familyKinds.find(({ name }) => name === kind.name) === kind);
 }

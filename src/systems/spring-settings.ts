@@ -16,14 +16,17 @@ import {
 import { sources } from '../generated/sources.ts';
 
 /** Adds Spring Boot's property names as aliases of the Kafka client's settings. */
-const springNamed = (settings: readonly Setting[], renamed: Readonly<Record<string, string>>): readonly Setting[] =>
+const addSpringAliases = (
+  settings: readonly Setting[],
+  aliases: Readonly<Record<string, string>>,
+): readonly Setting[] =>
   settings.map((setting) => {
-    const alias = setting.names.flatMap((name) => renamed[name] ?? []);
+    const alias = setting.names.flatMap((name) => aliases[name] ?? []);
     return alias.length === 0 ? setting : { ...setting, names: [...setting.names, ...alias] };
   });
 
 /** Maps a listener's `ack-mode` to what triggers an offset commit. `fetch` is one commit for each polled batch. */
-const ackModes = words({
+const parseAckMode = words({
   record: 'each',
   batch: 'fetch',
   time: 'timer',
@@ -44,7 +47,7 @@ const springAutoCommit: Setting = {
 };
 
 /** Whether an acknowledgement mode is one of `modes`. A mode that is not set counts as `batch`, the default. */
-const modeIs = (modes: readonly string[], mode: SettingValue | undefined): boolean =>
+const isAckMode = (modes: readonly string[], mode: SettingValue | undefined): boolean =>
   modes.includes(
     String(mode ?? 'batch')
       .toLowerCase()
@@ -75,7 +78,7 @@ export const springKafkaConsumerKind: SettingsKind = {
   ],
   settings: [
     springAutoCommit,
-    ...springNamed(
+    ...addSpringAliases(
       consumerSettings
         .filter(({ names }) => !names.includes('enable.auto.commit'))
         .map((setting) =>
@@ -95,10 +98,10 @@ export const springKafkaConsumerKind: SettingsKind = {
     {
       names: ['ack-mode'],
       measure: 'word',
-      reads: [{ input: 'consumer.commitBy', as: ackModes }],
+      reads: [{ input: 'consumer.commitBy', as: parseAckMode }],
       dead: (view) => (view.value('enable.auto.commit') === true ? 'enable.auto.commit' : undefined),
       asks: (value) =>
-        modeIs(['manual', 'manual_immediate'], value)
+        isAckMode(['manual', 'manual_immediate'], value)
           ? {
               input: 'consumer.commitBy',
               why: 'manual, so the listener code determines when messages are acknowledged',
@@ -108,11 +111,11 @@ export const springKafkaConsumerKind: SettingsKind = {
     },
     {
       ...plainly('ack-count', 'count', 'consumer.commitEvery'),
-      dead: (view) => (modeIs(['count', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
+      dead: (view) => (isAckMode(['count', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
     {
       ...plainly('ack-time', 'ms', 'consumer.commitInterval'),
-      dead: (view) => (modeIs(['time', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
+      dead: (view) => (isAckMode(['time', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
     plainly('concurrency', 'count', 'consumer.concurrency'),
   ],
@@ -146,7 +149,7 @@ export const springKafkaProducerKind: SettingsKind = {
   fills: () => ({ 'producer.system': 'kafka' }),
 };
 
-const stream = 'spring.cloud.stream';
+const streamPrefix = 'spring.cloud.stream';
 
 /**
  * A Spring Cloud Stream input binding: its own settings, its binder's, and those that it passes to the Kafka client.
@@ -159,12 +162,12 @@ export const springCloudStreamKind: SettingsKind = {
   system: 'spring-kafka',
   part: 'consumer',
   groups: [
-    `${stream}.kafka.binder.consumer-properties`,
-    `${stream}.kafka.binder.configuration`,
-    `${stream}.kafka.bindings.*.consumer.configuration`,
-    `${stream}.kafka.bindings.*.consumer`,
-    `${stream}.rabbit.bindings.*.consumer`,
-    `${stream}.bindings.*.consumer`,
+    `${streamPrefix}.kafka.binder.consumer-properties`,
+    `${streamPrefix}.kafka.binder.configuration`,
+    `${streamPrefix}.kafka.bindings.*.consumer.configuration`,
+    `${streamPrefix}.kafka.bindings.*.consumer`,
+    `${streamPrefix}.rabbit.bindings.*.consumer`,
+    `${streamPrefix}.bindings.*.consumer`,
   ],
   settings: [
     ...consumerSettings,
@@ -172,9 +175,9 @@ export const springCloudStreamKind: SettingsKind = {
     {
       names: ['ackMode'],
       measure: 'word',
-      reads: [{ input: 'consumer.commitBy', as: ackModes }],
+      reads: [{ input: 'consumer.commitBy', as: parseAckMode }],
       asks: (value) =>
-        modeIs(['manual', 'manual_immediate'], value)
+        isAckMode(['manual', 'manual_immediate'], value)
           ? {
               input: 'consumer.commitBy',
               why: 'manual, so the listener code determines when messages are acknowledged',
@@ -189,7 +192,7 @@ export const springCloudStreamKind: SettingsKind = {
     },
     {
       names: ['prefetch'],
-      dead: (view) => (modeIs(['none'], view.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
+      dead: (view) => (isAckMode(['none'], view.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
       measure: 'count',
       reads: [
         {

@@ -16,7 +16,7 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
-const byDefault = citeDefaults(sources.awsApi);
+const documentedDefault = citeDefaults(sources.awsApi);
 
 /** The default message retention of SQS, in seconds. */
 const fourDays = 345_600;
@@ -50,7 +50,7 @@ export const sqsQueueKind: SettingsKind = {
       ...plainly(['visibility_timeout_seconds', 'VisibilityTimeout'], 's', 'source.lease'),
       zero: instant,
       absent: (view) => (view.linked('queue of') === undefined ? undefined : 30),
-      defaults: [byDefault('30')],
+      defaults: [documentedDefault('30')],
     },
     {
       names: ['message_retention_seconds', 'MessageRetentionPeriod'],
@@ -69,7 +69,7 @@ export const sqsQueueKind: SettingsKind = {
         },
       ],
       absent: (view) => (view.linked('dead letter of') === undefined ? undefined : fourDays),
-      defaults: [byDefault('345600')],
+      defaults: [documentedDefault('345600')],
     },
     {
       ...plainly(
@@ -77,7 +77,7 @@ export const sqsQueueKind: SettingsKind = {
         'count',
         'source.deliveries',
       ),
-      defaults: [byDefault('10', 'with a redrive policy')],
+      defaults: [documentedDefault('10', 'with a redrive policy')],
     },
     {
       names: ['redrive_policy.deadLetterTargetArn', 'redrive_policy.dead_letter_target_arn', 'deadLetterTargetArn'],
@@ -102,7 +102,7 @@ export const sqsQueueKind: SettingsKind = {
       ...plainly('dlq_message_retention_seconds', 's', 'source.deadLetterRetention'),
       dead: (view) => (createsDeadLetterQueue(view) ? undefined : 'create_dlq'),
     },
-    { names: ['fifo_queue', 'FifoQueue'], measure: 'switch', defaults: [byDefault('false')] },
+    { names: ['fifo_queue', 'FifoQueue'], measure: 'switch', defaults: [documentedDefault('false')] },
     plainly(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
     {
       names: ['deduplication_scope', 'DeduplicationScope'],
@@ -183,7 +183,7 @@ const limitsRetries = (view: SectionView): boolean =>
   !readsQueue(view) &&
   ['maximum_retry_attempts', 'maximum_record_age_in_seconds'].some((name) => (number(view.value(name)) ?? -1) >= 0);
 
-const reportsItems = (value: SettingValue): boolean =>
+const reportsItemFailures = (value: SettingValue): boolean =>
   [value].flat().some((word) => String(word).toLowerCase() === 'reportbatchitemfailures');
 
 /** A Lambda event source mapping, declared as a separate resource or as an event inside its function. */
@@ -218,7 +218,7 @@ export const lambdaMappingKind: SettingsKind = {
         { input: 'consumer.batch', as: (value, view) => (readsQueue(view) ? value : undefined) },
         { input: 'consumer.fetch', as: (value, view) => (readsQueue(view) ? undefined : value) },
       ],
-      defaults: [byDefault('10', 'SQS'), byDefault('100', 'streams')],
+      defaults: [documentedDefault('10', 'SQS'), documentedDefault('100', 'streams')],
     },
     plainly(
       ['maximum_batching_window_in_seconds', 'MaximumBatchingWindowInSeconds', 'maximumBatchingWindow', 'batchWindow'],
@@ -227,7 +227,7 @@ export const lambdaMappingKind: SettingsKind = {
     ),
     {
       ...plainly(['parallelization_factor', 'ParallelizationFactor'], 'count', 'consumer.handlersPerPartition'),
-      defaults: [byDefault('1')],
+      defaults: [documentedDefault('1')],
     },
     {
       names: ['function_response_types', 'FunctionResponseTypes', 'functionResponseType', 'functionResponseTypes'],
@@ -235,11 +235,11 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.acknowledge',
-          as: (value, view) => (readsQueue(view) ? (reportsItems(value) ? 'each' : 'batch') : undefined),
+          as: (value, view) => (readsQueue(view) ? (reportsItemFailures(value) ? 'each' : 'batch') : undefined),
         },
         {
           input: 'consumer.retryScope',
-          as: (value, view) => (readsStream(view) ? (reportsItems(value) ? 'item' : 'batch') : undefined),
+          as: (value, view) => (readsStream(view) ? (reportsItemFailures(value) ? 'item' : 'batch') : undefined),
         },
       ],
       absent: (view) => (readsQueue(view) ? [] : undefined),
@@ -261,7 +261,7 @@ export const lambdaMappingKind: SettingsKind = {
         },
       ],
       absent: (view) => (readsStream(view) ? -1 : undefined),
-      defaults: [byDefault('-1')],
+      defaults: [documentedDefault('-1')],
     },
     {
       names: ['maximum_record_age_in_seconds', 'MaximumRecordAgeInSeconds'],
@@ -338,7 +338,10 @@ export const lambdaFunctionKind: SettingsKind = {
       reads: [
         { input: 'consumer.functionTimeout', as: (value, view) => (view.linked('function of') ? value : undefined) },
       ],
-      defaults: [byDefault('3'), { value: '6', of: 'Serverless Framework', source: 'unverified', grade: 'memory' }],
+      defaults: [
+        documentedDefault('3'),
+        { value: '6', of: 'Serverless Framework', source: 'unverified', grade: 'memory' },
+      ],
     },
   ],
 };
@@ -360,7 +363,10 @@ export const kinesisKind: SettingsKind = {
   part: 'source',
   resources: ['aws_kinesis_stream', 'AWS::Kinesis::Stream'],
   settings: [
-    { ...plainly(['retention_period', 'RetentionPeriodHours'], 'h', 'source.retention'), defaults: [byDefault('24')] },
+    {
+      ...plainly(['retention_period', 'RetentionPeriodHours'], 'h', 'source.retention'),
+      defaults: [documentedDefault('24')],
+    },
     plainly(['shard_count', 'ShardCount'], 'count', 'source.partitions'),
   ],
   fills: () => ({ 'source.system': 'kinesis', 'source.kind': 'log' }),
@@ -375,7 +381,7 @@ export const snsTopicKind: SettingsKind = {
   // A delivery policy applies to HTTP subscribers.
   harmless: /^(?:delivery )?policy/,
   settings: [
-    { names: ['fifo_topic', 'FifoTopic'], measure: 'switch', defaults: [byDefault('false')] },
+    { names: ['fifo_topic', 'FifoTopic'], measure: 'switch', defaults: [documentedDefault('false')] },
     plainly(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
     {
       names: ['fifo_throughput_scope', 'FifoThroughputScope'],
@@ -383,7 +389,7 @@ export const snsTopicKind: SettingsKind = {
       reads: [
         { input: 'producer.brokerWindowScope', as: (value) => (value === 'MessageGroup' ? 'message group' : 'topic') },
       ],
-      defaults: [byDefault('Topic')],
+      defaults: [documentedDefault('Topic')],
     },
   ],
   fills: (view) => (view.value('fifo_topic') === true ? { 'producer.system': 'sns-fifo' } : {}),
