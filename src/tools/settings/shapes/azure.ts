@@ -19,7 +19,7 @@ import { markDefault } from '../variables/defaults.ts';
 import { onlyValues } from './cloudformation.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
-const deepest = 10;
+const maxDepth = 10;
 
 /** `resources` is a list, or a map by symbolic name as `bicep build` writes it. */
 const resourcesOf = (template: Node): readonly Node[] => {
@@ -29,12 +29,12 @@ const resourcesOf = (template: Node): readonly Node[] => {
 
 /** Whether a document is an ARM template, which has at least one resource of a `Microsoft.*` type. */
 export const isAzure = (document: Node): boolean =>
-  resourcesOf(document).some((item) => isFull(textOf(at(item, 'type')) ?? ''));
+  resourcesOf(document).some((item) => isFullType(textOf(at(item, 'type')) ?? ''));
 
-const isFull = (type: string): boolean => /^Microsoft\./i.test(type);
+const isFullType = (type: string): boolean => /^Microsoft\./i.test(type);
 
 /** The values of a parameter file: `{"parameters": {"name": {"value": 5}}}`. */
-const parametersIn = (node: Node): readonly SettingEntry[] =>
+const readParameterValues = (node: Node): readonly SettingEntry[] =>
   entriesOf(at(node, 'parameters')).flatMap((entry): SettingEntry[] => {
     const value = at(entry.value, 'value');
     return value === undefined ? [] : [{ ...entry, value }];
@@ -44,34 +44,38 @@ const parametersIn = (node: Node): readonly SettingEntry[] =>
  * The sections of a template's resources, including child resources and the nested templates that Bicep modules compile
  * to. `siblings` are the documents in the same directory, which are searched for parameter files.
  */
-export function azureSections(document: TextDocument, beside: readonly TextDocument[]): readonly SettingsSection[] {
+export function azureSections(document: TextDocument, siblings: readonly TextDocument[]): readonly SettingsSection[] {
   const { node, file } = document;
-  const given = onlyValues(beside.flatMap((other) => (isAzure(other.node) ? [] : parametersIn(other.node))));
-  return resourcesIn({ node, given }, '').flatMap(({ type, resource, template }): readonly SettingsSection[] => {
-    const kind = kindOfResource(type);
-    const body = valueIn(template, resource, 0);
-    if (kind === undefined || body.kind !== 'mapping') return [];
-    // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
-    const name = /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1];
-    const ids = [`${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`];
-    return disable(
-      [sectionOf(kind, body, { name, ids, client: kind.id })],
-      isOff(template, resource) ? 'its condition is false' : undefined,
-    );
-  });
+  const parameterValues = onlyValues(
+    siblings.flatMap((other) => (isAzure(other.node) ? [] : readParameterValues(other.node))),
+  );
+  return listResources({ node, parameterValues }, '').flatMap(
+    ({ type, resource, template }): readonly SettingsSection[] => {
+      const kind = kindOfResource(type);
+      const body = resolveValue(template, resource, 0);
+      if (kind === undefined || body.kind !== 'mapping') return [];
+      // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
+      const name = /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1];
+      const ids = [`${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`];
+      return disable(
+        [sectionOf(kind, body, { name, ids, client: kind.id })],
+        isResourceDisabled(template, resource) ? 'its condition is false' : undefined,
+      );
+    },
+  );
 }
 
 /** A template with the parameter values that were passed to it. */
 interface Template {
   readonly node: Node;
-  readonly given: ReadonlyMap<string, Node>;
+  readonly parameterValues: ReadonlyMap<string, Node>;
   /** Set for a nested template whose deployment has a false condition. */
   readonly isDisabled?: boolean;
 }
 
-function isOff(template: Template, resource: Node): boolean {
+function isResourceDisabled(template: Template, resource: Node): boolean {
   const condition = at(resource, 'condition');
-  return template.isDisabled === true || textOf(condition && valueIn(template, condition, 0)) === 'false';
+  return template.isDisabled === true || textOf(condition && resolveValue(template, condition, 0)) === 'false';
 }
 
 interface Resource {
@@ -81,50 +85,62 @@ interface Resource {
 }
 
 /** Lists resources recursively with their full types. A child resource's type is relative to that of its parent. */
-function resourcesIn(template: Template, above: string, from = template.node): readonly Resource[] {
-  return resourcesOf(from).flatMap((resource): readonly Resource[] => {
-    const own = textOf(at(resource, 'type')) ?? '';
-    const type = isFull(own) ? own : `${above}/${own}`;
-    const module = at(resource, 'properties', 'template');
-    if (type.toLowerCase() === 'microsoft.resources/deployments' && module !== undefined) {
-      const passed = parametersIn(at(resource, 'properties') ?? resource);
-      const given = new Map(passed.map(({ key, value }) => [key, valueIn(template, value, 0)]));
-      return resourcesIn({ node: module, given, isDisabled: isOff(template, resource) }, '');
+function listResources(template: Template, parentType: string, parent = template.node): readonly Resource[] {
+  return resourcesOf(parent).flatMap((resource): readonly Resource[] => {
+    const declaredType = textOf(at(resource, 'type')) ?? '';
+    const type = isFullType(declaredType) ? declaredType : `${parentType}/${declaredType}`;
+    const nestedTemplate = at(resource, 'properties', 'template');
+    if (type.toLowerCase() === 'microsoft.resources/deployments' && nestedTemplate !== undefined) {
+      const passedParameters = readParameterValues(at(resource, 'properties') ?? resource);
+      const parameterValues = new Map(
+        passedParameters.map(({ key, value }) => [key, resolveValue(template, value, 0)]),
+      );
+      return listResources(
+        { node: nestedTemplate, parameterValues, isDisabled: isResourceDisabled(template, resource) },
+        '',
+      );
     }
-    return [{ type, resource, template }, ...resourcesIn(template, type, resource)];
+    return [{ type, resource, template }, ...listResources(template, type, resource)];
   });
 }
 
 /** Substitutes `[parameters('x')]` and `[variables('x')]` in a node. Any other expression becomes unresolved. */
-function valueIn(template: Template, node: Node, depth: number): Node {
-  if (depth > deepest) return unresolved('circular variable reference', node.place);
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => valueIn(template, item, depth + 1)) };
+function resolveValue(template: Template, node: Node, depth: number): Node {
+  if (depth > maxDepth) return unresolved('circular variable reference', node.place);
+  if (node.kind === 'list')
+    return { ...node, items: node.items.map((item) => resolveValue(template, item, depth + 1)) };
   if (node.kind === 'mapping') {
     const entries = node.entries.filter(({ key }) => key !== 'resources');
     return mapping(
-      entries.map((entry): SettingEntry => ({ ...entry, value: valueIn(template, entry.value, depth + 1) })),
+      entries.map((entry): SettingEntry => ({ ...entry, value: resolveValue(template, entry.value, depth + 1) })),
       node.place,
     );
   }
   const text = textOf(node) ?? '';
   if (!/^\[[^[]/.test(text)) return node;
-  const [, from, name = ''] = /^\[(parameters|variables)\('([\w-]+)'\)\]$/.exec(text) ?? [];
-  if (from === undefined) {
-    const used = [...text.matchAll(/(?:parameters|variables)\('[\w-]+'\)/g)].map(([reference]) =>
-      valueIn(template, scalar(`[${reference}]`, node.place), depth + 2),
+  const [, collection, name = ''] = /^\[(parameters|variables)\('([\w-]+)'\)\]$/.exec(text) ?? [];
+  if (collection === undefined) {
+    const dependencies = [...text.matchAll(/(?:parameters|variables)\('[\w-]+'\)/g)].map(([reference]) =>
+      resolveValue(template, scalar(`[${reference}]`, node.place), depth + 2),
     );
-    return traceUnresolved(unresolved('an expression that Azure evaluates at deployment', node.place), [node, ...used]);
+    return traceUnresolved(unresolved('an expression that Azure evaluates at deployment', node.place), [
+      node,
+      ...dependencies,
+    ]);
   }
-  const given = from === 'parameters' ? template.given.get(name) : undefined;
-  if (given !== undefined) {
-    return given.kind === 'scalar' ? { ...given, place: node.place, from: given.from ?? given.place } : given;
+  const passedValue = collection === 'parameters' ? template.parameterValues.get(name) : undefined;
+  if (passedValue !== undefined) {
+    return passedValue.kind === 'scalar'
+      ? { ...passedValue, place: node.place, from: passedValue.from ?? passedValue.place }
+      : passedValue;
   }
-  const found =
-    from === 'variables'
-      ? entriesOf(at(template.node, from)).findLast(({ key }) => key === name)
-      : entriesOf(at(template.node, from, name)).findLast(({ key }) => key === 'defaultValue');
-  if (found === undefined) return unresolved(`the parameter ${name} has no default`, node.place, [name]);
-  const value = valueIn(template, found.value, depth + 1);
-  const placed = value.kind === 'scalar' ? { ...value, place: node.place, from: value.from ?? found.place } : value;
-  return from === 'parameters' ? markDefault(placed, 'parameter', name) : placed;
+  const definition =
+    collection === 'variables'
+      ? entriesOf(at(template.node, collection)).findLast(({ key }) => key === name)
+      : entriesOf(at(template.node, collection, name)).findLast(({ key }) => key === 'defaultValue');
+  if (definition === undefined) return unresolved(`the parameter ${name} has no default`, node.place, [name]);
+  const value = resolveValue(template, definition.value, depth + 1);
+  const relocatedValue =
+    value.kind === 'scalar' ? { ...value, place: node.place, from: value.from ?? definition.place } : value;
+  return collection === 'parameters' ? markDefault(relocatedValue, 'parameter', name) : relocatedValue;
 }

@@ -23,13 +23,13 @@ import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import { sectionsOfVariables } from './container-variables.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
-const deepest = 30;
+const maxDepth = 30;
 /** Serverless Framework keys that are not valid in a SAM event, each with the key that SAM expects. */
 const serverlessKeys = new Map([
   ['FunctionResponseType', 'FunctionResponseTypes'],
   ['MaximumBatchingWindow', 'MaximumBatchingWindowInSeconds'],
 ]);
-const functions = /^(?:Ref|Condition|Fn::\w+)$/;
+const intrinsicFunctionKey = /^(?:Ref|Condition|Fn::\w+)$/;
 
 /** The values that a path can lead to. An unknown key can be any key. */
 function listOutcomes(node: Node | undefined, keys: readonly (string | undefined)[]): readonly (Node | undefined)[] {
@@ -42,24 +42,24 @@ function listOutcomes(node: Node | undefined, keys: readonly (string | undefined
 /** Evaluates intrinsic functions with the parameters, mappings and conditions of one template. */
 export class TemplateScope {
   readonly #template: Node;
-  readonly #given: ReadonlyMap<string, Node>;
+  readonly #parameterValues: ReadonlyMap<string, Node>;
 
   /** @param parameterValues the values from parameter files in the template's directory */
-  constructor(template: Node, given: ReadonlyMap<string, Node>) {
+  constructor(template: Node, parameterValues: ReadonlyMap<string, Node>) {
     this.#template = template;
-    this.#given = given;
+    this.#parameterValues = parameterValues;
   }
 
   resolve(node: Node, depth = 0): Node {
-    if (depth > deepest) return unresolved('circular reference', node.place);
+    if (depth > maxDepth) return unresolved('circular reference', node.place);
     if (node.kind === 'list') return { ...node, items: node.items.map((item) => this.resolve(item, depth + 1)) };
-    if (node.kind === 'expression') return this.#called(node, depth);
+    if (node.kind === 'expression') return this.#evaluateCall(node, depth);
     if (node.kind !== 'mapping') return node;
-    const [only, ...others] = node.entries;
-    if (only !== undefined && others.length === 0 && functions.test(only.key)) {
-      const operation = `call ${only.key.replace('Fn::', '')}`;
-      const operands = only.value.kind === 'list' ? only.value.items : [only.value];
-      return this.#called({ kind: 'expression', operation, path: [], operands, place: node.place }, depth);
+    const [firstEntry, ...others] = node.entries;
+    if (firstEntry !== undefined && others.length === 0 && intrinsicFunctionKey.test(firstEntry.key)) {
+      const operation = `call ${firstEntry.key.replace('Fn::', '')}`;
+      const operands = firstEntry.value.kind === 'list' ? firstEntry.value.items : [firstEntry.value];
+      return this.#evaluateCall({ kind: 'expression', operation, path: [], operands, place: node.place }, depth);
     }
     return mapping(
       node.entries
@@ -69,49 +69,52 @@ export class TemplateScope {
     );
   }
 
-  #called(call: Expression, depth: number): Node {
-    const used: (Node | undefined)[] = [];
-    const result = this.#apply(call, depth, used);
-    return traceUnresolved(result, [call, result, ...used]);
+  #evaluateCall(call: Expression, depth: number): Node {
+    const dependencies: (Node | undefined)[] = [];
+    const result = this.#apply(call, depth, dependencies);
+    return traceUnresolved(result, [call, result, ...dependencies]);
   }
 
   /**
    * Evaluates one intrinsic function, and appends the values that an unresolved result depends on to `dependencies`.
    */
-  #apply({ operation, operands, place }: Expression, depth: number, used: (Node | undefined)[]): Node {
+  #apply({ operation, operands, place }: Expression, depth: number, dependencies: (Node | undefined)[]): Node {
     const [first, second, third] = operands;
     switch (operation) {
       case 'call Ref':
-        return this.#named(textOf(first) ?? '', place, depth);
+        return this.#resolveRef(textOf(first) ?? '', place, depth);
       case 'call GetAtt':
         return { kind: 'resource', id: (textOf(first) ?? '').split('.')[0] ?? '', place };
       case 'call Sub':
-        return this.#substituted(textOf(first) ?? '', second, place, depth);
+        return this.#resolveSub(textOf(first) ?? '', second, place, depth);
       case 'call If': {
-        const compared: Node[] = [];
-        const condition = this.#condition(textOf(first) ?? '', depth, compared);
+        const comparedValues: Node[] = [];
+        const condition = this.#evaluateCondition(textOf(first) ?? '', depth, comparedValues);
         if (condition === undefined) {
           const outcomes = [second, third].map((each) => each && this.resolve(each, depth + 1));
-          used.push(at(this.#template, 'Conditions', textOf(first) ?? ''), ...outcomes);
+          dependencies.push(at(this.#template, 'Conditions', textOf(first) ?? ''), ...outcomes);
           return (
             findCommonValue(outcomes) ??
             unresolved('depends on a condition that cannot be evaluated from these files', place)
           );
         }
-        return inheritDefaults(this.resolve((condition ? second : third) ?? scalar(null, place), depth + 1), compared);
+        return inheritDefaults(
+          this.resolve((condition ? second : third) ?? scalar(null, place), depth + 1),
+          comparedValues,
+        );
       }
       case 'call FindInMap': {
-        const steps = [first, second, third].map((operand) => operand && this.resolve(operand, depth + 1));
-        const keys = steps.map(textOf);
+        const keyNodes = [first, second, third].map((operand) => operand && this.resolve(operand, depth + 1));
+        const keys = keyNodes.map(textOf);
         if (keys.includes(undefined)) {
           const outcomes = listOutcomes(at(this.#template, 'Mappings'), keys);
-          const common = findCommonValue(outcomes);
-          used.push(...outcomes);
+          const commonValue = findCommonValue(outcomes);
+          dependencies.push(...outcomes);
           // An unknown key is harmless if all keys give the same value. A fourth argument (`DefaultValue`) is another
           // possible result, so the value then stays unresolved.
-          return common === undefined || operands.length > keys.length
+          return commonValue === undefined || operands.length > keys.length
             ? unresolved('depends on a mapping whose key is unknown', place)
-            : scalar(common.value, place, common.place);
+            : scalar(commonValue.value, place, commonValue.place);
         }
         const path = keys.map((key) => key ?? '');
         const table = at(this.#template, 'Mappings', ...path.slice(0, -1));
@@ -119,16 +122,16 @@ export class TemplateScope {
         if (entry === undefined) return unresolved('depends on a mapping entry that is missing', place);
         return inheritDefaults(
           entry.value.kind === 'scalar' ? { ...entry.value, place, from: entry.place } : entry.value,
-          steps,
+          keyNodes,
         );
       }
       case 'call Join': {
         const parts = itemsOf(second).map((item) => this.resolve(item, depth + 1));
-        const named = parts.find((part) => part.kind === 'resource');
-        if (named !== undefined) return named;
-        const open = parts.find((part) => part.kind === 'unresolved');
+        const resource = parts.find((part) => part.kind === 'resource');
+        if (resource !== undefined) return resource;
+        const unresolvedValue = parts.find((part) => part.kind === 'unresolved');
         return (
-          open ??
+          unresolvedValue ??
           inheritDefaults(scalar(parts.map((part) => textOf(part) ?? '').join(textOf(first) ?? ''), place), parts)
         );
       }
@@ -138,42 +141,42 @@ export class TemplateScope {
   }
 
   /** Evaluates `Ref`. A name that is not a parameter refers to a resource. */
-  #named(name: string, place: Place, depth: number): Node {
+  #resolveRef(name: string, place: Place, depth: number): Node {
     const parameter = at(this.#template, 'Parameters', name);
     if (parameter === undefined) return { kind: 'resource', id: name, place };
-    const given = this.#given.get(name);
-    if (given?.kind === 'scalar') return scalar(given.value, place, given.from ?? given.place);
-    if (given?.kind === 'unresolved') return { ...given, place };
-    const standard = entriesOf(parameter).findLast(({ key }) => key === 'Default');
-    if (standard?.value.kind === 'unresolved') return { ...standard.value, place };
-    if (standard === undefined || standard.value.kind !== 'scalar') {
-      return traceUnresolved(unresolved(`the parameter ${name} has no default`, place, [name]), [standard?.value]);
+    const passedValue = this.#parameterValues.get(name);
+    if (passedValue?.kind === 'scalar') return scalar(passedValue.value, place, passedValue.from ?? passedValue.place);
+    if (passedValue?.kind === 'unresolved') return { ...passedValue, place };
+    const defaultEntry = entriesOf(parameter).findLast(({ key }) => key === 'Default');
+    if (defaultEntry?.value.kind === 'unresolved') return { ...defaultEntry.value, place };
+    if (defaultEntry === undefined || defaultEntry.value.kind !== 'scalar') {
+      return traceUnresolved(unresolved(`the parameter ${name} has no default`, place, [name]), [defaultEntry?.value]);
     }
     if (textOf(at(parameter, 'Type'))?.startsWith('AWS::SSM') === true)
       return traceUnresolved(unresolved(`the parameter ${name} comes from Parameter Store`, place, [name]), [
-        standard.value,
+        defaultEntry.value,
       ]);
-    return depth > deepest
+    return depth > maxDepth
       ? unresolved('circular reference', place)
-      : markDefault({ ...standard.value, place, from: standard.place }, 'parameter', name);
+      : markDefault({ ...defaultEntry.value, place, from: defaultEntry.place }, 'parameter', name);
   }
 
   /** Evaluates `Fn::Sub`. If the text mentions a resource, as an ARN does, the result is a reference to it. */
-  #substituted(text: string, own: Node | undefined, place: Place, depth: number): Node {
+  #resolveSub(text: string, variableMap: Node | undefined, place: Place, depth: number): Node {
     const names = [...text.matchAll(/\$\{([^!}][^}]*)\}/g)].map(([, name = '']) => name.trim());
     const values = names.map((name): Node => {
-      const given = at(own, name);
-      if (given !== undefined) return this.resolve(given, depth + 1);
-      return this.#named(name.split('.')[0] ?? '', place, depth + 1);
+      const variable = at(variableMap, name);
+      if (variable !== undefined) return this.resolve(variable, depth + 1);
+      return this.#resolveRef(name.split('.')[0] ?? '', place, depth + 1);
     });
     const resource = values.find((value) => value.kind === 'resource' && !value.id.startsWith('AWS::'));
     if (resource !== undefined) return resource;
-    const open = values.find((value) => value.kind === 'unresolved');
-    if (open !== undefined) return open;
+    const unresolvedValue = values.find((value) => value.kind === 'unresolved');
+    if (unresolvedValue !== undefined) return unresolvedValue;
     const [first] = values;
     if (first?.kind === 'scalar' && text === `\${${names[0] ?? ''}}`) return first;
     let next = 0;
-    const whole = text.replaceAll(/\$\{[^!}][^}]*\}/g, () => {
+    const expandedText = text.replaceAll(/\$\{[^!}][^}]*\}/g, () => {
       const value = values[next];
       next += 1;
       return textOf(value) ?? '';
@@ -181,35 +184,37 @@ export class TemplateScope {
     const from = values
       .map((value) => (value.kind === 'scalar' ? value.from : undefined))
       .find((origin) => origin !== undefined);
-    return inheritDefaults(scalar(whole, place, from), values);
+    return inheritDefaults(scalar(expandedText, place, from), values);
   }
 
   /** Whether a condition is known to be false. */
   isFalse(name: string): boolean {
-    return this.#condition(name, 0, []) === false;
+    return this.#evaluateCondition(name, 0, []) === false;
   }
 
   /**
    * The value of a named condition, or undefined if unknown. Appends the values that it compares to `comparedValues`.
    */
-  #condition(name: string, depth: number, compared: Node[]): boolean | undefined {
+  #evaluateCondition(name: string, depth: number, comparedValues: Node[]): boolean | undefined {
     const condition = at(this.#template, 'Conditions', name);
-    return condition === undefined || depth > deepest ? undefined : this.#holds(condition, depth + 1, compared);
+    return condition === undefined || depth > maxDepth
+      ? undefined
+      : this.#evaluateConditionExpression(condition, depth + 1, comparedValues);
   }
 
-  #holds(node: Node, depth: number, compared: Node[]): boolean | undefined {
-    if (depth > deepest) return undefined;
-    const [only] = entriesOf(node);
-    const name = node.kind === 'expression' ? node.operation.replace('call ', '') : only?.key.replace('Fn::', '');
-    const operands = node.kind === 'expression' ? node.operands : itemsOf(only?.value);
-    if (name === 'Condition') return this.#condition(textOf(operands[0]) ?? '', depth, compared);
+  #evaluateConditionExpression(node: Node, depth: number, comparedValues: Node[]): boolean | undefined {
+    if (depth > maxDepth) return undefined;
+    const [firstEntry] = entriesOf(node);
+    const name = node.kind === 'expression' ? node.operation.replace('call ', '') : firstEntry?.key.replace('Fn::', '');
+    const operands = node.kind === 'expression' ? node.operands : itemsOf(firstEntry?.value);
+    if (name === 'Condition') return this.#evaluateCondition(textOf(operands[0]) ?? '', depth, comparedValues);
     if (name === 'Equals') {
-      const sides = operands.map((operand) => this.resolve(operand, depth + 1));
-      compared.push(...sides);
-      const [left, right] = sides.map(textOf);
+      const operandValues = operands.map((operand) => this.resolve(operand, depth + 1));
+      comparedValues.push(...operandValues);
+      const [left, right] = operandValues.map(textOf);
       return left === undefined || right === undefined ? undefined : left === right;
     }
-    const parts = operands.map((operand) => this.#holds(operand, depth + 1, compared));
+    const parts = operands.map((operand) => this.#evaluateConditionExpression(operand, depth + 1, comparedValues));
     if (name === 'Not') return parts[0] === undefined ? undefined : !parts[0];
     if (name === 'And') return parts.includes(false) ? false : parts.includes(undefined) ? undefined : true;
     if (name === 'Or') return parts.includes(true) ? true : parts.includes(undefined) ? undefined : false;
@@ -223,32 +228,35 @@ export const isTemplate = (document: Node): boolean =>
 
 /** The values of a parameter file, either as `ParameterKey` and `ParameterValue` pairs or as a `Parameters` map. */
 export function parametersOf(document: Node): readonly SettingEntry[] {
-  const listed = document.kind === 'list' ? document.items : itemsOf(at(document, 'Parameters'));
-  const pairs = listed.flatMap((item): SettingEntry[] => {
+  const items = document.kind === 'list' ? document.items : itemsOf(at(document, 'Parameters'));
+  const pairs = items.flatMap((item): SettingEntry[] => {
     const key = textOf(at(item, 'ParameterKey'));
     const value = at(item, 'ParameterValue');
     return key === undefined || value === undefined ? [] : [{ key, place: item.place, value }];
   });
-  const plain = entriesOf(at(document, 'Parameters')).filter(({ value }) => value.kind === 'scalar');
-  return [...plain, ...pairs];
+  const mapEntries = entriesOf(at(document, 'Parameters')).filter(({ value }) => value.kind === 'scalar');
+  return [...mapEntries, ...pairs];
 }
 
 /** Merges the entries of parameter files. A parameter that differs between files, as between stages, is unresolved. */
 export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string, Node> {
   const values = new Map<string, Node>();
   for (const { key, place, value } of entries) {
-    const before = values.get(key);
-    const isSame = before === undefined || textOf(before) === textOf(value);
-    const open = unresolved(`the parameter ${key} differs between parameter files`, place, [key]);
-    values.set(key, isSame ? value : traceUnresolved(open, [before, value]));
+    const previous = values.get(key);
+    const isSame = previous === undefined || textOf(previous) === textOf(value);
+    const unresolvedValue = unresolved(`the parameter ${key} differs between parameter files`, place, [key]);
+    values.set(key, isSame ? value : traceUnresolved(unresolvedValue, [previous, value]));
   }
   return values;
 }
 
 /** The sections of a template. `siblings`, the documents in its directory, are searched for parameter files. */
-export function templateSections(document: TextDocument, beside: readonly TextDocument[]): readonly SettingsSection[] {
-  const given = onlyValues(beside.flatMap(({ node }) => (isTemplate(node) ? [] : parametersOf(node))));
-  return resourceSections(document.node, new TemplateScope(document.node, given), document.file);
+export function templateSections(
+  document: TextDocument,
+  siblings: readonly TextDocument[],
+): readonly SettingsSection[] {
+  const parameterValues = onlyValues(siblings.flatMap(({ node }) => (isTemplate(node) ? [] : parametersOf(node))));
+  return resourceSections(document.node, new TemplateScope(document.node, parameterValues), document.file);
 }
 
 /**
@@ -265,19 +273,22 @@ export function resourceSections(
     const body = at(entry.value, 'Properties') ?? mapping([], entry.place);
     const variables = sectionsOfVariables(body, entry.key, scope.resolve.bind(scope));
     const condition = textOf(at(entry.value, 'Condition'));
-    const disabled = condition !== undefined && scope.isFalse(condition) ? 'its Condition is false' : undefined;
-    if (kind === undefined) return disable(variables, disabled);
+    const disabledReason = condition !== undefined && scope.isFalse(condition) ? 'its Condition is false' : undefined;
+    if (kind === undefined) return disable(variables, disabledReason);
     const properties = scope.resolve(body);
-    const own = withGlobals(properties, at(document, 'Globals'), type, scope, entry);
-    const section = sectionOf(kind, own, {
+    const mergedProperties = withGlobals(properties, at(document, 'Globals'), type, scope, entry);
+    const section = sectionOf(kind, mergedProperties, {
       name: entry.key,
-      ids: ['', ...listAliasSuffixes(own)].map((suffix) => `${file}#${entry.key}${suffix}`),
+      ids: ['', ...listAliasSuffixes(mergedProperties)].map((suffix) => `${file}#${entry.key}${suffix}`),
       client: kind.id,
       keyCase: 'pascal',
       place: entry.place,
     });
-    const scoped = { ...section, lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })) };
-    return disable([scoped, ...eventsOf(own, entry, file), ...variables], disabled);
+    const fileSection = {
+      ...section,
+      lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })),
+    };
+    return disable([fileSection, ...readEventSections(mergedProperties, entry, file), ...variables], disabledReason);
   });
 }
 
@@ -299,9 +310,11 @@ function withGlobals(
   scope: { resolve: (node: Node) => Node },
   { place }: SettingEntry,
 ): SettingMapping {
-  const own = properties.kind === 'mapping' ? properties : mapping([], place);
-  const shared = type === 'AWS::Serverless::Function' ? at(globals, 'Function') : undefined;
-  return shared === undefined ? own : { ...own, entries: [...entriesOf(scope.resolve(shared)), ...own.entries] };
+  const resourceProperties = properties.kind === 'mapping' ? properties : mapping([], place);
+  const functionGlobals = type === 'AWS::Serverless::Function' ? at(globals, 'Function') : undefined;
+  return functionGlobals === undefined
+    ? resourceProperties
+    : { ...resourceProperties, entries: [...entriesOf(scope.resolve(functionGlobals)), ...resourceProperties.entries] };
 }
 
 /** Classifies a Lambda event type as `sqs`, `mq` (Amazon MQ), `log` (Kafka) or `stream` (Kinesis or DynamoDB). */
@@ -312,7 +325,7 @@ export const clientOfEvent = (type: string): string => {
 };
 
 /** One event source mapping section for each queue or stream in the `Events` of a SAM function. */
-function eventsOf(properties: SettingMapping, entry: SettingEntry, file: string): readonly SettingsSection[] {
+function readEventSections(properties: SettingMapping, entry: SettingEntry, file: string): readonly SettingsSection[] {
   const kind = kindById('lambda-event-source');
   if (kind === undefined) return [];
   return entriesOf(at(properties, 'Events')).flatMap((event): SettingsSection[] => {

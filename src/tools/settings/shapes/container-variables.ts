@@ -10,22 +10,22 @@ export const variablesSections = (variables: SettingMapping, name: string | unde
   ...flatSections(variables, { name }),
 ];
 
-const isVariable = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');
+const isVariableName = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');
 
 /**
  * Finds the environment variables at any depth of a resource, such as an ECS task, a function, an App Service or a
  * Nomad job. They are map keys or name and value pairs, and are recognized by a name in UPPER_SNAKE_CASE.
  */
-function variablesIn(node: Node): readonly SettingEntry[] {
-  if (node.kind === 'list') return node.items.flatMap(variablesIn);
-  if (node.kind === 'expression') return node.operands.flatMap(variablesIn);
+function findVariables(node: Node): readonly SettingEntry[] {
+  if (node.kind === 'list') return node.items.flatMap(findVariables);
+  if (node.kind === 'expression') return node.operands.flatMap(findVariables);
   const name = textOf(at(node, 'name') ?? at(node, 'Name'));
   const value = at(node, 'value') ?? at(node, 'Value');
-  if (isVariable(name) && value !== undefined) return [{ key: name, place: value.place, value }];
-  return entriesOf(node).flatMap((entry) => (isVariable(entry.key) ? [entry] : variablesIn(entry.value)));
+  if (isVariableName(name) && value !== undefined) return [{ key: name, place: value.place, value }];
+  return entriesOf(node).flatMap((entry) => (isVariableName(entry.key) ? [entry] : findVariables(entry.value)));
 }
 
-export const hasVariables = (body: Node): boolean => variablesIn(body).length > 0;
+export const hasVariables = (body: Node): boolean => findVariables(body).length > 0;
 
 /** The sections in a resource's environment variables. The resource is evaluated only if it has such variables. */
 export function sectionsOfVariables(
@@ -34,5 +34,5 @@ export function sectionsOfVariables(
   resolve: (node: Node) => Node,
 ): readonly SettingsSection[] {
   if (!hasVariables(body)) return [];
-  return variablesSections(mapping(variablesIn(resolve(body)), body.place), name);
+  return variablesSections(mapping(findVariables(resolve(body)), body.place), name);
 }

@@ -21,7 +21,7 @@ import { filled } from './placeholders.ts';
 import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
 
 /** What the caller knows about a document in addition to its contents. */
-interface About {
+interface DocumentContext {
   /** The name for its sections, if they do not name themselves. */
   readonly name?: string | undefined;
   /** The Kafka client library to assume if the keys do not identify one. */
@@ -36,16 +36,16 @@ interface About {
  */
 export function flatSections(
   document: Node,
-  { name, client: usual, environment }: About = {},
+  { name, client: defaultClient, environment }: DocumentContext = {},
 ): readonly SettingsSection[] {
-  const client = clientOf(document) ?? usual;
-  const resolved = withVariables(withoutSpring(document), environment ?? new Map());
-  const together = withoutInner(
-    [...mappings(resolved)].flatMap(([body, path, place]) =>
-      sectionsIn({ ...body, place }, path.join('.'), client, name ?? nameAbove(path)),
+  const client = clientOf(document) ?? defaultClient;
+  const resolvedDocument = expandPlaceholders(withoutSpring(document), environment ?? new Map());
+  const mappingSections = dropNestedDuplicates(
+    [...mappings(resolvedDocument)].flatMap(([body, path, place]) =>
+      findSections({ ...body, place }, path.join('.'), client, name ?? nameAbove(path)),
     ),
   );
-  return [...together, ...spreadSections(resolved, together, client, name)];
+  return [...mappingSections, ...spreadSections(resolvedDocument, mappingSections, client, name)];
 }
 
 /** Whether a key belongs to Spring. Such keys are skipped here, because `spring.ts` reads them. */
@@ -55,17 +55,17 @@ const withoutSpring = (node: Node): Node =>
   node.kind === 'mapping' ? { ...node, entries: node.entries.filter(({ key }) => !isSpringKey(key)) } : node;
 
 /** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
-export function prefixedSections(body: SettingMapping, { client, name }: About): readonly SettingsSection[] {
+export function prefixedSections(body: SettingMapping, { client, name }: DocumentContext): readonly SettingsSection[] {
   const prefixes = body.entries.flatMap(({ key }) => {
     const words = key.split('.', deepest);
     const start = words.findIndex((_word, index) => allIdentifyingKeys.has(plain(words.slice(index).join(''))));
     return start > 0 ? [words.slice(0, start).join('.')] : [];
   });
   return [...new Set(prefixes)].flatMap((prefix) => {
-    const part = below(body, `${prefix}.`);
-    if (part === undefined) return [];
-    const sections = sectionsIn(
-      { ...part, place: part.entries[0]?.place ?? part.place },
+    const prefixedBody = below(body, `${prefix}.`);
+    if (prefixedBody === undefined) return [];
+    const sections = findSections(
+      { ...prefixedBody, place: prefixedBody.entries[0]?.place ?? prefixedBody.place },
       prefix,
       client,
       nameAbove(prefix.split('.')) ?? name,
@@ -78,81 +78,96 @@ export function prefixedSections(body: SettingMapping, { client, name }: About):
  * Drops a section whose values all belong to earlier sections of the same kind. This happens when a nested block, such
  * as `config`, is found both as part of its parent and by itself.
  */
-function withoutInner(sections: readonly SettingsSection[]): readonly SettingsSection[] {
-  const taken = new Map<SettingsKind, Set<Node>>();
+function dropNestedDuplicates(sections: readonly SettingsSection[]): readonly SettingsSection[] {
+  const nodesByKind = new Map<SettingsKind, Set<Node>>();
   return sections.filter(({ kind, lines }) => {
-    const before = taken.get(kind) ?? new Set();
-    const isInner = lines.length > 0 && lines.every(({ node }) => before.has(node));
-    for (const { node } of lines) before.add(node);
-    taken.set(kind, before);
-    return !isInner;
+    const earlierNodes = nodesByKind.get(kind) ?? new Set();
+    const isDuplicate = lines.length > 0 && lines.every(({ node }) => earlierNodes.has(node));
+    for (const { node } of lines) earlierNodes.add(node);
+    nodesByKind.set(kind, earlierNodes);
+    return !isDuplicate;
   });
 }
 
 const allIdentifyingKeys = new Set(identifiableKinds.flatMap(({ identifyingKeys }) => [...identifyingKeys]));
-const everyPrefix = [...new Set(identifiableKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
+const allPrefixes = [...new Set(identifiableKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
 
-function sectionsIn(
+function findSections(
   body: SettingMapping,
-  above: string,
+  parentPath: string,
   client: string | undefined,
   name: string | undefined,
 ): readonly SettingsSection[] {
   // Most mappings contain no identifying key or prefix, so skip them before trying each kind.
-  const isAny = body.entries.some(
-    ({ key }) => allIdentifyingKeys.has(plain(key)) || everyPrefix.some((prefix) => key.startsWith(prefix)),
+  const hasCandidateKey = body.entries.some(
+    ({ key }) => allIdentifyingKeys.has(plain(key)) || allPrefixes.some((prefix) => key.startsWith(prefix)),
   );
-  if (!isAny) return [];
-  const called = ownName(body) ?? name;
-  return onlyMeant(sectionsOfKinds(body, above, client, called));
+  if (!hasCandidateKey) return [];
+  const sectionName = ownName(body) ?? name;
+  return keepBestMatches(matchKinds(body, parentPath, client, sectionName));
 }
 
 /**
  * Resolves keys that several programs share. A section is dropped if another with the same role, such as consumer,
  * recognizes all of its keys and more.
  */
-const onlyMeant = (sections: readonly SettingsSection[]): readonly SettingsSection[] =>
+const keepBestMatches = (sections: readonly SettingsSection[]): readonly SettingsSection[] =>
   sections.filter((section) => {
-    const own = knownIn(section);
+    const ownNodes = collectKnownNodes(section);
     return !sections.some((other) => {
-      const known = knownIn(other);
+      const otherNodes = collectKnownNodes(other);
       return (
-        other.kind.part === section.kind.part && known.size > own.size && [...own].every((node) => known.has(node))
+        other.kind.part === section.kind.part &&
+        otherNodes.size > ownNodes.size &&
+        [...ownNodes].every((node) => otherNodes.has(node))
       );
     });
   });
 
 /** The values of the keys that the section's kind recognizes. */
-const knownIn = ({ kind, lines }: SettingsSection): ReadonlySet<Node> =>
+const collectKnownNodes = ({ kind, lines }: SettingsSection): ReadonlySet<Node> =>
   new Set(
     lines.flatMap(({ setting, name, node }) =>
       setting !== undefined || kind.identifyingKeys?.some((key) => plain(key) === plain(name)) ? [node] : [],
     ),
   );
 
-function sectionsOfKinds(
+function matchKinds(
   body: SettingMapping,
-  above: string,
+  parentPath: string,
   client: string | undefined,
-  called: string | undefined,
+  sectionName: string | undefined,
 ): readonly SettingsSection[] {
-  return identifiableKinds.flatMap((known): SettingsSection[] => {
-    const { kind } = known;
-    const about = { client: client ?? kind.id, name: called };
-    const own = isIdentified(body, above, known) ? ownEntries(withoutForeignSwitch(body, above), kind) : undefined;
-    const prefix = (kind.prefixes ?? []).find((each) => isPrefix(each, body, kind)) ?? findDeclaringPrefix(body, known);
+  return identifiableKinds.flatMap((candidate): SettingsSection[] => {
+    const { kind } = candidate;
+    const sectionParts = { client: client ?? kind.id, name: sectionName };
+    const unprefixedBody = isIdentified(body, parentPath, candidate)
+      ? dropUnrelatedBlocks(dropUnrelatedEnabledKey(body, parentPath), kind)
+      : undefined;
+    const prefix =
+      (kind.prefixes ?? []).find((each) => prefixesKnownSetting(each, body, kind)) ??
+      findDeclaringPrefix(body, candidate);
     // Keys with and without a prefix are combined only for environment variables, such as `KAFKA_*`, because container
     // images accept both. In a file, keys without a prefix take precedence and the prefixed keys are not read as
     // settings.
-    const part = prefix === undefined || (own !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
-    if (part === undefined)
-      return own === undefined
+    const prefixedBody =
+      prefix === undefined || (unprefixedBody !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
+    if (prefixedBody === undefined)
+      return unprefixedBody === undefined
         ? []
-        : [{ ...sectionOf(kind, own, { ...about, ids: idsOf(body) }), otherLines: listNested(body, kind) }];
-    const labels = new Map(part.entries.map(({ key }) => [key, `${prefix ?? ''}${key}`]));
-    const entries = [...(own?.entries ?? []).filter(({ key }) => !key.startsWith(prefix ?? '')), ...part.entries];
+        : [
+            {
+              ...sectionOf(kind, unprefixedBody, { ...sectionParts, ids: idsOf(body) }),
+              otherLines: listNestedLines(body, kind),
+            },
+          ];
+    const labels = new Map(prefixedBody.entries.map(({ key }) => [key, `${prefix ?? ''}${key}`]));
+    const entries = [
+      ...(unprefixedBody?.entries ?? []).filter(({ key }) => !key.startsWith(prefix ?? '')),
+      ...prefixedBody.entries,
+    ];
     const label = ([key = '']: readonly string[]): string => labels.get(key) ?? key;
-    return [{ ...sectionOf(kind, { ...part, entries }, { ...about, label }), prefix }];
+    return [{ ...sectionOf(kind, { ...prefixedBody, entries }, { ...sectionParts, label }), prefix }];
   });
 }
 
@@ -160,9 +175,9 @@ function sectionsOfKinds(
  * Removes `enabled` from a block of Helm values that is not named after a client, queue or topic. There it switches
  * something else, such as `persistence` or the subchart `kafka`, and must not disable the section.
  */
-const withoutForeignSwitch = (body: SettingMapping, above: string): SettingMapping =>
+const dropUnrelatedEnabledKey = (body: SettingMapping, parentPath: string): SettingMapping =>
   /(?:^|\/)values[^/]*$/.test(body.place.file) &&
-  !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(above)
+  !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(parentPath)
     ? { ...body, entries: body.entries.filter(({ key }) => key !== 'enabled') }
     : body;
 
@@ -170,7 +185,7 @@ const withoutForeignSwitch = (body: SettingMapping, above: string): SettingMappi
  * The keys in nested blocks whose names suggest that they affect delivery, such as `retry:`. Other nested blocks are
  * not considered part of the client.
  */
-function listNested(body: SettingMapping, kind: SettingsKind): SettingsSection['lines'] {
+function listNestedLines(body: SettingMapping, kind: SettingsKind): SettingsSection['lines'] {
   const entries = body.entries.filter(
     ({ key, value }) => value.kind === 'mapping' && findAffectedInput(kind, key, undefined) !== undefined,
   );
@@ -181,14 +196,21 @@ function listNested(body: SettingMapping, kind: SettingsKind): SettingsSection['
  * Whether a mapping is a section of this kind. It needs an identifying key. Another program may use the same key, so it
  * also needs either a second known key, or a setting that the planner reads and that is specific to this kind.
  */
-function isIdentified({ entries }: SettingMapping, above: string, { kind, identifyingKeys, others }: Known): boolean {
-  const said = entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key));
-  const names = said.map(({ key }) => plain(key));
+function isIdentified(
+  { entries }: SettingMapping,
+  parentPath: string,
+  { kind, identifyingKeys, others }: Known,
+): boolean {
+  const relevantEntries = entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
+  const names = relevantEntries.map(({ key }) => plain(key));
   if (!names.some((name) => identifyingKeys.has(name))) return false;
-  const known = names.filter((name) => identifyingKeys.has(name) || others.has(name));
-  const common = kind.commonBelow?.test(above) === true ? [] : (kind.commonKeys ?? []).map(plain);
-  const own = said.filter(({ key }) => !common.includes(plain(key)));
-  return known.length > 1 || own.some(({ key }) => settingNamed(kind, key) !== undefined || settingBelow(kind, key));
+  const knownNames = names.filter((name) => identifyingKeys.has(name) || others.has(name));
+  const ambiguousKeys = kind.commonBelow?.test(parentPath) === true ? [] : (kind.commonKeys ?? []).map(plain);
+  const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(plain(key)));
+  return (
+    knownNames.length > 1 ||
+    specificEntries.some(({ key }) => settingNamed(kind, key) !== undefined || canContainSettings(kind, key))
+  );
 }
 
 /** Finds the prefix of a key that declares a consumer but sets no input, such as `kafka-streams.application-id`. */
@@ -197,12 +219,12 @@ const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKey
     entries.some(({ key }) => key.startsWith(prefix) && identifyingKeys.has(plain(key.slice(prefix.length)))),
   );
 
-const isPrefix = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
+const prefixesKnownSetting = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
   entries.some(({ key }) => key.startsWith(prefix) && settingNamed(kind, key.slice(prefix.length)) !== undefined);
 
 /** Expands `${name}` placeholders from the document's own keys, else the environment, else their defaults. */
-function withVariables(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
-  const own = new Map(entriesOf(document).map((entry) => [entry.key, entry]));
+function expandPlaceholders(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
+  const documentEntries = new Map(entriesOf(document).map((entry) => [entry.key, entry]));
   const fill = (node: Node): Node => {
     if (node.kind === 'list') return { ...node, items: node.items.map(fill) };
     if (node.kind === 'mapping') {
@@ -214,11 +236,11 @@ function withVariables(document: Node, environment: ReadonlyMap<string, SettingE
       text,
       node.place,
       (name, fallback) => {
-        const entry = own.get(name) ?? environment.get(name);
+        const entry = documentEntries.get(name) ?? environment.get(name);
         if (entry?.value.kind === 'scalar' && textOf(entry.value) !== text)
           return { ...entry.value, from: entry.place };
         // In a config provider reference such as `${file:/etc/secret:key}`, the colon starts a path, not a default.
-        if (providers.test(name))
+        if (configProviders.test(name))
           return unresolved(
             `comes from ${name === 'env' ? 'the environment' : 'an external config provider'}`,
             node.place,
@@ -232,21 +254,21 @@ function withVariables(document: Node, environment: ReadonlyMap<string, SettingE
   return fill(document);
 }
 
-const providers = /^(?:file|dir|env|secrets?|config[mM]aps?|vault|aws|azure|ssm|sm|keyvault)$/;
+const configProviders = /^(?:file|dir|env|secrets?|config[mM]aps?|vault|aws|azure|ssm|sm|keyvault)$/;
 
 /**
  * Removes the nested blocks that hold no settings of this kind. They are scanned separately, so a key such as
  * `producer.override.acks` would otherwise be read twice.
  */
-function ownEntries(body: SettingMapping, kind: SettingsKind): SettingMapping {
+function dropUnrelatedBlocks(body: SettingMapping, kind: SettingsKind): SettingMapping {
   return {
     ...body,
-    entries: body.entries.filter(({ key, value }) => value.kind !== 'mapping' || settingBelow(kind, key)),
+    entries: body.entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key)),
   };
 }
 
 /** Whether a nested block with this key can contain settings of the kind. */
-const settingBelow = (kind: SettingsKind, key: string): boolean =>
+const canContainSettings = (kind: SettingsKind, key: string): boolean =>
   kind.groups?.includes(key) === true ||
   kind.settings.some(({ names }) =>
     names.some((name) => plain(name).startsWith(plain(key)) && plain(name) !== plain(key)),
@@ -257,8 +279,8 @@ const idsOf = (body: SettingMapping): readonly string[] => {
   return name === undefined ? [] : [name];
 };
 
-const wordsOfClients = new Set(librdkafkaNames);
-const javaWords = new Set([
+const librdkafkaKeys = new Set(librdkafkaNames);
+const javaKeys = new Set([
   'key.deserializer',
   'value.deserializer',
   'key.serializer',
@@ -273,10 +295,10 @@ export function clientOf(document: Node): string | undefined {
   if (entriesOf(document).some(({ key }) => /^spring[._]kafka[._]/i.test(key))) return 'spring-kafka';
   for (const [body] of mappings(document)) {
     for (const { key } of body.entries) {
-      const word = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
-      if (javaWords.has(word)) return 'java';
+      const settingName = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
+      if (javaKeys.has(settingName)) return 'java';
       if (
-        wordsOfClients.has(word) ||
+        librdkafkaKeys.has(settingName) ||
         /^(?:EnableIdempotence|EnableAutoCommit|BootstrapServers|SaslMechanism)$/.test(key)
       ) {
         return 'librdkafka';

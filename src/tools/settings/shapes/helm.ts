@@ -14,7 +14,7 @@ import {
 } from '../tree.ts';
 import { markDefault } from '../variables/defaults.ts';
 
-const token = /__template_(\d+)__/;
+const marker = /__template_(\d+)__/;
 
 /** Replaces each action with `__template_N__`, where N is its index in `templates`. Line numbers are preserved. */
 export function withoutTemplates(text: string): { readonly text: string; readonly templates: readonly string[] } {
@@ -22,21 +22,21 @@ export function withoutTemplates(text: string): { readonly text: string; readonl
   const templates: string[] = [];
   // If an inserted block is the entire content of a key such as `config:`, make it that key's value. It is then
   // reported as unread instead of being dropped.
-  const inlined = text.replaceAll(
+  const inlinedText = text.replaceAll(
     /^( *)(config|arguments|definition):[ ]*(\n?) *\{\{-? *(?:toYaml )?([^{}|\n]+)\|[^{}\n]*indent \d+ *-?\}\} *$(?!\n+(?:\1 | *(?:\{\{(?!-? *end)|#)))/gm,
     '$1$2: {{ $4 }}$3',
   );
-  const marked = inlined.replaceAll(/\{\{((?:[^{}]|\{(?!\{)|\}(?!\}))*)\}\}/g, (_whole, inner: string) => {
+  const markedText = inlinedText.replaceAll(/\{\{((?:[^{}]|\{(?!\{)|\}(?!\}))*)\}\}/g, (_whole, inner: string) => {
     const action = inner.replaceAll(/^-|-$/g, '').trim();
-    const breaks = inner.replaceAll(/[^\n]/g, '');
+    const lineBreaks = inner.replaceAll(/[^\n]/g, '');
     // Comments, assignments and indented blocks produce no scalar value.
-    if (/^\/\*|^\$\w+\s*:?=|\bnindent\b/.test(action)) return breaks;
+    if (/^\/\*|^\$\w+\s*:?=|\bnindent\b/.test(action)) return lineBreaks;
     templates.push(action);
-    return `__template_${templates.length - 1}__${breaks}`;
+    return `__template_${templates.length - 1}__${lineBreaks}`;
   });
   // Drop lines that have only actions: they are control flow or inserted blocks. As a result, all branches are read.
-  const plain = marked.replaceAll(/^[ \t]*(?:__template_\d+__[ \t]*)+(?:#.*)?$/gm, '');
-  return { text: plain, templates };
+  const yamlText = markedText.replaceAll(/^[ \t]*(?:__template_\d+__[ \t]*)+(?:#.*)?$/gm, '');
+  return { text: yamlText, templates };
 }
 
 /**
@@ -53,16 +53,16 @@ export function withValues(node: Node, templates: readonly string[], values: rea
     );
   }
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
-  const found = token.exec(node.value);
-  const template = found === null ? undefined : templates[Number(found[1])];
-  if (found === null || template === undefined) return node;
+  const match = marker.exec(node.value);
+  const template = match === null ? undefined : templates[Number(match[1])];
+  if (match === null || template === undefined) return node;
   const references = [...template.matchAll(/\.Values\.([\w.]+)/g)].map(([, path = '']) =>
     lookUp(path, values, node.place),
   );
-  const result = found[0] === node.value ? evaluate(template, references, node.place) : undefined;
+  const result = match[0] === node.value ? evaluate(template, references, node.place) : undefined;
   return traceUnresolved(result ?? unresolved('a template expression that only Helm can evaluate', node.place), [
     scalar(
-      node.value.replaceAll(new RegExp(token, 'g'), (_token, index: string) => templates[Number(index)] ?? ''),
+      node.value.replaceAll(new RegExp(marker, 'g'), (_token, index: string) => templates[Number(index)] ?? ''),
       node.place,
     ),
     ...references,
@@ -86,21 +86,21 @@ const cast = String.raw`(?:s?quote|int|int64|float64|toString|toJson|toYaml|trim
 const fallback = String.raw`default\s+"?[\w.-]+"?`;
 
 /** Matches one `.Values` reference with only casts and a default around it. Other functions could change the value. */
-const pipeline = new RegExp(
+const simpleReference = new RegExp(
   String.raw`^(?:[(\s]*(?:${cast}|${fallback})\s)*[(\s]*\$?\.Values\.([\w.]+)[)\s]*(?:\|\s*(?:${cast}|${fallback})[)\s]*)*$`,
 );
 
 /** In characters. A longer action is left unresolved. */
-const longestTemplate = 500;
+const maxActionLength = 500;
 
 function evaluate(template: string, [value]: readonly (Node | undefined)[], place: Place): Node | undefined {
-  const [, path] = (template.length > longestTemplate ? null : pipeline.exec(template)) ?? [];
+  const [, path] = (template.length > maxActionLength ? null : simpleReference.exec(template)) ?? [];
   if (path === undefined) return undefined;
-  const standard = /\bdefault\s+"?([\w.-]+)/.exec(template)?.[1];
+  const defaultValue = /\bdefault\s+"?([\w.-]+)/.exec(template)?.[1];
   if (value !== undefined) return value;
-  return standard === undefined
+  return defaultValue === undefined
     ? unresolved(`.Values.${path} is not set in these files`, place, [path])
-    : markDefault(scalar(standard, place), 'helm', path);
+    : markDefault(scalar(defaultValue, place), 'helm', path);
 }
 
 /** A range of lines that a chart does not render. */
@@ -113,17 +113,17 @@ export interface DisabledBlock {
 /** The blocks of `if .Values.NAME` whose value is false. Any other condition counts as true. */
 export function listDisabledBlocks(text: string, values: readonly Node[]): readonly DisabledBlock[] {
   const lines = new LineStarts(text);
-  const open: (Omit<DisabledBlock, 'to'> | undefined)[] = [];
+  const openBlocks: (Omit<DisabledBlock, 'to'> | undefined)[] = [];
   const blocks: DisabledBlock[] = [];
-  for (const { 1: word, 2: path, index } of text.matchAll(
+  for (const { 1: keyword, 2: path, index } of text.matchAll(
     /\{\{-?\s*(if|range|with|define|block|else|end)\b(?: +\$?\.Values\.([\w.]+) *-?\}\})?/g,
   )) {
     const line = lines.lineAt(index);
-    const closed = word === 'else' || word === 'end' ? open.pop() : undefined;
-    if (closed !== undefined) blocks.push({ ...closed, to: line });
-    const value = word === 'if' && path !== undefined ? at(values[0], ...path.split('.')) : undefined;
+    const closedBlock = keyword === 'else' || keyword === 'end' ? openBlocks.pop() : undefined;
+    if (closedBlock !== undefined) blocks.push({ ...closedBlock, to: line });
+    const value = keyword === 'if' && path !== undefined ? at(values[0], ...path.split('.')) : undefined;
     const isFalse = value?.kind === 'scalar' && value.value === false;
-    if (word !== 'end') open.push(isFalse ? { from: line, reason: `.Values.${path} is false` } : undefined);
+    if (keyword !== 'end') openBlocks.push(isFalse ? { from: line, reason: `.Values.${path} is false` } : undefined);
   }
   return blocks;
 }

@@ -33,47 +33,49 @@ export const isKubernetes = (document: Node): boolean =>
  */
 export function kubernetesSections(
   { node }: TextDocument,
-  beside: readonly TextDocument[],
+  siblings: readonly TextDocument[],
 ): readonly SettingsSection[] {
   const group = (textOf(at(node, 'apiVersion')) ?? '').split('/')[0] ?? '';
   const type = textOf(at(node, 'kind')) ?? '';
   const name = textOf(at(node, 'metadata', 'name'));
   const kind = kindOfResource(`${group}/${type}`);
   const spec = at(node, 'spec');
-  if (kind !== undefined && spec?.kind === 'mapping') return customResource(kind.id, node, spec, name);
-  const containers = [...mappings(node)].flatMap(([body]) => containerSections(body, name, beside));
-  return [...containers, ...springVariables(plainData(node)), ...flatSections(node, { name })];
+  if (kind !== undefined && spec?.kind === 'mapping') return readCustomResource(kind.id, node, spec, name);
+  const containers = [...mappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
+  return [...containers, ...springVariables(readSingleLineData(node)), ...flatSections(node, { name })];
 }
 
 /** The single-line entries of a ConfigMap, which are read as variables. Multi-line entries are embedded files. */
-const plainData = (node: Node): SettingMapping => {
+const readSingleLineData = (node: Node): SettingMapping => {
   const entries = entriesOf(at(node, 'data')).filter(({ value }) => !(textOf(value) ?? '').includes('\n'));
   return mapping(entries, node.place);
 };
 
-function containerSections(
+function readContainerSections(
   body: SettingMapping,
   name: string | undefined,
-  beside: readonly TextDocument[],
+  siblings: readonly TextDocument[],
 ): readonly SettingsSection[] {
   const environment = at(body, 'env');
   const image = textOf(at(body, 'image'));
   const variables = mapping(
-    itemsOf(environment).flatMap((item) => variableOf(item, beside)),
+    itemsOf(environment).flatMap((item) => readEnvItem(item, siblings)),
     environment?.place ?? body.place,
   );
   const words = image === undefined ? [] : [at(body, 'command'), at(body, 'args')].flatMap(itemsOf);
   const command = { kind: 'list', items: words, place: words[0]?.place ?? body.place } as const;
-  const missing = listMissingConfigMaps(body, beside);
+  const missingConfigMaps = listMissingConfigMaps(body, siblings);
   return [
     ...variablesSections(variables, name).map((section) =>
-      section.kind.part === 'store' ? section : { ...section, unread: [...(section.unread ?? []), ...missing] },
+      section.kind.part === 'store'
+        ? section
+        : { ...section, unread: [...(section.unread ?? []), ...missingConfigMaps] },
     ),
-    ...flatSections(mapping(argumentsOf(command, image ?? ''), command.place), { name }),
+    ...flatSections(mapping(parseArguments(command, image ?? ''), command.place), { name }),
   ];
 }
 
-function customResource(
+function readCustomResource(
   id: string,
   node: Node,
   spec: SettingMapping,
@@ -88,7 +90,7 @@ function customResource(
   const natsName =
     kind.system === 'jetstream' ? (textOf(at(spec, 'durableName') ?? at(spec, 'name')) ?? name) : undefined;
   // `ids` are what other resources refer to. A resource with a templated name is identified by its file and line.
-  const own = sectionOf(kind, spec, {
+  const section = sectionOf(kind, spec, {
     name: natsName ?? textOf(at(spec, 'topicName')) ?? name,
     ids:
       natsName === undefined
@@ -102,27 +104,27 @@ function customResource(
       cluster !== undefined && { links: [{ relation: 'worker', id: `kafka-connect ${cluster}` }] }),
   });
   const config = at(spec, 'config');
-  const others =
+  const clientSections =
     ['kafka-connector', 'kafka-connect'].includes(id) && config !== undefined ? flatSections(config, { name }) : [];
-  return [own, ...others.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer')];
+  return [section, ...clientSections.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer')];
 }
 
 /** Reads one item of a container's `env`. A `valueFrom` is unresolved unless its ConfigMap is among `siblings`. */
-function variableOf(item: Node, beside: readonly TextDocument[]): SettingEntry[] {
+function readEnvItem(item: Node, siblings: readonly TextDocument[]): SettingEntry[] {
   const name = textOf(at(item, 'name'));
   if (name === undefined || item.kind !== 'mapping') return [];
   const nameEntry = item.entries.find(({ key }) => key === 'name');
   const value =
     at(item, 'value') ??
-    inConfigMap(at(item, 'valueFrom', 'configMapKeyRef'), beside) ??
+    readConfigMapKey(at(item, 'valueFrom', 'configMapKeyRef'), siblings) ??
     traceUnresolved(unresolved('comes from a Secret, ConfigMap or pod field that was not read', item.place, [name]), [
       item,
     ]);
   return [{ key: name, place: nameEntry?.place ?? item.place, value }];
 }
 
-const findConfigMap = (reference: Node, beside: readonly TextDocument[]): Node | undefined =>
-  beside.find(
+const findConfigMap = (reference: Node, siblings: readonly TextDocument[]): Node | undefined =>
+  siblings.find(
     ({ node }) =>
       textOf(at(node, 'kind')) === 'ConfigMap' &&
       textOf(at(node, 'metadata', 'name')) === textOf(at(reference, 'name')),
@@ -132,10 +134,13 @@ const findConfigMap = (reference: Node, beside: readonly TextDocument[]): Node |
  * Reports each `envFrom` ConfigMap that is not among `siblings` as unread, because it could set any client option.
  * Secrets are not reported, as they are assumed to hold only credentials.
  */
-const listMissingConfigMaps = (container: SettingMapping, beside: readonly TextDocument[]): readonly UnreadSetting[] =>
+const listMissingConfigMaps = (
+  container: SettingMapping,
+  siblings: readonly TextDocument[],
+): readonly UnreadSetting[] =>
   itemsOf(at(container, 'envFrom'))
     .flatMap((source) => at(source, 'configMapRef') ?? [])
-    .filter((reference) => findConfigMap(reference, beside) === undefined)
+    .filter((reference) => findConfigMap(reference, siblings) === undefined)
     .map((node) => ({
       setting: 'envFrom',
       place: node.place,
@@ -144,10 +149,10 @@ const listMissingConfigMaps = (container: SettingMapping, beside: readonly TextD
     }));
 
 /** The value of a `configMapKeyRef`, if its ConfigMap is among `siblings`. */
-function inConfigMap(reference: Node | undefined, beside: readonly TextDocument[]): Node | undefined {
+function readConfigMapKey(reference: Node | undefined, siblings: readonly TextDocument[]): Node | undefined {
   if (reference === undefined) return undefined;
   const key = textOf(at(reference, 'key'));
-  const entry = entriesOf(at(findConfigMap(reference, beside), 'data')).find((each) => each.key === key);
+  const entry = entriesOf(at(findConfigMap(reference, siblings), 'data')).find((each) => each.key === key);
   return entry?.value.kind === 'scalar' ? { ...entry.value, place: reference.place, from: entry.place } : undefined;
 }
 
@@ -165,20 +170,23 @@ export function composeSections(
 ): readonly SettingsSection[] {
   return entriesOf(at(node, 'services')).flatMap(({ key: service, value }): readonly SettingsSection[] => {
     const variables = at(value, 'environment');
-    const entries = variables?.kind === 'list' ? variables.items.flatMap(assignment) : entriesOf(variables);
-    const known = entries.map((entry) => ({ ...entry, value: shellText(entry.value, environment) }));
+    const entries = variables?.kind === 'list' ? variables.items.flatMap(parseAssignment) : entriesOf(variables);
+    const expandedEntries = entries.map((entry) => ({
+      ...entry,
+      value: expandComposeVariables(entry.value, environment),
+    }));
     const command = at(value, 'command');
     const image = textOf(at(value, 'image')) ?? '';
     return [
-      ...variablesSections(mapping(known, variables?.place ?? value.place), service),
+      ...variablesSections(mapping(expandedEntries, variables?.place ?? value.place), service),
       ...(command === undefined
         ? []
-        : flatSections(mapping(argumentsOf(command, image), command.place), { name: service })),
+        : flatSections(mapping(parseArguments(command, image), command.place), { name: service })),
     ];
   });
 }
 
-function assignment(item: Node): SettingEntry[] {
+function parseAssignment(item: Node): SettingEntry[] {
   const text = textOf(item) ?? '';
   const equals = text.indexOf('=');
   if (equals <= 0) return [];
@@ -186,7 +194,7 @@ function assignment(item: Node): SettingEntry[] {
 }
 
 /** Expands `${X}`, `${X:-default}` and `${X-default}` from the `.env` file next to the Compose file. */
-function shellText(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
+function expandComposeVariables(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;
   return filled(
     node.value,
@@ -201,7 +209,7 @@ function shellText(node: Node, environment: ReadonlyMap<string, SettingEntry>): 
 }
 
 /** Extracts settings from a command line: `-c name=value` for PostgreSQL, and `--name value` for Redis. */
-function argumentsOf(command: Node, image: string): readonly SettingEntry[] {
+function parseArguments(command: Node, image: string): readonly SettingEntry[] {
   const words = itemsOf(command).flatMap((item) => {
     const text = textOf(item) ?? '';
     const parts = command.kind === 'list' ? [text] : text.split(/\s+/);

@@ -13,8 +13,9 @@ export const isOwnProfile = (document: Node): boolean =>
   );
 
 /** Whether every entry is a profile input, or a non-empty block that contains only inputs. */
-const areInputs = (entries: ReturnType<typeof entriesOf>, above: string): boolean =>
+const areInputs = (entries: ReturnType<typeof entriesOf>, pathPrefix: string): boolean =>
   entries.length > 0 &&
   entries.every(
-    ({ key, value }) => inputAt(`${above}${key}`) !== undefined || areInputs(entriesOf(value), `${above}${key}.`),
+    ({ key, value }) =>
+      inputAt(`${pathPrefix}${key}`) !== undefined || areInputs(entriesOf(value), `${pathPrefix}${key}.`),
   );

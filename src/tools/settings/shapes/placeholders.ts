@@ -4,7 +4,7 @@ import { type Node, type Place, scalar, type SettingEntry, textOf, traceUnresolv
 import { inheritDefaults, markDefault, readFallback } from '../variables/defaults.ts';
 
 /** Limits the substitutions in one value, so that a circular reference ends. */
-const deepest = 20;
+const maxDepth = 20;
 
 /** Expands Spring's `${key:default}` placeholders from the application's other properties, or else from the default. */
 export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
@@ -21,7 +21,7 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
       const entry = values.get(name);
       if (entry?.value.kind === 'unresolved') return entry.value;
       const text = textOf(entry?.value);
-      if (entry !== undefined && text !== undefined && depth < deepest) {
+      if (entry !== undefined && text !== undefined && depth < maxDepth) {
         // An environment variable can override a packaged property, so record the value as that variable's default.
         return markDefault(
           scalar(text, entry.value.place, entry.place),
@@ -49,47 +49,59 @@ export type LookUp = (name: string, fallback: string | undefined, depth: number)
  * secret.
  */
 export function filled(text: string, place: Place, lookUp: LookUp, separator: RegExp): Node {
-  const used: (Node | undefined)[] = [];
-  const result = substitute(text, place, lookUp, separator, used);
-  return traceUnresolved(result, [scalar(text, place), ...used]);
+  const dependencies: (Node | undefined)[] = [];
+  const result = substitute(text, place, lookUp, separator, dependencies);
+  return traceUnresolved(result, [scalar(text, place), ...dependencies]);
 }
 
 /** Performs the expansion, and appends the value of each variable to `dependencies`. */
-function substitute(text: string, place: Place, lookUp: LookUp, separator: RegExp, used: (Node | undefined)[]): Node {
-  let rest = text;
+function substitute(
+  text: string,
+  place: Place,
+  lookUp: LookUp,
+  separator: RegExp,
+  dependencies: (Node | undefined)[],
+): Node {
+  let currentText = text;
   let from: Place | undefined;
-  const missing: string[] = [];
-  for (let depth = 0; depth <= deepest * 2; depth += 1) {
-    const found = /\$\{([^${}]*)\}/.exec(rest);
-    if (found === null) break;
-    const inner = found[1] ?? '';
-    const cut = separator.exec(inner);
-    const name = (cut === null ? inner : inner.slice(0, cut.index)).trim();
-    const fallback = cut === null ? undefined : unquoted(inner.slice(cut.index + cut[0].length).trim());
+  const missingNames: string[] = [];
+  for (let depth = 0; depth <= maxDepth * 2; depth += 1) {
+    const match = /\$\{([^${}]*)\}/.exec(currentText);
+    if (match === null) break;
+    const placeholder = match[1] ?? '';
+    const separatorMatch = separator.exec(placeholder);
+    const name = (separatorMatch === null ? placeholder : placeholder.slice(0, separatorMatch.index)).trim();
+    const fallback =
+      separatorMatch === null
+        ? undefined
+        : stripQuotes(placeholder.slice(separatorMatch.index + separatorMatch[0].length).trim());
     const value = lookUp(name, fallback, depth);
-    used.push(value);
-    if (value === undefined || depth === deepest * 2) missing.push(name);
+    dependencies.push(value);
+    if (value === undefined || depth === maxDepth * 2) missingNames.push(name);
     if (value?.kind === 'unresolved') return { ...value, place };
     if (value !== undefined && value.kind !== 'scalar')
-      return found[0] === rest ? value : unresolved('interpolates a list or map into a string', place);
+      return match[0] === currentText ? value : unresolved('interpolates a list or map into a string', place);
     if (value?.kind === 'scalar' && value.from !== undefined) from = value.from;
-    const word = value?.kind === 'scalar' ? String(value.value) : `<${name}>`;
-    if (found[0] === rest && value?.kind === 'scalar' && !/\$\{/.test(word)) {
-      return inheritDefaults(scalar(value.value, place, value.from), used);
+    const replacement = value?.kind === 'scalar' ? String(value.value) : `<${name}>`;
+    if (match[0] === currentText && value?.kind === 'scalar' && !/\$\{/.test(replacement)) {
+      return inheritDefaults(scalar(value.value, place, value.from), dependencies);
     }
-    rest = rest.replace(found[0], () => word);
-    if (rest.length > 10_000) return unresolved('expands to a value that is too large', place);
+    currentText = currentText.replace(match[0], () => replacement);
+    if (currentText.length > 10_000) return unresolved('expands to a value that is too large', place);
   }
-  if (/\$\{/.test(rest)) return unresolved('circular variable reference', place, missing);
+  if (/\$\{/.test(currentText)) return unresolved('circular variable reference', place, missingNames);
   // `<name>` marks a part whose value is unknown, such as `<random.uuid>` or a missing variable.
-  const pseudo = [...rest.matchAll(/<([\w.-]+)>/g)].map(([, name = '']) => name);
-  if (missing.length > 0) {
-    return unresolved(`${missing.map(nameOnly).join(', ')} is not set in these files`, place, [...missing, ...pseudo]);
+  const markerNames = [...currentText.matchAll(/<([\w.-]+)>/g)].map(([, name = '']) => name);
+  if (missingNames.length > 0) {
+    return unresolved(`${missingNames.map(nameOnly).join(', ')} is not set in these files`, place, [
+      ...missingNames,
+      ...markerNames,
+    ]);
   }
-  return inheritDefaults(scalar(rest, place, from), used);
+  return inheritDefaults(scalar(currentText, place, from), dependencies);
 }
 
-const unquoted = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');
+const stripQuotes = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');
 
 /** The name for use in a message, or "a variable" if the text is not a plain name and so could contain a value. */
 export const nameOnly = (name: string): string => /^[\w./~:-]{1,80}$/.exec(name)?.[0] ?? 'a variable';

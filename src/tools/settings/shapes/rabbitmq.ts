@@ -34,29 +34,34 @@ export function definitionSections(document: Node): readonly SettingsSection[] {
   const kind = kindById('rabbitmq-queue');
   if (kind === undefined) return [];
   const policies = itemsOf(at(document, 'policies'));
-  const operator = itemsOf(at(document, 'operator_policies'));
+  const operatorPolicies = itemsOf(at(document, 'operator_policies'));
   const queues = itemsOf(at(document, 'queues'));
   const version = entriesOf(document).filter(({ key }) => /^rabbit(?:mq)?_version$/.test(key));
-  const defined = queues.map((queue): DefinedQueue => {
-    const typed = typeEntries(queue, document);
-    const type = textOf(at(queue, 'arguments', 'x-queue-type')) ?? textOf(typed.at(-1)?.value) ?? 'classic';
-    const rules = [policies, operator].flatMap((list) => entriesOf(at(policyOf(queue, type, list), 'definition')));
+  const definedQueues = queues.map((queue): DefinedQueue => {
+    const typeEntries = listTypeEntries(queue, document);
+    const type = textOf(at(queue, 'arguments', 'x-queue-type')) ?? textOf(typeEntries.at(-1)?.value) ?? 'classic';
+    const policyEntries = [policies, operatorPolicies].flatMap((list) =>
+      entriesOf(at(findPolicy(queue, type, list), 'definition')),
+    );
     // Later entries take precedence, so arguments override policies. For limits, the smaller value applies instead.
-    const body = mapping([...version, ...typed, ...rules, ...entriesOf(at(queue, 'arguments'))], queue.place);
+    const body = mapping(
+      [...version, ...typeEntries, ...policyEntries, ...entriesOf(at(queue, 'arguments'))],
+      queue.place,
+    );
     return { name: textOf(at(queue, 'name')) ?? '', vhost: readVhost(queue), body };
   });
-  const routes = findRoutes(document, defined);
-  const unread = [...policies, ...operator].flatMap(reportPattern);
-  const all = defined.flatMap((queue) => {
+  const routes = findRoutes(document, definedQueues);
+  const unreadPolicies = [...policies, ...operatorPolicies].flatMap(reportPattern);
+  const queueSections = definedQueues.flatMap((queue) => {
     if (routes.isAuxiliary(queue)) return [];
     const { name, vhost, body } = queue;
     // `identity` tells queues apart, because names repeat across virtual hosts and a name that may be secret is
     // dropped.
-    const section = { ...sectionOf(kind, body, { name, client: 'definitions' }), unread };
+    const section = { ...sectionOf(kind, body, { name, client: 'definitions' }), unread: unreadPolicies };
     const identity = vhost === '/' ? name : `${vhost}/${name}`;
     return addRetryDelay({ ...section, identity }, routes.findRetryDelay(queue));
   });
-  if (queues.length > 0) return all;
+  if (queues.length > 0) return queueSections;
   return policies.flatMap((policy): SettingsSection[] => {
     const definition = at(policy, 'definition');
     const name = textOf(at(policy, 'name'));
@@ -66,7 +71,7 @@ export function definitionSections(document: Node): readonly SettingsSection[] {
 }
 
 /** The entries other than arguments that set a queue's type, in rising precedence: vhost default, then `type`. */
-function typeEntries(queue: Node, document: Node): readonly SettingEntry[] {
+function listTypeEntries(queue: Node, document: Node): readonly SettingEntry[] {
   const vhost = itemsOf(at(document, 'vhosts')).find((each) => textOf(at(each, 'name')) === textOf(at(queue, 'vhost')));
   return [at(vhost, 'metadata'), vhost, queue]
     .flatMap((node) => entriesOf(node))
@@ -81,12 +86,14 @@ function addRetryDelay(section: SettingsSection, ttl: SettingEntry | undefined):
   if (ttl === undefined) return section;
   const { key: setting, place } = ttl;
   const seconds = valueOf(ttl.value, 'ms');
-  const hasOwn = section.lines.some(({ name }) => name.endsWith('delayed-retry-min'));
+  const hasRetryDelay = section.lines.some(({ name }) => name.endsWith('delayed-retry-min'));
   const reason = 'it returns messages to their queue, and only the consumer code limits how often';
   return {
     ...section,
     derived:
-      typeof seconds === 'number' && !hasOwn ? [{ input: 'source.retryDelays', value: [seconds], setting, place }] : [],
+      typeof seconds === 'number' && !hasRetryDelay
+        ? [{ input: 'source.retryDelays', value: [seconds], setting, place }]
+        : [],
     unread: [
       ...(section.unread ?? []),
       { setting: 'the end of a retry loop', place, reason, input: 'horizons.redelivery' },
@@ -95,7 +102,7 @@ function addRetryDelay(section: SettingsSection, ttl: SettingEntry | undefined):
 }
 
 /** The queue type that each value of a policy's `apply-to` selects. `true` selects all types. */
-const appliesTo = {
+const queueTypeByTarget = {
   queues: true,
   all: true,
   quorum_queues: 'quorum',
@@ -104,22 +111,24 @@ const appliesTo = {
 } as const;
 
 /** RabbitMQ rejects a longer queue name. */
-const longestName = 255;
+const maxQueueNameLength = 255;
 
 /** The matching policy with the highest priority. RabbitMQ applies only that one. */
-function policyOf(queue: Node, type: string, policies: readonly Node[]): Node | undefined {
+function findPolicy(queue: Node, type: string, policies: readonly Node[]): Node | undefined {
   const name = textOf(at(queue, 'name')) ?? '';
-  const matching = policies.filter((policy) => {
-    const target = Object.entries(appliesTo).find(([word]) => word === (textOf(at(policy, 'apply-to')) ?? 'all'))?.[1];
+  const matchingPolicies = policies.filter((policy) => {
+    const target = Object.entries(queueTypeByTarget).find(
+      ([word]) => word === (textOf(at(policy, 'apply-to')) ?? 'all'),
+    )?.[1];
     const vhost = textOf(at(policy, 'vhost'));
     if (target === undefined || (target !== true && target !== type)) return false;
     return (
       (vhost === undefined || vhost === textOf(at(queue, 'vhost'))) &&
-      compilePattern(policy)?.test(name.slice(0, longestName)) === true
+      compilePattern(policy)?.test(name.slice(0, maxQueueNameLength)) === true
     );
   });
   const priority = (policy: Node): number => Number(textOf(at(policy, 'priority')) ?? 0);
-  return matching.toSorted((left, right) => priority(right) - priority(left))[0];
+  return matchingPolicies.toSorted((left, right) => priority(right) - priority(left))[0];
 }
 
 /**

@@ -19,7 +19,7 @@ import { clientOfEvent, inFile, resourceSections, TemplateScope } from './cloudf
 import { filled, nameOnly } from './placeholders.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
-const deepest = 30;
+const maxDepth = 30;
 /** CloudFormation keys that are not valid in a Serverless event, each with the key that Serverless expects. */
 const cloudFormationKeys = new Map([
   ['functionResponseTypes', 'functionResponseType'],
@@ -40,19 +40,19 @@ function markFallback(fallback: Node, variable: string): Node {
 class ServerlessScope {
   readonly #document: Node;
   readonly #file: string;
-  readonly #read: ReadBeside;
+  readonly #readFile: ReadBeside;
   readonly #stage: Node | undefined;
 
   /** @param stage the value that a deployment passes as `--stage` */
-  constructor(document: Node, file: string, read: ReadBeside, stage?: Node) {
+  constructor(document: Node, file: string, readFile: ReadBeside, stage?: Node) {
     this.#stage = stage;
     this.#document = document;
     this.#file = file;
-    this.#read = read;
+    this.#readFile = readFile;
   }
 
   resolve(node: Node, depth = 0): Node {
-    if (depth > deepest) return unresolved('circular variable reference', node.place);
+    if (depth > maxDepth) return unresolved('circular variable reference', node.place);
     if (node.kind === 'list') return { ...node, items: node.items.map((item) => this.resolve(item, depth + 1)) };
     if (node.kind === 'mapping') {
       return mapping(
@@ -66,64 +66,67 @@ class ServerlessScope {
     return filled(
       node.value,
       node.place,
-      (name, fallback, turn) => this.#variable(name, fallback, node.place, depth + turn),
+      (name, fallback, substitutions) => this.#resolveVariable(name, fallback, node.place, depth + substitutions),
       /,\s*/,
     );
   }
 
-  #variable(name: string, fallback: string | undefined, place: Place, depth: number): Node | undefined {
-    const standing = this.#found(name, depth);
-    if (standing !== undefined && !(standing.kind === 'scalar' && standing.value === null)) return standing;
+  #resolveVariable(name: string, fallback: string | undefined, place: Place, depth: number): Node | undefined {
+    const value = this.#lookUp(name, depth);
+    if (value !== undefined && !(value.kind === 'scalar' && value.value === null)) return value;
     if (fallback === undefined || /^(?:self|opt|env|param|file|ssm|cf|s3)[:(]/.test(fallback)) {
-      const next = fallback === undefined ? undefined : this.#variable(fallback, undefined, place, depth + 1);
-      return next === undefined ? unresolved(this.#why(name), place, [name]) : markFallback(next, name);
+      const fallbackValue =
+        fallback === undefined ? undefined : this.#resolveVariable(fallback, undefined, place, depth + 1);
+      return fallbackValue === undefined
+        ? unresolved(this.#explainUnresolved(name), place, [name])
+        : markFallback(fallbackValue, name);
     }
     return markFallback(scalar(fallback, place), name);
   }
 
-  #why(name: string): string {
+  #explainUnresolved(name: string): string {
     if (/^ssm|^aws:ssm/.test(name)) return 'comes from Parameter Store';
     if (name.startsWith('cf')) return 'is an output of another stack';
     return `${nameOnly(name)} is not set in these files`;
   }
 
-  #found(name: string, depth: number): Node | undefined {
-    if (depth > deepest) return undefined;
+  #lookUp(name: string, depth: number): Node | undefined {
+    if (depth > maxDepth) return undefined;
     const file = /^file\(([^)]+)\)(?::(.+))?$/.exec(name);
-    if (file !== null) return this.#inside(this.#read(file[1] ?? '', this.#file), file[2], depth);
+    if (file !== null) return this.#readPath(this.#readFile(file[1] ?? '', this.#file), file[2], depth);
     const [source, path] = name.split(/:(.*)/s);
-    if (source === 'self') return this.#inside(this.#document, path, depth);
+    if (source === 'self') return this.#readPath(this.#document, path, depth);
     if (source === 'param') {
       if (this.#stage?.kind === 'unresolved') return this.#stage;
       const stage = textOf(this.#stage) ?? this.readDefaultStage(depth);
       return (
-        this.#inside(at(this.#document, 'params', stage), path, depth) ??
-        this.#inside(at(this.#document, 'stages', stage, 'params'), path, depth) ??
-        this.#inside(at(this.#document, 'params', 'default'), path, depth) ??
-        this.#inside(at(this.#document, 'stages', 'default', 'params'), path, depth)
+        this.#readPath(at(this.#document, 'params', stage), path, depth) ??
+        this.#readPath(at(this.#document, 'stages', stage, 'params'), path, depth) ??
+        this.#readPath(at(this.#document, 'params', 'default'), path, depth) ??
+        this.#readPath(at(this.#document, 'stages', 'default', 'params'), path, depth)
       );
     }
     if (name === 'opt:stage') return this.#stage;
-    return name === 'sls:stage' ? (this.#stage ?? this.#inside(this.#document, 'provider.stage', depth)) : undefined;
+    return name === 'sls:stage' ? (this.#stage ?? this.#readPath(this.#document, 'provider.stage', depth)) : undefined;
   }
 
   readDefaultStage(depth = 0): string {
-    return textOf(this.#inside(this.#document, 'provider.stage', depth)) ?? 'dev';
+    return textOf(this.#readPath(this.#document, 'provider.stage', depth)) ?? 'dev';
   }
 
   /** The value at a dotted path. Variables along the path are expanded, because one can supply a whole block. */
-  #inside(root: Node | undefined, path: string | undefined, depth: number): Node | undefined {
-    let here = root;
+  #readPath(root: Node | undefined, path: string | undefined, depth: number): Node | undefined {
+    let current = root;
     let from: Place | undefined;
     for (const key of path === undefined || path === '' ? [] : path.split('.')) {
-      if (here !== undefined && here.kind !== 'mapping') here = this.resolve(here, depth + 1);
-      const entry = entriesOf(here).findLast((each) => each.key === key);
+      if (current !== undefined && current.kind !== 'mapping') current = this.resolve(current, depth + 1);
+      const entry = entriesOf(current).findLast((each) => each.key === key);
       if (entry === undefined) return undefined;
-      here = entry.value;
+      current = entry.value;
       from = entry.place;
     }
-    if (here === undefined) return undefined;
-    const value = this.resolve(here, depth + 1);
+    if (current === undefined) return undefined;
+    const value = this.resolve(current, depth + 1);
     return value.kind === 'scalar'
       ? inheritDefaults(scalar(value.value, value.place, value.from ?? from), [value])
       : value;
@@ -146,13 +149,13 @@ export const listServiceStages = (document: Node): readonly string[] =>
  */
 export function serverlessSections(
   { node, file }: TextDocument,
-  read: ReadBeside,
+  readFile: ReadBeside,
   requested: readonly string[],
 ): readonly SettingsSection[] {
   const stages = listServiceStages(node);
-  const usual = new ServerlessScope(node, file, read).readDefaultStage();
-  const stage = stages.length === 0 ? undefined : chooseStage(usual, node.place, stages, requested);
-  const variables = new ServerlessScope(node, file, read, stage);
+  const defaultStage = new ServerlessScope(node, file, readFile).readDefaultStage();
+  const stage = stages.length === 0 ? undefined : chooseStage(defaultStage, node.place, stages, requested);
+  const variables = new ServerlessScope(node, file, readFile, stage);
   const parts = itemsOf(at(node, 'resources')).map((part) => variables.resolve(part));
   const { place } = node;
   const resources = mapping(
@@ -171,14 +174,14 @@ export function serverlessSections(
     resolve: (part: Node): Node => template.resolve(variables.resolve(part)),
     isFalse: (name: string): boolean => template.isFalse(name),
   };
-  return [...resourceSections(resources, scope, file), ...functionSections(node, scope, file)];
+  return [...resourceSections(resources, scope, file), ...readFunctionSections(node, scope, file)];
 }
 
 /** The CloudFormation logical id that the framework generates for a function, by which resources refer to it. */
 const toLogicalId = (name: string): string =>
   `${name.charAt(0).toUpperCase()}${name.slice(1)}LambdaFunction`.replaceAll('-', 'Dash').replaceAll('_', 'Underscore');
 
-function functionSections(
+function readFunctionSections(
   node: Node,
   scope: { resolve: (node: Node) => Node },
   file: string,
@@ -186,15 +189,23 @@ function functionSections(
   const functionKind = kindById('lambda-function');
   const eventKind = kindById('lambda-event-source');
   if (functionKind === undefined || eventKind === undefined) return [];
-  const shared = entriesOf(at(node, 'provider')).filter(({ key }) => key === 'timeout');
+  const providerTimeout = entriesOf(at(node, 'provider')).filter(({ key }) => key === 'timeout');
   const functions = itemsOf(at(node, 'functions')).flatMap((part) => entriesOf(scope.resolve(part)));
   return functions.flatMap(({ key: name, value, place }): readonly SettingsSection[] => {
     if (value.kind !== 'mapping') return [];
-    const own = { ...value, entries: [...shared, ...value.entries].filter(({ key }) => key !== 'events') };
+    const functionBody = {
+      ...value,
+      entries: [...providerTimeout, ...value.entries].filter(({ key }) => key !== 'events'),
+    };
     const id = `${file}#function ${name}`;
     const events = itemsOf(at(value, 'events')).flatMap(entriesOf);
     return [
-      sectionOf(functionKind, own, { name, ids: [id, `${file}#${toLogicalId(name)}`], client: functionKind.id, place }),
+      sectionOf(functionKind, functionBody, {
+        name,
+        ids: [id, `${file}#${toLogicalId(name)}`],
+        client: functionKind.id,
+        place,
+      }),
       ...events.flatMap((event, index): SettingsSection[] => {
         if (!/^(?:sqs|stream|kinesis|kafka|msk)$/.test(event.key)) return [];
         const body =

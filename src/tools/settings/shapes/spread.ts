@@ -59,7 +59,7 @@ interface Leaf {
   readonly entry: SettingEntry;
 }
 
-const wordsOf = (name: string): readonly string[] =>
+const splitWords = (name: string): readonly string[] =>
   name
     .toLowerCase()
     .split(/[^a-z0-9]+/)
@@ -69,22 +69,22 @@ const wordsOf = (name: string): readonly string[] =>
  * Maps every known setting name, as lower-case words joined with dots, to the kinds that it identifies. Only an
  * identifying key of at least three words identifies a kind here, so the other names have an empty list.
  */
-const kindsOfName = new Map<string, SettingsKind[]>();
+const kindsBySettingName = new Map<string, SettingsKind[]>();
 for (const { kind } of identifiableKinds) {
   for (const name of [...kind.settings.flatMap(({ names }) => names), ...(kind.others ?? [])]) {
-    kindsOfName.set(wordsOf(name).join('.'), []);
+    kindsBySettingName.set(splitWords(name).join('.'), []);
   }
 }
 for (const { kind } of identifiableKinds) {
   for (const name of kind.identifyingKeys ?? [])
-    if (wordsOf(name).length > 2) kindsOfName.get(wordsOf(name).join('.'))?.push(kind);
+    if (splitWords(name).length > 2) kindsBySettingName.get(splitWords(name).join('.'))?.push(kind);
 }
 
 /** The settings of one kind that share a prefix. Each group can become a section. */
 interface Group {
   readonly kind: SettingsKind;
   /** The words of the prefix. */
-  readonly above: readonly string[];
+  readonly prefixWords: readonly string[];
   /** The section name that the prefix suggests. */
   readonly name: string | undefined;
 }
@@ -96,69 +96,78 @@ interface Group {
  */
 export function spreadSections(
   document: Node,
-  known: readonly SettingsSection[],
+  existingSections: readonly SettingsSection[],
   client: string | undefined,
   name: string | undefined,
 ): readonly SettingsSection[] {
-  const taken = new Set(known.flatMap(({ lines }) => lines.map(({ node }) => node)));
-  const leaves = inProduction(
-    leavesOf(document, []).filter(({ entry }) => !taken.has(entry.value) && !entry.key.startsWith('SPRING_')),
+  const usedNodes = new Set(existingSections.flatMap(({ lines }) => lines.map(({ node }) => node)));
+  const leaves = keepProductionLeaves(
+    listLeaves(document, []).filter(({ entry }) => !usedNodes.has(entry.value) && !entry.key.startsWith('SPRING_')),
   );
   const groups = new Map(
-    leaves.flatMap((leaf) => groupsOf(leaf).map((group) => [`${group.kind.id} ${group.above.join('.')}`, group])),
+    leaves.flatMap((leaf) =>
+      findGroups(leaf).map((group) => [`${group.kind.id} ${group.prefixWords.join('.')}`, group]),
+    ),
   );
-  return [...groups.values()].flatMap(({ kind, above, name: own }): SettingsSection[] => {
-    const inside = leaves.filter(({ words }) => above.every((word, index) => words[index] === word));
-    const labels = new Map(inside.map(({ words, label }) => [words.slice(above.length).join('.'), label]));
-    const entries = inside.map(({ words, entry }) => ({ ...entry, key: words.slice(above.length).join('.') }));
+  return [...groups.values()].flatMap(({ kind, prefixWords, name: groupName }): SettingsSection[] => {
+    const groupLeaves = leaves.filter(({ words }) => prefixWords.every((word, index) => words[index] === word));
+    const labels = new Map(groupLeaves.map(({ words, label }) => [words.slice(prefixWords.length).join('.'), label]));
+    const entries = groupLeaves.map(({ words, entry }) => ({
+      ...entry,
+      key: words.slice(prefixWords.length).join('.'),
+    }));
     const body = mapping(entries, entries[0]?.place ?? document.place);
     const section = sectionOf(kind, body, {
       client: client ?? kind.id,
-      name: ownName(body) ?? name ?? own,
+      name: ownName(body) ?? name ?? groupName,
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
     const connector = textOf(loosely(body, 'connector'));
     // Keep a declared Kafka client even if it sets nothing that is read. Skip SmallRye channels of other brokers.
     const isDeclared =
       connector?.includes('kafka') ?? section.lines.some(({ name: key }) => /^topics?$|deserializer$/.test(key));
-    const isForeign = !isDeclared && connector?.startsWith('smallrye-') === true;
-    return isDeclared || (!isForeign && section.lines.some(({ setting }) => setting !== undefined)) ? [section] : [];
+    const isOtherBroker = !isDeclared && connector?.startsWith('smallrye-') === true;
+    return isDeclared || (!isOtherBroker && section.lines.some(({ setting }) => setting !== undefined))
+      ? [section]
+      : [];
   });
 }
 
 /** The groups that a leaf starts, because it ends in an identifying key or is under a framework's known prefix. */
-function groupsOf({ words, label }: Leaf): readonly Group[] {
+function findGroups({ words, label }: Leaf): readonly Group[] {
   const keys = label.split('.');
-  const start = words.findIndex((_word, index) => kindsOfName.has(words.slice(index).join('.')));
-  const told = start <= 0 ? [] : (kindsOfName.get(words.slice(start).join('.')) ?? []);
-  const framed = identifiableKinds.flatMap(({ kind }): Group[] =>
-    (kind.below ?? []).flatMap((place): Group[] => {
-      const depth = place.split('.').length;
-      const isBelow = keys.length > depth + 1 && keys.slice(0, depth).join('.') === place;
-      return isBelow ? [{ kind, above: keys.slice(0, depth + 1).flatMap(wordsOf), name: keys[depth] }] : [];
+  const settingStart = words.findIndex((_word, index) => kindsBySettingName.has(words.slice(index).join('.')));
+  const identifiedKinds = settingStart <= 0 ? [] : (kindsBySettingName.get(words.slice(settingStart).join('.')) ?? []);
+  const frameworkGroups = identifiableKinds.flatMap(({ kind }): Group[] =>
+    (kind.below ?? []).flatMap((parentKey): Group[] => {
+      const depth = parentKey.split('.').length;
+      const isBelow = keys.length > depth + 1 && keys.slice(0, depth).join('.') === parentKey;
+      return isBelow ? [{ kind, prefixWords: keys.slice(0, depth + 1).flatMap(splitWords), name: keys[depth] }] : [];
     }),
   );
-  const last = keys.findIndex((_key, index) => keys.slice(0, index + 1).flatMap(wordsOf).length >= start);
-  const above = words.slice(0, start);
+  const lastPrefixKeyIndex = keys.findIndex(
+    (_key, index) => keys.slice(0, index + 1).flatMap(splitWords).length >= settingStart,
+  );
+  const prefixWords = words.slice(0, settingStart);
   // In ORDERS_MAX_POLL_RECORDS, the prefix and the setting share one key, so take the name from the prefix's words.
-  const name = nameAbove(last === keys.length - 1 ? above : keys.slice(0, last + 1));
-  return [...told.map((kind) => ({ kind, above, name })), ...framed];
+  const name = nameAbove(lastPrefixKeyIndex === keys.length - 1 ? prefixWords : keys.slice(0, lastPrefixKeyIndex + 1));
+  return [...identifiedKinds.map((kind) => ({ kind, prefixWords, name })), ...frameworkGroups];
 }
 
 /** Applies Quarkus profile prefixes: `%prod.` keys override plain keys, and keys of other profiles are dropped. */
-function inProduction(leaves: readonly Leaf[]): readonly Leaf[] {
-  const always = leaves.filter(({ label }) => !label.startsWith('%'));
+function keepProductionLeaves(leaves: readonly Leaf[]): readonly Leaf[] {
+  const plainLeaves = leaves.filter(({ label }) => !label.startsWith('%'));
   const production = leaves.flatMap((leaf): Leaf[] => {
     const key = /^%prod\.(.+)$/.exec(leaf.label)?.[1];
     return key === undefined ? [] : [{ ...leaf, label: key, words: leaf.words.slice(1) }];
   });
-  return [...always, ...production];
+  return [...plainLeaves, ...production];
 }
 
-function leavesOf(node: Node, above: readonly string[]): readonly Leaf[] {
+function listLeaves(node: Node, parentKeys: readonly string[]): readonly Leaf[] {
   return entriesOf(node).flatMap((entry): readonly Leaf[] => {
-    const path = [...above, entry.key];
-    if (entry.value.kind === 'mapping') return leavesOf(entry.value, path);
-    return [{ words: path.flatMap(wordsOf), label: path.join('.'), entry }];
+    const path = [...parentKeys, entry.key];
+    if (entry.value.kind === 'mapping') return listLeaves(entry.value, path);
+    return [{ words: path.flatMap(splitWords), label: path.join('.'), entry }];
   });
 }

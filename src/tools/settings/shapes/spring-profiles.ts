@@ -27,7 +27,7 @@ export interface SpringDocument {
 }
 
 /** Whether a profile is for local development. That includes `docker` and the like, as Compose often runs locally. */
-const isAtHome = (profile: string): boolean =>
+const isLocalProfile = (profile: string): boolean =>
   isForDevelopment(profile) || /^(?:docker|compose|container)/i.test(profile);
 
 /**
@@ -40,57 +40,81 @@ const isAtHome = (profile: string): boolean =>
 export function valuesInEffect(
   documents: readonly SpringDocument[],
   requested: readonly string[],
-  deployed: readonly string[],
+  containerProfiles: readonly string[],
 ): ReadonlyMap<string, SettingEntry> {
-  const always = documents.filter((document) => document.profile === undefined && conditionOf(document) === undefined);
-  const known = profilesOf(documents);
-  const own = withGroups('spring.profiles.active', always);
-  const included = withGroups('spring.profiles.include', always);
-  const given = deployed.filter((profile) => known.has(profile) || hasGroup(profile, always));
-  const said = own.some((profile) => !isForDevelopment(profile)) ? own : [];
-  const available = [...known, ...requested.filter((profile) => hasGroup(profile, always))];
-  const { active, possible } = chooseEnvironment(available, requested, given.length > 0 ? given : said);
+  const baseDocuments = documents.filter(
+    (document) => document.profile === undefined && conditionOf(document) === undefined,
+  );
+  const knownProfiles = profilesOf(documents);
+  const configuredProfiles = readProfilesWithGroups('spring.profiles.active', baseDocuments);
+  const includedProfiles = readProfilesWithGroups('spring.profiles.include', baseDocuments);
+  const knownContainerProfiles = containerProfiles.filter(
+    (profile) => knownProfiles.has(profile) || hasGroup(profile, baseDocuments),
+  );
+  const declaredProfiles = configuredProfiles.some((profile) => !isForDevelopment(profile)) ? configuredProfiles : [];
+  const available = [...knownProfiles, ...requested.filter((profile) => hasGroup(profile, baseDocuments))];
+  const { active, possible } = chooseEnvironment(
+    available,
+    requested,
+    knownContainerProfiles.length > 0 ? knownContainerProfiles : declaredProfiles,
+  );
   if (active.length > 0) {
-    const all = [...active, ...groupsOf(active, always), ...included];
-    return new Map(documents.filter((document) => counts(document, all)).flatMap(({ values }) => [...values]));
+    const activeProfiles = [...active, ...listGroupMembers(active, baseDocuments), ...includedProfiles];
+    return new Map(
+      documents.filter((document) => isActive(document, activeProfiles)).flatMap(({ values }) => [...values]),
+    );
   }
-  const counting = documents.filter((document) => counts(document, [...withDefault(always), ...included]));
-  const others = documents.filter((document) => !counting.includes(document));
-  const deployable = others.filter((document) => profileNamesOf(document).some((name) => possible.includes(name)));
-  const merged = withOthers(new Map(counting.flatMap(({ values }) => [...values])), deployable);
+  const activeDocuments = documents.filter((document) =>
+    isActive(document, [...readDefaultProfiles(baseDocuments), ...includedProfiles]),
+  );
+  const inactiveDocuments = documents.filter((document) => !activeDocuments.includes(document));
+  const candidateDocuments = inactiveDocuments.filter((document) =>
+    profileNamesOf(document).some((name) => possible.includes(name)),
+  );
+  const mergedValues = markProfileDependent(
+    new Map(activeDocuments.flatMap(({ values }) => [...values])),
+    candidateDocuments,
+  );
   // If no profile is deployable or selected, use development values for the keys that nothing else sets. Each value
   // keeps its file and line, so the report shows where it came from.
-  const spare =
-    deployable.length > 0 || requested.length > 0
+  const developmentDocuments =
+    candidateDocuments.length > 0 || requested.length > 0
       ? []
-      : others.filter((document) => counting.length === 0 || counts(document, own));
-  return new Map([...spare.flatMap(({ values }) => [...values]), ...merged]);
+      : inactiveDocuments.filter((document) => activeDocuments.length === 0 || isActive(document, configuredProfiles));
+  return new Map([...developmentDocuments.flatMap(({ values }) => [...values]), ...mergedValues]);
 }
 
-const counts = (document: SpringDocument, active: readonly string[]): boolean => {
+const isActive = (document: SpringDocument, active: readonly string[]): boolean => {
   const condition = conditionOf(document);
   return (
     (document.profile === undefined || active.includes(document.profile)) &&
-    (condition === undefined || holds(condition, active))
+    (condition === undefined || matchesProfileExpression(condition, active))
   );
 };
 
 /** Marks each property as unresolved that the document of a candidate profile adds or changes. */
-function withOthers(
-  merged: ReadonlyMap<string, SettingEntry>,
-  others: readonly SpringDocument[],
+function markProfileDependent(
+  baseValues: ReadonlyMap<string, SettingEntry>,
+  candidates: readonly SpringDocument[],
 ): ReadonlyMap<string, SettingEntry> {
-  const values = new Map(merged);
-  for (const document of others) {
+  const values = new Map(baseValues);
+  for (const document of candidates) {
     const [profile = ''] = profileNamesOf(document);
     for (const [key, entry] of document.values) {
-      const before = values.get(key);
+      const baseEntry = values.get(key);
       // A profile file that is passed without its base file was chosen deliberately, so its values apply.
-      if (before === undefined && merged.size === 0) values.set(key, entry);
-      else if (before === undefined || before.value.kind === 'unresolved' || !isSame(before.value, entry.value)) {
-        const shown = before ?? entry;
-        const open = before?.value.kind === 'unresolved' ? before.value : leaveOpen(profile, entry.place, shown.place);
-        values.set(key, { ...shown, value: traceUnresolved(open, [before?.value, entry.value]) });
+      if (baseEntry === undefined && baseValues.size === 0) values.set(key, entry);
+      else if (
+        baseEntry === undefined ||
+        baseEntry.value.kind === 'unresolved' ||
+        !isSame(baseEntry.value, entry.value)
+      ) {
+        const reportedEntry = baseEntry ?? entry;
+        const unresolvedValue =
+          baseEntry?.value.kind === 'unresolved'
+            ? baseEntry.value
+            : leaveOpen(profile, entry.place, reportedEntry.place);
+        values.set(key, { ...reportedEntry, value: traceUnresolved(unresolvedValue, [baseEntry?.value, entry.value]) });
       }
     }
   }
@@ -112,25 +136,29 @@ const profileNamesOf = (document: SpringDocument): readonly string[] => [
   ...(conditionOf(document) ?? '').split(/[\s()&|,]+/).filter((word) => word !== '' && !word.startsWith('!')),
 ];
 
-const variable = 'SPRING_PROFILES_ACTIVE';
+const activeProfilesVariable = 'SPRING_PROFILES_ACTIVE';
 
 /** The profiles that containers are started with, except for local development. Empty if the containers disagree. */
 export function deployedProfiles(documents: readonly TextDocument[]): readonly string[] {
-  const found = documents.flatMap(({ node }) => [...mappings(node)].flatMap(([body]) => startedWith(body)));
-  const plain = new Set(found.filter((text) => /^[\w,. -]+$/.test(text)));
-  const deployed = [...plain].filter((text) => !text.split(',').every((word) => isAtHome(word.trim())));
-  const [only] = deployed.length === 1 ? deployed : [];
-  return only === undefined ? [] : only.split(',').map((word) => word.trim());
+  const profileLists = documents.flatMap(({ node }) =>
+    [...mappings(node)].flatMap(([body]) => findActiveProfiles(body)),
+  );
+  const literalLists = new Set(profileLists.filter((text) => /^[\w,. -]+$/.test(text)));
+  const deployedLists = [...literalLists].filter(
+    (text) => !text.split(',').every((word) => isLocalProfile(word.trim())),
+  );
+  const [agreedList] = deployedLists.length === 1 ? deployedLists : [];
+  return agreedList === undefined ? [] : agreedList.split(',').map((word) => word.trim());
 }
 
 /** The active profiles that a mapping sets, through `SPRING_PROFILES_ACTIVE` or a `spring.profiles.active` argument. */
-function startedWith(body: Node): readonly string[] {
-  const named = textOf(at(body, 'name')) === variable ? textOf(at(body, 'value')) : undefined;
+function findActiveProfiles(body: Node): readonly string[] {
+  const envItemValue = textOf(at(body, 'name')) === activeProfilesVariable ? textOf(at(body, 'value')) : undefined;
   const texts = entriesOf(body).flatMap(({ value }) => itemsOf(value).flatMap((item) => textOf(item) ?? []));
-  const inText = texts.flatMap(
+  const argumentValues = texts.flatMap(
     (text) => /(?:^SPRING_PROFILES_ACTIVE=|(?:^|\s)-{1,2}D?spring\.profiles\.active=)([\w,.-]+)/.exec(text)?.[1] ?? [],
   );
-  return [named, textOf(at(body, variable)), ...inText].flatMap((text) => text ?? []);
+  return [envItemValue, textOf(at(body, activeProfilesVariable)), ...argumentValues].flatMap((text) => text ?? []);
 }
 
 /** The profile expression that activates a document, if it has one. */
@@ -146,26 +174,29 @@ function conditionOf({ values }: SpringDocument): string | undefined {
 }
 
 const hasGroup = (profile: string, documents: readonly SpringDocument[]): boolean =>
-  groupsOf([profile], documents).length > 0;
+  listGroupMembers([profile], documents).length > 0;
 
-const groupsOf = (profiles: readonly string[], documents: readonly SpringDocument[]): readonly string[] => {
+const listGroupMembers = (profiles: readonly string[], documents: readonly SpringDocument[]): readonly string[] => {
   const values = new Map(documents.flatMap((document) => [...document.values]));
-  return profiles.flatMap((name) => listed(values.get(`spring.profiles.group.${name}`), values));
+  return profiles.flatMap((name) => parseProfileList(values.get(`spring.profiles.group.${name}`), values));
 };
 
 /** The profiles that a property lists, and the members of their profile groups. */
-function withGroups(key: string, documents: readonly SpringDocument[]): readonly string[] {
+function readProfilesWithGroups(key: string, documents: readonly SpringDocument[]): readonly string[] {
   const values = new Map(documents.flatMap((document) => [...document.values]));
-  const named = listed(values.get(key), values);
-  return [...named, ...groupsOf(named, documents)];
+  const profiles = parseProfileList(values.get(key), values);
+  return [...profiles, ...listGroupMembers(profiles, documents)];
 }
 
-function withDefault(documents: readonly SpringDocument[]): readonly string[] {
-  const fallback = withGroups('spring.profiles.default', documents);
+function readDefaultProfiles(documents: readonly SpringDocument[]): readonly string[] {
+  const fallback = readProfilesWithGroups('spring.profiles.default', documents);
   return fallback.length > 0 ? fallback : ['default'];
 }
 
-function listed(entry: SettingEntry | undefined, values: ReadonlyMap<string, SettingEntry>): readonly string[] {
+function parseProfileList(
+  entry: SettingEntry | undefined,
+  values: ReadonlyMap<string, SettingEntry>,
+): readonly string[] {
   if (entry === undefined) return [];
   const items = entry.value.kind === 'list' ? entry.value.items : [entry.value];
   return items
@@ -174,35 +205,35 @@ function listed(entry: SettingEntry | undefined, values: ReadonlyMap<string, Set
 }
 
 /** Evaluates a profile expression, which has names, `!`, `&`, `|` and parentheses. A comma means the same as `|`. */
-function holds(expression: string, active: readonly string[]): boolean {
+function matchesProfileExpression(expression: string, active: readonly string[]): boolean {
   const tokens = expression.match(/[()!&|,]|[^\s()!&|,]+/g) ?? [];
   let next = 0;
-  const either = (): boolean => {
-    let value = both();
+  const parseOr = (): boolean => {
+    let value = parseAnd();
     while (tokens[next] === '|' || tokens[next] === ',') {
       next += 1;
-      const right = both();
+      const right = parseAnd();
       value ||= right;
     }
     return value;
   };
-  const both = (): boolean => {
-    let value = one();
+  const parseAnd = (): boolean => {
+    let value = parseOperand();
     while (tokens[next] === '&') {
       next += 1;
-      const right = one();
+      const right = parseOperand();
       value &&= right;
     }
     return value;
   };
-  const one = (): boolean => {
+  const parseOperand = (): boolean => {
     const token = tokens[next];
     next += 1;
-    if (token === '!') return !one();
+    if (token === '!') return !parseOperand();
     if (token !== '(') return token !== undefined && active.includes(token);
-    const value = either();
+    const value = parseOr();
     next += 1;
     return value;
   };
-  return either();
+  return parseOr();
 }

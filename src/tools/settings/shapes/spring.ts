@@ -22,7 +22,7 @@ import { clientOf, flatSections, isSpringKey, prefixedSections } from './flat.ts
 import { springText } from './placeholders.ts';
 import { profilesOf, type SpringDocument, valuesInEffect } from './spring-profiles.ts';
 
-const kinds = [
+const kindIds = [
   'spring-kafka-consumer',
   'spring-kafka-producer',
   'spring-rabbitmq',
@@ -44,18 +44,22 @@ export function springSections(
   requested: readonly string[],
   profiles: readonly string[],
 ): readonly SettingsSection[] {
-  return applicationsIn(documents).flatMap(({ documents: own, isDeployed, name, disabled }) => {
-    const values = valuesInEffect(own, requested, profiles);
-    const repeated = own.flatMap((document) =>
+  return groupApplications(documents).flatMap(({ documents: ownDocuments, isDeployed, name, disabled }) => {
+    const values = valuesInEffect(ownDocuments, requested, profiles);
+    const repeated = ownDocuments.flatMap((document) =>
       document.repeated.filter(({ key }) => document.values.get(key) === values.get(key)),
     );
-    const resolved = [...repeated, ...values.values()].map((entry) => ({
+    const resolvedEntries = [...repeated, ...values.values()].map((entry) => ({
       ...entry,
       value: springText(entry.value, values),
     }));
-    const place: Place = resolved[0]?.place ?? { file: own[0]?.file ?? '', line: 1 };
-    const sections = withOwnNames(sectionsOf(mapping(resolved, place), labelOf, name), mapping(resolved, place), name);
-    return disable(isDeployed ? sections.map(deployed) : sections, disabled);
+    const place: Place = resolvedEntries[0]?.place ?? { file: ownDocuments[0]?.file ?? '', line: 1 };
+    const sections = addCustomKeySections(
+      buildSections(mapping(resolvedEntries, place), labelOf, name),
+      mapping(resolvedEntries, place),
+      name,
+    );
+    return disable(isDeployed ? sections.map(markDeployed) : sections, disabled);
   });
 }
 
@@ -63,25 +67,34 @@ export function springSections(
  * Adds the clients that an application creates itself from custom keys, such as `kafka.consumer.max.poll.records`. If
  * both `spring.*` and custom keys have settings for the same client, only the section of the `spring.*` keys is kept.
  */
-function withOwnNames(
+function addCustomKeySections(
   sections: readonly SettingsSection[],
   body: SettingMapping,
   name: string | undefined,
 ): readonly SettingsSection[] {
-  const about = { client: clientOf(body) ?? 'java', name };
-  const found = flatSections(body, about);
-  const taken = new Set(found.flatMap(({ lines }) => lines.map(({ place }) => place)));
-  const rest = { ...body, entries: body.entries.filter(({ key, place }) => !isSpringKey(key) && !taken.has(place)) };
-  const own = [...found, ...prefixedSections(rest, about)];
-  const standard = sections.filter((each) => each.lines.length > 0 || !own.some((other) => isSameClient(each, other)));
-  const added = own.filter((each) => !standard.some((other) => isSameClient(other, each)));
+  const context = { client: clientOf(body) ?? 'java', name };
+  const unprefixedSections = flatSections(body, context);
+  const usedPlaces = new Set(unprefixedSections.flatMap(({ lines }) => lines.map(({ place }) => place)));
+  const remainingBody = {
+    ...body,
+    entries: body.entries.filter(({ key, place }) => !isSpringKey(key) && !usedPlaces.has(place)),
+  };
+  const customSections = [...unprefixedSections, ...prefixedSections(remainingBody, context)];
+  const keptSections = sections.filter(
+    (each) => each.lines.length > 0 || !customSections.some((other) => isSameClient(each, other)),
+  );
+  const addedSections = customSections.filter((each) => !keptSections.some((other) => isSameClient(other, each)));
   return [
-    ...standard,
-    ...added.map((each) => {
+    ...keptSections,
+    ...addedSections.map((each) => {
       // Spring's retry keys still apply to a listener that is otherwise configured by custom keys, so keep them.
-      const replaced = sections.find((other) => isSameClient(other, each));
-      return replaced
-        ? { ...replaced, ...each, otherLines: [...(replaced.otherLines ?? []), ...(each.otherLines ?? [])] }
+      const replacedSection = sections.find((other) => isSameClient(other, each));
+      return replacedSection
+        ? {
+            ...replacedSection,
+            ...each,
+            otherLines: [...(replacedSection.otherLines ?? []), ...(each.otherLines ?? [])],
+          }
         : each;
     }),
   ];
@@ -91,15 +104,15 @@ function withOwnNames(
  * Whether a section from `spring.*` keys and a section from custom keys configure the same client. Outside Spring
  * Kafka, a custom section of another kind matches only if it has the same role and implies no broker of its own.
  */
-const isSameClient = ({ kind }: SettingsSection, { kind: own }: SettingsSection): boolean =>
-  kind === own ||
+const isSameClient = ({ kind }: SettingsSection, { kind: customKind }: SettingsSection): boolean =>
+  kind === customKind ||
   (kind.id.startsWith('spring-kafka')
-    ? kind.id === `spring-${own.id}`
-    : kind.part === own.part && own.fills === undefined);
+    ? kind.id === `spring-${customKind.id}`
+    : kind.part === customKind.part && customKind.fills === undefined);
 
 /** Every profile for which one of the applications has a document. */
 export const springProfiles = (documents: readonly TextDocument[]): readonly string[] => [
-  ...new Set(applicationsIn(documents).flatMap(({ documents: own }) => [...profilesOf(own)])),
+  ...new Set(groupApplications(documents).flatMap(({ documents: ownDocuments }) => [...profilesOf(ownDocuments)])),
 ];
 
 interface Application {
@@ -115,7 +128,7 @@ interface Application {
 }
 
 /** Groups documents into applications by directory. Files embedded in a ConfigMap are grouped by their manifest. */
-function applicationsIn(documents: readonly TextDocument[]): readonly Application[] {
+function groupApplications(documents: readonly TextDocument[]): readonly Application[] {
   const folders = new Map<string, TextDocument[]>();
   for (const document of documents) {
     const { file, embedded, disabled = '' } = document;
@@ -124,16 +137,16 @@ function applicationsIn(documents: readonly TextDocument[]): readonly Applicatio
       embedded === undefined ? folderOf(file).replace(/(?<=\/resources\/)config\/$/, '') : `${file}#${disabled}`;
     folders.set(folder, [...(folders.get(folder) ?? []), document]);
   }
-  return [...folders].flatMap(([folder, own]) =>
-    applicationsOfFolder(own).map((application) => ({
+  return [...folders].flatMap(([folder, folderDocuments]) =>
+    splitApplications(folderDocuments).map((application) => ({
       ...application,
-      ...(folders.size > 1 && application.name === undefined && serviceNamed(folder)),
+      ...(folders.size > 1 && application.name === undefined && nameServiceByFolder(folder)),
     })),
   );
 }
 
 /** Names a service after its directory, ignoring `src/main/resources`. Used if the service does not name itself. */
-function serviceNamed(folder: string): { readonly name: string } | undefined {
+function nameServiceByFolder(folder: string): { readonly name: string } | undefined {
   const name = /([^/#]+)\/$/.exec(folder.replace(/(?:src\/main\/)?resources\/$/, ''))?.[1];
   return name === undefined ? undefined : { name };
 }
@@ -142,26 +155,33 @@ function serviceNamed(folder: string): { readonly name: string } | undefined {
  * Splits one directory into applications. A Spring Cloud Config repository has `orders.yml` and `orders-prod.yml` next
  * to the files of other applications. `application.yml`, `bootstrap.yml` and imported files apply to all of them.
  */
-function applicationsOfFolder(documents: readonly TextDocument[]): readonly Application[] {
+function splitApplications(documents: readonly TextDocument[]): readonly Application[] {
   const stems = new Set(documents.map(stemOf));
-  const read = documents.map((document) => {
+  const parsedDocuments = documents.map((document) => {
     const stem = stemOf(document);
     const base = ['application', 'bootstrap', ...stems].find((name) => stem.startsWith(`${name}-`));
-    const entries = flat(document.node, []);
+    const entries = flattenKeys(document.node, []);
     const values = new Map(entries.map((entry) => [entry.key, entry]));
     const repeated = entries.filter((entry) => values.get(entry.key) !== entry);
     const profile = base === undefined ? undefined : stem.slice(base.length + 1);
     return { name: base ?? stem, document: { file: document.file, values, repeated, profile } };
   });
-  const imports = read.map(({ document }) => JSON.stringify(document.values.get('spring.config.import')?.value ?? ''));
+  const imports = parsedDocuments.map(({ document }) =>
+    JSON.stringify(document.values.get('spring.config.import')?.value ?? ''),
+  );
   const isShared = (name: string): boolean =>
     ['application', 'bootstrap'].includes(name) || imports.some((text) => text.includes(`${name}.`));
-  const names = [...new Set(read.map(({ name }) => name))].filter((name) => !isShared(name));
+  const names = [...new Set(parsedDocuments.map(({ name }) => name))].filter((name) => !isShared(name));
   const isDeployed = documents[0]?.embedded !== undefined;
   return (names.length === 0 ? [''] : names).map((name): Application => {
-    const own = read.filter((each) => each.name === name || isShared(each.name)).map(({ document }) => document);
+    const ownDocuments = parsedDocuments
+      .filter((each) => each.name === name || isShared(each.name))
+      .map(({ document }) => document);
     return {
-      documents: [...own.filter(isBase).toSorted(byName), ...own.filter((each) => !isBase(each)).toSorted(byName)],
+      documents: [
+        ...ownDocuments.filter(isBase).toSorted(byExtension),
+        ...ownDocuments.filter((each) => !isBase(each)).toSorted(byExtension),
+      ],
       isDeployed,
       disabled: documents[0]?.disabled,
       ...(names.length > 1 && { name }),
@@ -183,7 +203,7 @@ export function springVariables(variables: SettingMapping): readonly SettingsSec
   });
   if (entries.length === 0) return [];
   const label = (path: readonly string[]): string => names.get(path.join('.')) ?? '';
-  return sectionsOf(mapping(entries, variables.place), label).map(deployed);
+  return buildSections(mapping(entries, variables.place), label).map(markDeployed);
 }
 
 /** Keys that show a listener exists, even if all its relevant settings are defaults. */
@@ -198,42 +218,45 @@ const listenerKeys: Readonly<Record<string, RegExp>> = {
  * If there is a Spring Cloud Stream binding, only these keys show that a separate listener exists. The other
  * `spring.kafka.consumer` keys may be meant for the Kafka binder, which reads them too.
  */
-const ownListener = /^spring\.kafka\.(?:consumer\.group.id|listener\.|retry\.)/;
+const separateListenerKey = /^spring\.kafka\.(?:consumer\.group.id|listener\.|retry\.)/;
 
 /** Matches a key of an input binding: one with consumer settings or an input's name. Captures binder and name. */
 const inputBinding =
   /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+(?=\.consumer\.)|[^.]+-in-\d+|input)\./;
 
 /** If an unknown key is close to a known setting, suggests that setting in `belongs`. */
-function misspelled(line: Line, kind: SettingsKind): Line {
+function suggestSpelling(line: Line, kind: SettingsKind): Line {
   const belongs = line.setting === undefined ? findNearestSetting(kind, line.name) : undefined;
   return belongs === undefined ? line : { ...line, belongs };
 }
 
-const deployed = (section: SettingsSection): SettingsSection => ({ ...section, isDeployed: true });
+const markDeployed = (section: SettingsSection): SettingsSection => ({ ...section, isDeployed: true });
 
-function sectionsOf(
+function buildSections(
   body: SettingMapping,
   label: (path: readonly string[]) => string,
   fallback?: string,
 ): readonly SettingsSection[] {
-  const group = ['spring.kafka.consumer.group-id', 'spring.kafka.consumer.group.id', 'spring.application.name'];
-  const name = group.map((key) => textOf(at(body, key))).find((text) => text !== undefined) ?? fallback;
-  const spring = { ...body, entries: body.entries.filter(({ key }) => key.startsWith('spring.')) };
-  const topology =
+  const nameKeys = ['spring.kafka.consumer.group-id', 'spring.kafka.consumer.group.id', 'spring.application.name'];
+  const name = nameKeys.map((key) => textOf(at(body, key))).find((text) => text !== undefined) ?? fallback;
+  const springBody = { ...body, entries: body.entries.filter(({ key }) => key.startsWith('spring.')) };
+  const topologyName =
     textOf(at(body, 'spring.kafka.streams.application-id')) ?? textOf(at(body, 'spring.application.name')) ?? fallback;
-  const sections = kinds.map(
-    (id) => [id, { body: spring, name: id === 'kafka-streams' ? topology : name, client: 'spring' }] as const,
+  const sections = kindIds.map(
+    (id) => [id, { body: springBody, name: id === 'kafka-streams' ? topologyName : name, client: 'spring' }] as const,
   );
-  const bindings = bindingsIn(body).map((binding) => ['spring-cloud-stream', binding] as const);
-  return [...sections, ...bindings].flatMap(([id, part]): SettingsSection[] => {
+  const bindings = listInputBindings(body).map((binding) => ['spring-cloud-stream', binding] as const);
+  return [...sections, ...bindings].flatMap(([id, source]): SettingsSection[] => {
     const kind = kindById(id);
     if (kind === undefined) return [];
-    const section = sectionOf(kind, part.body, { name: part.name, label, client: part.client });
-    const inside = section.lines
-      .map((line) => misplaced(line, kind) ?? misspelled(line, kind))
+    const section = sectionOf(kind, source.body, { name: source.name, label, client: source.client });
+    const settingLines = section.lines
+      .map((line) => flagMisplaced(line, kind) ?? suggestSpelling(line, kind))
       .filter(({ setting, belongs }) => setting !== undefined || belongs !== undefined)
-      .filter(({ name: within, label: shown, node }) => within !== '' && shown !== '' && node.kind !== 'mapping');
+      .filter(
+        ({ name: settingName, label: displayName, node }) =>
+          settingName !== '' && displayName !== '' && node.kind !== 'mapping',
+      );
     // Keep the unknown keys of this client. `sectionOf` strips the client's own prefixes, so a key that still starts
     // with `spring.` belongs to something else, unless it is one of the listener's keys.
     const otherLines = section.lines.filter(
@@ -244,12 +267,12 @@ function sectionsOf(
       id === 'spring-cloud-stream'
         ? inputBinding
         : bindings.length > 0 && id === 'spring-kafka-consumer'
-          ? ownListener
+          ? separateListenerKey
           : listenerKeys[id];
-    const first = inside[0] ?? part.body.entries.find(({ key }) => declaration?.test(key));
+    const first = settingLines[0] ?? source.body.entries.find(({ key }) => declaration?.test(key));
     return first === undefined
       ? []
-      : [{ ...section, lines: inside, otherLines, unread: listRemoteImports(spring), place: first.place }];
+      : [{ ...section, lines: settingLines, otherLines, unread: listRemoteImports(springBody), place: first.place }];
   });
 }
 
@@ -268,21 +291,25 @@ const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[
     }));
 
 /** The keys of each Spring Cloud Stream input binding, together with the binder and default keys that all share. */
-function bindingsIn(
+function listInputBindings(
   body: SettingMapping,
 ): readonly { readonly body: SettingMapping; readonly name: string; readonly client: string | undefined }[] {
-  const shared = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.binder\.|default\.consumer\.(?:back|max.attempts))/;
+  const sharedKey = /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.binder\.|default\.consumer\.(?:back|max.attempts))/;
   // With the Kafka Streams binder, an input is part of the topology, so it counts only if it has consumer settings.
   const isTopology = body.entries.some(({ key }) => key.startsWith('spring.cloud.stream.kafka.streams.'));
-  const declared = body.entries.filter(({ key }) => !isTopology || key.includes('.consumer.'));
-  const names = new Set(declared.flatMap(({ key }) => inputBinding.exec(key)?.[2] ?? []));
+  const bindingEntries = body.entries.filter(({ key }) => !isTopology || key.includes('.consumer.'));
+  const names = new Set(bindingEntries.flatMap(({ key }) => inputBinding.exec(key)?.[2] ?? []));
   return [...names].map((name) => {
-    const entries = body.entries.filter(({ key }) => shared.test(key) || inputBinding.exec(key)?.[2] === name);
-    const binder = entries.map(({ key }) => inputBinding.exec(key)?.[1] ?? shared.exec(key)?.[1]).find(Boolean);
-    const connected = ['kafka', 'rabbit'].filter((each) =>
+    const entries = body.entries.filter(({ key }) => sharedKey.test(key) || inputBinding.exec(key)?.[2] === name);
+    const binder = entries.map(({ key }) => inputBinding.exec(key)?.[1] ?? sharedKey.exec(key)?.[1]).find(Boolean);
+    const configuredBrokers = ['kafka', 'rabbit'].filter((each) =>
       body.entries.some(({ key }) => key.startsWith(`spring.${each}`)),
     );
-    return { body: { ...body, entries }, name, client: binder ?? (connected.length === 1 ? connected[0] : undefined) };
+    return {
+      body: { ...body, entries },
+      name,
+      client: binder ?? (configuredBrokers.length === 1 ? configuredBrokers[0] : undefined),
+    };
   });
 }
 
@@ -290,52 +317,53 @@ function bindingsIn(
  * Detects a Kafka client setting outside `properties` that Spring Boot has no property for, and so silently ignores.
  * Returns the line with the correct key in `belongs`, or undefined if the key is not misplaced.
  */
-function misplaced(line: Line, kind: SettingsKind): Line | undefined {
+function flagMisplaced(line: Line, kind: SettingsKind): Line | undefined {
   const { direct, groups = [] } = kind;
   const { label, name } = line;
-  const own = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
-  if (direct === undefined || own === undefined || !groups.includes(`spring.kafka.${own}`)) return undefined;
+  const clientRole = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
+  if (direct === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))
+    return undefined;
   if (/[._]properties[._[]/i.test(label) || direct.some((each) => plain(each) === plain(name))) return undefined;
   // The key may omit the `.ms` suffix of the client's setting.
-  const meant = line.setting ?? settingNamed(kind, `${name}.ms`);
-  if (meant === undefined) return undefined;
-  const client = meant.names.find((each) => each.includes('.')) ?? name;
+  const intendedSetting = line.setting ?? settingNamed(kind, `${name}.ms`);
+  if (intendedSetting === undefined) return undefined;
+  const clientKey = intendedSetting.names.find((each) => each.includes('.')) ?? name;
   const { setting: _, ...rest } = line;
-  return { ...rest, setting: undefined, belongs: `spring.kafka.${own}.properties[${client}]` };
+  return { ...rest, setting: undefined, belongs: `spring.kafka.${clientRole}.properties[${clientKey}]` };
 }
 
 // Sorts `.properties` files last, because they override the YAML files of the same directory.
-const byName = (left: SpringDocument, right: SpringDocument): number =>
+const byExtension = (left: SpringDocument, right: SpringDocument): number =>
   Number(left.file.endsWith('.properties')) - Number(right.file.endsWith('.properties'));
 
 const isBase = ({ profile }: SpringDocument): boolean => profile === undefined;
 
 /** The key as reports show it: the part after `properties`, which is the Kafka client's name, or else the full path. */
 function labelOf(path: readonly string[]): string {
-  const whole = path.join('.');
-  return /\.properties\.(.+)$/.exec(whole)?.[1] ?? whole;
+  const fullPath = path.join('.');
+  return /\.properties\.(.+)$/.exec(fullPath)?.[1] ?? fullPath;
 }
 
 /** Flattens nested keys to dotted paths, in kebab-case and without brackets. */
-function flat(node: Node, above: readonly string[]): SettingEntry[] {
+function flattenKeys(node: Node, parentKeys: readonly string[]): SettingEntry[] {
   return entriesOf(node).flatMap(({ key, place, value }): SettingEntry[] => {
-    const path = [...above, canonical(key, above)];
-    if (value.kind === 'mapping') return flat(value, path);
+    const path = [...parentKeys, canonicalizeKey(key, parentKeys)];
+    if (value.kind === 'mapping') return flattenKeys(value, path);
     return [{ key: path.join('.'), place, value }];
   });
 }
 
-function canonical(key: string, above: readonly string[]): string {
+function canonicalizeKey(key: string, parentKeys: readonly string[]): string {
   // `properties[a.b]` is `properties.a.b`, and `[a.b]` alone is `a.b`.
-  const bare = key.replaceAll(/(.?)\[([^\]]*)\]/g, (_all, before: string, name: string) =>
+  const unbracketedKey = key.replaceAll(/(.?)\[([^\]]*)\]/g, (_all, before: string, name: string) =>
     before === '' || before === '.' ? `${before}${name}` : `${before}.${name}`,
   );
   // Keys under `properties` are the Kafka client's own names, so they keep their spelling.
-  if (above.includes('properties') || above.join('.').includes('.properties')) return bare;
-  const [head, ...rest] = bare.split('.properties.');
-  const words = (head ?? '')
+  if (parentKeys.includes('properties') || parentKeys.join('.').includes('.properties')) return unbracketedKey;
+  const [springPart, ...rest] = unbracketedKey.split('.properties.');
+  const kebabCase = (springPart ?? '')
     .replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2')
     .replaceAll('_', '-')
     .toLowerCase();
-  return [words, ...rest].join('.properties.');
+  return [kebabCase, ...rest].join('.properties.');
 }

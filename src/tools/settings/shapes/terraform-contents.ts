@@ -29,11 +29,11 @@ export interface Contents {
 
 /** Finds and caches the relevant blocks of each module. */
 export class ModuleContents {
-  readonly #known = new Map<TerraformModule, Contents>();
+  readonly #cache = new Map<TerraformModule, Contents>();
 
   list(module: TerraformModule): Contents {
-    const contents = this.#known.get(module) ?? this.#find(module);
-    this.#known.set(module, contents);
+    const contents = this.#cache.get(module) ?? this.#find(module);
+    this.#cache.set(module, contents);
     return contents;
   }
 
@@ -64,8 +64,13 @@ export class ModuleContents {
       }),
       calls: calls.filter(({ key }) => {
         const callee = callees.get(key);
-        const own = callee && this.list(callee);
-        return own !== undefined && [own.known, own.programs, own.unread, own.calls].some(({ length }) => length > 0);
+        const calleeContents = callee && this.list(callee);
+        return (
+          calleeContents !== undefined &&
+          [calleeContents.known, calleeContents.programs, calleeContents.unread, calleeContents.calls].some(
+            ({ length }) => length > 0,
+          )
+        );
       }),
     };
   }
@@ -90,8 +95,8 @@ interface Block {
  * types are the module's name and `NAME#ARGUMENT`, such as `…/pubsub/google#pull_subscriptions`.
  */
 function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
-  const type = moduleOf(textOf(at(entry.value, 'source')) ?? '');
-  const listed = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
+  const type = toRegistryName(textOf(at(entry.value, 'source')) ?? '');
+  const itemBlocks = entriesOf(entry.value).flatMap(({ key, value }): Block[] =>
     (value.kind === 'list' ? value.items : []).map((item, index) => ({
       type: `${type}#${key}`,
       id: `module.${entry.key}.${key}.${index}`,
@@ -100,15 +105,15 @@ function listRegistryBlocks(entry: SettingEntry): readonly Block[] {
     })),
   );
   // If the call has lists of subscriptions, its other arguments describe their topic, whose type is `NAME#`.
-  const hasLists = listed.some((each) => kindOfResource(each.type) !== undefined);
-  return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...listed];
+  const hasLists = itemBlocks.some((each) => kindOfResource(each.type) !== undefined);
+  return [{ type: hasLists ? `${type}#` : type, id: `module.${entry.key}`, entry }, ...itemBlocks];
 }
 
 /**
  * The registry name of a module, even if its source is a mirror or its git repository. For example,
  * `github.com/terraform-aws-modules/terraform-aws-sqs` gives `terraform-aws-modules/sqs/aws`.
  */
-function moduleOf(source: string): string {
+function toRegistryName(source: string): string {
   const [, owner, provider, name] =
     /([\w-]+)\/terraform-([a-z]+)-([\w-]+?)(?:\.git)?(?:\/\/.*|\?.*)?$/.exec(source) ?? [];
   if (owner !== undefined) return `${owner}/${name}/${provider}`;

@@ -33,18 +33,18 @@ function relocate(node: Node, place: Place): Node {
 }
 
 /** Looks up one key or index. `key` is undefined if it could not be evaluated. */
-function pickOne(node: Node, key: string | undefined, place: Place): Node {
+function pickKey(node: Node, key: string | undefined, place: Place): Node {
   if (node.kind === 'unresolved') return node;
   if (node.kind === 'resource') return node.pick?.(key) ?? node;
   if (key === undefined) return unknown(place);
-  const found = node.kind === 'list' ? node.items[Number(key)] : at(node, key);
-  return found ?? { ...unresolved('refers to a missing key', place), isAbsent: true };
+  const item = node.kind === 'list' ? node.items[Number(key)] : at(node, key);
+  return item ?? { ...unresolved('refers to a missing key', place), isAbsent: true };
 }
 
 /** The value that the keys lead to, through maps, lists, resources and modules. */
 export const pick = (root: Node, keys: readonly (string | undefined)[], place: Place): Node =>
   relocate(
-    keys.reduce((node, key) => pickOne(node, key, place), root),
+    keys.reduce((node, key) => pickKey(node, key, place), root),
     place,
   );
 
@@ -53,12 +53,12 @@ export const pick = (root: Node, keys: readonly (string | undefined)[], place: P
  * omits map and list operands, because it depends only on the item that was picked from them.
  */
 export function trace(expression: Expression, result: Node, operands: readonly Node[]): Node {
-  const own = { ...expression, operands: [] };
-  if (result.kind === 'resource') return { ...result, sources: [own, result, ...operands] };
-  if (result.kind !== 'scalar') return traceUnresolved(result, [own, result, ...operands]);
-  const simple = operands.filter(({ kind }) => kind === 'scalar' || kind === 'resource');
-  const isCalculated = result.sources === undefined && simple.length === operands.length && operands.length > 0;
-  return { ...result, sources: [own, ...(isCalculated ? [] : [result]), ...simple] };
+  const operationOnly = { ...expression, operands: [] };
+  if (result.kind === 'resource') return { ...result, sources: [operationOnly, result, ...operands] };
+  if (result.kind !== 'scalar') return traceUnresolved(result, [operationOnly, result, ...operands]);
+  const simpleOperands = operands.filter(({ kind }) => kind === 'scalar' || kind === 'resource');
+  const isCalculated = result.sources === undefined && simpleOperands.length === operands.length && operands.length > 0;
+  return { ...result, sources: [operationOnly, ...(isCalculated ? [] : [result]), ...simpleOperands] };
 }
 
 export function applyOperation(expression: Expression, values: readonly Node[]): Node {
@@ -66,8 +66,8 @@ export function applyOperation(expression: Expression, values: readonly Node[]):
   // A result inherits the variable defaults of the operands that decide it. For a choice, that is only the first
   // operand, and for `lookup` the map and the key. An operand that is returned keeps its own defaults.
   const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
-  const deciding = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
-  return trace(expression, inheritDefaults(apply(expression, values), deciding), values);
+  const decidingOperands = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
+  return trace(expression, inheritDefaults(apply(expression, values), decidingOperands), values);
 }
 
 const conversions = /^call (?:toset|tolist|tomap|jsonencode|tostring|tonumber|tobool)$/;
@@ -75,7 +75,7 @@ const conversions = /^call (?:toset|tolist|tomap|jsonencode|tostring|tonumber|to
 function apply({ operation, place }: Expression, values: readonly Node[]): Node {
   const [first = unknown(place), ...rest] = values;
   if (operation === 'unknown') return unknown(place);
-  if (operation === 'conditional') return choose(first, rest, place);
+  if (operation === 'conditional') return evaluateConditional(first, rest, place);
   if (operation === 'template') return fillTemplate(values, place);
   // `try` and `coalesce` skip only values that are known to be missing, because an unresolved value may well be set.
   if (operation === 'call try') return values.find((value) => !isAbsent(value)) ?? first;
@@ -84,24 +84,27 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
   if (conversions.test(operation)) return first;
   // Index a resource even if the index is unresolved, because such a reference represents all instances of a `count`.
   if (operation === 'index' && first.kind === 'resource') return pick(first, rest.map(textOf), place);
-  const open = values.find((value) => value.kind === 'unresolved');
-  if (open !== undefined) return pickCommon(operation, values, place) ?? { ...open, place };
+  const unresolvedValue = values.find((value) => value.kind === 'unresolved');
+  if (unresolvedValue !== undefined) return pickCommonValue(operation, values, place) ?? { ...unresolvedValue, place };
   if (operation === 'index') return pick(first, rest.map(textOf), place);
-  if (operation === 'splat') return isOpen(first) ? first : splat(first, rest, place);
+  if (operation === 'splat') return isUnknownValue(first) ? first : evaluateSplat(first, rest, place);
   const result = applyToLists(operation, values, place) ?? applyToMaps(operation, values, place);
   if (result !== undefined) return result;
   const value = values.every(({ kind }) => kind === 'scalar')
     ? calculate(operation, values)
-    : compareWithNothing(operation, values);
+    : compareWithEmpty(operation, values);
   return value === undefined ? unknown(place) : scalar(value, place, findOrigin(values));
 }
 
-function choose(condition: Node, [yes, no]: readonly Node[], place: Place): Node {
-  const block = isNull(no) ? yes : isNull(yes) ? no : undefined;
+function evaluateConditional(condition: Node, [whenTrue, whenFalse]: readonly Node[], place: Place): Node {
+  const block = isNull(whenFalse) ? whenTrue : isNull(whenTrue) ? whenFalse : undefined;
   if (condition.kind !== 'scalar' && block?.kind === 'mapping') return makeUncertain(block, condition);
   if (condition.kind !== 'scalar')
-    return findCommonValue([yes, no]) ?? (condition.kind === 'unresolved' ? { ...condition, place } : unknown(place));
-  const result = (String(condition.value) === 'true' ? yes : no) ?? unknown(place);
+    return (
+      findCommonValue([whenTrue, whenFalse]) ??
+      (condition.kind === 'unresolved' ? { ...condition, place } : unknown(place))
+    );
+  const result = (String(condition.value) === 'true' ? whenTrue : whenFalse) ?? unknown(place);
   return result.kind === 'mapping' ? addCondition(result, condition) : result;
 }
 
@@ -118,20 +121,23 @@ export const makeUncertain = (block: Node, condition: Node): Node =>
  * Whether a value is unknown. That includes a resource attribute other than an identifier such as its ARN: it gets its
  * value at deployment, and must not be treated as empty.
  */
-const isOpen = (node: Node): boolean => node.kind === 'unresolved' || (node.kind === 'resource' && !node.isAddress);
+const isUnknownValue = (node: Node): boolean =>
+  node.kind === 'unresolved' || (node.kind === 'resource' && !node.isAddress);
 
-function splat(root: Node, keys: readonly Node[], place: Place): Node {
-  const single = isNull(root) || isAbsent(root) ? [] : [root];
+function evaluateSplat(root: Node, keys: readonly Node[], place: Place): Node {
+  const singleton = isNull(root) || isAbsent(root) ? [] : [root];
   // A resource with `count` must be indexed before its attributes can be picked.
   const items =
-    root.kind === 'list' ? root.items : single.map((each) => (isCounted(each) ? pickOne(each, '0', place) : each));
+    root.kind === 'list'
+      ? root.items
+      : singleton.map((each) => (hasInstances(each) ? pickKey(each, '0', place) : each));
   return listOf(
     items.map((item) => pick(item, keys.map(textOf), place)),
     place,
   );
 }
 
-const isCounted = (node: Node): boolean => node.kind === 'resource' && node.isList === true;
+const hasInstances = (node: Node): boolean => node.kind === 'resource' && node.isList === true;
 
 const flatten = (node: Node): readonly Node[] => (node.kind === 'list' ? node.items.flatMap(flatten) : [node]);
 
@@ -153,7 +159,7 @@ function applyToLists(operation: string, values: readonly Node[], place: Place):
       return isAllLists ? listOf(lists.flat(), place) : undefined;
     case 'call flatten':
       // An unknown item may be a list of any length.
-      return items.flatMap(flatten).some(isOpen) ? undefined : listOf(items.flatMap(flatten), place);
+      return items.flatMap(flatten).some(isUnknownValue) ? undefined : listOf(items.flatMap(flatten), place);
     default:
       return undefined;
   }
@@ -173,14 +179,14 @@ function applyToMaps(operation: string, values: readonly Node[], place: Place): 
  * Evaluates `==` and `!=` between null or "" and a value that is certainly set: a map, a list or a resource identifier.
  * Modules use such comparisons to test for optional arguments.
  */
-function compareWithNothing(operation: string, values: readonly Node[]): boolean | undefined {
+function compareWithEmpty(operation: string, values: readonly Node[]): boolean | undefined {
   const isSet = (node: Node): boolean => (node.kind === 'resource' ? node.isAddress === true : node.kind !== 'scalar');
   const isDifferent = values.some(isSet) && values.some((node) => isNull(node) || textOf(node) === '');
   return isDifferent && /^operator [!=]=$/.test(operation) ? operation === 'operator !=' : undefined;
 }
 
 /** The result of a map lookup with an unresolved key, if every key would give the same value. */
-function pickCommon(operation: string, [map, key, ...rest]: readonly Node[], place: Place): Node | undefined {
+function pickCommonValue(operation: string, [map, key, ...rest]: readonly Node[], place: Place): Node | undefined {
   const outcomes = entriesOf(map).map(({ value }) => value);
   if (key?.kind !== 'unresolved' || outcomes.length === 0) return undefined;
   if (operation === 'call lookup') return findCommonValue([...outcomes, ...rest]);
@@ -198,14 +204,14 @@ const findOrigin = (values: readonly Node[]): Place | undefined =>
 function fillTemplate(values: readonly Node[], place: Place): Node {
   const [only] = values;
   if (values.length === 1 && only !== undefined) return only;
-  const open = values.filter((value) => value.kind === 'unresolved');
-  if (open.length > 0) {
-    const variables = open.flatMap((value) => value.variables);
+  const unresolvedValues = values.filter((value) => value.kind === 'unresolved');
+  if (unresolvedValues.length > 0) {
+    const variables = unresolvedValues.flatMap((value) => value.variables);
     const ids = values.flatMap((value) => (value.kind === 'resource' ? [value.id] : []));
-    const [refersTo] = [...open.flatMap((value) => value.refersTo ?? []), ...ids];
+    const [refersTo] = [...unresolvedValues.flatMap((value) => value.refersTo ?? []), ...ids];
     return {
       ...unresolved(`${variables[0] ?? 'a variable'} is not set in these files`, place, variables),
-      isAbsent: open.some(isAbsent),
+      isAbsent: unresolvedValues.some(isAbsent),
       ...(refersTo !== undefined && { refersTo }),
     };
   }
@@ -217,18 +223,18 @@ function calculate(operation: string, values: readonly Node[]): number | boolean
   const numbers = values.map((value) => (value.kind === 'scalar' ? Number(value.value ?? Number.NaN) : Number.NaN));
   const [left = Number.NaN, right = Number.NaN] = numbers;
   const texts = values.map((value) => textOf(value));
-  const number = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);
+  const keepFinite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);
   switch (operation) {
     case 'operator +':
-      return number(left + right);
+      return keepFinite(left + right);
     case 'operator -':
-      return number(numbers.length === 1 ? -left : left - right);
+      return keepFinite(numbers.length === 1 ? -left : left - right);
     case 'operator *':
-      return number(left * right);
+      return keepFinite(left * right);
     case 'operator /':
-      return number(left / right);
+      return keepFinite(left / right);
     case 'operator %':
-      return number(left % right);
+      return keepFinite(left % right);
     case 'operator ==':
       return texts[0] === texts[1];
     case 'operator !=':
@@ -248,13 +254,13 @@ function calculate(operation: string, values: readonly Node[]): number | boolean
     case 'operator !':
       return texts[0] !== 'true';
     case 'call max':
-      return number(Math.max(...numbers));
+      return keepFinite(Math.max(...numbers));
     case 'call min':
-      return number(Math.min(...numbers));
+      return keepFinite(Math.min(...numbers));
     case 'call ceil':
-      return number(Math.ceil(left));
+      return keepFinite(Math.ceil(left));
     case 'call floor':
-      return number(Math.floor(left));
+      return keepFinite(Math.floor(left));
     default:
       return undefined;
   }

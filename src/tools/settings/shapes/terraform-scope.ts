@@ -23,10 +23,10 @@ import { fillOptional } from './terraform-types.ts';
 import type { VariableFiles } from './terraform-variables.ts';
 
 /** The limit on nested evaluations, which include chains of references. */
-const deepest = 300;
+const maxDepth = 300;
 
 /** The limit on evaluated values. Nested loops and calls multiply, so a few lines could otherwise exhaust memory. */
-const mostSteps = 2_000_000;
+const maxSteps = 2_000_000;
 
 /** Counts the work of all scopes in one evaluation of the files, and throws an input error if it exceeds a limit. */
 export class Effort {
@@ -41,18 +41,19 @@ export class Effort {
       refuse(
         place,
         `the files have more than ${mostInstances} calls of local Terraform modules, counting each entry of a for_each`,
-        smaller,
+        limitAdvice,
       );
     return this.#instances;
   }
 
   countStep(place: Place): void {
     this.#steps += 1;
-    if (this.#steps > mostSteps) refuse(place, `the Terraform files expand to more than ${mostSteps} values`, smaller);
+    if (this.#steps > maxSteps)
+      refuse(place, `the Terraform files expand to more than ${maxSteps} values`, limitAdvice);
   }
 }
 
-const smaller = 'a smaller part of the configuration, such as the directory of one environment';
+const limitAdvice = 'a smaller part of the configuration, such as the directory of one environment';
 
 export interface ModuleCall extends Instance {
   readonly caller: TerraformScope;
@@ -60,7 +61,7 @@ export interface ModuleCall extends Instance {
 }
 
 /** Attributes that identify a resource. A reference to one is treated as a reference to the resource itself. */
-const addresses = new Set(['arn', 'id', 'url', 'name', 'function_name', 'invoke_arn']);
+const addressAttributes = new Set(['arn', 'id', 'url', 'name', 'function_name', 'invoke_arn']);
 
 const isRepeated = (body: Node | undefined): boolean => (at(body, 'count') ?? at(body, 'for_each')) !== undefined;
 
@@ -94,7 +95,7 @@ export class TerraformScope {
     const effort = this.#effort;
     effort.countStep(node.place);
     if (node.kind !== 'list' && node.kind !== 'mapping' && node.kind !== 'expression') return node;
-    if (effort.depth > deepest) return unresolved('references are nested too deeply', node.place);
+    if (effort.depth > maxDepth) return unresolved('references are nested too deeply', node.place);
     effort.depth += 1;
     const value = this.#cache.resolve(node, () => this.#evaluate(node));
     effort.depth -= 1;
@@ -147,7 +148,7 @@ export class TerraformScope {
   #evaluate(node: Node): Node {
     if (node.kind === 'list') return { ...node, items: node.items.map(this.resolve) };
     if (node.kind === 'expression') {
-      if (node.operation === 'reference') return trace(node, this.#follow(node), []);
+      if (node.operation === 'reference') return trace(node, this.#resolveReference(node), []);
       if (node.operation === 'for') return evaluateLoop(node, this.resolve);
       return applyOperation(node, node.operands.map(this.resolve));
     }
@@ -170,7 +171,7 @@ export class TerraformScope {
   }
 
   /** Evaluates a reference such as `var.x`, `local.x`, `module.x.output` or `TYPE.NAME.attribute`. */
-  #follow({ path, place }: Expression): Node {
+  #resolveReference({ path, place }: Expression): Node {
     const [root = '', label = '', ...keys] = path;
     const name = `${root}.${label}`;
     if (['each', 'count', 'self', 'path', 'terraform'].includes(root))
@@ -193,7 +194,7 @@ export class TerraformScope {
       this.#values.set(
         name,
         root !== 'var'
-          ? this.#refer(name, block, place)
+          ? this.#referToBlock(name, block, place)
           : this.#call
             ? this.#readArgument(label, block?.value, this.#call)
             : this.#readVariable(label, block?.value),
@@ -207,12 +208,12 @@ export class TerraformScope {
   }
 
   #readVariable(name: string, declaration: Node | undefined): Node | undefined {
-    const standard = entriesOf(declaration).findLast(({ key }) => key === 'default');
-    const entry = this.#files.find(name, this.module, standard);
+    const defaultEntry = entriesOf(declaration).findLast(({ key }) => key === 'default');
+    const entry = this.#files.find(name, this.module, defaultEntry);
     if (entry === undefined) return undefined;
     const value = this.resolve(entry.value);
-    const marked = entry === standard ? markDefault(value, 'terraform', name) : value;
-    return fillOptional(marked, at(declaration, 'type'), this.resolve);
+    const markedValue = entry === defaultEntry ? markDefault(value, 'terraform', name) : value;
+    return fillOptional(markedValue, at(declaration, 'type'), this.resolve);
   }
 
   /** The value of a called module's variable. Only the call can set it: `.tfvars` files and `TF_VAR_` do not apply. */
@@ -220,15 +221,20 @@ export class TerraformScope {
     // Record the call as a source of the value, even of a default, because adding an argument there would change it.
     const traceCall = (node: Node): Node => addCondition(node, scalar(name, block.place));
     const resolveDefault = (node: Node): Node => traceCall(this.resolve(node));
-    const [argument, standard] = [at(body, name), at(declaration, 'default')];
-    const given = argument && caller.resolve(argument);
-    const isIgnored = given === undefined || (isNull(given) && textOf(at(declaration, 'nullable')) === 'false');
-    const value = isIgnored ? standard && resolveDefault(standard) : given.kind === 'scalar' ? traceCall(given) : given;
+    const [argument, defaultValue] = [at(body, name), at(declaration, 'default')];
+    const argumentValue = argument && caller.resolve(argument);
+    const isIgnored =
+      argumentValue === undefined || (isNull(argumentValue) && textOf(at(declaration, 'nullable')) === 'false');
+    const value = isIgnored
+      ? defaultValue && resolveDefault(defaultValue)
+      : argumentValue.kind === 'scalar'
+        ? traceCall(argumentValue)
+        : argumentValue;
     return value && fillOptional(value, at(declaration, 'type'), resolveDefault);
   }
 
   /** The value of a reference to a resource or call. Several instances give a list (`count`) or a map (`for_each`). */
-  #refer(name: string, block: SettingEntry | undefined, place: Place): Node {
+  #referToBlock(name: string, block: SettingEntry | undefined, place: Place): Node {
     const describe = (instance: Instance | undefined): Node =>
       name.startsWith('module.')
         ? this.#referToModule(name, block && instance && this.enter(block, instance), instance?.key, place)
@@ -240,10 +246,10 @@ export class TerraformScope {
       const items = entries.map(({ value }) => value);
       return at(block.value, 'count') ? listOf(items, block.place) : mapping(entries, block.place);
     }
-    const single = describe(first);
-    return single.kind === 'resource' && isRepeated(block?.value)
-      ? { ...single, isList: true, pick: () => single }
-      : single;
+    const reference = describe(first);
+    return reference.kind === 'resource' && isRepeated(block?.value)
+      ? { ...reference, isList: true, pick: () => reference }
+      : reference;
   }
 
   /**
@@ -254,26 +260,31 @@ export class TerraformScope {
     const isAbsent = body !== undefined && this.explainDisabled(body) !== undefined;
     const resource = { kind: 'resource', id, place, isAbsent } as const;
     // `isAddress` promises a non-null identifier, which does not hold if the resource or a call has an unknown `count`.
-    const isCertain = [{ caller: this, body }, ...this.listCalls()].every(({ caller, body: own }) => {
-      const count = at(own, 'count');
+    const isCertain = [{ caller: this, body }, ...this.listCalls()].every(({ caller, body: blockBody }) => {
+      const count = at(blockBody, 'count');
       return count === undefined || caller.resolve(count).kind === 'scalar';
     });
     const pickAttribute = (key = ''): Node => {
-      const attribute = addresses.has(key) ? undefined : at(body, key);
+      const attribute = addressAttributes.has(key) ? undefined : at(body, key);
       const value = attribute && this.resolve(attribute);
-      return value === undefined || isNull(value) ? { ...resource, isAddress: isCertain && addresses.has(key) } : value;
+      return value === undefined || isNull(value)
+        ? { ...resource, isAddress: isCertain && addressAttributes.has(key) }
+        : value;
     };
     return { ...resource, isAddress: true, pick: pickAttribute };
   }
 
   #referToModule(name: string, scope: TerraformScope | undefined, key: string | undefined, place: Place): Node {
     const id = this.identify(name, key);
-    const open = { ...unresolved(`${name} is resolved only when Terraform runs`, place, [name]), refersTo: id };
-    if (scope === undefined) return open;
+    const unresolvedValue = {
+      ...unresolved(`${name} is resolved only when Terraform runs`, place, [name]),
+      refersTo: id,
+    };
+    if (scope === undefined) return unresolvedValue;
     const isAbsent = scope.explainDisabled(mapping([], place)) !== undefined;
     const pickOutput = (output = ''): Node => {
       const value = at(scope.module.blocks.get(`output.${output}`)?.value, 'value');
-      return value === undefined ? open : scope.resolve(value);
+      return value === undefined ? unresolvedValue : scope.resolve(value);
     };
     return { kind: 'resource', id, place, isAbsent, isAddress: true, pick: pickOutput };
   }

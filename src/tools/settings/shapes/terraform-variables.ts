@@ -9,7 +9,7 @@ import { listRoots, type TerraformModule } from './terraform-modules.ts';
 export class VariableFiles {
   readonly #modules: ReadonlyMap<string, TerraformModule>;
   /** The stage files, by the directory of the module that they belong to. */
-  readonly #stages = new Map<string, TextDocument[]>();
+  readonly #stageFiles = new Map<string, TextDocument[]>();
   /** For each `.tfvars` file, the directory of the module that it belongs to: the nearest at or above the file. */
   readonly #owners = new Map<string, string>();
   readonly #requested: readonly string[];
@@ -18,22 +18,30 @@ export class VariableFiles {
    * @param requested the names that the user selected, as in `infra#staging`, which can choose the environment
    * @param explicitFiles the files that the user named, as opposed to those that a directory search found
    */
-  constructor(modules: ReadonlyMap<string, TerraformModule>, requested: readonly string[], named: readonly string[]) {
+  constructor(
+    modules: ReadonlyMap<string, TerraformModule>,
+    requested: readonly string[],
+    explicitFiles: readonly string[],
+  ) {
     this.#modules = modules;
     this.#requested = requested;
-    const listConfigured = (some: readonly TerraformModule[]): readonly string[] =>
-      some.flatMap(({ folder, documents }) => (documents.every(({ file }) => isVariables(file)) ? [] : folder));
-    const [configured, roots] = [listConfigured([...modules.values()]), listConfigured(listRoots(modules))];
-    const files = [...modules.values()].flatMap(({ documents }) => documents.filter(({ file }) => isVariables(file)));
+    const listModuleFolders = (candidates: readonly TerraformModule[]): readonly string[] =>
+      candidates.flatMap(({ folder, documents }) =>
+        documents.every(({ file }) => isVariableFile(file)) ? [] : folder,
+      );
+    const [moduleFolders, roots] = [listModuleFolders([...modules.values()]), listModuleFolders(listRoots(modules))];
+    const files = [...modules.values()].flatMap(({ documents }) =>
+      documents.filter(({ file }) => isVariableFile(file)),
+    );
     for (const document of files) {
       const folder = folderOf(document.file);
       // Like -var-file, a named file applies wherever it is, if there is only one root module to pass it to.
-      const above =
-        configured.filter((each) => folder.startsWith(each)).toSorted((a, b) => b.length - a.length)[0] ??
-        (named.includes(document.file) && roots.length === 1 ? roots[0] : undefined);
-      if (above !== undefined) this.#owners.set(document.file, above);
-      if (above === undefined || (above === folder && isLoaded(document.file))) continue;
-      this.#stages.set(above, [...(this.#stages.get(above) ?? []), document]);
+      const ownerFolder =
+        moduleFolders.filter((each) => folder.startsWith(each)).toSorted((a, b) => b.length - a.length)[0] ??
+        (explicitFiles.includes(document.file) && roots.length === 1 ? roots[0] : undefined);
+      if (ownerFolder !== undefined) this.#owners.set(document.file, ownerFolder);
+      if (ownerFolder === undefined || (ownerFolder === folder && isLoaded(document.file))) continue;
+      this.#stageFiles.set(ownerFolder, [...(this.#stageFiles.get(ownerFolder) ?? []), document]);
     }
   }
 
@@ -45,63 +53,65 @@ export class VariableFiles {
 
   /** The environments that have a stage file. */
   listEnvironments(): readonly string[] {
-    return [...this.#stages.values()].flat().map(({ file }) => findStage(file));
+    return [...this.#stageFiles.values()].flat().map(({ file }) => findStage(file));
   }
 
   /** The stage files of the environments that do not apply. */
   listUnused(): readonly string[] {
-    return [...this.#stages.values()].flatMap((stages) => {
-      const used = this.#chooseStages(stages);
-      return stages.flatMap(({ file }) => (used.includes(findStage(file)) ? [] : file));
+    return [...this.#stageFiles.values()].flatMap((stageFiles) => {
+      const usedStages = this.#chooseStages(stageFiles);
+      return stageFiles.flatMap(({ file }) => (usedStages.includes(findStage(file)) ? [] : file));
     });
   }
 
-  #chooseStages(stages: readonly TextDocument[]): readonly string[] {
+  #chooseStages(stageFiles: readonly TextDocument[]): readonly string[] {
     const { active, possible } = chooseEnvironment(
-      [...new Set(stages.map(({ file }) => findStage(file)))],
+      [...new Set(stageFiles.map(({ file }) => findStage(file)))],
       this.#requested,
     );
     return [...active, ...possible];
   }
 
   /** The assignment that applies to a variable of a root module, or else its default. */
-  find(name: string, module: TerraformModule, standard: SettingEntry | undefined): SettingEntry | undefined {
+  find(name: string, module: TerraformModule, defaultEntry: SettingEntry | undefined): SettingEntry | undefined {
     // Among the files that Terraform loads automatically, the last assignment applies.
-    const loaded = module.documents.filter(({ file }) => isLoaded(file)).toSorted(byPrecedence);
-    const usual = entryNamed(loaded, name) ?? standard;
-    return this.#chosen(name, module.folder, usual) ?? usual;
+    const autoLoadedFiles = module.documents.filter(({ file }) => isLoaded(file)).toSorted(byPrecedence);
+    const baseEntry = findLastAssignment(autoLoadedFiles, name) ?? defaultEntry;
+    return this.#findStageAssignment(name, module.folder, baseEntry) ?? baseEntry;
   }
 
   /**
    * The assignment in the environment's stage file, which overrides `baseEntry`. If several environments are possible
    * and their values differ, the value is unresolved.
    */
-  #chosen(name: string, folder: string, usual: SettingEntry | undefined): SettingEntry | undefined {
-    const stages = this.#stages.get(folder) ?? [];
+  #findStageAssignment(name: string, folder: string, baseEntry: SettingEntry | undefined): SettingEntry | undefined {
+    const stageFiles = this.#stageFiles.get(folder) ?? [];
     // Terraform is usually run with one of the stage files, so running without any is not among the candidates.
-    const candidates = this.#chooseStages(stages);
-    const said = candidates.map(
+    const candidates = this.#chooseStages(stageFiles);
+    const assignments = candidates.map(
       (stage) =>
-        entryNamed(
-          stages.filter(({ file }) => findStage(file) === stage),
+        findLastAssignment(
+          stageFiles.filter(({ file }) => findStage(file) === stage),
           name,
-        ) ?? usual,
+        ) ?? baseEntry,
     );
-    const first = said.find((entry) => entry !== undefined);
+    const first = assignments.find((entry) => entry !== undefined);
     if (first === undefined) return undefined;
-    if (said.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))) {
+    if (
+      assignments.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))
+    ) {
       const isSelected = chooseEnvironment(candidates, this.#requested).active.length > 0;
       // If the environment is only a guess, also record the value that would apply without its file.
-      return isSelected || usual === undefined || first === usual
+      return isSelected || baseEntry === undefined || first === baseEntry
         ? first
-        : { ...first, value: markOtherwise(first.value, usual.value) };
+        : { ...first, value: markOtherwise(first.value, baseEntry.value) };
     }
-    const open = leaveOpen(candidates[0] ?? '', first.place, first.place);
+    const unresolvedValue = leaveOpen(candidates[0] ?? '', first.place, first.place);
     return {
       ...first,
       value: traceUnresolved(
-        open,
-        said.map((entry) => entry?.value),
+        unresolvedValue,
+        assignments.map((entry) => entry?.value),
       ),
     };
   }
@@ -110,10 +120,10 @@ export class VariableFiles {
 /**
  * Whether a file is a `.tfvars` file. Examples, samples and templates are excluded, as their values are not deployed.
  */
-const isVariables = (file: string): boolean =>
+const isVariableFile = (file: string): boolean =>
   /\.tfvars(?:\.json)?$/.test(file) && !/(?:example|sample|template)[^/]*$/i.test(file);
 
-const entryNamed = (files: readonly TextDocument[], name: string): SettingEntry | undefined =>
+const findLastAssignment = (files: readonly TextDocument[], name: string): SettingEntry | undefined =>
   files.flatMap(({ node }) => entriesOf(node)).findLast(({ key }) => key === name);
 
 /** Whether Terraform loads a variable file without `-var-file`. */

@@ -44,24 +44,24 @@ export function readTerraform(
 ): TerraformReading {
   const byName = new Map(files.map((file) => [file.name, file]));
   const modules = indexModules(mergeOverrides(documents), (file, source) => byName.get(file)?.modules?.get(source));
-  const named = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
-  const variables = new VariableFiles(modules, requested, named);
+  const explicitFiles = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
+  const variables = new VariableFiles(modules, requested, explicitFiles);
   const [contents, effort] = [new ModuleContents(), new Effort()];
   // All scopes are listed before any is evaluated, so that too many calls are rejected at once.
   const roots = listRoots(modules);
   const scopes = roots.flatMap((root) => listScopes(new TerraformScope(root, variables, effort), contents));
-  const declared = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module), effort));
-  const calls = scopes.flatMap((scope) =>
+  const declaredSections = scopes.flatMap((scope) => declareSections(scope, contents.list(scope.module), effort));
+  const unreadCalls = scopes.flatMap((scope) =>
     contents
       .list(scope.module)
       .unread.flatMap((block) => (scope.explainDisabled(block.value) === undefined ? { scope, block } : [])),
   );
-  const { sections, others } = assignUnread(declared, calls);
+  const { sections, others: unattributedCalls } = assignUnread(declaredSections, unreadCalls);
   return {
     variables,
     sections: nameSections(sections, (file) => byName.get(file)?.isFollowed === true),
-    skipped: [...new Set(calls.map(({ block }) => block))].map(reportUnread),
-    unread: others,
+    skipped: [...new Set(unreadCalls.map(({ block }) => block))].map(reportUnread),
+    unread: unattributedCalls,
     incomplete: new Map(
       roots.flatMap((root) =>
         contents.list(root).incomplete.map(([{ key }, call]) => [key, reportUnread(call)] as const),
@@ -91,16 +91,25 @@ function declareSections(
       if (key !== undefined && scope.listCalls().length > 0) effort.countInstance(entry.place);
       const body = scope.resolve(instance.body);
       if (body.kind !== 'mapping') return [];
-      const section = sectionOf(kind, withoutLists({ ...body, entries: [...body.entries, ...namedPairs(body)] }), {
-        ids: [scope.identify(id, key)],
-        client: kind.id,
-        keyCase: 'snake',
-        links: owner && [{ relation: 'topic', id: scope.identify(`module.${owner.key}`) }],
-        place: entry.place,
-      });
-      const loops = [unevaluated, ...scope.listCalls().map((call) => call.unevaluated)].flatMap((each) => each ?? []);
-      const traced = { ...section, ...(loops.length > 0 && { instances: listOf(loops, entry.place) }) };
-      return disable([traced], scope.explainDisabled((owner ?? entry).value)).map((each) => ({
+      const section = sectionOf(
+        kind,
+        unwrapSingleBlocks({ ...body, entries: [...body.entries, ...listNameValuePairs(body)] }),
+        {
+          ids: [scope.identify(id, key)],
+          client: kind.id,
+          keyCase: 'snake',
+          links: owner && [{ relation: 'topic', id: scope.identify(`module.${owner.key}`) }],
+          place: entry.place,
+        },
+      );
+      const unevaluatedLoops = [unevaluated, ...scope.listCalls().map((call) => call.unevaluated)].flatMap(
+        (each) => each ?? [],
+      );
+      const tracedSection = {
+        ...section,
+        ...(unevaluatedLoops.length > 0 && { instances: listOf(unevaluatedLoops, entry.place) }),
+      };
+      return disable([tracedSection], scope.explainDisabled((owner ?? entry).value)).map((each) => ({
         section: each,
         scope,
         entry,
@@ -117,7 +126,7 @@ function declareSections(
 }
 
 /** Turns blocks such as `parameter { name = "x", value = 1 }`, at any depth, into entries such as `x = 1`. */
-function namedPairs(body: SettingMapping): readonly SettingEntry[] {
+function listNameValuePairs(body: SettingMapping): readonly SettingEntry[] {
   return [...mappings(body)].flatMap(([block]): SettingEntry[] => {
     const name = block.entries.find(({ key }) => key === 'name');
     const value = at(block, 'value');
@@ -127,7 +136,7 @@ function namedPairs(body: SettingMapping): readonly SettingEntry[] {
 }
 
 /** Unwraps each list that holds a single block, because Terraform's JSON syntax can write a block that way. */
-function withoutLists(body: SettingMapping): SettingMapping {
+function unwrapSingleBlocks(body: SettingMapping): SettingMapping {
   const entries = body.entries.map((entry) => {
     const { value } = entry;
     const [only] = value.kind === 'list' ? value.items : [];
