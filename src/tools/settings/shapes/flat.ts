@@ -147,7 +147,8 @@ function matchKinds(
     const prefix =
       (kind.prefixes ?? []).find((each) => prefixesKnownSetting(each, body, kind)) ??
       findDeclaringPrefix(body, candidate);
-    // Keys with and without a prefix are combined only for environment variables, such as `KAFKA_*`, because container
+    // Combine keys with and without a prefix only for environment variables such as `KAFKA_*`, because container images
+    // accept both. In a file, the keys without a prefix are used if they identify the section.
     // images accept both. In a file, keys without a prefix take precedence and the prefixed keys are not read as
     // settings.
     const prefixedBody =

@@ -45,8 +45,8 @@ export type LookUp = (name: string, fallback: string | undefined, depth: number)
 
 /**
  * Expands `${name}` and `${name:default}`, innermost first. `separator` matches what separates a name from its default.
- * A missing or circular variable makes the whole value unresolved. The reason never quotes a value, which may be
- * secret.
+ * A missing or circular variable makes the whole value unresolved. The reason names the variable but never quotes a
+ * value, because values may be secret.
  */
 export function filled(text: string, place: Place, lookUp: LookUp, separator: RegExp): Node {
   const dependencies: (Node | undefined)[] = [];

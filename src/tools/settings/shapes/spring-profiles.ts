@@ -92,7 +92,7 @@ const isActive = (document: SpringDocument, active: readonly string[]): boolean 
   );
 };
 
-/** Marks each property as unresolved that the document of a candidate profile adds or changes. */
+/** Marks a property as unresolved if the document of a candidate profile adds or changes it. */
 function markProfileDependent(
   baseValues: ReadonlyMap<string, SettingEntry>,
   candidates: readonly SpringDocument[],

@@ -116,12 +116,10 @@ export const springProfiles = (documents: readonly TextDocument[]): readonly str
 ];
 
 interface Application {
-  /** The file name if several applications share a directory, or else the directory name if there are several. */
+  /** The file name if applications share a directory, or the directory name if the documents span directories. */
   readonly name?: string;
   readonly documents: readonly SpringDocument[];
-  /**
-   * The configuration is mounted at deployment, as from a ConfigMap, instead of being packaged with the application.
-   */
+  /** The files are mounted at deployment, as from a ConfigMap, instead of being packaged with the application. */
   readonly isDeployed: boolean;
   /** Why the configuration is not deployed, such as a false Helm condition. */
   readonly disabled: string | undefined;
@@ -132,7 +130,7 @@ function groupApplications(documents: readonly TextDocument[]): readonly Applica
   const folders = new Map<string, TextDocument[]>();
   for (const document of documents) {
     const { file, embedded, disabled = '' } = document;
-    // Spring Boot also loads `resources/config/`, so those files belong to the application in `resources/`.
+    // Spring Boot also loads `resources/config/`, whose files override those of the application in `resources/`.
     const folder =
       embedded === undefined ? folderOf(file).replace(/(?<=\/resources\/)config\/$/, '') : `${file}#${disabled}`;
     folders.set(folder, [...(folders.get(folder) ?? []), document]);
@@ -220,7 +218,10 @@ const listenerKeys: Readonly<Record<string, RegExp>> = {
  */
 const separateListenerKey = /^spring\.kafka\.(?:consumer\.group.id|listener\.|retry\.)/;
 
-/** Matches a key of an input binding: one with consumer settings or an input's name. Captures binder and name. */
+/**
+ * Matches a key of a Spring Cloud Stream input binding, which has consumer settings or is named `input` or `NAME-in-N`.
+ * The capture groups are the binder and the name of the binding.
+ */
 const inputBinding =
   /^spring\.cloud\.stream\.(?:(kafka|rabbit)\.)?bindings\.([^.]+(?=\.consumer\.)|[^.]+-in-\d+|input)\./;
 
