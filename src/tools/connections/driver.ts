@@ -60,14 +60,14 @@ export function messageOf(error: unknown): string {
  * Given an error converter and then a server address, returns a function that runs an action and rethrows its errors as
  * StoreErrors.
  */
-export function translatingBy<Address>(translated: (error: unknown, address: Address) => StoreError) {
+export function translatingBy<Address>(translate: (error: unknown, address: Address) => StoreError) {
   return (address: Address) =>
     async <Result>(action: () => Result | Promise<Result>): Promise<Result> => {
       try {
         return await action();
       } catch (error) {
         if (error instanceof StoreError) throw error;
-        throw translated(error, address);
+        throw translate(error, address);
       }
     };
 }
@@ -100,13 +100,13 @@ export function replyText(value: unknown): string {
 
 /** Polls until the condition is true. Returns false if the time runs out first. */
 export async function waitFor(
-  question: () => Promise<boolean>,
+  condition: () => Promise<boolean>,
   { seconds = 6, pauseMilliseconds = 200 }: { seconds?: number; pauseMilliseconds?: number } = {},
 ): Promise<boolean> {
   const { setTimeout: sleep } = await import('node:timers/promises');
   const deadline = performance.now() + seconds * 1000;
   for (;;) {
-    if (await question()) return true;
+    if (await condition()) return true;
     if (performance.now() >= deadline) return false;
     await sleep(pauseMilliseconds);
   }

@@ -63,13 +63,15 @@ export async function loadClient<Loaded>(
   clients: readonly [Client<Loaded>, ...Client<Loaded>[]],
   readVersion = findVersion,
 ): Promise<Loaded> {
-  let outdated: StoreError | undefined;
+  let outdatedError: StoreError | undefined;
   for (const [packages, load] of clients) {
-    const old = packages.find((name) => isOlder(readVersion(name) ?? drivers[name].tested, drivers[name].oldest));
-    if (old !== undefined) {
-      outdated ??= await reportUnusable(
+    const oldPackage = packages.find((name) =>
+      isOlder(readVersion(name) ?? drivers[name].tested, drivers[name].oldest),
+    );
+    if (oldPackage !== undefined) {
+      outdatedError ??= await reportUnusable(
         packages,
-        `the driver "${old}" is version ${readVersion(old)}, but this command needs ${drivers[old].oldest} or later. ` +
+        `the driver "${oldPackage}" is version ${readVersion(oldPackage)}, but this command needs ${drivers[oldPackage].oldest} or later. ` +
           'If your own code needs the older one, install dedup-planner and the driver in another directory. Otherwise, upgrade it',
       );
       continue;
@@ -81,7 +83,7 @@ export async function loadClient<Loaded>(
     }
   }
   const [[packages]] = clients;
-  throw outdated ?? (await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`));
+  throw outdatedError ?? (await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`));
 }
 
 /** Loads the driver of a system that has only one client library. It throws as `loadClient` does. */

@@ -21,15 +21,15 @@ export function newSpaceName(now: Date = new Date()): SpaceName {
     .toString(36)
     .padStart(7, '0');
   const random = randomBytes(5).toString('hex');
-  const name = `dedup_planner_${second}_${random}_${checkOf(second, random)}`;
+  const name = `dedup_planner_${second}_${random}_${computeChecksum(second, random)}`;
   if (!isSpaceName(name)) throw new Error(`${name} is not a name of its own kind`);
   return name;
 }
 
 /** Whether a name was made by `newSpaceName`. */
 export function isSpaceName(name: string): name is SpaceName {
-  const [, second = '', random = '', check] = pattern.exec(name) ?? [];
-  return check !== undefined && check === checkOf(second, random);
+  const [, second = '', random = '', checksum] = pattern.exec(name) ?? [];
+  return checksum !== undefined && checksum === computeChecksum(second, random);
 }
 
 /** The creation time that a name contains. */
@@ -50,6 +50,6 @@ export function markerText(name: SpaceName): string {
   return JSON.stringify({ tool: 'dedup-planner', space: name, created: createdAt(name).toISOString() });
 }
 
-function checkOf(second: string, random: string): string {
+function computeChecksum(second: string, random: string): string {
   return createHash('sha256').update(`dedup-planner space ${second} ${random}`).digest('hex').slice(0, 8);
 }

@@ -56,10 +56,10 @@ export function randomKey(column: Column, index: number): string {
     case 'bytes': {
       const digits = Math.min(hexDigits(column), 16);
       fitting(column, index, 2 ** (digits * 4));
-      return hexOf(scatter(index, digits * 4), digits) + hexFiller(index, hexDigits(column) - digits);
+      return encodeHex(scatter(index, digits * 4), digits) + hexFiller(index, hexDigits(column) - digits);
     }
     case 'uuid':
-      return uuid(hexOf(scatter(index, 48), 12), '4', index);
+      return uuid(encodeHex(scatter(index, 48), 12), '4', index);
     case 'bigint':
       return String(scatter(index, 63));
     case 'int':
@@ -103,7 +103,7 @@ export function lettersOf(value: bigint, letters: number): string {
   return text;
 }
 
-const hexOf = (value: bigint, digits: number): string => value.toString(16).padStart(digits, '0');
+const encodeHex = (value: bigint, digits: number): string => value.toString(16).padStart(digits, '0');
 
 /** A UUID of the given version that starts with the 12 hexadecimal digits in `first`. The rest is pseudorandom. */
 export function uuid(first: string, version: string, seed: number): string {
@@ -114,10 +114,10 @@ export function uuid(first: string, version: string, seed: number): string {
 /** @throws StoreError unless `value` is below `capacity`, the number of distinct values that the column can hold. */
 export function fitting(column: Column, value: number, capacity: number): void {
   if (value < capacity) return;
-  const words = isVariable(column) ? `${column.type} of ${lengthOf(column)} B` : column.type;
+  const typeName = isVariable(column) ? `${column.type} of ${lengthOf(column)} B` : column.type;
   throw new StoreError(
     'shape',
-    `a key of type ${words} has too few distinct values for this many rows`,
+    `a key of type ${typeName} has too few distinct values for this many rows`,
     'Reduce --rows or use a longer key.',
   );
 }

@@ -16,7 +16,7 @@ export interface StoreAddress {
   readonly tls?: TlsSettings;
 }
 
-const kinds: Readonly<Record<string, StoreKind>> = {
+const kindsByScheme: Readonly<Record<string, StoreKind>> = {
   'postgres:': 'postgres',
   'postgresql:': 'postgres',
   'mysql:': 'mysql',
@@ -31,7 +31,7 @@ const kinds: Readonly<Record<string, StoreKind>> = {
  * The command-line arguments that take a database address, each with the engines that it accepts and the hint for its
  * error message. LOG is the positional argument of `observe`.
  */
-const places = {
+const addressArguments = {
   '--store': {
     takes: ['pglite', 'postgres', 'mysql', 'redis', 'sqlite'],
     expected: 'pglite, postgres://user@host/database, mysql://user@host, redis://host or sqlite:FILE',
@@ -53,10 +53,11 @@ const places = {
 export function parseStore(
   text: string,
   env: Readonly<Record<string, string | undefined>> = {},
-  place: keyof typeof places = '--store',
+  place: keyof typeof addressArguments = '--store',
 ): StoreAddress {
-  const { takes, expected }: { readonly takes: readonly StoreKind[]; readonly expected: string } = places[place];
-  const refused = (message: string): InputError =>
+  const { takes, expected }: { readonly takes: readonly StoreKind[]; readonly expected: string } =
+    addressArguments[place];
+  const createError = (message: string): InputError =>
     new InputError([{ place, message, expected: `${expected}; percent-encode special characters in the password` }]);
   if (text === 'pglite') return { kind: 'pglite', url: text, label: 'PGlite, in this process', secrets: [] };
   if (text.startsWith('sqlite:') && takes.includes('sqlite')) {
@@ -64,24 +65,24 @@ export function parseStore(
     if (file !== '') return { kind: 'sqlite', url: file, label: text, secrets: [] };
   }
   const scheme = /^[a-z][a-z0-9+.-]*:/i.exec(text)?.[0].toLowerCase() ?? '';
-  const kind = kinds[scheme];
+  const kind = kindsByScheme[scheme];
   if (kind === undefined || !takes.includes(kind)) {
-    throw refused(scheme === '' ? 'the URL has no scheme' : `unsupported URL scheme "${scheme}"`);
+    throw createError(scheme === '' ? 'the URL has no scheme' : `unsupported URL scheme "${scheme}"`);
   }
   let url: URL;
   try {
     url = new URL(text);
   } catch {
-    throw refused(`invalid URL after "${scheme}"`);
+    throw createError(`invalid URL after "${scheme}"`);
   }
   // A fragment, or an @ after the host, means that an unescaped character in the password ended the host early. The
   // parsed host and port would then expose the start of the password, so the URL is rejected.
   if (url.hash !== '' || /@/.test(url.pathname + url.search)) {
-    throw refused(`invalid URL after "${scheme}"`);
+    throw createError(`invalid URL after "${scheme}"`);
   }
   const path = url.pathname === '/' ? '' : url.pathname;
-  if (/[&;][\w-]+=/.test(path)) throw refused('URL parameters must start with "?"');
-  const secrets = secretsOf(url, env);
+  if (/[&;][\w-]+=/.test(path)) throw createError('URL parameters must start with "?"');
+  const secrets = listSecrets(url, env);
   const secureScheme = scheme === 'rediss:' || scheme === 'valkeys:';
   const tls = kind === 'postgres' ? parsePostgresTls(url, env, place) : parseTls(url, { place, secureScheme });
   return {
@@ -112,20 +113,20 @@ function parsePostgresTls(
   return parseTls(merged, { place: inUrl ? place : 'PGSSLMODE' });
 }
 
-function secretsOf(url: URL, env: Readonly<Record<string, string | undefined>>): readonly string[] {
+function listSecrets(url: URL, env: Readonly<Record<string, string | undefined>>): readonly string[] {
   const inQuery = [...url.searchParams].flatMap(([name, value]) =>
     /pass|secret|token|key/i.test(name) ? [value] : [],
   );
   // The PostgreSQL driver takes a password from the environment when the address has none.
   const found = [url.password, ...inQuery, env['PGPASSWORD'] ?? ''].flatMap((text) => [
     text,
-    decoded(text),
-    encodeURIComponent(decoded(text)),
+    tryDecode(text),
+    encodeURIComponent(tryDecode(text)),
   ]);
   return [...new Set(found)].filter((text) => text !== '').toSorted((a, b) => b.length - a.length);
 }
 
-function decoded(text: string): string {
+function tryDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -69,7 +69,7 @@ export interface LaneCount {
 const identityTypes = { postgres: 'bigint GENERATED ALWAYS AS IDENTITY', mysql: 'bigint AUTO_INCREMENT' } as const;
 const rowsPerInsert = 1000;
 
-const inLanes = ({ first, queues }: Lanes): string => `lane >= ${first} AND lane < ${first + queues.length}`;
+const laneCondition = ({ first, queues }: Lanes): string => `lane >= ${first} AND lane < ${first + queues.length}`;
 
 function countClaims(events: readonly Row[], accounts: readonly Row[]): ClaimCount {
   const select = (kind: ClaimEvent): readonly Row[] => events.filter((row) => replyText(row['kind']) === kind);
@@ -143,7 +143,7 @@ export class Ledger {
   /** The number of distinct messages that have reached a consumer. */
   async countReceived(lanes: Lanes): Promise<number> {
     const [row] = await this.#read(
-      `SELECT count(DISTINCT message) AS received FROM ${this.#schema}.drill_delivery WHERE ${inLanes(lanes)}`,
+      `SELECT count(DISTINCT message) AS received FROM ${this.#schema}.drill_delivery WHERE ${laneCondition(lanes)}`,
     );
     return Number(row?.['received']);
   }
@@ -158,30 +158,30 @@ export class Ledger {
     // flag reveals it, so the larger count is used.
     const repeats = 'greatest(sum(redelivered), count(*) - 1)';
     const deliveries = await this.#read(
-      `SELECT lane, ${repeats} AS repeats FROM ${this.#schema}.drill_delivery WHERE ${inLanes(lanes)}
+      `SELECT lane, ${repeats} AS repeats FROM ${this.#schema}.drill_delivery WHERE ${laneCondition(lanes)}
        GROUP BY lane, message HAVING ${repeats} > 0`,
     );
     const accounts = await this.#read(
-      `SELECT lane, id, balance FROM ${this.#schema}.account WHERE ${inLanes(lanes)}
+      `SELECT lane, id, balance FROM ${this.#schema}.account WHERE ${laneCondition(lanes)}
        AND balance <> 1 AND (id - ${firstMessage}) % ${messagesPerLane} < ${published}`,
     );
     const skips = await this.#read(
-      `SELECT lane, reason, count(*) AS skips FROM ${this.#schema}.drill_refusal WHERE ${inLanes(lanes)} GROUP BY lane, reason`,
+      `SELECT lane, reason, count(*) AS skips FROM ${this.#schema}.drill_refusal WHERE ${laneCondition(lanes)} GROUP BY lane, reason`,
     );
     const events = await this.#read(
-      `SELECT lane, message, kind FROM ${this.#schema}.drill_claim WHERE ${inLanes(lanes)}`,
+      `SELECT lane, message, kind FROM ${this.#schema}.drill_claim WHERE ${laneCondition(lanes)}`,
     );
     return queues.map((_, index) => {
       const inLane = (row: Row): boolean => Number(row['lane']) === first + index;
-      const unapplied = accounts.filter((row) => inLane(row) && Number(row['balance']) === 0);
-      const deadLettered = unapplied.filter((row) => deadLetters.has(Number(row['id']))).length;
+      const unappliedAccounts = accounts.filter((row) => inLane(row) && Number(row['balance']) === 0);
+      const deadLettered = unappliedAccounts.filter((row) => deadLetters.has(Number(row['id']))).length;
       return {
         redelivered: deliveries.filter(inLane).reduce((sum, row) => sum + Number(row['repeats']), 0),
         appliedTwice: accounts.filter(inLane).reduce((sum, row) => sum + Math.max(0, Number(row['balance']) - 1), 0),
         skipped: Object.fromEntries(
           skips.filter(inLane).map((row) => [replyText(row['reason']), Number(row['skips'])]),
         ),
-        missing: unapplied.length - deadLettered,
+        missing: unappliedAccounts.length - deadLettered,
         deadLettered,
         claims: countClaims(events.filter(inLane), accounts.filter(inLane)),
       };

@@ -35,11 +35,11 @@ export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): S
     unit: Unit,
     { min = 0, max, fallback = max }: { min?: number; max: number; fallback?: number },
   ): number => {
-    const stated = quantity(profile, path);
-    const value = Math.min(Math.max(stated ?? fallback, min), max);
-    if (value !== stated) {
+    const statedValue = quantity(profile, path);
+    const value = Math.min(Math.max(statedValue ?? fallback, min), max);
+    if (value !== statedValue) {
       const drilled = printQuantity(Number(value.toPrecision(3)), unit);
-      scaled.push({ path, ...(stated !== undefined && { profile: printQuantity(stated, unit) }), drilled });
+      scaled.push({ path, ...(statedValue !== undefined && { profile: printQuantity(statedValue, unit) }), drilled });
     }
     return value;
   };

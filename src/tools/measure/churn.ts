@@ -21,11 +21,12 @@ export const autovacuum = { rows: 50, share: 0.2 };
 
 /** The total number of rows that a run inserts: the initial load and all replacements. */
 export const rowsNeeded = (rows: number, churn: Churn | undefined): number =>
-  rows + (churn === undefined ? 0 : steps(rows, churn) * batchOf(rows, churn));
+  rows + (churn === undefined ? 0 : countBatches(rows, churn) * countBatchRows(rows, churn));
 
-const batchOf = (rows: number, { batchShare }: Churn): number => Math.max(1, Math.round(rows * batchShare));
+const countBatchRows = (rows: number, { batchShare }: Churn): number => Math.max(1, Math.round(rows * batchShare));
 
-const steps = (rows: number, churn: Churn): number => Math.ceil((churn.windows * rows) / batchOf(rows, churn));
+const countBatches = (rows: number, churn: Churn): number =>
+  Math.ceil((churn.windows * rows) / countBatchRows(rows, churn));
 
 /**
  * Repeatedly inserts a batch of new rows and deletes the oldest batch, vacuuming as `churn` specifies.
@@ -36,21 +37,21 @@ export async function turnOver(
   rows: number,
   churn: Churn,
   insert: (from: number, to: number) => Promise<void>,
-  removeMost: number,
+  maxRowsPerDelete: number,
 ): Promise<void> {
-  const batch = batchOf(rows, churn);
-  let dead = 0;
-  for (let step = 0; step < steps(rows, churn); step += 1) {
+  const batch = countBatchRows(rows, churn);
+  let deadRows = 0;
+  for (let step = 0; step < countBatches(rows, churn); step += 1) {
     const from = step * batch;
     await insert(rows + from, rows + from + batch);
-    for (let start = from; start < from + batch; start += removeMost) {
-      await space.remove(start, Math.min(start + removeMost, from + batch));
+    for (let start = from; start < from + batch; start += maxRowsPerDelete) {
+      await space.remove(start, Math.min(start + maxRowsPerDelete, from + batch));
     }
     // Real autovacuum checks only periodically, so the emulation runs one batch after the threshold is exceeded.
-    const due = churn.vacuum === 'after-batch' || dead > autovacuum.rows + autovacuum.share * rows;
-    dead += batch;
-    if (!due) continue;
+    const isVacuumDue = churn.vacuum === 'after-batch' || deadRows > autovacuum.rows + autovacuum.share * rows;
+    deadRows += batch;
+    if (!isVacuumDue) continue;
     await space.vacuum();
-    dead = 0;
+    deadRows = 0;
   }
 }

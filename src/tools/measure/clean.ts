@@ -27,12 +27,12 @@ export interface CleanedSpace {
 export async function clean(address: StoreAddress, limits: Limits): Promise<Cleaned> {
   const store = await openStore(address, limits);
   try {
-    const found = await store.leftovers();
-    const described = (inUse: boolean): readonly CleanedSpace[] =>
-      found.filter((space) => space.inUse === inUse).map(({ name }) => ({ name, created: createdAt(name) }));
+    const leftovers = await store.leftovers();
+    const listSpaces = (inUse: boolean): readonly CleanedSpace[] =>
+      leftovers.filter((space) => space.inUse === inUse).map(({ name }) => ({ name, created: createdAt(name) }));
     const removed: CleanedSpace[] = [];
     const kept: Cleaned['kept'][number][] = [];
-    for (const space of described(false)) {
+    for (const space of listSpaces(false)) {
       try {
         await store.drop(space.name);
         removed.push(space);
@@ -41,7 +41,7 @@ export async function clean(address: StoreAddress, limits: Limits): Promise<Clea
         kept.push({ ...space, reason: error.message });
       }
     }
-    return { server: store.server, removed, kept, inUse: described(true) };
+    return { server: store.server, removed, kept, inUse: listSpaces(true) };
   } finally {
     await store.close();
   }

@@ -39,11 +39,11 @@ export interface Comparison {
 
 /** Compares a measurement with the estimate for the same table, store and row count. */
 export function compare(table: MeasuredTable, measurement: Measurement): Comparison {
-  const read = estimateLoad(table, measurement);
-  const compared = (part: string, role: PartSize['role'], sizes: readonly PartSize[]): ComparedPart => {
+  const readMetric = estimateLoad(table, measurement);
+  const comparePart = (part: string, role: PartSize['role'], sizes: readonly PartSize[]): ComparedPart => {
     const measured = sizes.reduce((sum, { bytes }) => sum + bytes, 0) / measurement.rows;
-    const known = metrics[role].filter((name) => Number.isFinite(read(name)));
-    const model = known.length === 0 ? undefined : sumOf(known, read);
+    const knownMetrics = metrics[role].filter((name) => Number.isFinite(readMetric(name)));
+    const model = knownMetrics.length === 0 ? undefined : sumOf(knownMetrics, readMetric);
     const [only] = sizes;
     return {
       part,
@@ -56,9 +56,9 @@ export function compare(table: MeasuredTable, measurement: Measurement): Compari
   const parts = roles.flatMap((role) => {
     const sizes = measurement.parts.filter((size) => size.role === role);
     const name = sizes.length > 2 ? `indexes (${sizes.length})` : sizes.map(({ part }) => part).join(', ');
-    return sizes.length === 0 ? [] : [compared(name, role, sizes)];
+    return sizes.length === 0 ? [] : [comparePart(name, role, sizes)];
   });
-  return { measurement, parts, total: compared('all', 'all', measurement.parts) };
+  return { measurement, parts, total: comparePart('all', 'all', measurement.parts) };
 }
 
 /** The order of the parts in the report. */

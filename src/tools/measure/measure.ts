@@ -118,19 +118,19 @@ function addAdvice(error: unknown, store: StoreKind): unknown {
 }
 
 /** Drops the run's scratch space. If that fails on the original connection, it retries on new ones. */
-async function remove({ address, limits, signal }: MeasureRequest, first: Store, name: SpaceName): Promise<void> {
-  let problem = await dropping(first, name);
-  await first.close();
+async function remove({ address, limits, signal }: MeasureRequest, original: Store, name: SpaceName): Promise<void> {
+  let problem = await tryDrop(original, name);
+  await original.close();
   if (problem === undefined) return;
   // A short `--timeout` may have stopped the load, and must not stop the removal too.
   const statementMilliseconds = Math.max(limits.statementMilliseconds, defaultLimits.statementMilliseconds);
   const connectMilliseconds = signal.aborted ? 4000 : defaultLimits.connectMilliseconds;
-  const patient: Limits = { connectMilliseconds, statementMilliseconds };
-  const removed = await waitFor(
+  const cleanupLimits: Limits = { connectMilliseconds, statementMilliseconds };
+  const isRemoved = await waitFor(
     async () => {
       try {
-        const store = await openStore(address, patient);
-        problem = await dropping(store, name);
+        const store = await openStore(address, cleanupLimits);
+        problem = await tryDrop(store, name);
         await store.close();
       } catch (error) {
         problem = error;
@@ -139,7 +139,7 @@ async function remove({ address, limits, signal }: MeasureRequest, first: Store,
     },
     { seconds: signal.aborted ? 0 : 5, pauseMilliseconds: 1000 },
   );
-  if (removed) return;
+  if (isRemoved) return;
   const reason = messageOf(problem);
   throw new StoreError(
     'left-behind',
@@ -149,7 +149,7 @@ async function remove({ address, limits, signal }: MeasureRequest, first: Store,
 }
 
 /** Returns the error instead of throwing it, or undefined on success. */
-async function dropping(store: Store, name: SpaceName): Promise<unknown> {
+async function tryDrop(store: Store, name: SpaceName): Promise<unknown> {
   try {
     await store.drop(name);
     return undefined;

@@ -65,7 +65,7 @@ function measurementBlocks(comparison: Comparison): readonly Block[] {
   const state =
     churn === undefined
       ? 'Measured after the initial load, with no deletes.'
-      : `Measured after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of inserts and deletes, in batches of ${printMeasuredPercent(churn.batchShare)} of the rows, ${vacuums[churn.vacuum]}.`;
+      : `Measured after ${churn.windows} ${churn.windows === 1 ? 'window' : 'windows'} of inserts and deletes, in batches of ${printMeasuredPercent(churn.batchShare)} of the rows, ${vacuumDescriptions[churn.vacuum]}.`;
   return [
     { kind: 'paragraph', text: state },
     table(comparison),
@@ -73,7 +73,7 @@ function measurementBlocks(comparison: Comparison): readonly Block[] {
   ];
 }
 
-const vacuums = {
+const vacuumDescriptions = {
   'after-batch': 'with a vacuum after each batch',
   autovacuum: 'with a vacuum at 20% dead rows (the autovacuum default)',
 } as const;
@@ -112,5 +112,5 @@ export const measurementFormats = {
     `${[layout.color.bold(measurementTitle(comparison)), ...renderBlocks(measurementBlocks(comparison), layout)].join('\n')}\n`,
   markdown: ({ comparison }) =>
     `${[`## ${markdownText(measurementTitle(comparison))}`, ...measurementBlocks(comparison).map(markdownBlock)].join('\n\n')}\n`,
-  json: (dated, { version }) => printJson(comparisonDocument(dated, version)),
-} as const satisfies Record<string, (dated: DatedComparison, layout: ReportLayout) => string>;
+  json: (result, { version }) => printJson(comparisonDocument(result, version)),
+} as const satisfies Record<string, (result: DatedComparison, layout: ReportLayout) => string>;

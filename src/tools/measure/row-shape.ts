@@ -97,6 +97,6 @@ const summarize = (items: readonly string[], plural: string): readonly string[] 
   items.length > 2 ? [`${items.length} other ${plural}`] : items;
 
 function describeColumns(columns: readonly Column[]): string {
-  const words = columns.map(({ type, length }) => (length === undefined ? type : `${type} ${length}`)).join(', ');
-  return columns.length > 1 ? `(${words})` : words;
+  const list = columns.map(({ type, length }) => (length === undefined ? type : `${type} ${length}`)).join(', ');
+  return columns.length > 1 ? `(${list})` : list;
 }

@@ -36,15 +36,15 @@ export const moment = (text: string): number => Date.parse(`${text.replace(' ', 
 /** Creates a generator of up to `count` rows. */
 export function rowSource(shape: RowShape, count: number): RowSource {
   const { columns, handlers, order, jitter } = shape;
-  const positionOf = arrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
+  const positionOf = createArrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
   const valueOf = (column: MeasuredColumn, at: number, arrival: number): Value => {
     const seed = arrival * columns.length + at;
     const { nulls = 0, uniquePrefix } = column;
     if (nulls > 0 && noise(~seed)() < nulls * 2 ** 32) return null;
     const row = { arrival, message: positionOf(Math.floor(arrival / handlers)), seed, count };
     if (uniquePrefix === undefined) return generateValue(shape, column, row);
-    const head = generateValue(shape, { ...column, length: uniquePrefix }, row);
-    return head.padEnd(column.type === 'bytes' ? hexDigits(column) : lengthOf(column), '0');
+    const prefix = generateValue(shape, { ...column, length: uniquePrefix }, row);
+    return prefix.padEnd(column.type === 'bytes' ? hexDigits(column) : lengthOf(column), '0');
   };
   return {
     shape,
@@ -57,7 +57,7 @@ export function rowSource(shape: RowShape, count: number): RowSource {
   };
 }
 
-interface RowPlace {
+interface RowContext {
   readonly arrival: number;
   /** The rank of the row's message in key order. If several handlers each write a row for a message, they share it. */
   readonly message: number;
@@ -67,9 +67,13 @@ interface RowPlace {
 }
 
 /** The number of distinct values in a low-cardinality column, such as a status or an event type. */
-const fewValues = 4;
+const lowCardinality = 4;
 
-function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, message, seed, count }: RowPlace): string {
+function generateValue(
+  shape: RowShape,
+  declared: MeasuredColumn,
+  { arrival, message, seed, count }: RowContext,
+): string {
   // A JSON value is generated as plain text, which each store's adapter converts.
   const column: Column = declared.type === 'jsonb' ? { ...declared, type: 'text' } : declared;
   const nth = (position: number): string => ascendingKey(column, position, 0, 1);
@@ -87,9 +91,9 @@ function generateValue(shape: RowShape, declared: MeasuredColumn, { arrival, mes
     case 'stream':
       return nth(message % shape.streams);
     case 'few':
-      return nth(arrival % fewValues);
+      return nth(arrival % lowCardinality);
     case 'random':
-      return isDistinct ? randomKey(column, arrival) : furtherValue(column, seed);
+      return isDistinct ? randomKey(column, arrival) : randomValue(column, seed);
     default:
       // If the column has fewer possible values than there are rows, each value repeats, so that the values still
       // ascend.
@@ -123,20 +127,20 @@ const firstInt = 2 ** 24;
 
 /** A key that ascends with `position`. With several streams, each has its own range of keys. */
 function ascendingKey(column: Column, position: number, stream: number, streams: number): string {
-  const several = streams > 1;
+  const hasStreams = streams > 1;
   switch (column.type) {
     case 'text': {
-      const head = several ? `${number36(column, stream, String(streams - 1).length)}:` : '';
-      return head + number36(column, position, lengthOf(column) - head.length);
+      const prefix = hasStreams ? `${encodeBase36(column, stream, String(streams - 1).length)}:` : '';
+      return prefix + encodeBase36(column, position, lengthOf(column) - prefix.length);
     }
     case 'bytes': {
-      const head = several ? stream.toString(16).padStart(streams > 256 ? 4 : 2, '0') : '';
-      const digits = hexDigits(column) - head.length;
+      const prefix = hasStreams ? stream.toString(16).padStart(streams > 256 ? 4 : 2, '0') : '';
+      const digits = hexDigits(column) - prefix.length;
       fitting(column, position, 2 ** (4 * Math.min(digits, 13)));
-      return head + position.toString(16).padStart(digits, '0');
+      return prefix + position.toString(16).padStart(digits, '0');
     }
     case 'uuid':
-      return several
+      return hasStreams
         ? uuid(stream.toString(16).padStart(4, '0') + (position >>> 8).toString(16).padStart(8, '0'), '8', position)
         : uuid((firstMoment + position).toString(16).padStart(12, '0'), '7', position);
     case 'bigint':
@@ -162,13 +166,13 @@ function timeOrderedKey(column: Column, position: number): string {
   return ascendingKey(column, position, 0, 1);
 }
 
-function number36(column: Column, value: number, digits: number): string {
+function encodeBase36(column: Column, value: number, digits: number): string {
   fitting(column, value, digits < 1 ? 0 : 36 ** Math.min(digits, 10));
   return value.toString(36).padStart(digits, '0');
 }
 
 /** A pseudorandom value that need not be unique. */
-function furtherValue(column: Column, seed: number): string {
+function randomValue(column: Column, seed: number): string {
   switch (column.type) {
     case 'text':
       return filler(seed, lengthOf(column));
@@ -180,12 +184,12 @@ function furtherValue(column: Column, seed: number): string {
 }
 
 /** Returns a function from arrival order to key order, in which each key arrives up to `jitter` rows late. */
-function arrivalOrder(count: number, jitter: number): (arrival: number) => number {
+function createArrivalOrder(count: number, jitter: number): (arrival: number) => number {
   if (jitter <= 0) return (arrival) => arrival;
   const next = noise(20_260_101);
-  const due = Float64Array.from({ length: count }, (_, position) => position + (next() / 2 ** 32) * jitter);
+  const arrivalTimes = Float64Array.from({ length: count }, (_, position) => position + (next() / 2 ** 32) * jitter);
   const order = Uint32Array.from({ length: count }, (_, position) => position).toSorted(
-    (a, b) => (due[a] ?? 0) - (due[b] ?? 0),
+    (a, b) => (arrivalTimes[a] ?? 0) - (arrivalTimes[b] ?? 0),
   );
   return (arrival) => order[arrival] ?? arrival;
 }

@@ -54,12 +54,12 @@ export function calibrateRowSize(table: MeasuredTable, { measurement, total }: C
 }
 
 function listWarnings({ profile, store }: MeasuredTable, bytesPerRow: number): readonly string[] {
-  const named = storeOf(profile);
+  const profileStore = storeOf(profile);
   const [before, after] = [selectTable(profile), selectTable(withValues(profile, { 'inbox.rowSize': bytesPerRow }))];
   return [
-    named.id !== '' &&
-      named !== store &&
-      `This size is for ${store.name}, but the profile uses ${named.name}. Measure that store with --store.`,
+    profileStore.id !== '' &&
+      profileStore !== store &&
+      `This size is for ${store.name}, but the profile uses ${profileStore.name}. Measure that store with --store.`,
     before !== after &&
       `row-size applies to every design, so the plan now selects the ${after.label}. Set design to keep the ${before.label}.`,
   ].filter((warning) => warning !== false);

@@ -53,11 +53,11 @@ export function mysqlSpace(client: SqlConnection, database: SpaceName, source: R
       const values = source.values(locator, from, to).map((value) => toDriverValue(locator, value));
       await client.query(`DELETE FROM ${database}.inbox WHERE ${locator.name} IN (?)`, [values]);
     },
-    vacuum: () => purge(client),
+    vacuum: () => waitForPurge(client),
     sizes: async () => {
       await client.query(`ANALYZE TABLE ${database}.inbox`);
-      const parts = (await byIndex(client, database, source)) ?? (await byTable(client, database));
-      return { parts, notes: await fileNotes(client, database) };
+      const parts = (await readIndexSizes(client, database, source)) ?? (await readTableSizes(client, database));
+      return { parts, notes: await describeFileSize(client, database) };
     },
   };
 }
@@ -66,10 +66,10 @@ export function mysqlSpace(client: SqlConnection, database: SpaceName, source: R
  * Waits up to 15 s for InnoDB's background purge of deleted rows, that is, until the history list is nearly empty.
  * Returns at once if the user may not read that metric.
  */
-async function purge(client: SqlConnection): Promise<void> {
+async function waitForPurge(client: SqlConnection): Promise<void> {
   await waitFor(
     async () => {
-      const [row] = await optional(() =>
+      const [row] = await queryIfAvailable(() =>
         client.query(`SELECT count FROM information_schema.innodb_metrics WHERE name = 'trx_rseg_history_len'`),
       );
       return row === undefined || Number(row['count']) < 20;
@@ -81,12 +81,12 @@ async function purge(client: SqlConnection): Promise<void> {
 /**
  * The size of each index, from the statistics that ANALYZE TABLE has just written. Undefined if they are not readable.
  */
-async function byIndex(
+async function readIndexSizes(
   client: SqlConnection,
   database: SpaceName,
   source: RowSource,
 ): Promise<readonly PartSize[] | undefined> {
-  const rows = await optional(() =>
+  const rows = await queryIfAvailable(() =>
     client.query(
       `SELECT index_name AS name, stat_value * @@innodb_page_size AS bytes FROM mysql.innodb_index_stats
        WHERE database_name = ? AND table_name = 'inbox' AND stat_name = 'size'`,
@@ -105,7 +105,7 @@ async function byIndex(
 }
 
 /** The size of the rows and the total size of the indexes, for a user who may not read `mysql.innodb_index_stats`. */
-async function byTable(client: SqlConnection, database: SpaceName): Promise<readonly PartSize[]> {
+async function readTableSizes(client: SqlConnection, database: SpaceName): Promise<readonly PartSize[]> {
   const {
     rows: [row],
   } = await client.query(
@@ -121,10 +121,10 @@ async function byTable(client: SqlConnection, database: SpaceName): Promise<read
 }
 
 /** A note with the size of the tablespace file, which exceeds the measured size because it grows by several extents. */
-async function fileNotes(client: SqlConnection, database: SpaceName): Promise<readonly string[]> {
+async function describeFileSize(client: SqlConnection, database: SpaceName): Promise<readonly string[]> {
   // MariaDB and MySQL 8 have different names for this table.
   for (const table of ['innodb_sys_tablespaces', 'innodb_tablespaces']) {
-    const [row] = await optional(() =>
+    const [row] = await queryIfAvailable(() =>
       client.query(`SELECT file_size AS bytes FROM information_schema.${table} WHERE name = ?`, [`${database}/inbox`]),
     );
     const bytes = Number(row?.['bytes'] ?? 0);
@@ -137,9 +137,9 @@ async function fileNotes(client: SqlConnection, database: SpaceName): Promise<re
 }
 
 /** Returns no rows if this user or server version cannot read the statistics. */
-async function optional(question: () => Promise<QueryResult>): Promise<readonly Row[]> {
+async function queryIfAvailable(query: () => Promise<QueryResult>): Promise<readonly Row[]> {
   try {
-    return (await question()).rows;
+    return (await query()).rows;
   } catch (error) {
     if (error instanceof StoreError && (error.kind === 'failed' || error.kind === 'privilege')) return [];
     throw error;

@@ -25,20 +25,20 @@ export function describeEntries(name: SpaceName, source: RowSource): Entries {
   const keyLength = Math.round(countCharacters(shape.keyColumns));
   const prefix = keyPrefix(name);
   const digits = keyLength - prefix.length;
-  const needed = count.toString(36).length;
-  if (digits < needed) {
+  const minDigits = count.toString(36).length;
+  if (digits < minDigits) {
     throw new StoreError(
       'shape',
       `a key of ${keyLength} characters is too short for the prefix that separates test keys from existing keys`,
-      `Use --key-length ${prefix.length + needed} or more.`,
+      `Use --key-length ${prefix.length + minDigits} or more.`,
     );
   }
   // Only the length of a key affects the size of Redis's hash table, so keys are simply numbered.
   const key = (arrival: number): string => prefix + arrival.toString(36).padStart(digits, '0');
-  const stored = shape.columns.filter((column) => shape.valueColumns.some((each) => each.name === column.name));
+  const valueColumns = shape.columns.filter((column) => shape.valueColumns.some((each) => each.name === column.name));
   const value = (arrival: number): string => {
-    if (stored.length === 0) return '1';
-    return stored
+    if (valueColumns.length === 0) return '1';
+    return valueColumns
       .map((column) => valueText(column.type, source.values(column, arrival, arrival + 1)[0] ?? ''))
       .join(':');
   };

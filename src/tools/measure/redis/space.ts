@@ -17,9 +17,9 @@ export async function redisSpace(
   { prefix, key, value, claim, sets }: Entries,
 ): Promise<Space> {
   // The baseline waits for memory to settle, because a recently emptied hash table shrinks in the background.
-  const before = await settledMemory(client);
+  const before = await readSettledMemory(client);
   // Includes the one marker key that identifies this run, which the note below subtracts.
-  const others = Number(await client.command('DBSIZE'));
+  const existingKeys = Number(await client.command('DBSIZE'));
   let oldest = 0;
   return {
     insert: async (from, to) => {
@@ -52,8 +52,8 @@ export async function redisSpace(
     vacuum: async () => {},
     sizes: async (): Promise<Sizes> => {
       const parts = await measureParts(client, sets, before);
-      const allocator = await allocatorOf(client, prefix);
-      const present = Number(await client.command('DBSIZE')) - others;
+      const allocator = await detectAllocator(client, prefix);
+      const testKeys = Number(await client.command('DBSIZE')) - existingKeys;
       const info = await readRedisInfo(client);
       const memory = Number(info.get('maxmemory'));
       const eviction = info.get('maxmemory_policy');
@@ -62,8 +62,10 @@ export async function redisSpace(
         allocator,
         ...(memory > 0 && eviction !== undefined && { memoryLimit: { memory, eviction } }),
         notes: [
-          await sampleNote(client, range(oldest, oldest + Math.min(sampledKeys, present)).map(key)),
-          ...(others > 1 ? [`The database holds ${others - 1} other keys, which share its hash table.`] : []),
+          await describeMemoryUsage(client, range(oldest, oldest + Math.min(sampledKeys, testKeys)).map(key)),
+          ...(existingKeys > 1
+            ? [`The database holds ${existingKeys - 1} other keys, which share its hash table.`]
+            : []),
           ...(info.get('cluster_enabled') === '1'
             ? ['Cluster mode adds overhead for hash slots, which the estimate does not include.']
             : []),
@@ -75,13 +77,13 @@ export async function redisSpace(
 
 /** Redis reports only its total memory, so the sorted sets are measured by removing them. */
 async function measureParts(client: RedisConnection, sets: Entries['sets'], before: number): Promise<Sizes['parts']> {
-  const loaded = await settledMemory(client);
+  const loaded = await readSettledMemory(client);
   if (sets.length === 0) return [{ role: 'all', part: 'keys', bytes: loaded - before }];
   await unlinkKeys(
     client,
     sets.map(({ key }) => key),
   );
-  const withoutSets = await settledMemory(client);
+  const withoutSets = await readSettledMemory(client);
   return [
     { role: 'keys', part: 'keys', bytes: withoutSets - before },
     { role: 'secondary indexes', part: 'indexes (sorted sets)', bytes: loaded - withoutSets },
@@ -92,7 +94,7 @@ const range = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from }, (_, index) => from + index);
 
 /** The server's used memory in bytes, without client buffers, which fluctuate. */
-async function usedMemory(client: RedisConnection): Promise<number> {
+async function readUsedMemory(client: RedisConnection): Promise<number> {
   const info = await readRedisInfo(client, 'memory');
   return Number(info.get('used_memory')) - Number(info.get('mem_clients_normal') ?? 0);
 }
@@ -101,15 +103,15 @@ async function usedMemory(client: RedisConnection): Promise<number> {
  * The used memory once it has stopped falling. After a resize, Redis keeps the old hash table until a background rehash
  * has moved every entry.
  */
-async function settledMemory(client: RedisConnection): Promise<number> {
+async function readSettledMemory(client: RedisConnection): Promise<number> {
   const quietMilliseconds = 2000;
   const longestMilliseconds = 60_000;
   const pause = 200;
-  let lowest = await usedMemory(client);
+  let lowest = await readUsedMemory(client);
   let latest = lowest;
   for (let quiet = 0, waited = 0; quiet < quietMilliseconds && waited < longestMilliseconds; waited += pause) {
     await sleep(pause);
-    latest = await usedMemory(client);
+    latest = await readUsedMemory(client);
     quiet = lowest - latest > 1024 ? 0 : quiet + pause;
     lowest = Math.min(lowest, latest);
   }
@@ -120,7 +122,7 @@ async function settledMemory(client: RedisConnection): Promise<number> {
  * Detects whether Redis was built with its bundled jemalloc or the system's, which INFO does not distinguish. The
  * bundled one has size classes 8 bytes apart and the system's 16, which shows in the sizes of keys of several lengths.
  */
-async function allocatorOf(client: RedisConnection, prefix: string): Promise<'bundled' | 'system'> {
+async function detectAllocator(client: RedisConnection, prefix: string): Promise<'bundled' | 'system'> {
   const usage = async (length: number): Promise<number> => {
     const key = prefix.padEnd(length, '-');
     await client.command('SET', key, '1', 'EX', expirySeconds);
@@ -132,7 +134,7 @@ async function allocatorOf(client: RedisConnection, prefix: string): Promise<'bu
   return new Set(sizes.map((bytes) => bytes % 16)).size > 1 ? 'bundled' : 'system';
 }
 
-async function sampleNote(client: RedisConnection, keys: readonly string[]): Promise<string> {
+async function describeMemoryUsage(client: RedisConnection, keys: readonly string[]): Promise<string> {
   let bytes = 0;
   for (const key of keys) bytes += Number(await client.command('MEMORY', 'USAGE', key));
   const mean = (bytes / Math.max(1, keys.length)).toFixed(1);

@@ -21,7 +21,7 @@ export async function createRedisStore(client: RedisConnection, waitSeconds: num
     model: { store: product.toLowerCase(), ...(version !== '' && { storeVersion: version }) },
     batchRows: 2000,
     create: (name, source) => create(client, name, source, waitSeconds),
-    leftovers: () => leftovers(client),
+    leftovers: () => listLeftovers(client),
     drop: (name) => drop(client, name),
     close: client.close,
   };
@@ -48,16 +48,16 @@ async function create(
 
 /** Whether this run is the earliest one that is still connected to the server. */
 async function isFirst(client: RedisConnection): Promise<boolean> {
-  const own = Number(replyText(await client.command('CLIENT', 'ID')));
+  const ownId = Number(replyText(await client.command('CLIENT', 'ID')));
   const list = replyText(await client.command('CLIENT', 'LIST'));
   return !list.split('\n').some((line) => {
     const [, id = '', name = ''] = /^id=(\d+) .*? name=(\S*) /.exec(line) ?? [];
-    return isSpaceName(name) && Number(id) < own;
+    return isSpaceName(name) && Number(id) < ownId;
   });
 }
 
 /** The names of all runs that have a marker key. */
-async function marked(client: RedisConnection): Promise<readonly SpaceName[]> {
+async function listMarkedRuns(client: RedisConnection): Promise<readonly SpaceName[]> {
   const found: SpaceName[] = [];
   for await (const keys of scan(client, `${spacePrefix}*`)) {
     for (const name of keys) {
@@ -72,9 +72,10 @@ async function isMarked(client: RedisConnection, name: SpaceName): Promise<boole
   return (await client.command('GET', name)) === markerText(name);
 }
 
-async function leftovers(client: RedisConnection): Promise<readonly Leftover[]> {
+async function listLeftovers(client: RedisConnection): Promise<readonly Leftover[]> {
   const found: Leftover[] = [];
-  for (const name of await marked(client)) found.push({ name, inUse: !(await waitFor(() => isFree(client, name))) });
+  for (const name of await listMarkedRuns(client))
+    found.push({ name, inUse: !(await waitFor(() => isFree(client, name))) });
   return found;
 }
 
@@ -92,9 +93,9 @@ async function drop(client: RedisConnection, name: SpaceName): Promise<void> {
 
 /** Whether no other connection has the run's name, which would mean that the run is still active. */
 async function isFree(client: RedisConnection, name: SpaceName): Promise<boolean> {
-  const own = replyText(await client.command('CLIENT', 'ID'));
+  const ownId = replyText(await client.command('CLIENT', 'ID'));
   const list = replyText(await client.command('CLIENT', 'LIST'));
-  return !list.split('\n').some((line) => line.includes(` name=${name} `) && !line.startsWith(`id=${own} `));
+  return !list.split('\n').some((line) => line.includes(` name=${name} `) && !line.startsWith(`id=${ownId} `));
 }
 
 async function* scan(client: RedisConnection, pattern: string): AsyncGenerator<readonly string[]> {

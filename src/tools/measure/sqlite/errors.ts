@@ -12,8 +12,8 @@ const problems: readonly (readonly [pattern: RegExp, kind: StoreErrorKind, probl
  * StoreErrors.
  */
 export const translating = translatingBy((error, label: string) => {
-  const words = messageOf(error);
-  const known = problems.find(([pattern]) => pattern.test(`${codeOf(error)} ${words}`));
-  if (known === undefined) return new StoreError('failed', `${label}: ${words}`);
-  return new StoreError(known[1], `${label} ${known[2]}: ${words}`);
+  const message = messageOf(error);
+  const match = problems.find(([pattern]) => pattern.test(`${codeOf(error)} ${message}`));
+  if (match === undefined) return new StoreError('failed', `${label}: ${message}`);
+  return new StoreError(match[1], `${label} ${match[2]}: ${message}`);
 });

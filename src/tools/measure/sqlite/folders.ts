@@ -62,7 +62,7 @@ export function foldersBeside(file: string): Folders {
       if (markerOf(name) === undefined && !isUnfinished(folder(name))) return;
       const lock = join(folder(name), lockFolder);
       if (existsSync(lock)) rmdirSync(lock);
-      for (const own of ownFiles.toReversed()) rmSync(join(folder(name), own), { force: true });
+      for (const ownFile of ownFiles.toReversed()) rmSync(join(folder(name), ownFile), { force: true });
       // Not recursive, so this fails instead of deleting files that the run did not create.
       rmdirSync(folder(name));
     },

@@ -29,7 +29,7 @@ export function createTable({ shape: { columns, indexes, locator } }: RowSource)
 }
 
 /** Converts a generated row from text to the driver's types. A timestamp becomes milliseconds since 1970. */
-function driverValues(columns: readonly MeasuredColumn[], row: readonly Value[]): (Value | bigint | Uint8Array)[] {
+function toDriverValues(columns: readonly MeasuredColumn[], row: readonly Value[]): (Value | bigint | Uint8Array)[] {
   return columns.map(({ type }, index) => {
     const text = row[index] ?? null;
     if (text === null) return null;
@@ -57,15 +57,15 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
   const { columns, indexes, locator, isClaimed } = source.shape;
   const completedAt = columns.findIndex(({ name }) => name === completion);
   const onConflict = isClaimed ? ` ON CONFLICT DO UPDATE SET ${completion} = excluded.${completion}` : '';
-  const marks = columns.map(() => '?').join(', ');
+  const placeholders = columns.map(() => '?').join(', ');
   return {
     insert: (from, to) =>
       translate(() => {
-        const insert = database.prepare(`INSERT INTO inbox VALUES (${marks})${onConflict}`);
+        const insert = database.prepare(`INSERT INTO inbox VALUES (${placeholders})${onConflict}`);
         try {
           database.exec('BEGIN');
           for (let arrival = from; arrival < to; arrival += 1) {
-            const row = driverValues(columns, source.row(arrival));
+            const row = toDriverValues(columns, source.row(arrival));
             // A claim is first inserted without its completion time. The second insert then updates it.
             if (isClaimed) insert.run(row.with(completedAt, null));
             insert.run(row);
@@ -79,7 +79,7 @@ export function sqliteSpace(database: Database, source: RowSource, translate: Re
       translate(() => {
         database.run(
           `DELETE FROM inbox WHERE ${locator.name} < ?`,
-          driverValues([locator], source.values(locator, to, to + 1)),
+          toDriverValues([locator], source.values(locator, to, to + 1)),
         );
       }),
     // Nothing to do: SQLite puts freed pages on its free list at once and reuses them. The file does not shrink.

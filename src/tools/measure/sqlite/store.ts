@@ -36,7 +36,7 @@ export async function openSqlite(address: StoreAddress): Promise<Store> {
       translate(() => {
         folders.create(name);
         open.database = new sqlite.Database(folders.database(name));
-        return prepared(open.database, source, translate);
+        return createSpace(open.database, source, translate);
       }),
     leftovers: () => translate(() => folders.list().map((name) => ({ name, inUse: folders.isAlive(name) }))),
     drop: (name) => translate(() => drop(folders, name, close)),
@@ -44,7 +44,7 @@ export async function openSqlite(address: StoreAddress): Promise<Store> {
   };
 }
 
-function prepared(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
+function createSpace(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
   // Only sizes are measured, so commits need not wait for the disk.
   database.exec('PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE');
   for (const statement of createTable(source)) database.exec(statement);
