@@ -57,17 +57,20 @@ describe('the delivery limit of a quorum queue', () => {
     );
   });
 
-  test.each(['horizons.redelivery=11h', 'source.retention=11h'])('needs no version with %s', async (bound) => {
-    expect(await summarize('rabbitmq', ...quorum, bound)).not.toContain('RabbitMQ 4.3');
-  });
+  test.each(['horizons.redelivery=11h', 'source.retention=11h'])(
+    'needs no caveat about the RabbitMQ version with %s',
+    async (bound) => {
+      expect(await summarize('rabbitmq', ...quorum, bound)).not.toContain('RabbitMQ 4.3');
+    },
+  );
 
-  test('is advised with the method that counts', async () => {
+  test('comes with advice that it counts basic.reject but not basic.nack', async () => {
     const errors = ['consumer.errorRate=1%', 'consumer.batch=10', 'consumer.retryScope=batch'];
     expect(await summarize('rabbitmq', ...errors)).toContain('counts basic.reject but not basic.nack');
   });
 });
 
-test('a longer AMQP heartbeat is advised on both sides', async () => {
+test('a longer AMQP heartbeat is advised for both the client and the server', async () => {
   expect(await summarize('rabbitmq', 'heartbeat=60', 'consumer.slowTime=4min')).toContain(
     'set heartbeat to 300 (5 min) on both the client and the server',
   );
@@ -77,13 +80,13 @@ describe.each(['sqs', 'sqs-fifo', 'kinesis', 'dynamodb-streams'])('Lambda on %s'
   const advise = (time: string): Promise<string> =>
     summarize(source, 'consumer.functionTimeout=5min', 'consumer.batch=1', `consumer.slowTime=${time}`);
 
-  test('runs a job of 20 min on Managed Instances', async () => {
+  test('is advised to use Managed Instances for a job of 20 min', async () => {
     expect(await advise('20min')).toMatch(
       /Timeout to 3600 \(1 h\) on Lambda Managed Instances.* Or put the message on your own job queue/,
     );
   });
 
-  test.each(['10min', '100min'])('gains nothing from them for a job of %s', async (time) => {
+  test.each(['10min', '100min'])('is not advised to use Managed Instances for a job of %s', async (time) => {
     expect(await advise(time)).not.toContain('Managed Instances');
   });
 });

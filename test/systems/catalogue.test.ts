@@ -10,25 +10,25 @@ describe.each(systems)('$id', (system) => {
   const scope = defaults.find((entry) => entry.path === 'producer.brokerWindowScope');
   const effectKind = system.defaults.effect?.find((entry) => entry.path === 'effect.kind')?.value;
 
-  test('stands in at least one role, and fills in values only for those', () => {
+  test('has at least one role, and has defaults only for its roles', () => {
     expect(system.roles.length).toBeGreaterThan(0);
     expect(new Set(system.roles).size).toBe(system.roles.length);
     for (const role of Object.keys(system.defaults)) expect(system.roles).toContain(role);
   });
 
-  test('states facts, each as a sentence', () => {
+  test('has facts, and each is a complete sentence', () => {
     expect(system.facts.length).toBeGreaterThan(0);
     for (const fact of system.facts) expect(fact.text).toMatch(/\S.*[.?]$/s);
   });
 
-  test('fills in each input with at most one value for each variant', () => {
+  test('has at most one default for each input and condition', () => {
     const distinct = new Map(defaults.map((entry) => [JSON.stringify(entry), entry]));
     const paths = [...distinct.values()].map(({ path, onlyWhen }) => JSON.stringify([path, onlyWhen]));
     expect(new Set(paths).size).toBe(paths.length);
   });
 
   if (defaults.length > 0)
-    test('fills in values of a profile: words, truth values, or a quantity with its unit', () => {
+    test('writes each default in profile syntax: a word, a boolean or a quantity with its unit', () => {
       for (const value of defaults.flatMap(
         (entry) =>
           /^\[(.*)\]$/
@@ -40,7 +40,7 @@ describe.each(systems)('$id', (system) => {
     });
 
   if (unsettled.length > 0)
-    test('does not fill in what it calls unsettled', () => {
+    test('has no default for an input whose published defaults disagree', () => {
       for (const open of unsettled) {
         expect(defaults.map((entry) => entry.path)).not.toContain(open.path);
         expect(open.values.length).toBeGreaterThan(1);
@@ -48,7 +48,7 @@ describe.each(systems)('$id', (system) => {
     });
 
   if (window?.seconds !== undefined)
-    test('keeps its window within the bounds it names, and its filled-in window equal to it', () => {
+    test('has a dedup window that is within its own limits and equals its default', () => {
       expect(window.seconds).toBeGreaterThanOrEqual(window.minimumSeconds ?? 0);
       expect(window.seconds).toBeLessThanOrEqual(window.maximumSeconds ?? Infinity);
       const filledIn = defaults.filter((entry) =>
@@ -62,22 +62,22 @@ describe.each(systems)('$id', (system) => {
       expect(system.window?.scope).toBe(scope.value);
     });
 
-  test('says what a count limit counts', () => {
+  test('has countOf if and only if its window has a count limit', () => {
     expect(system.window?.countOf !== undefined).toBe(system.window?.countLimit !== undefined);
   });
 
   if (Object.values(system.hops).includes('removed-within-window'))
-    test('claims a window where it says that duplicates are removed within one', () => {
+    test('declares a dedup window if it removes duplicates within a window', () => {
       expect(system.window).toBeDefined();
       expect(system.window?.kind).not.toBe('none');
     });
 
-  test('leads to designs of the planner', () => {
+  test('supports at least one design', () => {
     expect(system.designs.length).toBeGreaterThan(0);
   });
 
   if (effectKind === 'external-call' || effectKind === 'broker-write')
-    test('has the place of the effect say whether it is transactional, where it can', () => {
+    test('defaults to a non-transactional effect for an external call or a broker write', () => {
       expect(system.defaults.effect).toContainEqual(
         expect.objectContaining({ path: 'effect.transactional', value: 'false' }),
       );

@@ -112,7 +112,7 @@ const services = rotateCases(
 describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: system.id, role, system }))))(
   '$id as $role',
   ({ id, role, system }) => {
-    it('has no new risk when a default is repeated', () => {
+    it('reports no new risk when a default is stated explicitly', () => {
       const own = services.filter((each) => each.system === system && each.role === role);
       const found = own.flatMap(({ service }) => {
         const base = planQuickly(service);
@@ -125,7 +125,7 @@ describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: syst
     });
 
     it.each(role === 'source' ? strains : strains.slice(0, 1))(
-      'names the same risks at its limits, with %j',
+      'reports no new risk when its defaults are stated under the extreme inputs %j',
       (strain) => {
         const service = { ...listServices(system, role)[0], ...strain };
         const base = planQuickly(service);
@@ -153,7 +153,7 @@ describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: syst
   },
 );
 
-it.each(libraries)('$id has no new risk when a default is repeated', ({ id }) => {
+it.each(libraries)('$id reports no new risk when a default is stated explicitly', ({ id }) => {
   const service = { source: 'rabbitmq', throughput: '20/s', library: id };
   const base = planQuickly(service);
   expect(listFilled(base, id).flatMap((values) => listNewRisks(base, service, values))).toEqual([]);
@@ -171,7 +171,7 @@ it.each([
 });
 
 it.each(['enable.auto.offset.store=false', 'enable.auto.commit=false', 'consumer.commitBy=each'])(
-  'librdkafka has a tick with %s',
+  'librdkafka gets a ✓ with %s',
   async (setting) => {
     const { stdout } = await runInMemory(
       `plan --source librdkafka --database mysql --throughput 3/min --set ${setting}`.split(' '),
@@ -206,7 +206,7 @@ it.each([
   ['--source kafkajs --set producer.system=librdkafka', 'enable.idempotence'],
   ['--source kafkajs --set producer.system=kafka', 'enable.idempotence'],
   ['--source kafka', 'enable.idempotence'],
-])('%s is told to set %s, which then gives a tick', async (clients, name) => {
+])('%s is told to set %s, and gets a ✓ once it is set', async (clients, name) => {
   const line = `plan ${clients} --database postgres --throughput 2000/s --resend-delay none --width 200 --set`;
   const run = async (setting: string) => (await runInMemory([...line.split(' '), setting])).stdout;
   expect(await run('producer.idempotent=false')).toContain(`Set ${name}=true`);

@@ -70,7 +70,7 @@ test.each<[string, Role, string, string]>([
   ['masstransit', 'effect', 'inbox.window', '30 min'],
   ['nservicebus', 'effect', 'inbox.window', '7 d'],
   ['wolverine', 'effect', 'inbox.window', '5 min'],
-])('%s as %s fills in %s with %s', (id, role, path, value) => {
+])('%s as %s defaults %s to %s', (id, role, path, value) => {
   expect(filledIn(id, role, path)).toBe(value);
 });
 
@@ -80,11 +80,11 @@ test.each<[string, Role, string]>([
   ['square', 'effect', 'effect.idempotencyKeyWindow'],
   ['idempotency-key-api', 'effect', 'effect.idempotencyKeyWindow'],
   ['cap', 'effect', 'inbox.window'],
-])('%s as %s leaves %s to the profile, for nothing is published or nothing holds', (id, role, path) => {
+])('%s as %s has no default for %s, because no published value applies', (id, role, path) => {
   expect(filledIn(id, role, path)).toBeUndefined();
 });
 
-test('Service Bus asks for its window, on which the published defaults disagree', () => {
+test('Service Bus requires a stated window, because its published defaults disagree', () => {
   const open = findSystem('service-bus')?.unsettled;
   expect(open).toEqual([
     { path: 'producer.brokerWindow', values: ['1 min', '10 min'], fact: 'window-defaults-disagree' },
@@ -93,6 +93,6 @@ test('Service Bus asks for its window, on which the published defaults disagree'
   expect(fact?.text).toContain('Set the window explicitly');
 });
 
-test('TrueLayer asks for its window, on which two of its pages disagree', () => {
+test('TrueLayer requires a stated window, because two pages of its documentation disagree', () => {
   expect(findSystem('truelayer')?.unsettled?.map((entry) => entry.values)).toEqual([['6 h', '30 d']]);
 });

@@ -36,14 +36,14 @@ async function consume({ topic }: Partition, offset: number, last?: number) {
   return { handled, positions };
 }
 
-test('it has a cluster id, but no topic id', async () => {
+test('KafkaJS exposes a cluster id, but no topic id', async () => {
   const [admin, topic] = [await connectAdmin(), await createTopic()];
   expect((await admin.describeCluster()).clusterId).toMatch(/\w/);
   const { topics } = await admin.fetchTopicMetadata({ topics: [topic.topic] });
   expect(topics.map((each) => Object.keys(each))).toEqual([['name', 'partitions']]);
 });
 
-test('its end offset and its position stop at an open transaction', async () => {
+test('the end offset and the position in KafkaJS stop at an open transaction', async () => {
   const [admin, topic] = [await connectAdmin(), await createTopic()];
   await topic.send(1, 10);
   await topic.send(11, 15, { mode: 'open' });
@@ -55,7 +55,7 @@ test('its end offset and its position stop at an open transaction', async () => 
   await expect.poll(() => positions.at(-1), patience).toBe(16);
 });
 
-test('only the event shows a lone marker', async () => {
+test('a batch with only a transaction marker emits END_BATCH_PROCESS, but does not reach the handler', async () => {
   const topic = await createTopic();
   await topic.send(1, 10, { mode: 'commit' });
   const { handled, positions } = await consume(topic, 10);
@@ -63,7 +63,7 @@ test('only the event shows a lone marker', async () => {
   expect(handled).toEqual([]);
 });
 
-test('the event passes records that the handler has not received', async () => {
+test('END_BATCH_PROCESS can report an offset beyond the records that the handler received', async () => {
   const topic = await createTopic();
   await topic.send(1, 10);
   const { handled, positions } = await consume(topic, 0, 1);
@@ -96,7 +96,7 @@ test.each([
   expect(handled[0]).toBe(first);
 });
 
-test('it logs an offset out of range before it continues with the first retained record', async () => {
+test('KafkaJS logs an offset out of range before it continues with the first retained record', async () => {
   const partition = await createTopic();
   const { topic } = partition;
   await partition.send(1, 30);

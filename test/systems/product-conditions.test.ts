@@ -62,7 +62,7 @@ it('the conditions of a store do not apply to a database that holds no keys', ()
   expect(listIds({ database: 'firestore', effect: 'versioned' })).not.toContain(id);
 });
 
-describe('a condition of the class', () => {
+describe('a condition that a product inherits from its class of systems', () => {
   it.each(['queue', ...listProducts('generic-queue')])('%s must keep a message after its last attempt', (source) => {
     const { verdict } = planQuickly({ source, database: 'postgres', throughput: '20/s' });
     expect(verdict.requirements.map(({ limit }) => limit).join()).toMatch(/dead.letter(?:.queue|ing)[^-]*(?:$|,)/);
@@ -116,7 +116,7 @@ describe('a batch of messages from a queue', () => {
     ['bullmq', 'a handler gets only one job'],
     ['mosquitto', 'max_inflight_messages'],
     ['sqs', 'at most 10 each'],
-  ])('that the planner chose for %s says how to fill it', async (source, words) => {
+  ])('comes with advice on how to fill it, if the planner chose it for %s', async (source, words) => {
     const flags = `--source ${source} --database postgres --throughput 2000/s --peak 3`;
     for (const text of await printAll(flags)) expect(text).toContain(words);
     expect(await print(`plan ${flags}`)).toMatch(/✓ .*Commit 50 messages per transaction/);
@@ -138,7 +138,7 @@ describe('Celery', () => {
     ['--source celery-sqs', 1800],
     ['--source celery-rabbitmq', 1800],
     ['--source sqs --set consumer.framework=celery', 30],
-  ])('%s waits for a claim within the timeout', async (source, timeout) => {
+  ])('with %s, the countdown for a claimed task is at most half the timeout', async (source, timeout) => {
     const texts = await printAll(`${source} --store redis --effect email --throughput 200/day`);
     for (const text of texts) expect(text).toContain('Every countdown or ETA is shorter');
     expect(Number(/countdown=(\d+)/.exec(texts[2] ?? '')?.[1])).toBeLessThanOrEqual(timeout / 2);
@@ -154,7 +154,7 @@ describe("Sidekiq's last retry", () => {
     [10, 4 * 3600 + 22 * 60 + 38],
     [20, 6 * 86_400 + 12 * 3600 + 40 * 60 + 16],
     [25, 20 * 86_400 + 10 * 3600 + 17 * 60],
-  ])('follows a limit of %i', (limit, seconds) => {
+  ])('is as late as Sidekiq documents for a retry limit of %i', (limit, seconds) => {
     for (const values of [{ 'consumer.retryLimit': `${limit}` }, { 'source.deliveries': `${limit + 1}` }]) {
       const delay = planQuickly({ ...service, ...values }).figures.get('horizon.redelivery')?.value ?? 0;
       expect(delay).toBeGreaterThanOrEqual(seconds);
@@ -172,7 +172,7 @@ describe("Sidekiq's last retry", () => {
   });
 });
 
-it('a sentence about PostgreSQL is left out for an outbox in MySQL', () => {
+it('the replication slot requirement is left out for an outbox in MySQL', () => {
   const has = (store: string) =>
     planQuickly({ source: 'kafka', throughput: '20/s', 'producer.system': 'debezium', 'outbox.store': store })
       .verdict.requirements.map(({ id }) => id)

@@ -57,7 +57,7 @@ describe('Lambda on a stream', () => {
   });
 
   test.each(['MaximumRetryAttempts=2', 'consumer.retryLimit=2', 'MaximumRecordAgeInSeconds=60'])(
-    '%s alone keeps the tick, with a condition',
+    '%s alone passes, on the condition of an on-failure destination',
     async (setting) => {
       const { code, text } = await plan(`--source kinesis --set ${setting}`);
       expect(code).toBe(0);
@@ -139,7 +139,7 @@ describe('a long transaction', () => {
     expect([result.code, result.text.includes('Fix: Batch 50 messages')]).toEqual([code, code === 1]);
   });
 
-  test('is a limit in the full report if none is stated', async () => {
+  test('is listed as a caveat in the full report if its length is not stated', async () => {
     expect(await run(`${offsets} postgres --throughput 400/s --full`)).toEqual({
       code: 0,
       text: expect.stringContaining('No pg_dump'),
@@ -147,7 +147,7 @@ describe('a long transaction', () => {
   });
 });
 
-describe('a database failover', () => {
+describe('the requirement that commits survive a database failover', () => {
   const inbox = '--source rabbitmq --database postgres --throughput 10/s';
   const requirement = /commits (?:that )?survive/i;
   test.each([
@@ -183,7 +183,7 @@ test.each([
   expect(result.text).toContain('reads 21.6 MB');
 });
 
-test('stable event times are not listed as ignored beside a MERGE', async () => {
+test('stable event times are not listed as ignored with a MERGE', async () => {
   const { text } = await plan('--source kafka --database bigquery --set producer.stableEventTime=true');
   expect(text).toContain('oldest event alone');
   expect(text).not.toContain('Ignored');

@@ -25,7 +25,7 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
   const planned = plan(profile);
 
   if (defaults.length > 0)
-    test('fills in what it knows, with its own name as the origin', () => {
+    test('supplies its defaults, with the system as their origin', () => {
       for (const { path, value, fact, onlyWhen, onlyWith } of defaults) {
         const input = ((onlyWhen ?? onlyWith) ? profile : plain).inputs.get(path);
         expect(inputAt(path), path).toBeDefined();
@@ -34,20 +34,20 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
       }
     });
 
-  test('is in the plan, with its hops and its boundary', () => {
+  test('is in the plan, with the duplicates that it removes and the limit of its guarantee', () => {
     expect(planned.systems).toEqual([
       expect.objectContaining({ role, id, name: system.name, hops: system.hops, boundary: system.boundary }),
     ]);
   });
 
-  test('has what it leaves to the profile said in a finding', () => {
+  test('gets a finding if and only if its published defaults disagree', () => {
     const finding = planned.findings.find(({ rule }) => rule === 'inputs.state-window');
     expect(finding !== undefined).toBe((system.unsettled ?? []).length > 0);
     for (const { path } of (system.unsettled ?? []).slice(0, 1)) expect(finding?.advice).toContain(path);
   });
 
   if (defaults.length > 0)
-    test('has its assumptions told from what was checked', () => {
+    test('reports only its unverified or derived defaults as assumed', () => {
       const finding = planned.findings.find(({ rule }) => rule === 'inputs.assumed');
       for (const { path, fact } of defaults) {
         const grade = system.facts.find((candidate) => candidate.id === fact)?.grade;
@@ -58,7 +58,7 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
       }
     });
 
-  test('shows its published costs at the designs that pay them, with source and grade', () => {
+  test('lists its published overheads with the designs, each with its source', () => {
     const shown = planned.designs.flatMap(({ costs }) => costs);
     for (const { what, low, high, fact } of system.costs) {
       const source = system.facts.find((candidate) => candidate.id === fact)?.source;
@@ -91,7 +91,7 @@ test.each([
   ['sqs-fifo-high-throughput', 'broker.narrow-scope'],
   ['redis-streams', 'broker.count-limit-first'],
   ['service-bus', 'broker.dedup-not-switched-on'],
-])('%s has its kind of window told: %s', (system, rule) => {
+])('%s gets the finding for its kind of dedup window: %s', (system, rule) => {
   const findings = planOf({ 'producer.system': system, 'producer.retryRate': '0.1%' }).findings.map(
     (finding) => finding.rule,
   );
@@ -105,7 +105,7 @@ test('an outage of two days outlasts the default retention of Event Hubs', () =>
   expect(rulesOf({ ...given, 'source.retention': '7 d' })).not.toContain('outage.exceeds-retention');
 });
 
-test('a value of the profile wins over that of a system', () => {
+test('a stated value overrides the default of a system', () => {
   const planned = planOf({ 'source.system': 'sqs-standard', 'source.lease': '5 min' });
   expect(planned.profile.inputs.get('source.lease')).toMatchObject({ value: 300, origin: { kind: 'flag' } });
 });

@@ -29,7 +29,7 @@ test('RabbitMQ limits the deliveries of a quorum queue only', () => {
   expect(redelivery(given)).toBe(3 * 24 * hour);
 });
 
-test('without a limit of deliveries it is the retention, or else one timeout', () => {
+test('without a delivery limit, the maximum redelivery delay is the retention, or else one timeout', () => {
   expect(redelivery({ 'source.system': 'jetstream' })).toBe(30);
   expect(redelivery({ 'source.system': 'jetstream', 'source.retention': '3 d' })).toBe(3 * 24 * hour);
 });
@@ -64,7 +64,7 @@ describe.each(queues)('%s', (system) => {
     else expect(second).toBeGreaterThanOrEqual(one ?? Number.NaN);
   };
 
-  test('never delivers for a shorter time with a longer lease, entry of its curve, limit or retention', () => {
+  test('the maximum redelivery delay never shrinks as the timeout, backoff, delivery limit or retention grows', () => {
     const curve = fc.array(seconds, { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(other, seconds, curve, fc.nat(), more, (besides, lease, entries, place, longer) => {
@@ -95,7 +95,7 @@ describe.each(queues)('%s', (system) => {
   });
 });
 
-test('a stated limit, lease or retention counts for what it says, whatever the system assumes', () => {
+test('a stated visibility timeout replaces the default in the maximum redelivery delay', () => {
   const queue = profileOf({ 'source.system': 'sqs-standard', 'source.lease': '600 s' });
   expect(evaluateProfile(queue).read('horizon.redelivery')).toBe(6000);
 });

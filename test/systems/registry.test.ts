@@ -16,13 +16,13 @@ test('finds a system by its id', () => {
   expect(findSystem('sqs-fifo')?.name).toBe('Amazon SQS FIFO queue');
 });
 
-test('finds nothing under an unknown id, and nothing that every object inherits', () => {
+test('finds no system for an unknown id or an inherited property such as toString', () => {
   expect(findSystem('sqs-fif0')).toBeUndefined();
   expect(findSystem('toString')).toBeUndefined();
   expect(findSystem('')).toBeUndefined();
 });
 
-test('lists the ids in the order of the files, and of the records in each', () => {
+test('lists the ids in the order of the files, and of the systems in each', () => {
   const folder = new URL('../../src/systems/data/', import.meta.url);
   const files = readdirSync(folder).filter((file) => file !== 'sources.yaml');
   const written = files.toSorted().flatMap((file) => {
@@ -32,7 +32,7 @@ test('lists the ids in the order of the files, and of the records in each', () =
   expect(systemIds).toEqual(written);
 });
 
-test('describes a system as another product where it is the source, with the facts of both', () => {
+test('describes Stripe as webhooks if it is the source and as an API otherwise, with the same facts', () => {
   const api = findSystem('stripe', 'effect');
   const webhooks = findSystem('stripe', 'source');
   expect(api).toMatchObject({ name: 'Stripe API v1', window: { seconds: 86_400 } });
@@ -40,7 +40,7 @@ test('describes a system as another product where it is the source, with the fac
   expect(webhooks?.window).toBeUndefined();
 });
 
-test('traits reach the profile, and no report', () => {
+test('traits are in the loaded profile, but not in the JSON report', () => {
   const kafka = systems.filter(({ traits }) => traits?.includes('kafka-protocol'));
   expect(kafka.map(({ id }) => id)).toEqual(expect.arrayContaining(['kafka', 'librdkafka', 'flink-kafka-sink']));
   const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.0.0' };
@@ -76,7 +76,7 @@ test.each([
   for (const id of ids) expect(findSystem(id)?.id).toBe(id);
 });
 
-test('a system can stand where the common pairs put it', () => {
+test('common systems support their usual roles', () => {
   const pairs = {
     producer: ['kafka', 'sqs-fifo', 'service-bus'],
     source: ['kafka', 'pubsub'],

@@ -64,12 +64,12 @@ describe.each(entries)('$id on $system.id', (entry) => {
         .find((each) => findState(each, id)) ?? {},
   );
 
-  it('is short, and rests on a source', () => {
+  it('has at most 170 characters, and cites a verified fact', () => {
     expect(text.length).toBeLessThanOrEqual(170);
     expect(system.facts.filter((each) => each.id === fact && !isAssumption(each))).toHaveLength(1);
   });
 
-  it('is open without a finding, unless the product meets it', () => {
+  it('has the state "open" and no finding, unless the product meets it', () => {
     const state = findState(findService(), id);
     expect(state).toMatchObject({ state: isBuiltIn ? 'met' : 'open' });
     expect(state).not.toHaveProperty('rule');
@@ -85,7 +85,7 @@ describe.each(entries)('$id on $system.id', (entry) => {
     });
 
   if (isBuiltIn)
-    it('asks nothing of the user', async () => {
+    it('is not printed, because the product meets it', async () => {
       for (const command of ['plan', 'ddl --for steps'])
         expect(await print(command, findService())).not.toContain(text);
     });
@@ -115,7 +115,7 @@ const fixedNumbers = [
   /30 s of output|2 min of confirmed|CAP stops|20 on Mosquitto/,
 ];
 
-it('a sentence that names a number has a version for a stated one', () => {
+it('a requirement that quotes a default number has another wording for a stated value', () => {
   const named = entries.filter(({ text }) => /\d|three|tenth/.test(text.replaceAll('_v2', '')));
   const fixed = named.filter(({ ifStated, unless, setting }) => (ifStated ?? unless ?? setting) === undefined);
   expect(fixed.filter(({ text }) => !fixedNumbers.some((words) => words.test(text))).map(({ id }) => id)).toEqual([]);
@@ -130,7 +130,7 @@ it.each(libraries)(
 );
 
 it.each(['postgres', 'postgres --short', 'mysql', 'redis', 'mongodb', 'dynamodb'])(
-  'ddl --database %s has those of the source',
+  'ddl --database %s prints the requirements of the source',
   async (target) => {
     expect(await print(`ddl --database ${target}`, { source: 'spring-kafka', throughput: '20/s' })).toContain(
       'Required: The error handler retries',
@@ -138,14 +138,14 @@ it.each(['postgres', 'postgres --short', 'mysql', 'redis', 'mongodb', 'dynamodb'
   },
 );
 
-it('is under "Safe if", and keeps the tick', async () => {
+it('a requirement of the source is listed under "Safe if", and the plan keeps its ✓', async () => {
   expect(await print('plan', { source: 'spring-kafka', database: 'postgres', throughput: '20/s' })).toMatch(
     /✓ .* Safe if .* The error handler retries/,
   );
 });
 
 it.each(entries.filter(({ skipsFailures }) => skipsFailures))(
-  'an error rate breaks $id, unless the profile meets it',
+  'an error rate breaks the requirement $id, unless the profile meets it',
   ({ id, system, metBy }) => {
     const service = { source: system.id, database: 'postgres', throughput: '20/s', 'consumer.errorRate': '1%' };
     const rule = 'consumer.skips-failed-messages';

@@ -48,10 +48,13 @@ test.each([
   expect(figure(planFor(sender), 'window.required')).toBe(seconds);
 });
 
-test.each(['webhook', 'stripe', 'github', 'shopify', 'slack'])('%s asks for no setting of a broker', (sender) => {
-  const asked = planFor(sender).missing.map(({ input }) => input);
-  expect(asked.filter((input) => /^source\.|retryRate|producerRetry|deadLetter|prefetch/.test(input))).toEqual([]);
-});
+test.each(['webhook', 'stripe', 'github', 'shopify', 'slack'])(
+  '%s lists no broker setting as a missing input',
+  (sender) => {
+    const asked = planFor(sender).missing.map(({ input }) => input);
+    expect(asked.filter((input) => /^source\.|retryRate|producerRetry|deadLetter|prefetch/.test(input))).toEqual([]);
+  },
+);
 
 test("Stripe's idempotency keys protect calls to it, and not its webhooks", () => {
   const { systems, findings } = planFor('stripe', { 'effect.system': 'stripe' });

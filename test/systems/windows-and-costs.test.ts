@@ -3,7 +3,7 @@ import { findSystem, systemIds } from '../../src/systems/index.ts';
 
 const hops = (id: string) => findSystem(id)?.hops;
 
-test('a JetStream window is fixed: a repeated id does not start it anew', () => {
+test('a JetStream window is fixed: a repeated id does not restart it', () => {
   expect(findSystem('jetstream')?.window).toMatchObject({
     kind: 'time',
     scope: 'stream',
@@ -26,7 +26,7 @@ test('Redis Streams and ClickHouse end their windows by time or count, whichever
   });
 });
 
-test('RabbitMQ streams and Pulsar remember a sequence for each producer, not ids', () => {
+test('RabbitMQ streams and Pulsar retain a sequence number for each producer, not ids', () => {
   expect(findSystem('rabbitmq-stream')?.window).toMatchObject({
     kind: 'sequence',
     countLimit: 255,
@@ -35,13 +35,13 @@ test('RabbitMQ streams and Pulsar remember a sequence for each producer, not ids
   expect(findSystem('pulsar')?.window).toMatchObject({ kind: 'sequence', countLimit: 10_000, countOf: 'producer' });
 });
 
-test('detection that has to be switched on is marked as such', () => {
+test('onByDefault is false for systems whose duplicate detection must be enabled', () => {
   for (const id of ['service-bus', 'pulsar', 'rabbitmq-stream', 'librdkafka', 'kafkajs'])
     expect(findSystem(id)?.window?.onByDefault).toBe(false);
   for (const id of ['sqs-fifo', 'jetstream', 'kafka']) expect(findSystem(id)?.window?.onByDefault).toBe(true);
 });
 
-test('the costs of Kafka transactions are given by every source, where they disagree', () => {
+test('the overhead of Kafka transactions is listed once for each of three sources that disagree', () => {
   const transactions = findSystem('kafka-transactions');
   const lost = transactions?.costs.filter((cost) => cost.what === 'producer throughput lost') ?? [];
   expect(lost.map((cost) => [cost.low, cost.high])).toEqual([
@@ -54,15 +54,15 @@ test('the costs of Kafka transactions are given by every source, where they disa
   expect(sources).toContain('unverified');
 });
 
-test('Kafka Streams loses 15 to 30 % at a commit every 100 ms', () => {
+test('Kafka Streams loses 15–30% of its throughput with a commit every 100 ms', () => {
   expect(findSystem('kafka-streams')?.costs[0]).toMatchObject({ low: '15%', high: '30%' });
 });
 
-test('no cost is given for Pub/Sub and Service Bus, for which none is published', () => {
+test('no overhead is listed for Pub/Sub and Service Bus, for which none is published', () => {
   for (const id of ['pubsub', 'pubsub-exactly-once', 'service-bus']) expect(findSystem(id)?.costs).toEqual([]);
 });
 
-test('hop coverage tells the systems apart', () => {
+test('each system declares which producer-side, consumer-side and effect duplicates it removes', () => {
   expect(hops('kafka')).toEqual({ hop1: 'removed-within-window', hop2: 'left', hop3: 'left' });
   expect(hops('kafka-transactions')).toEqual({ hop1: 'removed', hop2: 'removed', hop3: 'left' });
   expect(hops('sqs-standard')).toEqual({ hop1: 'left', hop2: 'left', hop3: 'left' });
@@ -72,7 +72,7 @@ test('hop coverage tells the systems apart', () => {
   expect(hops('stripe')?.hop3).toBe('removed-within-window');
 });
 
-test('facts that nobody checked are graded as such', () => {
+test('a fact has the grade "memory" if and only if its source is "unverified"', () => {
   for (const id of systemIds)
     for (const fact of findSystem(id)?.facts ?? []) expect(fact.source === 'unverified').toBe(fact.grade === 'memory');
 });

@@ -4,7 +4,7 @@ import { planTable } from '../../tools/settings/table/plan-table.ts';
 import { planCorrected } from '../../../src/model/plan/plan.ts';
 import { readTable } from './cases.ts';
 
-test('the fix adds to a measured table what its index takes in PostgreSQL', async () => {
+test('the size that the cleanup fix adds to a measured table is within 5% of the real index', async () => {
   const { url, query, remove } = await createDecoys('postgres', {}, [
     readTable('eventuate'),
     `insert into received_messages select 'billing', md5(n::text), extract(epoch from now()) * 1000 - (100000 - n) * 20, 0

@@ -46,7 +46,7 @@ describe.each(libraries.flatMap(({ id, section, table }) => (table ? { id, secti
       });
     });
 
-    test("accepts an index on another time only for a job of the user's", async () => {
+    test("accepts an index on another time column only if the cleanup job is the user's own", async () => {
       const columns = table.columns.map(({ name, type }) => `"${name}" ${type}`).join(', ');
       const other = `create table ${table.name} (${columns}, audited_at timestamptz not null, primary key ("${table.key}"));
         create index on ${table.name} (audited_at)`;
@@ -58,7 +58,7 @@ describe.each(libraries.flatMap(({ id, section, table }) => (table ? { id, secti
       expect(lacksIndex(stated.plan)).toBe(!cases[id]?.job);
     });
 
-    test('leaves no index to add without --from', async () => {
+    test('reports no missing index without --from', async () => {
       const text = await say(
         `plan --source sqs --throughput 50/s --library ${id} --set ${problem[0] ?? uncleaned[section]}`,
       );
@@ -66,7 +66,7 @@ describe.each(libraries.flatMap(({ id, section, table }) => (table ? { id, secti
       expect(text).not.toMatch(/index starts with|no time column/);
     });
 
-    test('is not assumed for an imported table with a stated cleanup', async () => {
+    test('still reports a missing index for an imported table with a stated cleanup', async () => {
       const stated = await planTable({ 'a.sql': sql }, [`library=${id}`, 'practices.expiry=each-key']);
       expect(lacksIndex(stated.plan)).toBe(index !== undefined);
     });
@@ -74,7 +74,7 @@ describe.each(libraries.flatMap(({ id, section, table }) => (table ? { id, secti
 );
 
 test.each(libraries.filter(({ id }) => cases[id]?.job && cases[id].index))(
-  'the fixed row of $id has one size with and without --from',
+  'after the cleanup fix, a row of $id has the same size with and without --from',
   async ({ id }) => {
     const imported = await planTable({ 'a.sql': readTable(id) }, [`library=${id}`]);
     const shipped = plan(loadProfile({ values: { library: id, workload: { throughput: 1000 } } }));

@@ -12,14 +12,14 @@ const all = libraries.flatMap((library) =>
   [cases[library.id] ?? []].flat().map((expected) => ({ ...library, expected })),
 );
 
-test('every library has a case', () => {
+test('every library has a test case', () => {
   expect(Object.keys(cases)).toEqual(libraries.map(({ id }) => id));
 });
 
 describe.each(all)('$name', ({ id, name, version, section, table, expected }) => {
   const flags = `${sqs} --library ${id}`;
 
-  test('has the rows, writes and problems of its defaults', async () => {
+  test('has the expected rows, writes and findings with its defaults', async () => {
     const { read, problems } = await planWith(flags);
     expect([read(`${section}.rows`), read(`${section}.writesPerSecond`)]).toEqual([expected.rows, expected.writes]);
     expect(problems).toEqual(expected.problems);
@@ -78,7 +78,7 @@ test.each([
   ['outbox_data', 'id payload', undefined],
   ['app.received_messages', 'consumer_id message_id creation_time', 'eventuate'],
   ['seen', 'processor_name message_id created_at', 'camel'],
-])('the table %s (%s) is that of %s', (name, columns, id) => {
+])('the table %s (%s) is attributed to the library %s', (name, columns, id) => {
   expect(recognizeTable(name, columns.split(' '))?.id).toBe(id);
 });
 
@@ -96,7 +96,7 @@ test.each([
   'wolverine --set KeepAfterMessageHandling=4d',
   'powertools --set expires_after_seconds=345600',
   'eventuate --window 4d',
-])('a stated window wins: --library %s', async (flags) => {
+])('a stated window overrides the default of the library: --library %s', async (flags) => {
   const { read, problems } = await planWith(`${sqs} --library ${flags}`);
   expect(read('inbox.rows')).toBe(69_120_000);
   expect(problems.join()).not.toMatch(/not-covered|never-expires/);
@@ -160,7 +160,7 @@ test.each(sampleCases(all, 3))('a profile with $name passes against its own save
   expect((await run(`check ${folder}/a.yaml --baseline ${folder}/a.json`)).code).toBe(0);
 });
 
-test('a program can name a library', () => {
+test('loadProfile accepts a library', () => {
   const profile = loadProfile({ values: { library: 'wolverine', workload: { throughput: 10 } } });
   expect(plan(profile).figures.get('inbox.rows')?.value).toBe(3000);
 });
