@@ -19,6 +19,6 @@ test.each([
   ['a pnpm project', 'app/node_modules/.pnpm/x/node_modules/dedup-planner', `pnpm add --dir ${root}/app pg`],
   ["Yarn's Plug'n'Play", 'app/.yarn/__virtual__/x/0/cache/x.zip/node_modules/dedup-planner', 'yarn add pg'],
   ['a checkout', 'clone', `npm install --prefix ${root}/clone --include=dev pg`],
-])('advice for a tool installed in %s', (_where, folder, command) => {
+])('suggests the matching install command if dedup-planner is installed in %s', (_where, folder, command) => {
   expect(installAdvice('pg', join(root, folder, 'dist/bundle/cli.js'), join(root, 'app'))).toBe(command);
 });

@@ -32,11 +32,11 @@ test.each(['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'])('%s means that the drive
   });
 });
 
-test('another error of a driver is not hidden', async () => {
+test('an import error other than a missing module is rethrown', async () => {
   await expect(loadClient([[['pg'], failing('ERR_DLOPEN_FAILED')]])).rejects.toThrow('cannot load');
 });
 
-test('a client that is too old gives way to the next', async () => {
+test('falls back to the next client library if the first is too old', async () => {
   const client = await loadClient(
     [
       [['@platformatic/kafka'], loaded('platformatic')],

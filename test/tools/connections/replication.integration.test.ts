@@ -15,7 +15,7 @@ const drill = { preset: 'payments-ledger', crashes: 2, cause: 'publish-twice' };
 const patience = { timeout: 60_000 };
 
 describe('a subscriber of all tables', () => {
-  test('receives an order after measure and drill', async () => {
+  test('still replicates user rows after measure and drill', async () => {
     const { publisher, subscriber, countOrders, countErrors } = await createSubscription();
     await measureJson(publisher.url, '--rows 5000 --churn 1');
     const refused = await startDrill({ ...drill, database: publisher.url }).done;
@@ -27,7 +27,7 @@ describe('a subscriber of all tables', () => {
     expect(await countErrors()).toBe(0);
   });
 
-  test('that an earlier release stopped recovers as documented', async () => {
+  test('recovers with the documented SQL after an earlier release broke its replication', async () => {
     const { publisher, subscriber, countOrders, countErrors } = await createSubscription();
     const schema = 'dedup_planner_example';
     await publisher.query(

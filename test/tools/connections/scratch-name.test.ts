@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createdAt, isSpaceName, markerText, newSpaceName } from '../../../src/tools/connections/scratch-name.ts';
 
-test('a new name is recognised, and says when it was made', () => {
+test('a generated name is recognised and contains its creation time', () => {
   const name = newSpaceName(new Date('2026-06-01T12:00:00.500Z'));
   expect(name).toMatch(/^dedup_planner_0tfyc00_[0-9a-f]{10}_[0-9a-f]{8}$/);
   expect(isSpaceName(name)).toBe(true);
@@ -13,7 +13,7 @@ test('a new name is recognised, and says when it was made', () => {
   });
 });
 
-test('a name that only looks similar is not taken for ours', () => {
+test('a similar name is not recognised as a generated one', () => {
   const name = newSpaceName();
   const last = name.at(-1) === '0' ? '1' : '0';
   for (const other of [
@@ -29,7 +29,7 @@ test('a name that only looks similar is not taken for ours', () => {
   }
 });
 
-test('names fit into every store, and differ', () => {
+test('generated names are unique and within the identifier limits of PostgreSQL and MySQL', () => {
   const names = new Set(Array.from({ length: 1000 }, () => newSpaceName()));
   expect(names.size).toBe(1000);
   // PostgreSQL allows 63 characters, MySQL 64.

@@ -20,12 +20,12 @@ test.each([
   ['mariadb://app@db', 'mysql', 'mariadb://db'],
   ['rediss://:secret@cache:6380/2', 'redis', 'rediss://cache:6380/2'],
   ['sqlite:./data/app.db', 'sqlite', 'sqlite:./data/app.db'],
-])('%s is read', (text, kind, label) => {
+])('parses the engine and label of %s', (text, kind, label) => {
   expect(parseStore(text)).toMatchObject({ kind, label });
 });
 
 test.each(['oracle://db', 'pg', 'localhost:5432', 'sqlite:', '', 'C:\\data'])(
-  '%j is refused with what is allowed',
+  '%j is rejected with a list of the supported addresses',
   (text) => {
     const [fault] = errorOf(text).faults;
     expect(fault?.place).toBe('--store');
@@ -40,12 +40,12 @@ describe('a password is never printed', () => {
     'postgres://app:12#hunter2@db/orders',
     'postgres://app:12?hunter2@db/orders',
     'mysql://app:pa/ss@db',
-  ])('where it makes the address unreadable: %s', (text) => {
+  ])('in the error for a URL that it makes invalid: %s', (text) => {
     const { message } = errorOf(text);
     for (const part of ['hunter2', 'pa#ss', 'pa/ss', ':12']) expect(message).not.toContain(part);
   });
 
-  test('in the label, or in the words of a driver, however it is written', () => {
+  test('in the label or in a driver error, whether plain or percent-encoded', () => {
     const passwords = fc
       .string({ minLength: 4, maxLength: 20, unit: 'grapheme' })
       .filter((text) => text.trim() === text);
@@ -64,7 +64,7 @@ describe('a password is never printed', () => {
     );
   });
 
-  test('where it comes from the environment or stands in the query', () => {
+  test('if it comes from PGPASSWORD or a URL parameter', () => {
     const address = parseStore('postgres://app@db/orders?password=query-secret', { PGPASSWORD: 'env-secret' });
     const words = redact('tried env-secret and query-secret', address);
     expect(words).toBe('tried *** and ***');

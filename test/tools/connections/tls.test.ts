@@ -41,7 +41,7 @@ test.each([
   expect(() => parseStore(url)).toThrow(message);
 });
 
-test('PGSSL variables apply only where the URL is silent', () => {
+test('PGSSL variables apply only to PostgreSQL settings that the URL omits', () => {
   const env = { PGSSLMODE: 'verify-ca', PGSSLROOTCERT: 'ca.pem' };
   expect(parseStore('postgres://db', env).tls).toEqual({ mode: 'verify-ca', caFile: 'ca.pem' });
   expect(parseStore('postgres://db?sslmode=require', { PGSSLMODE: 'disable' }).tls).toEqual({ mode: 'require' });

@@ -41,7 +41,7 @@ test.each(['postgres', 'mysql'] as const)('a drill on %s counts the rows of the 
   expect(transaction.map(({ name, query = name }) => query).slice(-3)).toEqual(['insert_row', 'effect', 'commit']);
 });
 
-test('practices of a transaction are reported as not tested with claims', () => {
+test('a drill of claims reports practices that apply only to transactions as not tested', () => {
   const { profile } = planClaims({ practices: { marker: 'after-effect', key: 'business' } });
   const practices = describePractices(profile, 'claim').map(({ path, drilled }) => [path, drilled]);
   expect(Object.fromEntries(practices)).toEqual({ 'practices.marker': false, 'practices.key': true });

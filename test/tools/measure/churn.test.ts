@@ -23,13 +23,13 @@ async function deadAtVacuum(batchShare: number, vacuum: 'after-batch' | 'autovac
   return found;
 }
 
-test('autovacuum comes one batch after 50 rows and a fifth of the table are dead, as PostgreSQL documents', async () => {
+test('emulated autovacuum runs one batch after dead rows exceed 50 plus 20% of the table', async () => {
   // Batches of 100: above 250 at 300, and one batch more.
   expect(await deadAtVacuum(0.1, 'autovacuum')).toEqual([400, 400, 400, 400, 400]);
   expect(await deadAtVacuum(0.25, 'after-batch')).toEqual(Array.from({ length: 8 }, () => 250));
 });
 
-test('a run needs its window, and a window for each time that it is replaced', () => {
+test('a run inserts the initial rows, and as many again for each window of churn', () => {
   expect(rowsNeeded(1000, undefined)).toBe(1000);
   expect(rowsNeeded(1000, { windows: 2, batchShare: 0.1, vacuum: 'autovacuum' })).toBe(3000);
 });

@@ -29,7 +29,7 @@ const requestFor = (address: string, more: Partial<MeasureRequest> = {}): Measur
 
 // The stores are independent, and much of the time is spent waiting for heartbeats.
 describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes, cutConnections, giveAway }) => {
-  test('is measured, turned over, and left as it was', { concurrent: false }, async () => {
+  test('is measured with churn, and keeps no test data', { concurrent: false }, async () => {
     const churn = { windows: 1, batchShare: 0.25, vacuum: 'after-batch' } as const;
     const { parts, server, rows } = await measure(requestFor(address, { churn }));
     const bytes = parts.reduce((sum, part) => sum + part.bytes, 0);
@@ -39,7 +39,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
     expect(await spaces()).toEqual([]);
   });
 
-  test('is left as it was when the user cancels in the middle of the load', { concurrent: false }, async () => {
+  test('keeps no test data if the user cancels during the load', { concurrent: false }, async () => {
     const controller = new AbortController();
     const onProgress = (done: number): void => {
       if (done >= 10_000) controller.abort();
@@ -49,7 +49,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
     expect(await spaces()).toEqual([]);
   });
 
-  test('is left as it was when something fails in the middle of the load', { concurrent: false }, async () => {
+  test('keeps no test data if an error is thrown during the load', { concurrent: false }, async () => {
     const onProgress = (): void => {
       throw new Error('a defect of the caller');
     };
@@ -69,10 +69,10 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
   };
   // A store in a file has no connection to lose.
   if (cutConnections !== undefined)
-    test('is left as it was when the connection is lost', { concurrent: false }, () => whenCut(cutConnections));
+    test('keeps no test data if the connection is lost', { concurrent: false }, () => whenCut(cutConnections));
 
   test(
-    'is cleaned of what has both the name and the marker of a run, and of nothing else',
+    '--clean removes only objects that have both the name and the marker of a run',
     { concurrent: false },
     async (context) => {
       const others = await lookAlikes();
@@ -96,7 +96,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
     },
   );
 
-  test('is not cleaned of what a run that is still going owns', { concurrent: false }, async () => {
+  test('--clean keeps the data of an active run', { concurrent: false }, async () => {
     const name = newSpaceName();
     const running = await openStore(parseStore(address), defaultLimits);
     try {

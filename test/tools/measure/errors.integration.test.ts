@@ -25,15 +25,15 @@ describe('PostgreSQL', () => {
     await client.end();
   }
 
-  test('a wrong user or password', async () => {
+  test('reports a wrong user or password', async () => {
     expect(await failure(withUser(services.postgres, 'nobody_of_this_name'))).toContain('rejected the login');
   });
 
-  test('a database that does not exist', async () => {
+  test('reports a database that does not exist', async () => {
     expect(await failure(withUser(services.postgres, role, '/nowhere'))).toContain('has no such database');
   });
 
-  test('a user who may not create a schema', async () => {
+  test('suggests a GRANT to a user who may not create a schema', async () => {
     const message = await failure(withUser(services.postgres, role));
     expect(message).toContain('denied permission');
     expect(message).toContain('GRANT CREATE ON DATABASE');
@@ -51,11 +51,11 @@ describe('MySQL', () => {
     await connection.end();
   }
 
-  test('a wrong user or password', async () => {
+  test('reports a wrong user or password', async () => {
     expect(await failure(withUser(services.mysql, 'nobody_of_this_name'))).toContain('rejected the login');
   });
 
-  test('a user who may not create a database', async () => {
+  test('reports that the user may not create a database', async () => {
     await asAdmin(`GRANT SESSION_VARIABLES_ADMIN ON *.* TO '${user}'@'%'`);
     expect(await failure(withUser(services.mysql, user))).toContain('GRANT ALL ON');
   });
@@ -73,11 +73,11 @@ describe('Redis', () => {
     await client.close();
   }
 
-  test('a wrong user or password', async () => {
+  test('reports a wrong user or password', async () => {
     expect(await failure(withUser(services.redis, 'nobody_of_this_name'))).toContain('rejected the login');
   });
 
-  test('a user who may not write', async () => {
+  test('reports that the user may not write', async () => {
     expect(await failure(withUser(services.redis, user))).toContain('ACL SETUSER');
   });
 });

@@ -32,19 +32,19 @@ describe('a store that cannot be reached', () => {
     expect(message).toMatch(new RegExp(`^${scheme}://127\\.0\\.0\\.1:${port}/1 .*in time`));
   });
 
-  test('the scheme is not known', async () => {
+  test('an unsupported URL scheme is an input error', async () => {
     expect(await refusal(2, `oracle://app:${password}@db/orders`)).toMatch(
       /^--store: unsupported URL scheme "oracle:"\n {2}expected pglite, postgres:/,
     );
   });
 
-  test('the folder of a SQLite file does not exist, or cannot be written to', async () => {
+  test('a missing or read-only SQLite directory is reported', async () => {
     expect(await failure('sqlite:/nowhere/at/all/app.db')).toContain('is in a directory that does not exist');
     expect(await failure('sqlite:/proc/app.db')).toMatch(/does not exist|not writable/);
   });
 });
 
-describe('what a driver throws is said in our words, without a password', () => {
+describe('a driver error becomes a StoreError of the right kind, without the password', () => {
   const thrown = (code: string, message: string, errno?: number): Error =>
     Object.assign(new Error(message), { code, ...(errno !== undefined && { errno }) });
   const postgres = parseStore(`postgres://app:${password}@db/orders`);
@@ -72,7 +72,7 @@ describe('what a driver throws is said in our words, without a password', () => 
   });
 });
 
-test('a profile that --write names and that does not exist is found out before anything is loaded', async () => {
+test('a missing --write profile is reported before any rows are loaded', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'dedup-planner-test-'));
   const { code, stderr } = await runInMemory(['measure', '--write', 'missing.yaml', '--rows', '1M'], { cwd: folder });
   expect(code).toBe(2);

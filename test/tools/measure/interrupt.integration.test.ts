@@ -72,7 +72,7 @@ describe.concurrent.each(measuredStores)('measure --store with $name', ({ addres
     },
   );
 
-  test('leaves what --clean finds and removes when it is killed', { concurrent: false }, async () => {
+  test('leaves test data after SIGKILL, which --clean removes', { concurrent: false }, async () => {
     await measuring(address, spaces, 'SIGKILL');
     expect(await spaces()).not.toEqual([]);
     const first = await run('measure', '--clean', '--store', address);
@@ -87,7 +87,7 @@ describe.concurrent.each(measuredStores)('measure --store with $name', ({ addres
   });
 });
 
-test('PGlite is measured with nothing installed, silently in a pipe', async () => {
+test('measures PGlite by default, and prints no progress when piped', async () => {
   const { code, stdout, stderr } = await run('measure', '--rows', '20k', '--order', 'ascending', '--format', 'json');
   expect(stderr).toBe('');
   expect(code).toBe(0);

@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const store = `sqlite:${join(folder, 'app.db')}`;
 const sqlite = ['measure', '--store', store, '--rows', '20k', '--order', 'ascending'];
 
-test('prints model beside measured', async () => {
+test('prints the estimated and measured sizes', async () => {
   const { code, stdout, stderr } = await runInMemory(sqlite, { cwd: folder });
   expect(stderr).toBe('');
   expect(code).toBe(0);
@@ -39,7 +39,7 @@ test('prints Markdown', async () => {
   );
 });
 
-test('takes the shape from a profile, and writes the measured row size into it', async () => {
+test('loads the table that a profile describes, and writes the row size into the profile', async () => {
   const before = `# our ledger
 workload:
   throughput: 2000 msg/s
@@ -82,7 +82,7 @@ test.each([
     ['--set', 'inbox.table.columns=[{name: done, type: boolean}]'],
     'the declared table has no column that identifies every row',
   ],
-])('says what is wrong with %j', async (flags, message) => {
+])('rejects %j with an explanation', async (flags, message) => {
   const { code, stdout, stderr } = await runInMemory(['measure', ...flags], { cwd: folder });
   expect([2, 3]).toContain(code);
   expect(stdout).toBe('');

@@ -51,7 +51,7 @@ test('keys are unique, and the same in every run', () => {
   );
 });
 
-test('text and bytes have exactly the length that the shape says', () => {
+test('text and binary values have exactly the declared length', () => {
   fc.assert(
     fc.property(shape, (any) => {
       const source = rowSource(toShape(any), 100);
@@ -69,7 +69,7 @@ test('text and bytes have exactly the length that the shape says', () => {
   );
 });
 
-test('ascending keys ascend, and streams each by themselves', () => {
+test('ascending keys are sorted overall, or within each stream if there are several', () => {
   const one = keys({ order: 'ascending' }, 1000);
   expect(one.toSorted()).toEqual(one);
   const interleaved = keys({ order: 'ascending', streams: 24 }, 2400);
@@ -79,7 +79,7 @@ test('ascending keys ascend, and streams each by themselves', () => {
   expect(new Set(third.map((key) => key.split(':')[0])).size).toBe(1);
 });
 
-test('jitter moves a key by no more rows than it says', () => {
+test('a key arrives at most `jitter` rows out of order', () => {
   const jittered = keys({ order: 'ascending', jitter: 50 }, 5000);
   const places = new Map(jittered.toSorted().map((key, place) => [key, place]));
   const distances = jittered.map((key, arrival) => Math.abs((places.get(key) ?? Infinity) - arrival));
@@ -87,14 +87,14 @@ test('jitter moves a key by no more rows than it says', () => {
   expect(Math.max(...distances)).toBeGreaterThan(20);
 });
 
-test('random keys are spread evenly from the first character on', () => {
+test('the first character of random keys is evenly distributed', () => {
   const counts = new Map<string, number>();
   for (const key of keys({}, 32_000)) counts.set(key.charAt(0), (counts.get(key.charAt(0)) ?? 0) + 1);
   expect(counts.size).toBe(32);
   for (const size of counts.values()) expect(size).toBeGreaterThan(850);
 });
 
-test('a key that is too short for so many rows says so', () => {
+test('rejects a key that is too short for the row count', () => {
   expect(() => keys({ keyColumns: [{ type: 'text', length: 2 }] }, 2000)).toThrow(StoreError);
   expect(() => keys({ keyColumns: [{ type: 'text', length: 2 }], order: 'ascending' }, 2000)).toThrow(
     'a key of type text of 2 B has too few distinct values for this many rows',

@@ -21,7 +21,7 @@ inbox:
   expect(written(before)).toBe(before.replace('rowSize: 120 B', line));
 });
 
-test('replaces what an earlier measurement wrote, and keeps a comment of the user', () => {
+test('replaces the comment of an earlier measurement, and keeps a user comment', () => {
   expect(written('inbox:\n  rowSize: 99.0 B # measured 2025-01-01 on MariaDB\n')).toBe(`inbox:\n  ${line}\n`);
   expect(written('inbox:\n  rowSize: 99 B # a guess\n  window: 7 d\n')).toBe(
     `inbox:\n  # a guess\n  ${line}\n  window: 7 d\n`,
@@ -37,14 +37,14 @@ test('adds the row size where there is none', () => {
   expect(written('# nothing yet\n')).toBe(`# nothing yet\ninbox:\n  ${line}\n`);
 });
 
-test('writes into a mapping on one line, and into JSON, which has no comments', () => {
+test('writes no comment into a YAML flow mapping or JSON', () => {
   expect(written('inbox: {window: 7 d}\n')).toBe('inbox: {rowSize: 133.4 B, window: 7 d}\n');
   expect(written('{"inbox": {"window": "7 d"}}')).toBe('{"inbox": {"rowSize": "133.4 B", "window": "7 d"}}');
   expect(JSON.parse(written('{"inbox": {"rowSize": "1 B"}}'))).toEqual({ inbox: { rowSize: '133.4 B' } });
   expect(JSON.parse(written('{"workload": {}}'))).toEqual({ inbox: { rowSize: '133.4 B' }, workload: {} });
 });
 
-test('refuses what is no profile', () => {
+test('rejects text that is not a profile', () => {
   expect(() => written('- a list\n')).toThrow(InputError);
   expect(() => written('inbox: [')).toThrow(InputError);
 });

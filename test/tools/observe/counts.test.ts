@@ -12,7 +12,7 @@ test.each([
   [900, '15 h'],
   [990, '16 h'],
   [600, '10 h'],
-])('reports the counts if 1,000 events start over after %d keys', async (keys, delay) => {
+])('reports the uncorrected rate for 1,000 events whose keys repeat after %d', async (keys, delay) => {
   const { duplicates, throughput, notes } = await observeFile(toLog(1000, (index) => [index % keys, index * 60_000]));
   expect(duplicates.share.likely).toBeCloseTo((1000 - keys) / keys, 9);
   expect(duplicates.share.high).toBeLessThanOrEqual(1);
@@ -30,7 +30,7 @@ test('short delays do not reduce the throughput of a short log', async () => {
   expect(throughput.mean).toBeCloseTo(400 / 39.9, 2);
 });
 
-test('the interval of a tiny log stays within what its keys allow', async () => {
+test('the confidence interval of a tiny log is capped at the rate of its most frequent key', async () => {
   const { duplicates } = await observeFile(toLog(3, (index) => [index >> 1, index * 60_000]));
   expect(duplicates.share.high).toBe(1);
 });

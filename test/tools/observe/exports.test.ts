@@ -186,7 +186,7 @@ test.each([
   ['Kinesis sequence numbers', (index: number) => `49${String(index).padStart(54, '0')}`],
   ['Redis entry IDs', (index: number) => `1752570000000-${index}`],
   ['missing offsets', (index: number) => (index === 0 ? '0' : '')],
-])('does not take %s for equal offsets', async (_name, printOffset) => {
+])('does not mistake %s for equal offsets', async (_name, printOffset) => {
   const { duplicates } = await observeFile(
     toCsv(({ id, ts, index }) => ({ id, ts, p: 0, o: printOffset(index) })),
     position,

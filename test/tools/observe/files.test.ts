@@ -91,7 +91,7 @@ function halves(): Record<string, string> {
 test.each([
   ['one event', 1],
   ['events that all came at once', 100],
-])('has an answer for a log of %s', async (_name, count) => {
+])('reports no duplicates for a log of %s', async (_name, count) => {
   const lines = Array.from({ length: count }, (_, index) => `${index},${iso(start)}\n`);
   expect(await observed({ 'a.csv': `event_id,received_at\n${lines.join('')}` })).toMatchObject({
     events: count,
@@ -132,7 +132,7 @@ test('reads compressed files', async () => {
   }
 });
 
-test('leaves out every event without a key, wherever it stands in a long log', async () => {
+test('skips every event without a key, at any position in a long log', async () => {
   // Every other of them, so that one also begins each of the pieces in which a log is read.
   const lines = Array.from(
     { length: 10_000 },
@@ -242,7 +242,7 @@ const withKeys = (keyOf: (index: number) => string): Promise<ObserveDocument> =>
     'a.csv': `event_id,received_at\n${events.map(({ time }, index) => `${keyOf(index)},${iso(time)}\n`).join('')}`,
   });
 
-test('a clock that was not set yet takes nothing else out of the log', async () => {
+test('a timestamp from an unset clock does not shift the start of the log', async () => {
   const hour = 60 * minute;
   const lines = Array.from({ length: 1000 }, (_, index) => `k${index},${iso(start + (index * hour) / 5)}\n`);
   const { from, events: count } = await observed({
@@ -251,7 +251,7 @@ test('a clock that was not set yet takes nothing else out of the log', async () 
   expect({ from, count }).toEqual({ from: iso(start), count: 1001 });
 });
 
-test('keeps 7 and 007 apart', async () => {
+test('treats 7 and 007 as different keys', async () => {
   const { copies } = await withKeys((index) => `${index % 2 ? '7' : '007'}${index >> 1}`);
   expect(copies).toEqual([{ copies: 1, keys: events.length }]);
 });
@@ -261,7 +261,7 @@ test.each([
   ['7000000000000000', 'bigint'],
   ['007', 'text'],
   ['order-', 'text'],
-])('takes keys that begin with %s for the type %s', async (beginning, type) => {
+])('keys that begin with %s are inferred as type %s', async (beginning, type) => {
   const { key } = await withKeys((index) => `${beginning}${100 + index}`);
   expect(key.type).toBe(type);
 });

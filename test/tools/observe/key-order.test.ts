@@ -24,6 +24,6 @@ test.each([
   expect(key).toMatchObject({ order: 'interleaved', streams });
 });
 
-test('random numbers after a few prefixes are random', async () => {
+test('keys with a few prefixes and random suffixes are classified as random', async () => {
   expect(await observeKeys((draw) => `p${draw(18)}-${draw(1e9)}`)).toMatchObject({ order: 'random' });
 });

@@ -50,7 +50,7 @@ test.each([
   ["msg=x');SELECT(1);--", 'excluded by --where'],
   ['mgs=received', 'no column "mgs"'],
   ['upper(msg)=RECEIVED', 'no column "upper(msg)"'],
-])('--where %s is only a field name and a text', async (where, message) => {
+])('--where %s is read as a field name and a literal, not as SQL', async (where, message) => {
   expect(await runOnFile(ndjson, `--key id --time ts --where ${where}`)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining(message),

@@ -43,7 +43,7 @@ describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
   ];
 
   test.each(sampleCases(recurrences, 3))(
-    'repeats after $after d fail, whether set aside as $reason or counted',
+    'repeats after $after d fail the window check, whether set aside as $reason or counted',
     async (recurrence) => {
       const { reason, count } = recurrence;
       const cwd = folderOf(recurrence);
@@ -108,14 +108,14 @@ test.each([
   expect(listRules(await observe(folderOf({ after, keys }), `${log} --window 7d --count-repeats`))).toEqual(rules);
 });
 
-test('a log without repeats or skipped input says so', async () => {
+test('a log without repeats or skipped input reports "No duplicates found"', async () => {
   const { code, stdout } = await run(folderOf({ after: [], keys }), `${log} --window 7d --fail-on warning`);
   expect(code).toBe(0);
   expect(stdout).toContain('No duplicates found.');
   expect(stdout).not.toMatch(/set aside/i);
 });
 
-test('a late duplicate of a scheduled key does not pass because the last run was recent', async () => {
+test('a late duplicate of a scheduled key fails the window check, even if the previous run is within the window', async () => {
   const found = await observe(folderOf({ after: [1, 2, 8.3], keys }), `${log} --window 7d`);
   expect(listRules(found)).toEqual(['failure set-aside-beyond-window']);
 });
@@ -240,7 +240,7 @@ describe('a summary from the previous release', () => {
     });
   });
 
-  test('opens with scheduled keys, but can neither count them nor pass', async () => {
+  test('with scheduled keys is readable, but fails --fail-on and rejects --count-repeats', async () => {
     const summary = '--summary recurs-twice.csv';
     expect(await observe(cwd, summary)).toMatchObject({ code: 0, setAside: [{ reason: 'scheduled', count: 12 }] });
     expect(await run(cwd, `${summary} --fail-on failure`)).toMatchObject({ code: 1 });

@@ -37,7 +37,7 @@ test.each([
 test.each([
   '2026-05-08 14:50:5#,028 - loader - INFO - got ID: @',
   '[2026-05-08T14:50:5#Z] INFO received ID: @ from a, b',
-])('the error for free text such as "%s" has a command that reads it', async (line) => {
+])('the error for free text such as "%s" suggests a command that can read it', async (line) => {
   const text = ['17', '18', '17'].map((id, second) => `${line.replace('#', String(second)).replace('@', id)}\n`);
   const cwd = folderWith({ FILE: text.join('') });
   const { stderr } = await runInMemory(['observe', 'FILE', ...fields], { cwd });
