@@ -3,11 +3,11 @@ declare module 'jstat' {
   const jstat: {
     readonly gamma: {
       /** The quantile function (inverse CDF) of a gamma distribution. */
-      inv(share: number, shape: number, scale: number): number;
+      inv(probability: number, shape: number, scale: number): number;
     };
     readonly studentt: {
       /** The quantile function (inverse CDF) of Student's t distribution. */
-      inv(share: number, freedom: number): number;
+      inv(probability: number, degreesOfFreedom: number): number;
     };
   };
   export default jstat;

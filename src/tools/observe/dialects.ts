@@ -40,7 +40,7 @@ export interface QueryDialect {
    * Replaces LAG (negative `distance`) and LEAD over the event time `t`, partitioned by the key `k`. `sorted` is the
    * ORDER BY list.
    */
-  readonly neighbour?: (distance: number, sorted: string) => string;
+  readonly neighbour?: (distance: number, orderBy: string) => string;
   /** Makes a text sort by its bytes, in engines whose default collation may not. */
   readonly byBytes?: (text: string) => string;
   /** Clauses appended to the query. */
@@ -57,7 +57,7 @@ export const literal = (text: string): string => `'${text.replaceAll("'", "''")}
 const backslashLiteral = (text: string): string => `'${text.replaceAll(/['\\]/g, String.raw`\$&`)}'`;
 
 /** Matches a timestamp with a time zone or UTC offset. Any other is read as UTC, not in the session's time zone. */
-const withZone = '^.*:[0-9.]+ ?[A-Z+-].*$';
+const zonePattern = '^.*:[0-9.]+ ?[A-Z+-].*$';
 
 /** Every engine whose query can be printed, by the name that `--sql` takes. */
 export const dialects = {
@@ -106,7 +106,7 @@ export const dialects = {
     double: 'DOUBLE',
     text: cast('VARCHAR'),
     milliseconds: (text) =>
-      `CASE WHEN REGEXP_LIKE(${text}, '${withZone}') THEN DATE_PART(EPOCH_MILLISECOND, TRY_TO_TIMESTAMP_TZ(${text})) ` +
+      `CASE WHEN REGEXP_LIKE(${text}, '${zonePattern}') THEN DATE_PART(EPOCH_MILLISECOND, TRY_TO_TIMESTAMP_TZ(${text})) ` +
       `ELSE DATE_PART(EPOCH_MILLISECOND, TRY_TO_TIMESTAMP_NTZ(${text})) END`,
     bytes: (text) => `OCTET_LENGTH(${text})`,
     matches: matches('REGEXP_LIKE'),
@@ -126,9 +126,9 @@ export const dialects = {
     bytes: (text) => `length(${text})`,
     matches: matches('match'),
     hash: (text) => `cityHash64(${text})`,
-    neighbour: (distance, sorted) =>
+    neighbour: (distance, orderBy) =>
       `${distance < 0 ? 'lagInFrame' : 'leadInFrame'}(toNullable(t), ${Math.abs(distance)}) OVER ` +
-      `(PARTITION BY k ORDER BY ${sorted} ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING)`,
+      `(PARTITION BY k ORDER BY ${orderBy} ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING)`,
     settings: ['SETTINGS group_by_use_nulls = 1'],
   },
   postgres: {
@@ -139,7 +139,7 @@ export const dialects = {
     double: 'DOUBLE PRECISION',
     text: cast('TEXT'),
     milliseconds: (text) =>
-      `FLOOR(1000 * CASE WHEN ${text} ~ '${withZone}' THEN EXTRACT(EPOCH FROM CAST(${text} AS TIMESTAMPTZ)) ` +
+      `FLOOR(1000 * CASE WHEN ${text} ~ '${zonePattern}' THEN EXTRACT(EPOCH FROM CAST(${text} AS TIMESTAMPTZ)) ` +
       `WHEN ${text} LIKE '%:%' THEN EXTRACT(EPOCH FROM CAST(${text} AS TIMESTAMP)) END)`,
     bytes: (text) => `OCTET_LENGTH(${text})`,
     matches: (text, pattern) => `${text} ~ '${pattern}'`,
@@ -152,7 +152,7 @@ export const dialects = {
     double: 'DOUBLE',
     text: cast('VARCHAR'),
     milliseconds: (text) =>
-      `CASE WHEN REGEXP_MATCHES(${text}, '${withZone}') THEN EPOCH_MS(TRY_CAST(${text} AS TIMESTAMPTZ)) ` +
+      `CASE WHEN REGEXP_MATCHES(${text}, '${zonePattern}') THEN EPOCH_MS(TRY_CAST(${text} AS TIMESTAMPTZ)) ` +
       `ELSE EPOCH_MS(TRY_CAST(${text} AS TIMESTAMP)) END`,
     bytes: (text) => `STRLEN(${text})`,
     matches: matches('REGEXP_MATCHES'),
@@ -168,14 +168,16 @@ export const dialectNamed = (name: string): QueryDialect | undefined =>
 
 /** Quotes an identifier. */
 export function quoted(name: string, { quote, escapes, folds }: QueryDialect): string {
-  const plain = folds === 'upper' && /^[a-z_][a-z0-9_]*$/i.test(name) ? name.toUpperCase() : name;
-  const inside = escapes ? plain.replaceAll(/[\\`]/g, (sign) => `\\${sign}`) : plain.replaceAll(quote, quote + quote);
-  return `${quote}${inside}${quote}`;
+  const storedName = folds === 'upper' && /^[a-z_][a-z0-9_]*$/i.test(name) ? name.toUpperCase() : name;
+  const escapedName = escapes
+    ? storedName.replaceAll(/[\\`]/g, (character) => `\\${character}`)
+    : storedName.replaceAll(quote, quote + quote);
+  return `${quote}${escapedName}${quote}`;
 }
 
 /** Quotes a qualified table name. A part that contains a dot must be given in double quotes. */
 export function quotedTable(name: string, dialect: QueryDialect): string {
   const parts = name.match(/"(?:[^"]|"")*"|[^."]+/g) ?? [name];
-  const bare = (part: string): string => (part.startsWith('"') ? part.slice(1, -1).replaceAll('""', '"') : part);
-  return parts.map((part) => quoted(bare(part), dialect)).join('.');
+  const unquote = (part: string): string => (part.startsWith('"') ? part.slice(1, -1).replaceAll('""', '"') : part);
+  return parts.map((part) => quoted(unquote(part), dialect)).join('.');
 }

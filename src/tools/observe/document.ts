@@ -39,14 +39,14 @@ const setAsideReasons = [
 export type SetAsideReason = (typeof setAsideReasons)[number];
 
 /** An estimate (`likely`) with the bounds of its 95% confidence interval. */
-const band = v.object({ low: number, likely: number, high: number });
+const interval = v.object({ low: number, likely: number, high: number });
 const seconds = described(number, 'In seconds.');
 
 const window = v.object({
   seconds,
-  caught: described(band, 'Rate of duplicates that arrive within the window.'),
+  caught: described(interval, 'Rate of duplicates that arrive within the window.'),
   escaping: described(
-    band,
+    interval,
     'Rate of duplicates that the window misses, measured from the first occurrence of the key.',
   ),
   bursts: described(count, 'Effective number of independent bursts behind the interval of `escaping`.'),
@@ -79,8 +79,8 @@ export const observeSchema = documentSchema(
     to: text,
     sample: described(count, 'One in this many keys was sampled, with all its events.'),
     duplicates: v.object({
-      share: described(band, 'Duplicates per message, for delays up to the length of the log.'),
-      perDay: band,
+      share: described(interval, 'Duplicates per message, for delays up to the length of the log.'),
+      perDay: interval,
       bursts: described(count, 'Effective number of independent bursts behind the interval.'),
       redelivered: described(
         v.nullable(number),
@@ -91,7 +91,7 @@ export const observeSchema = documentSchema(
     window: described(v.nullable(number), 'The value of --window, in seconds.'),
     windows: v.array(window),
     curve: described(
-      v.array(v.object({ seconds, escaping: band })),
+      v.array(v.object({ seconds, escaping: interval })),
       'Rate of missed duplicates for window lengths that double at each step.',
     ),
     smallestWindows: v.array(

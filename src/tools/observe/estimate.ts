@@ -11,10 +11,10 @@ import { countEvents, type Minute, type Summary, type UnreadFiles, usualWindows 
 const day = 86_400;
 
 /** For each of these fractions of the observed duplicates, the report gives the shortest window that catches it. */
-const aims = [0.99, 0.999, 0.9999];
+const catchTargets = [0.99, 0.999, 0.9999];
 
 /** For a log of more hours than this, each entry of the timeline (`hours`) covers several hours. */
-const mostHours = 1000;
+const maxTimelineEntries = 1000;
 
 export interface EstimateOptions {
   readonly version: string;
@@ -32,7 +32,7 @@ export interface EstimateOptions {
  * standard windows, which every query includes.
  */
 export const findQueryWindow = ({ windows }: Summary): number | undefined =>
-  windows.find((counted) => !usualWindows.includes(counted));
+  windows.find((window) => !usualWindows.includes(window));
 
 /**
  * Estimates duplicate rates, delays and traffic from the aggregated counts of an event log. The result is the same to
@@ -45,19 +45,19 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
   const { span } = repeats;
   const { from, to, minutes } = span;
   const seconds = Math.max(to - from, 1);
-  const asked = [
+  const reportedWindows = [
     ...new Set([
       ...usualWindows.filter((usual) => isWithin(usual, seconds)),
       ...(window === undefined ? [] : [window]),
     ]),
   ].toSorted((one, other) => one - other);
-  const curve = new LateCurve(span, asked);
+  const curve = new LateCurve(span, reportedWindows);
   const reused = countEvents(repeats.setAside.filter(({ isStray }) => !isStray));
   const { messages } = curve.exposure;
   const events = sumOf(summary.traffic.map((minute) => minute.events)) || summary.events;
   // Scaling up a sample can give more messages than the log has events, so the event count is the limit.
   const mean = Math.min(summary.sample * messages, events) / seconds;
-  const peakMinute = Math.max(busiestMinute(summary, minutes) / 60, mean);
+  const peakMinute = Math.max(countBusiestMinute(summary, minutes) / 60, mean);
   const { bursts, ...share } = curve.all();
   const redelivered = curve.band(({ kind, byGap }) => (kind === 'redelivered' ? byGap : 0)).likely;
   const steps = curve.steps();
@@ -65,14 +65,14 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
   const perDay = (value: number): number => value * mean * day;
   const keys = summary.keys.reduce((sum, key) => sum + key.keys, 0);
   const setAside = listSetAside(summary, repeats, events, options.unreadFiles);
-  const found: Omit<ObserveDocument, 'notes'> = {
+  const estimate: Omit<ObserveDocument, 'notes'> = {
     schema: 'dedup-planner/observe/v1',
     version,
     events,
     skipped: summary.skipped,
     setAside,
-    from: iso(from),
-    to: iso(to),
+    from: formatIsoTime(from),
+    to: formatIsoTime(to),
     sample: summary.sample,
     duplicates: {
       share,
@@ -82,19 +82,19 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
       publishedAgain: summary.hasPosition ? share.likely - redelivered : null,
     },
     window: window ?? null,
-    windows: asked.map((length) => windowOf(curve, length)),
+    windows: reportedWindows.map((length) => estimateWindow(curve, length)),
     curve: doublings(seconds).map((step) => {
       const { low, likely, high } = curve.escaping(step);
       return { seconds: step, escaping: { low, likely, high } };
     }),
-    smallestWindows: aims.flatMap((caught) => {
-      const enough = steps.find(({ until }) => until >= caught * share.likely);
-      if (enough === undefined) return [];
+    smallestWindows: catchTargets.flatMap((caught) => {
+      const step = steps.find(({ until }) => until >= caught * share.likely);
+      if (step === undefined) return [];
       return [
         {
           caught,
-          seconds: enough.seconds,
-          rows: Math.ceil(summary.sample * curve.exposure.mostWithin(enough.seconds)),
+          seconds: step.seconds,
+          rows: Math.ceil(summary.sample * curve.exposure.mostWithin(step.seconds)),
         },
       ];
     }),
@@ -105,35 +105,35 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
     throughput: { mean, peakMinute, peakFactor: peakMinute / mean },
     key: {
       bytes: summary.keys.reduce((sum, key) => sum + key.bytes * key.keys, 0) / keys,
-      type: keyTypeOf(summary),
-      ...orderOf(summary),
+      type: inferKeyType(summary),
+      ...inferKeyOrder(summary),
     },
     copies: summary.copies.map(({ copies, keys: count }) => ({ copies, keys: count * summary.sample })),
-    hours: hoursOf(repeats, summary.sample),
+    hours: buildTimeline(repeats, summary.sample),
     findings: window === undefined ? [] : listFindings(window, setAside, summary, repeats),
   };
-  return { ...found, notes: [...notes, ...listNotes(found, summary, span, curve.correction)] };
+  return { ...estimate, notes: [...notes, ...listNotes(estimate, summary, span, curve.correction)] };
 }
 
-const iso = (seconds: number): string => new Date(Math.round(seconds * 1000)).toISOString();
+const formatIsoTime = (seconds: number): string => new Date(Math.round(seconds * 1000)).toISOString();
 
 /**
  * The number of messages in the busiest minute. Scaling up a sample of keys would overstate the peak, so a sampled log
  * uses `traffic`, the event counts before sampling, times the sample's ratio of messages to events.
  */
-function busiestMinute({ events, traffic }: Summary, minutes: readonly Minute[]): number {
+function countBusiestMinute({ events, traffic }: Summary, minutes: readonly Minute[]): number {
   const messages = sumOf(minutes.map((minute) => minute.messages));
-  const most = (counts: readonly number[]): number => counts.reduce((one, other) => Math.max(one, other), 0);
+  const maxOf = (counts: readonly number[]): number => counts.reduce((one, other) => Math.max(one, other), 0);
   return traffic.length === 0
-    ? most(minutes.map((minute) => minute.messages))
-    : (most(traffic.map((minute) => minute.events)) * messages) / events;
+    ? maxOf(minutes.map((minute) => minute.messages))
+    : (maxOf(traffic.map((minute) => minute.events)) * messages) / events;
 }
 
 /**
  * The rates of duplicates that a window catches and misses (`escaping`). `sliding` is the rate that it would miss if
  * every event of a key restarted the window.
  */
-function windowOf(curve: LateCurve, seconds: number): ObservedWindow {
+function estimateWindow(curve: LateCurve, seconds: number): ObservedWindow {
   const { bursts, ...escaping } = curve.escaping(seconds);
   return {
     seconds,
@@ -145,30 +145,30 @@ function windowOf(curve: LateCurve, seconds: number): ObservedWindow {
 }
 
 /** Infers the key's column type from the formats (`shapes`) and lengths of the keys. */
-function keyTypeOf({ keys, shapes }: Summary): ObserveDocument['key']['type'] {
+function inferKeyType({ keys, shapes }: Summary): ObserveDocument['key']['type'] {
   if (shapes.every((shape) => shape.startsWith('uuid'))) return 'uuid';
   if (shapes.some((shape) => shape !== 'integer')) return 'text';
   // Nine digits are below 2^31.
   return keys.every(({ bytes }) => bytes <= 9) ? 'int' : 'bigint';
 }
 
-function orderOf({
-  order: places,
+function inferKeyOrder({
+  order: ranks,
   shapes,
   sample,
 }: Summary): Pick<ObserveDocument['key'], 'order' | 'streams' | 'jitter'> {
-  const found = keyOrderOf(places);
+  const keyOrder = keyOrderOf(ranks);
   const isVersion7 = shapes.every((shape) => shape === 'uuid7');
   // A UUIDv7 ends in random digits, so such keys are only time-ordered, even if the earliest ones happen to ascend.
-  const order = isVersion7 && found.order === 'ascending' ? 'time-ordered' : found.order;
-  return { ...found, order, jitter: found.jitter * sample };
+  const order = isVersion7 && keyOrder.order === 'ascending' ? 'time-ordered' : keyOrder.order;
+  return { ...keyOrder, order, jitter: keyOrder.jitter * sample };
 }
 
 /**
  * The timeline: messages and duplicates per hour, without the repeats that are excluded from the rates (`setAside`).
  */
-function hoursOf({ span: { from, to, minutes }, setAside }: Repeats, sample: number): ObserveDocument['hours'] {
-  const length = 60 * Math.max(1, Math.ceil((to - from) / 3600 / mostHours));
+function buildTimeline({ span: { from, to, minutes }, setAside }: Repeats, sample: number): ObserveDocument['hours'] {
+  const length = 60 * Math.max(1, Math.ceil((to - from) / 3600 / maxTimelineEntries));
   const first = Math.floor(from / 3600) * 60;
   const last = minutes.at(-1)?.minute ?? first;
   const spans = new Map<number, { messages: number; duplicates: number }>();
@@ -183,15 +183,15 @@ function hoursOf({ span: { from, to, minutes }, setAside }: Repeats, sample: num
     if (kind !== 'reused' && hour * 60 >= first && hour * 60 <= last) add(hour * 60, 0, -events);
   }
   const counts = [...spans.values()].map(({ duplicates }) => duplicates).toSorted((one, other) => one - other);
-  const usual = counts[Math.floor(counts.length / 2)] ?? 0;
+  const median = counts[Math.floor(counts.length / 2)] ?? 0;
   // An hour is a burst if it exceeds the median by more than five standard deviations of a Poisson count.
-  const most = usual + 5 * Math.sqrt(usual + 1);
+  const burstThreshold = median + 5 * Math.sqrt(median + 1);
   return [...spans]
     .toSorted(([one], [other]) => one - other)
     .map(([span, { messages, duplicates }]) => ({
-      from: iso((first + span * length) * 60),
+      from: formatIsoTime((first + span * length) * 60),
       messages: messages * sample,
       duplicates: Math.max(0, Math.round(duplicates)) * sample,
-      isBurst: duplicates > most,
+      isBurst: duplicates > burstThreshold,
     }));
 }

@@ -7,7 +7,7 @@ import type { CountedCell, Minute } from './summary.ts';
 export class Exposure {
   readonly #minutes: readonly number[];
   /** Cumulative counts: the messages before each of `#minutes`, followed by the total. */
-  readonly #before: readonly number[];
+  readonly #cumulative: readonly number[];
   readonly #start: number;
   readonly #end: number;
 
@@ -22,13 +22,13 @@ export class Exposure {
     this.#minutes = minutes.map(({ minute }) => minute);
     const before = [0];
     for (const { messages } of minutes) before.push((before.at(-1) ?? 0) + messages);
-    this.#before = before;
+    this.#cumulative = before;
     this.#start = from;
     this.#end = to;
   }
 
   get messages(): number {
-    return this.#before.at(-1) ?? 0;
+    return this.#cumulative.at(-1) ?? 0;
   }
 
   /** The number of messages that arrived at least `seconds` before the end of the log. */
@@ -39,15 +39,15 @@ export class Exposure {
   /** The number of messages that arrived up to a time, in seconds since 1970. */
   until(seconds: number): number {
     if (seconds >= this.#end) return this.messages;
-    const index = this.#firstAfter(seconds / 60);
-    const before = this.#before[index] ?? this.messages;
+    const index = this.#findMinuteIndex(seconds / 60);
+    const before = this.#cumulative[index] ?? this.messages;
     const minute = this.#minutes[index - 1];
     if (minute === undefined) return before;
     // Messages are assumed to arrive evenly within a minute. The log may cover only part of its first and last minute.
     const from = Math.max(minute * 60, this.#start);
     const to = Math.min((minute + 1) * 60, this.#end);
-    const own = before - (this.#before[index - 1] ?? 0);
-    return before - own * Math.min(1, Math.max(0, (to - seconds) / (to - from)));
+    const inMinute = before - (this.#cumulative[index - 1] ?? 0);
+    return before - inMinute * Math.min(1, Math.max(0, (to - seconds) / (to - from)));
   }
 
   /** The number of messages at risk, averaged over a range of delays in seconds by Simpson's rule. */
@@ -62,13 +62,13 @@ export class Exposure {
     const length = this.#end - first;
     if (seconds >= length) return length <= 0 ? this.messages : (this.messages * seconds) / length;
     return this.#minutes.reduce(
-      (most, minute) => Math.max(most, this.until(minute * 60 + seconds) - this.until(minute * 60)),
+      (peak, minute) => Math.max(peak, this.until(minute * 60 + seconds) - this.until(minute * 60)),
       0,
     );
   }
 
   /** The index of the first entry of `#minutes` that is at or after `time`, in minutes since 1970. */
-  #firstAfter(time: number): number {
+  #findMinuteIndex(time: number): number {
     let low = 0;
     let high = this.#minutes.length;
     while (low < high) {

@@ -4,16 +4,16 @@ import { type CountedCell, type Minute, usualWindows } from './summary.ts';
 import { type Correction, type Span, type Weighted, weightedCopies } from './weighted-copies.ts';
 
 /** With fewer bursts than this, their mean size does not predict the next one, so the largest size is assumed. */
-const fewBursts = 5;
+const minBursts = 5;
 
 /**
  * Late duplicates are mostly resent in batches, and a log without such a burst cannot show its size. A burst is
  * therefore assumed to have at least sqrt(messages) / this divisor duplicates: 28 for a week at 0.3 messages/s.
  */
-const unseenBurst = 15;
+const unseenBurstDivisor = 15;
 
 /** A log of fewer hours than this is too short to show burstiness by the hour, so it is also measured by the minute. */
-const fewHours = 16;
+const minHours = 16;
 
 /** A duplicate that arrives this long after the previous event of its key, or later, belongs to a separate burst. */
 const burstSeconds = 3600;
@@ -35,56 +35,59 @@ export class LateCurve {
   /** How much the weights change the rate, compared with a plain count. */
   readonly correction: Correction;
   readonly #maxRate: number;
-  readonly #copies: readonly Weighted[];
+  readonly #duplicates: readonly Weighted[];
   /** The messages in each hour of the log. */
-  readonly #traffic: readonly number[];
+  readonly #hourlyMessages: readonly number[];
   /** The variance of duplicates per minute relative to a Poisson count. It is 1 for a log that has enough hours. */
-  readonly #crowding: number;
+  readonly #dispersion: number;
   /** The number of duplicates in the largest burst that was observed or that the log could have missed. */
   readonly burst: number;
   /**
    * The mean number of late duplicates (a gap of an hour or more) per message that has any. The late duplicates of one
    * message are correlated, which increases the variance.
    */
-  readonly #returns: number;
+  readonly #lateDuplicatesPerMessage: number;
   /**
    * The reported windows of a minute or more, ascending. The upper bound of each one's missed rate also limits longer
    * windows. Shorter windows are left out: they still miss ordinary retries, which hide how rare late duplicates are.
    */
-  readonly #asked: readonly number[];
+  readonly #boundingWindows: readonly number[];
   /** All windows that are evaluated, ascending. The missed rate of each is limited to that of the one before it. */
-  readonly #ladder: readonly number[];
+  readonly #allWindows: readonly number[];
   readonly #total: Band & { readonly bursts: number };
   /** Caches the missed rate by window length. */
-  readonly #escaping = new Map<number, Band & { readonly bursts: number }>();
+  readonly #missedRates = new Map<number, Band & { readonly bursts: number }>();
 
   /** @param reportedWindows the dedup windows in the report, in seconds, ascending */
-  constructor(span: Span, told: readonly number[]) {
+  constructor(span: Span, reportedWindows: readonly number[]) {
     const { from, to, minutes } = span;
     const firstHour = Math.floor(from / 3600);
     const { copies, exposure, correction } = weightedCopies(span);
     this.exposure = exposure;
     this.correction = correction;
     this.#maxRate = span.maxRate;
-    this.#copies = copies;
-    this.#traffic = hourly(minutes, firstHour, Math.floor(to / 3600) - firstHour + 1);
-    this.#crowding = this.#traffic.length < fewHours ? crowdingOf(minutes) : 1;
-    const [short = 0] = usualWindows;
-    this.#asked = told.filter((window) => window >= short);
-    this.#ladder = [...told, ...doublings(to - from)].toSorted((one, other) => one - other);
-    const returned = copies.filter(({ gap }) => gap.from >= burstSeconds);
-    const again = sumOf(returned.filter(({ gap, age }) => age.to > gap.to).map(({ events }) => events));
-    this.#returns = 1 + again / Math.max(sumOf(returned.map(({ events }) => events)) - again, 1);
-    const counts = this.#traffic.map(() => 0);
+    this.#duplicates = copies;
+    this.#hourlyMessages = countHourlyMessages(minutes, firstHour, Math.floor(to / 3600) - firstHour + 1);
+    this.#dispersion = this.#hourlyMessages.length < minHours ? estimateDispersion(minutes) : 1;
+    const [shortestWindow = 0] = usualWindows;
+    this.#boundingWindows = reportedWindows.filter((window) => window >= shortestWindow);
+    this.#allWindows = [...reportedWindows, ...doublings(to - from)].toSorted((one, other) => one - other);
+    const lateDuplicates = copies.filter(({ gap }) => gap.from >= burstSeconds);
+    const furtherDuplicates = sumOf(
+      lateDuplicates.filter(({ gap, age }) => age.to > gap.to).map(({ events }) => events),
+    );
+    this.#lateDuplicatesPerMessage =
+      1 + furtherDuplicates / Math.max(sumOf(lateDuplicates.map(({ events }) => events)) - furtherDuplicates, 1);
+    const counts = this.#hourlyMessages.map(() => 0);
     for (const { hour, events } of copies) counts[hour] = (counts[hour] ?? 0) + events;
-    const usual = sumOf(counts) / Math.max(sumOf(this.#traffic), 1);
+    const meanRate = sumOf(counts) / Math.max(sumOf(this.#hourlyMessages), 1);
     this.burst = counts.reduce(
-      (most, count, hour) => {
-        const expected = usual * (this.#traffic[hour] ?? 0);
+      (largest, count, hour) => {
+        const expected = meanRate * (this.#hourlyMessages[hour] ?? 0);
         // An excess of up to three standard deviations is attributed to chance.
-        return Math.max(most, count - expected - 3 * Math.sqrt(expected));
+        return Math.max(largest, count - expected - 3 * Math.sqrt(expected));
       },
-      Math.max(1, Math.sqrt(exposure.messages) / unseenBurst),
+      Math.max(1, Math.sqrt(exposure.messages) / unseenBurstDivisor),
     );
     this.#total = this.band(({ byGap }) => byGap);
   }
@@ -95,51 +98,56 @@ export class LateCurve {
    * @param weightOf what one duplicate adds to the rate, or 0 if it is not in the subset
    * @param delay the shortest delay in the subset, in seconds
    */
-  band(weightOf: (copy: Weighted) => number, delay = 0): Band & { readonly bursts: number } {
-    const hours = this.#traffic.map(() => 0);
-    const returns = this.#traffic.map(() => 0);
+  band(weightOf: (group: Weighted) => number, delay = 0): Band & { readonly bursts: number } {
+    const hours = this.#hourlyMessages.map(() => 0);
+    const lateHours = this.#hourlyMessages.map(() => 0);
     let likely = 0;
-    let independent = 0;
-    for (const copy of this.#copies) {
-      const weight = weightOf(copy);
+    let poissonVariance = 0;
+    for (const group of this.#duplicates) {
+      const weight = weightOf(group);
       if (weight === 0) continue;
-      likely += copy.events * weight;
-      independent += copy.events * weight ** 2;
-      hours[copy.hour] = (hours[copy.hour] ?? 0) + copy.events * weight;
-      if (copy.gap.from >= burstSeconds) returns[copy.hour] = (returns[copy.hour] ?? 0) + copy.events * weight;
+      likely += group.events * weight;
+      poissonVariance += group.events * weight ** 2;
+      hours[group.hour] = (hours[group.hour] ?? 0) + group.events * weight;
+      if (group.gap.from >= burstSeconds) lateHours[group.hour] = (lateHours[group.hour] ?? 0) + group.events * weight;
     }
     const variance =
-      Math.max(varianceOf(hours, this.#traffic), independent * this.#crowding) +
-      (this.#returns - 1) * varianceOf(returns, this.#traffic);
+      Math.max(varianceOf(hours, this.#hourlyMessages), poissonVariance * this.#dispersion) +
+      (this.#lateDuplicatesPerMessage - 1) * varianceOf(lateHours, this.#hourlyMessages);
     const bursts = burstsOf(likely, variance);
-    const largest = this.burst / Math.max(this.exposure.withAhead(delay), this.burst);
-    const { low, high } = bandOf(likely, variance, bursts < fewBursts ? largest : likely / bursts);
+    const largestBurstRate = this.burst / Math.max(this.exposure.withAhead(delay), this.burst);
+    const { low, high } = bandOf(likely, variance, bursts < minBursts ? largestBurstRate : likely / bursts);
     const limit = (rate: number): number => Math.min(rate, this.#maxRate);
     return { low: limit(low), likely: limit(likely), high: limit(high), bursts };
   }
 
   /** The rate of duplicates that a dedup window of this length catches. */
   caught(seconds: number): Band {
-    const escapes = this.#escapes(seconds);
-    const { low, high } = this.band((copy) => copy.byGap - escapes(copy));
+    const missedWeight = this.#createMissedWeight(seconds);
+    const { low, high } = this.band((group) => group.byGap - missedWeight(group));
     const likely = this.#total.likely - this.escaping(seconds).likely;
     return { low: Math.min(low, likely), likely, high: Math.max(high, likely) };
   }
 
   /** The rate of duplicates that a dedup window of this length misses, and the number of bursts behind it. */
   escaping(seconds: number): Band & { readonly bursts: number } {
-    const known = this.#escaping.get(seconds);
-    if (known !== undefined) return known;
-    const { low, likely, high, bursts } = this.band(this.#escapes(seconds), seconds);
+    const cachedRate = this.#missedRates.get(seconds);
+    if (cachedRate !== undefined) return cachedRate;
+    const { low, likely, high, bursts } = this.band(this.#createMissedWeight(seconds), seconds);
     // A duplicate that this window misses is missed by every shorter window too, so their rates limit this one.
-    const shorter = this.#ladder.findLast((length) => length < seconds);
-    const before = shorter === undefined ? this.#total : this.escaping(shorter);
-    const most = Math.min(likely, before.likely);
-    const asked = this.#asked.findLast((length) => length < seconds);
-    const highest = asked === undefined ? high : Math.min(high, this.escaping(asked).high);
-    const band = { low: Math.min(low, before.low, most), likely: most, high: Math.max(highest, most), bursts };
-    this.#escaping.set(seconds, band);
-    return band;
+    const shorter = this.#allWindows.findLast((length) => length < seconds);
+    const shorterRate = shorter === undefined ? this.#total : this.escaping(shorter);
+    const cappedRate = Math.min(likely, shorterRate.likely);
+    const boundingWindow = this.#boundingWindows.findLast((length) => length < seconds);
+    const upperBound = boundingWindow === undefined ? high : Math.min(high, this.escaping(boundingWindow).high);
+    const interval = {
+      low: Math.min(low, shorterRate.low, cappedRate),
+      likely: cappedRate,
+      high: Math.max(upperBound, cappedRate),
+      bursts,
+    };
+    this.#missedRates.set(seconds, interval);
+    return interval;
   }
 
   /**
@@ -147,31 +155,31 @@ export class LateCurve {
    * bound of the rate that this window misses.
    */
   all(): Band & { readonly bursts: number } {
-    const [short = 0] = usualWindows;
-    if (this.exposure.withAhead(short) === 0) return this.#total;
-    const most = this.#total.likely - this.escaping(short).likely + this.escaping(short).high;
-    return { ...this.#total, high: Math.min(Math.max(this.#total.high, most), this.#maxRate) };
+    const [shortestWindow = 0] = usualWindows;
+    if (this.exposure.withAhead(shortestWindow) === 0) return this.#total;
+    const upperBound = this.#total.likely - this.escaping(shortestWindow).likely + this.escaping(shortestWindow).high;
+    return { ...this.#total, high: Math.min(Math.max(this.#total.high, upperBound), this.#maxRate) };
   }
 
   /** The steps of the curve: each observed delay, ascending, with the rate of duplicates up to that delay (`until`). */
   steps(): readonly { readonly seconds: number; readonly until: number }[] {
     // Duplicates with the same delays have the same weight in every hour, so they are merged.
-    const alike = new Map<string, { copy: Weighted; events: number }>();
-    for (const copy of this.#copies) {
-      const delays = `${copy.gap.to} ${copy.age.to}`;
-      const sum = alike.get(delays);
-      if (sum === undefined) alike.set(delays, { copy, events: copy.events });
-      else sum.events += copy.events;
+    const byDelays = new Map<string, { copy: Weighted; events: number }>();
+    for (const group of this.#duplicates) {
+      const delays = `${group.gap.to} ${group.age.to}`;
+      const sum = byDelays.get(delays);
+      if (sum === undefined) byDelays.set(delays, { copy: group, events: group.events });
+      else sum.events += group.events;
     }
-    const copies = [...alike.values()];
-    const all = sumOf(copies.map(({ copy, events }) => events * copy.byGap));
+    const groups = [...byDelays.values()];
+    const all = sumOf(groups.map(({ copy: group, events }) => events * group.byGap));
     let until = 0;
-    return [...new Set(copies.map(({ copy }) => copy.age.to))]
+    return [...new Set(groups.map(({ copy: group }) => group.age.to))]
       .toSorted((one, other) => one - other)
       .map((seconds) => {
-        const escapes = this.#escapes(seconds);
-        const later = sumOf(copies.map(({ copy, events }) => events * escapes(copy)));
-        return { seconds, until: (until = Math.max(until, all - later)) };
+        const missedWeight = this.#createMissedWeight(seconds);
+        const missedRate = sumOf(groups.map(({ copy: group, events }) => events * missedWeight(group)));
+        return { seconds, until: (until = Math.max(until, all - missedRate)) };
       });
   }
 
@@ -179,7 +187,7 @@ export class LateCurve {
    * Returns what one duplicate adds to the missed rate of a window: the weight for its gap if the gap alone exceeds the
    * window, the weight for its age if only the age does, and otherwise 0.
    */
-  #escapes(seconds: number): (copy: Weighted) => number {
+  #createMissedWeight(seconds: number): (group: Weighted) => number {
     return ({ gap, age, byGap, byAge }) => {
       const beyondGap = laterThan(seconds, gap);
       return beyondGap * byGap + (laterThan(seconds, age) - beyondGap) * byAge;
@@ -203,7 +211,7 @@ export function doublings(seconds: number): readonly number[] {
 export const laterThan = (seconds: number, { from, to }: CountedCell): number =>
   Math.min(1, Math.max(0, (to - seconds) / Math.max(to - from, 0.001)));
 
-function hourly(minutes: readonly Minute[], first: number, count: number): number[] {
+function countHourlyMessages(minutes: readonly Minute[], first: number, count: number): number[] {
   const hours = Array.from({ length: Math.max(count, 1) }, () => 0);
   for (const { minute, messages } of minutes) {
     const hour = Math.floor(minute / 60) - first;
@@ -213,7 +221,7 @@ function hourly(minutes: readonly Minute[], first: number, count: number): numbe
 }
 
 /** The variance of the duplicates per minute relative to that of a Poisson count, and at least 1. */
-function crowdingOf(minutes: readonly Minute[]): number {
+function estimateDispersion(minutes: readonly Minute[]): number {
   const first = minutes[0]?.minute ?? 0;
   const spans = Array.from({ length: (minutes.at(-1)?.minute ?? 0) - first + 1 }, () => ({ copies: 0, messages: 0 }));
   for (const { minute, events, messages } of minutes) {

@@ -4,7 +4,7 @@ import { printSignificant, type Unit } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
 import { countedComment } from '../../profile/tree.ts';
 
-const day = 24;
+const hoursPerDay = 24;
 
 /**
  * The profile inputs that `observe --write` saves, each with a comment that says which events it was counted from.
@@ -13,7 +13,7 @@ const day = 24;
 export function profileValues(document: ObserveDocument): readonly WrittenValue[] {
   const { events, from, to, duplicates, throughput, key, longestDelay } = document;
   const comment = `${countedComment}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
-  const range = (values: readonly number[], unit: Unit): string => {
+  const printRange = (values: readonly number[], unit: Unit): string => {
     const texts = values.map((value) => printSignificant(value, unit, 3));
     // `low..likely..high` keeps all three numbers even if two are equal, because `low..high` would imply a likely value
     // between them.
@@ -21,15 +21,15 @@ export function profileValues(document: ObserveDocument): readonly WrittenValue[
   };
   const { share, publishedAgain } = duplicates;
   // If offsets are known, only duplicates at a new offset are producer retries. The others are redeliveries.
-  const part = publishedAgain === null || share.likely === 0 ? 1 : publishedAgain / share.likely;
+  const resendFraction = publishedAgain === null || share.likely === 0 ? 1 : publishedAgain / share.likely;
   // The log can have more than one duplicate per message, but a retry rate cannot exceed 100%.
-  const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * part, 1));
+  const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * resendFraction, 1));
   const showsRetries = !hasRepeatedLines(document);
   const order = key.order === 'interleaved' ? 'ascending' : key.order;
   const values: Readonly<Record<string, string | undefined>> = {
-    'workload.throughput': range(daily(document), 'msg/s'),
+    'workload.throughput': printRange(estimateThroughputRange(document), 'msg/s'),
     'workload.peakFactor': printSignificant(throughput.peakFactor, '1', 3),
-    'producer.retryRate': showsRetries ? range(retries, 'share') : undefined,
+    'producer.retryRate': showsRetries ? printRange(retries, 'share') : undefined,
     // A delay of zero means that duplicates kept the original timestamp, so the real delay is unknown.
     'horizons.producerRetry':
       !showsRetries || longestDelay === null || longestDelay === 0 ? undefined : printSignificant(longestDelay, 's', 3),
@@ -47,15 +47,15 @@ export function profileValues(document: ObserveDocument): readonly WrittenValue[
 /**
  * Messages per second as [quietest day, mean, busiest day], or only the mean without two whole days of hourly counts.
  */
-function daily({ hours, throughput }: ObserveDocument): readonly number[] {
+function estimateThroughputRange({ hours, throughput }: ObserveDocument): readonly number[] {
   const starts = hours.map((hour) => Date.parse(hour.from));
   const isHourly = starts.every((start, index) => index === 0 || start - (starts[index - 1] ?? 0) === 3_600_000);
-  const days = Math.floor((hours.length - 1) / day);
+  const days = Math.floor((hours.length - 1) / hoursPerDay);
   if (!isHourly || days < 2) return [throughput.mean];
   // The first hour is skipped, because the log may cover only part of it.
   const rates = Array.from({ length: days }, (_, index) => {
-    const own = hours.slice(1 + index * day, 1 + (index + 1) * day);
-    return own.reduce((sum, { messages }) => sum + messages, 0) / (day * 3600);
+    const dayHours = hours.slice(1 + index * hoursPerDay, 1 + (index + 1) * hoursPerDay);
+    return dayHours.reduce((sum, { messages }) => sum + messages, 0) / (hoursPerDay * 3600);
   });
   return [Math.min(throughput.mean, ...rates), throughput.mean, Math.max(throughput.mean, ...rates)];
 }

@@ -16,9 +16,9 @@ export interface QueryOptions {
 /** Key order is inferred from this many of the earliest events. */
 export const orderedEvents = 2048;
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
 
 /** Fits in 64 bits and has no leading zero: 007 and 7 are different keys. */
 const integerPattern = '^(0|[1-9][0-9]{0,17}|[1-8][0-9]{18})$';
@@ -47,7 +47,7 @@ function selectRecords(table: string, { key, position, where }: Columns, time: s
     (name) =>
       `CASE WHEN ${text(name)} NOT IN (${[...missingValueMarkers, ...nilIds].map(literal).join(', ')}) THEN ${text(name)} END`,
   );
-  const selected = [
+  const selectList = [
     `${keyParts.join(` || ${dialect.separator ?? 'CHR(31)'} || `)} AS dp_key`,
     `${time} AS dp_time`,
     ...(where ? [`CASE WHEN ${selectMatches(where, text, dialect)} THEN 1 ELSE 0 END AS dp_matches`] : []),
@@ -57,7 +57,7 @@ function selectRecords(table: string, { key, position, where }: Columns, time: s
   ];
   return `(
     SELECT
-      ${selected.join(',\n      ')}
+      ${selectList.join(',\n      ')}
     FROM ${quotedTable(table, dialect)}
   ) AS records`;
 }
@@ -92,13 +92,13 @@ export function summaryQuery(
   const isSample = options.sample > 1;
   const isEvent = `${where ? 'dp_matches = 1 AND ' : ''}dp_key IS NOT NULL AND ${isPlausibleTime('dp_time')}`;
   const milliseconds = `CAST(COALESCE(dp_time, 0) AS ${dialect.bigint ?? 'BIGINT'})`;
-  const parts = [
+  const ctes = [
     // `n` counts the table's rows by `outcome`, which is 'read' or the reason why a row is skipped.
     `dp_accounting AS (
   SELECT
     CASE ${where ? `WHEN dp_matches = 0 THEN 'filtered' ` : ''}WHEN dp_key IS NULL THEN 'no-key' WHEN dp_time IS NULL THEN 'no-time'
       WHEN ${isPlausibleTime('dp_time')} THEN 'read' ELSE 'implausible-time' END AS outcome,
-    ${isSample ? `CASE WHEN ${isEvent} THEN FLOOR(${milliseconds} / ${minute}) END AS in_minute, ` : ''}COUNT(*) AS n
+    ${isSample ? `CASE WHEN ${isEvent} THEN FLOOR(${milliseconds} / ${minuteMs}) END AS in_minute, ` : ''}COUNT(*) AS n
   FROM ${records}
   GROUP BY ${isSample ? '1, 2' : '1'}
 )`,
@@ -111,7 +111,7 @@ export function summaryQuery(
     copies('dp_events', position !== undefined, options.windows, dialect),
     order('dp_events', dialect),
   ];
-  const rows = [
+  const selects = [
     totals,
     places,
     `SELECT 'skipped', NULL, NULL, NULL, outcome, n, NULL FROM dp_accounting WHERE outcome <> 'read'`,
@@ -124,7 +124,7 @@ export function summaryQuery(
     ),
   ];
   // The CTEs that read the table come first and have a prefix, so no CTE can shadow the table.
-  return [`WITH ${parts.join(',\n')}`, rows.join('\nUNION ALL\n'), ...(dialect.settings ?? [])].join('\n');
+  return [`WITH ${ctes.join(',\n')}`, selects.join('\nUNION ALL\n'), ...(dialect.settings ?? [])].join('\n');
 }
 
 /**
@@ -152,16 +152,16 @@ export function copies(
   windows: readonly number[],
   dialect: QueryDialect,
 ): string {
-  const sorted = hasPosition ? 't, p, o' : 't';
+  const orderBy = hasPosition ? 't, p, o' : 't';
   // The time of the key's event that is `distance` events later, or earlier if `distance` is negative.
   const neighbour = (distance: number): string =>
-    dialect.neighbour?.(distance, sorted) ??
-    `${distance < 0 ? 'LAG' : 'LEAD'}(t, ${Math.abs(distance)}) OVER (PARTITION BY k ORDER BY ${sorted})`;
-  const near = (gap: string, period: number, tolerance: number): string =>
+    dialect.neighbour?.(distance, orderBy) ??
+    `${distance < 0 ? 'LAG' : 'LEAD'}(t, ${Math.abs(distance)}) OVER (PARTITION BY k ORDER BY ${orderBy})`;
+  const isNearMultiple = (gap: string, period: number, tolerance: number): string =>
     `${gap} >= ${period - tolerance} AND ABS(${gap} - ${period} * ROUND(CAST(${gap} AS ${dialect.double}) / ${period})) <= ${tolerance}`;
-  const again = ['gap_before', 'gap_after'].flatMap((other) => [
-    `${near('gap', day, 5 * minute)} AND ${near(other, day, 5 * minute)}`,
-    `${near('gap', hour, minute)} AND ABS(gap - ${other}) <= ${2 * minute}`,
+  const scheduleTests = ['gap_before', 'gap_after'].flatMap((other) => [
+    `${isNearMultiple('gap', dayMs, 5 * minuteMs)} AND ${isNearMultiple(other, dayMs, 5 * minuteMs)}`,
+    `${isNearMultiple('gap', hourMs, minuteMs)} AND ABS(gap - ${other}) <= ${2 * minuteMs}`,
   ]);
   // The number of a delay's histogram bucket. Buckets are logarithmic, and each dedup window splits one in two.
   const cell = (delay: string): string =>
@@ -172,7 +172,7 @@ export function copies(
   const position = hasPosition ? ' p, o,' : '';
   return `neighbours AS (
   SELECT k, t, b,${position}
-    ROW_NUMBER() OVER (PARTITION BY k ORDER BY ${sorted}) AS copy,
+    ROW_NUMBER() OVER (PARTITION BY k ORDER BY ${orderBy}) AS copy,
     COUNT(*) OVER (PARTITION BY k) AS copies,
     t - MIN(t) OVER (PARTITION BY k) AS since_first,
     COALESCE(t - ${neighbour(-1)}, 0) AS gap,
@@ -188,9 +188,9 @@ kinds AS (
           ? `\n      WHEN o IS NOT NULL AND copy > MIN(copy) OVER (PARTITION BY k, p, o) THEN 'redelivered'`
           : ''
       }
-      WHEN ${again.join('\n        OR ')} THEN 'reused'
-      WHEN copies = 2 AND ${near('gap', day, 5 * minute)} THEN 'day'
-      WHEN copies = 2 AND ${near('gap', day, 15 * minute)} THEN 'beside'
+      WHEN ${scheduleTests.join('\n        OR ')} THEN 'reused'
+      WHEN copies = 2 AND ${isNearMultiple('gap', dayMs, 5 * minuteMs)} THEN 'day'
+      WHEN copies = 2 AND ${isNearMultiple('gap', dayMs, 15 * minuteMs)} THEN 'beside'
       ELSE 'late'
     END AS sort
   FROM neighbours
@@ -202,9 +202,9 @@ schedules AS (
 ),
 classified AS (
   SELECT t, is_scheduled,
-    FLOOR(t / ${minute}) AS in_minute,
-    CASE WHEN sort = 'reused' THEN FLOOR(t / ${minute}) END AS reused_minute,
-    CASE WHEN copy > 1 THEN FLOOR(t / ${hour}) END AS in_hour,
+    FLOOR(t / ${minuteMs}) AS in_minute,
+    CASE WHEN sort = 'reused' THEN FLOOR(t / ${minuteMs}) END AS reused_minute,
+    CASE WHEN copy > 1 THEN FLOOR(t / ${hourMs}) END AS in_hour,
     CASE WHEN copy > 1 THEN sort END AS late_sort,
     CASE WHEN copy > 1 THEN ${cell('gap')} END AS gap_cell,
     CASE WHEN copy > 1 THEN ${cell('since_first')} END AS age_cell,

@@ -37,8 +37,8 @@ export class Cells {
       { length: octaves * cellsPerOctave },
       (_, step) => 2 ** ((step + firstCell + 1) / cellsPerOctave),
     );
-    const beyond = windows.map((window) => window * 1000 + 0.5);
-    this.#edges = [...steps.map((step) => step - 0.5), ...beyond].toSorted((left, right) => left - right);
+    const windowEdges = windows.map((window) => window * 1000 + 0.5);
+    this.#edges = [...steps.map((step) => step - 0.5), ...windowEdges].toSorted((left, right) => left - right);
   }
 
   /** The range of delays in the cell with this number. */
@@ -154,7 +154,7 @@ export class NoSummary extends Error {
   override readonly name = 'NoSummary';
 }
 
-const kinds: readonly LateKind[] = ['late', 'redelivered', 'reused', 'day', 'beside'];
+const repeatKinds: readonly LateKind[] = ['late', 'redelivered', 'reused', 'day', 'beside'];
 
 /**
  * Builds a summary from the result rows of the summary query, in any order. Rows that count the same thing are added
@@ -169,51 +169,55 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
     if (part === undefined) parts.set(name, [row]);
     else part.push(row);
   }
-  const of = (name: string): readonly SummaryRow[] => parts.get(name) ?? [];
-  const [log] = of('log');
-  if (log === undefined || of('position').length === 0) {
+  const rowsOfPart = (name: string): readonly SummaryRow[] => parts.get(name) ?? [];
+  const [log] = rowsOfPart('log');
+  if (log === undefined || rowsOfPart('position').length === 0) {
     throw new NoSummary('the "log" or "position" row is missing');
   }
-  const events = whole(log.events);
-  const minutes = added(of('minute')).map(({ slot, events: count, messages }) => ({
+  const events = parseInteger(log.events);
+  const minutes = sumBySlot(rowsOfPart('minute')).map(({ slot, events: count, messages }) => ({
     minute: slot,
     events: count,
     messages,
   }));
-  const late = of('late').flatMap(lateCopies).toSorted(byCells);
-  const reused = added(of('reused')).map(({ slot, events: count }) => ({ minute: slot, events: count }));
-  const reusedLate = countEvents(late.filter(({ kind }) => kind === 'reused'));
-  const hasScheduleDetail = reusedLate === 0 || reused.length > 0 || late.some(({ isScheduled }) => isScheduled);
+  const late = rowsOfPart('late').flatMap(parseLateRow).toSorted(compareRepeats);
+  const reused = sumBySlot(rowsOfPart('reused')).map(({ slot, events: count }) => ({ minute: slot, events: count }));
+  const scheduledRepeats = countEvents(late.filter(({ kind }) => kind === 'reused'));
+  const hasScheduleDetail = scheduledRepeats === 0 || reused.length > 0 || late.some(({ isScheduled }) => isScheduled);
   const messages = minutes.reduce((sum, minute) => sum + minute.messages, 0);
   // Engines return rows in any order, so a client's row limit can drop rows of any type. The totals reveal that.
   requireAll(countEvents(minutes), events, 'events');
-  requireAll(countEvents(late) - reusedLate, events - messages, 'repeats');
+  requireAll(countEvents(late) - scheduledRepeats, events - messages, 'repeats');
   if (hasScheduleDetail) {
-    const counts = [reusedLate, countEvents(reused)];
+    const counts = [scheduledRepeats, countEvents(reused)];
     requireAll(Math.min(...counts), Math.max(...counts), 'scheduled repeats');
   }
-  const windows = of('window').map(({ slot }) => whole(slot) / 1000);
-  const order = of('order')
-    .map(({ slot, events: rank, kind }) => ({ place: whole(slot), rank: whole(rank), shape: String(kind) }))
+  const windows = rowsOfPart('window').map(({ slot }) => parseInteger(slot) / 1000);
+  const order = rowsOfPart('order')
+    .map(({ slot, events: rank, kind }) => ({
+      place: parseInteger(slot),
+      rank: parseInteger(rank),
+      shape: String(kind),
+    }))
     .toSorted((one, other) => one.place - other.place);
   return {
-    start: events === 0 ? 0 : whole(log.slot),
-    length: events === 0 ? 0 : whole(log.age),
+    start: events === 0 ? 0 : parseInteger(log.slot),
+    length: events === 0 ? 0 : parseInteger(log.age),
     events,
-    skipped: countSkipped(of('skipped')),
-    withoutOffset: sumEvents(of('no-offset')),
-    sample: Math.max(1, ...of('sample').map(({ slot }) => whole(slot))),
-    hasPosition: of('position').some(({ slot }) => whole(slot) === 1),
+    skipped: countSkipped(rowsOfPart('skipped')),
+    withoutOffset: sumEvents(rowsOfPart('no-offset')),
+    sample: Math.max(1, ...rowsOfPart('sample').map(({ slot }) => parseInteger(slot))),
+    hasPosition: rowsOfPart('position').some(({ slot }) => parseInteger(slot) === 1),
     windows: (windows.length === 0 ? usualWindows : windows).toSorted((one, other) => one - other),
     minutes,
     late,
     reused,
     hasScheduleDetail,
-    copies: added(of('copies')).map(({ slot, events: keys }) => ({ copies: slot, keys })),
-    keys: added(of('key')).map(({ slot, events: keys }) => ({ bytes: slot, keys })),
+    copies: sumBySlot(rowsOfPart('copies')).map(({ slot, events: keys }) => ({ copies: slot, keys })),
+    keys: sumBySlot(rowsOfPart('key')).map(({ slot, events: keys }) => ({ bytes: slot, keys })),
     order: order.map(({ rank }) => rank),
     shapes: [...new Set(order.map(({ shape }) => shape))].toSorted(),
-    traffic: added(of('traffic')).map(({ slot, events: count }) => ({ minute: slot, events: count })),
+    traffic: sumBySlot(rowsOfPart('traffic')).map(({ slot, events: count }) => ({ minute: slot, events: count })),
   };
 }
 
@@ -224,9 +228,9 @@ function requireAll(found: number, expected: number, noun: string): void {
   );
 }
 
-const wholeOrZero = (value: unknown): number => (value === null || value === '' ? 0 : whole(value));
+const parseIntegerOrZero = (value: unknown): number => (value === null || value === '' ? 0 : parseInteger(value));
 
-const sumEvents = (rows: readonly SummaryRow[]): number => rows.reduce((sum, row) => sum + whole(row.events), 0);
+const sumEvents = (rows: readonly SummaryRow[]): number => rows.reduce((sum, row) => sum + parseInteger(row.events), 0);
 
 /** Counts skipped rows by reason. Summaries from earlier releases give no reason, and count as `no-key-or-time`. */
 const countSkipped = (rows: readonly SummaryRow[]): Summary['skipped'] =>
@@ -235,38 +239,38 @@ const countSkipped = (rows: readonly SummaryRow[]): Summary['skipped'] =>
     .filter(({ count }) => count > 0);
 
 /** Adds up the rows that have the same `slot`, sorts the sums by slot, and drops sums without events. */
-function added(rows: readonly SummaryRow[]): readonly { slot: number; events: number; messages: number }[] {
+function sumBySlot(rows: readonly SummaryRow[]): readonly { slot: number; events: number; messages: number }[] {
   const sums = new Map<number, { slot: number; events: number; messages: number }>();
   for (const row of rows) {
-    const slot = whole(row.slot);
+    const slot = parseInteger(row.slot);
     const sum = sums.get(slot) ?? { slot, events: 0, messages: 0 };
-    sum.events += whole(row.events);
-    sum.messages += wholeOrZero(row.messages);
+    sum.events += parseInteger(row.events);
+    sum.messages += parseIntegerOrZero(row.messages);
     sums.set(slot, sum);
   }
   return [...sums.values()].filter(({ events }) => events !== 0).toSorted((one, other) => one.slot - other.slot);
 }
 
 /** Splits a `late` row in two. Its `messages` column counts the repeats whose key recurs on a schedule. */
-function lateCopies({ slot, gap, age, kind, events, messages }: SummaryRow): readonly LateCopies[] {
-  const known = kinds.find((name) => name === kind);
-  if (known === undefined) throw new NoSummary('a "late" row has an unknown kind');
-  const cells = { hour: whole(slot), gap: whole(gap), age: whole(age), kind: known };
-  const scheduled = wholeOrZero(messages);
+function parseLateRow({ slot, gap, age, kind, events, messages }: SummaryRow): readonly LateCopies[] {
+  const knownKind = repeatKinds.find((name) => name === kind);
+  if (knownKind === undefined) throw new NoSummary('a "late" row has an unknown kind');
+  const cells = { hour: parseInteger(slot), gap: parseInteger(gap), age: parseInteger(age), kind: knownKind };
+  const scheduled = parseIntegerOrZero(messages);
   return [
-    { events: whole(events) - scheduled, isScheduled: false, ...cells },
+    { events: parseInteger(events) - scheduled, isScheduled: false, ...cells },
     { events: scheduled, isScheduled: true, ...cells },
   ].filter((row) => row.events > 0);
 }
 
 /** A fixed order makes results reproducible: floating-point sums depend on order, and engines return rows in any. */
-const byCells = (one: LateCopies, other: LateCopies): number =>
+const compareRepeats = (one: LateCopies, other: LateCopies): number =>
   one.hour - other.hour ||
   one.age - other.age ||
   one.gap - other.gap ||
-  kinds.indexOf(one.kind) - kinds.indexOf(other.kind);
+  repeatKinds.indexOf(one.kind) - repeatKinds.indexOf(other.kind);
 
-function whole(value: unknown): number {
+function parseInteger(value: unknown): number {
   const number = typeof value === 'string' && value.trim() === '' ? Number.NaN : Number(value);
   if (value === null || value === undefined || !Number.isInteger(number)) {
     throw new NoSummary('a value is missing or is not an integer');

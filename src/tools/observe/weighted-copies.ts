@@ -17,7 +17,7 @@ export interface Span {
 }
 
 /** A group of `events` duplicates that arrived in the same hour with about the same delays. */
-interface Placed {
+interface DuplicateGroup {
   /** Hours since the start of the span. */
   readonly hour: number;
   /** The range of delays since the previous event of the key, in seconds. */
@@ -35,7 +35,7 @@ interface Placed {
  * delay `gap` and one for `age`. A weight is 1 / the number of messages "at risk": those that arrived early enough for
  * the log to show a duplicate with that delay.
  */
-export interface Weighted extends Placed {
+export interface Weighted extends DuplicateGroup {
   readonly byGap: number;
   readonly byAge: number;
 }
@@ -44,7 +44,7 @@ export interface Weighted extends Placed {
  * At least this fraction of all messages is treated as at risk. Otherwise a single duplicate with a delay near the
  * length of the log would dominate the estimate.
  */
-const leastExposed = 0.05;
+const minAtRiskFraction = 0.05;
 
 /** The limit of the correction factor. Above it, most of the estimate would be duplicates that are not in the log. */
 const maxCorrection = 2;
@@ -75,7 +75,7 @@ export function weightedCopies(span: Span): {
   const cells = new Cells(windows);
   const firstHour = Math.floor(from / 3600);
   const lastHour = Math.floor(to / 3600);
-  const placed = late.map(({ hour, gap, age, kind, events, isStray = false }) => ({
+  const groups = late.map(({ hour, gap, age, kind, events, isStray = false }) => ({
     hour: Math.min(Math.max(hour, firstHour), lastHour) - firstHour,
     gap: cells.at(gap),
     age: cells.at(age),
@@ -83,59 +83,63 @@ export function weightedCopies(span: Span): {
     events,
     isStray,
   }));
-  const counted = new Exposure(minutes, span);
-  let exposure = counted;
-  let copies = weighed(placed, exposure);
+  const rawExposure = new Exposure(minutes, span);
+  let exposure = rawExposure;
+  let copies = addWeights(groups, exposure);
   for (let round = 0; round < 2; round++) {
-    exposure = new Exposure(withoutFalseFirsts(minutes, from, exposure.messages, copies), span);
-    copies = weighed(placed, exposure);
+    exposure = new Exposure(subtractFalseFirsts(minutes, from, exposure.messages, copies), span);
+    copies = addWeights(groups, exposure);
   }
-  const duplicates = sumOf(placed.map(({ events }) => events));
-  const messages = Math.max(counted.messages, 1);
+  const duplicates = sumOf(groups.map(({ events }) => events));
+  const messages = Math.max(rawExposure.messages, 1);
   const rate = rateOf(copies);
   const factor = duplicates === 0 ? 1 : (rate * messages) / duplicates;
   const isApplied = factor <= maxCorrection && rate <= maxRate && exposure.messages >= messages / maxCorrection;
-  const longestDelay = placed.reduce((longest, { gap }) => Math.max(longest, middleOf(gap)), 0);
+  const longestDelay = groups.reduce((longest, { gap }) => Math.max(longest, middleOf(gap)), 0);
   const correction = { duplicates, messages, factor, isApplied, longestDelay };
   if (isApplied) return { copies, exposure, correction };
   const weight = 1 / messages;
-  return { copies: placed.map((copy) => ({ byGap: weight, byAge: weight, ...copy })), exposure: counted, correction };
+  return {
+    copies: groups.map((group) => ({ byGap: weight, byAge: weight, ...group })),
+    exposure: rawExposure,
+    correction,
+  };
 }
 
-const rateOf = (copies: readonly Weighted[]): number => sumOf(copies.map(({ events, byGap }) => events * byGap));
+const rateOf = (groups: readonly Weighted[]): number => sumOf(groups.map(({ events, byGap }) => events * byGap));
 
 const middleOf = ({ from, to }: CountedCell): number => (Math.max(from, 0) + to) / 2;
 
-function weighed(copies: readonly Placed[], exposure: Exposure): readonly Weighted[] {
-  const least = Math.max(leastExposed * exposure.messages, 1);
+function addWeights(groups: readonly DuplicateGroup[], exposure: Exposure): readonly Weighted[] {
+  const minAtRisk = Math.max(minAtRiskFraction * exposure.messages, 1);
   // The span did not limit which stray repeats could be seen, so they need no correction for its ends.
-  const weight = ({ isStray }: Placed, delay: CountedCell): number =>
-    1 / Math.max(isStray ? exposure.messages : exposure.over(delay), least);
+  const weight = ({ isStray }: DuplicateGroup, delay: CountedCell): number =>
+    1 / Math.max(isStray ? exposure.messages : exposure.over(delay), minAtRisk);
   // With a leading spread, these objects are slow to create and to read on Node 20.
-  return copies.map((copy) => ({ byGap: weight(copy, copy.gap), byAge: weight(copy, copy.age), ...copy }));
+  return groups.map((group) => ({ byGap: weight(group, group.gap), byAge: weight(group, group.age), ...group }));
 }
 
 /**
  * Subtracts from each minute's messages the expected number of "false firsts": duplicates that look like the first
  * event of their key, because the previous event precedes the log.
  */
-function withoutFalseFirsts(
+function subtractFalseFirsts(
   minutes: readonly Minute[],
   from: number,
   messages: number,
-  copies: readonly Weighted[],
+  groups: readonly Weighted[],
 ): readonly Pick<Minute, 'minute' | 'messages'>[] {
   const last = minutes.at(-1)?.minute ?? 0;
-  const delays = copies.filter(({ isStray }) => !isStray).toSorted((one, other) => one.gap.to - other.gap.to);
+  const delays = groups.filter(({ isStray }) => !isStray).toSorted((one, other) => one.gap.to - other.gap.to);
   // If all delays are shorter than a minute, only that part of the first minute can hold false firsts.
-  const affected = Math.min((delays.at(-1)?.gap.to ?? 0) / 60, 1);
-  const perMinute = (affected * messages) / Math.max(last - from / 60 + 1, 1);
-  let later = rateOf(delays);
+  const affectedFraction = Math.min((delays.at(-1)?.gap.to ?? 0) / 60, 1);
+  const perMinute = (affectedFraction * messages) / Math.max(last - from / 60 + 1, 1);
+  let laterRate = rateOf(delays);
   let next = 0;
-  return minutes.map(({ minute, messages: seen }) => {
-    for (let copy = delays[next]; copy !== undefined && copy.gap.to <= minute * 60 - from; copy = delays[++next]) {
-      later -= copy.events * copy.byGap;
+  return minutes.map(({ minute, messages: count }) => {
+    for (let group = delays[next]; group !== undefined && group.gap.to <= minute * 60 - from; group = delays[++next]) {
+      laterRate -= group.events * group.byGap;
     }
-    return { minute, messages: Math.max(0, seen - perMinute * Math.max(later, 0)) };
+    return { minute, messages: Math.max(0, count - perMinute * Math.max(laterRate, 0)) };
   });
 }

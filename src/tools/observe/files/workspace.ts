@@ -16,7 +16,7 @@ import { mayBeRunning } from '../../connections/run-owner.ts';
 import { isSpaceName, newSpaceName } from '../../connections/scratch-name.ts';
 
 /** The file in a run's directory that records the process id and host of its owner. */
-const marker = 'observe.json';
+const markerFile = 'observe.json';
 
 /** A private temporary directory for one run. */
 export interface Workspace {
@@ -41,7 +41,7 @@ export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
     // The directory holds copies of the log, which other users must not read.
     mkdirSync(folder, { mode: 0o700 });
     chmodSync(folder, 0o700);
-    writeFileSync(join(folder, marker), JSON.stringify({ process: process.pid, host: hostname() }));
+    writeFileSync(join(folder, markerFile), JSON.stringify({ process: process.pid, host: hostname() }));
   } catch (error) {
     removeFolder(folder);
     if (codeOf(error) === 'ENOSPC') throw diskFull();
@@ -79,7 +79,7 @@ function isAbandoned(folder: string): boolean {
   try {
     const status = lstatSync(folder);
     if (!status.isDirectory() || status.uid !== process.getuid?.()) return false;
-    const owner: unknown = JSON.parse(readFileSync(join(folder, marker), 'utf8'));
+    const owner: unknown = JSON.parse(readFileSync(join(folder, markerFile), 'utf8'));
     if (typeof owner !== 'object' || owner === null || !('process' in owner) || !('host' in owner)) return false;
     return !mayBeRunning({ process: Number(owner.process), host: String(owner.host) });
   } catch {

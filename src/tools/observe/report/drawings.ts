@@ -28,7 +28,7 @@ class Frame {
 
 const frames = [new Frame('wide', 760, 250), new Frame('narrow', 350, 200)];
 
-const share = (value: number): string => printSignificant(value, 'share', 2);
+const printRate = (value: number): string => printSignificant(value, 'share', 2);
 
 interface Tick {
   /** The SVG coordinate along the axis. */
@@ -37,32 +37,32 @@ interface Tick {
 }
 
 interface Drawing {
-  readonly below: readonly Tick[];
-  readonly beside: readonly Tick[];
+  readonly xTicks: readonly Tick[];
+  readonly yTicks: readonly Tick[];
   readonly content: Html;
 }
 
 /** Renders a chart with its axes, its caption and a description for screen readers. */
-const drawn = (title: string, described: string, draw: (frame: Frame) => Drawing): Html =>
+const renderChart = (title: string, description: string, draw: (frame: Frame) => Drawing): Html =>
   html`<figure>
     <figcaption>${title}</figcaption>
     ${frames.map((frame) => {
       const { name, width, height, across, upwards } = frame;
-      const { below, beside, content } = draw(frame);
-      return html`<svg class="${name}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${described}">
-        ${beside.map(
+      const { xTicks, yTicks, content } = draw(frame);
+      return html`<svg class="${name}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${description}">
+        ${yTicks.map(
           ({ at, text }) =>
             html`<line class="grid" x1="${across[0]}" x2="${across[1]}" y1="${at}" y2="${at}" />
               <text x="${across[0] - 8}" y="${at + 4}" text-anchor="end">${text}</text>`,
         )}
         ${content}
         <line class="axis" x1="${across[0]}" x2="${across[1]}" y1="${upwards[0]}" y2="${upwards[0]}" />
-        ${below.map(({ at, text }) => html`<text x="${at}" y="${height - 10}" text-anchor="middle">${text}</text>`)}
+        ${xTicks.map(({ at, text }) => html`<text x="${at}" y="${height - 10}" text-anchor="middle">${text}</text>`)}
       </svg>`;
     })}
   </figure>`;
 
-const lengths: readonly (readonly [seconds: number, text: string])[] = [
+const durationLabels: readonly (readonly [seconds: number, text: string])[] = [
   [1, '1 s'],
   [10, '10 s'],
   [60, '1 min'],
@@ -77,13 +77,13 @@ const lengths: readonly (readonly [seconds: number, text: string])[] = [
 ];
 
 /** The minimum distance between axis labels, in SVG units, so that they do not overlap. */
-const leastApart = 42;
+const minTickSpacing = 42;
 
-function lengthTicks(scale: (seconds: number) => number, last: number): readonly Tick[] {
+function listDurationTicks(scale: (seconds: number) => number, last: number): readonly Tick[] {
   const ticks: Tick[] = [];
-  for (const [seconds, text] of lengths) {
+  for (const [seconds, text] of durationLabels) {
     const at = scale(seconds);
-    if (seconds <= last && at - (ticks.at(-1)?.at ?? -Infinity) >= leastApart) ticks.push({ at, text });
+    if (seconds <= last && at - (ticks.at(-1)?.at ?? -Infinity) >= minTickSpacing) ticks.push({ at, text });
   }
   return ticks;
 }
@@ -94,27 +94,27 @@ function lengthTicks(scale: (seconds: number) => number, last: number): readonly
  */
 export function windowChartHtml({ curve, window }: ObserveDocument): Html {
   const last = curve.at(-1)?.seconds ?? 1;
-  const most = Math.max(...curve.map(({ escaping }) => escaping.high));
-  return drawn(
+  const maxValue = Math.max(...curve.map(({ escaping }) => escaping.high));
+  return renderChart(
     'Missed duplicates per message, by window length',
-    `Falls from ${share(curve[0]?.escaping.likely ?? 0)} at one second to ${share(curve.at(-1)?.escaping.likely ?? 0)}; the table has the numbers`,
+    `Falls from ${printRate(curve[0]?.escaping.likely ?? 0)} at one second to ${printRate(curve.at(-1)?.escaping.likely ?? 0)}; the table has the numbers`,
     ({ across, upwards }) => {
       const x = scaleLog([1, Math.max(last, 2)], across);
-      const y = scaleLinear([0, most], upwards).nice(4);
-      const band = area<ObserveDocument['curve'][number]>(
+      const y = scaleLinear([0, maxValue], upwards).nice(4);
+      const areaPath = area<ObserveDocument['curve'][number]>(
         ({ seconds }) => x(seconds),
         ({ escaping }) => y(escaping.low),
         ({ escaping }) => y(escaping.high),
       )([...curve]);
-      const likely = line<ObserveDocument['curve'][number]>(
+      const linePath = line<ObserveDocument['curve'][number]>(
         ({ seconds }) => x(seconds),
         ({ escaping }) => y(escaping.likely),
       )([...curve]);
       return {
-        below: lengthTicks(x, last),
-        beside: y.ticks(4).map((at) => ({ at: y(at), text: share(at) })),
-        content: html`<path class="band" d="${band ?? ''}" /><path class="curve" d="${likely ?? ''}" />${
-            window === null || window < 1 || window > last ? undefined : marker(x(window), across, upwards)
+        xTicks: listDurationTicks(x, last),
+        yTicks: y.ticks(4).map((at) => ({ at: y(at), text: printRate(at) })),
+        content: html`<path class="band" d="${areaPath ?? ''}" /><path class="curve" d="${linePath ?? ''}" />${
+            window === null || window < 1 || window > last ? undefined : renderMarker(x(window), across, upwards)
           }`,
       };
     },
@@ -122,7 +122,7 @@ export function windowChartHtml({ curve, window }: ObserveDocument): Html {
 }
 
 /** A vertical line at the user's window, labelled on the side that has room. */
-function marker(at: number, across: Frame['across'], upwards: Frame['upwards']): Html {
+function renderMarker(at: number, across: Frame['across'], upwards: Frame['upwards']): Html {
   const isLeft = at > across[1] - 90;
   return html`<line class="marker" x1="${at}" x2="${at}" y1="${upwards[1]}" y2="${upwards[0]}" />
     <text
@@ -142,68 +142,68 @@ export function delayChart({ curve, duplicates: { share: all } }: ObserveDocumen
   const first = curve[0]?.seconds ?? 1;
   const last = curve.at(-1)?.seconds ?? first;
   // The rate of duplicates that arrive later than each bar boundary. A bar is the difference between two of these.
-  const later = [all.likely, ...curve.map(({ escaping }) => escaping.likely), 0];
-  const ends = [first / 2, ...curve.map(({ seconds }) => seconds), 2 * last];
-  const columns = ends.slice(1).map((to, index) => ({
-    from: ends[index] ?? 0,
+  const laterRates = [all.likely, ...curve.map(({ escaping }) => escaping.likely), 0];
+  const boundaries = [first / 2, ...curve.map(({ seconds }) => seconds), 2 * last];
+  const columns = boundaries.slice(1).map((to, index) => ({
+    from: boundaries[index] ?? 0,
     to,
-    duplicates: Math.max(0, (later[index] ?? 0) - (later[index + 1] ?? 0)),
+    duplicates: Math.max(0, (laterRates[index] ?? 0) - (laterRates[index + 1] ?? 0)),
   }));
-  const most = Math.max(...columns.map(({ duplicates }) => duplicates), 1e-9);
-  const largest = columns.find(({ duplicates }) => duplicates === most);
-  return drawn(
+  const maxValue = Math.max(...columns.map(({ duplicates }) => duplicates), 1e-9);
+  const largest = columns.find(({ duplicates }) => duplicates === maxValue);
+  return renderChart(
     'Duplicates per message, by delay (the last bar includes all longer delays)',
     `The most common delay is ${printSignificant(largest?.from ?? 0, 's', 2)} to ${printSignificant(largest?.to ?? 0, 's', 2)} after the original`,
     ({ across, upwards }) => {
       const x = scaleLog([first / 2, 2 * last], across);
-      const y = scaleLinear([0, most], upwards).nice(4);
+      const y = scaleLinear([0, maxValue], upwards).nice(4);
       return {
-        below: lengthTicks(x, last),
-        beside: y.ticks(4).map((at) => ({ at: y(at), text: share(at) })),
+        xTicks: listDurationTicks(x, last),
+        yTicks: y.ticks(4).map((at) => ({ at: y(at), text: printRate(at) })),
         content: html`${columns.map(({ from, to, duplicates }) =>
-          column('column', x(from) + 1, Math.max(x(to) - x(from) - 2, 1), y(duplicates), upwards),
+          renderBar('column', x(from) + 1, Math.max(x(to) - x(from) - 2, 1), y(duplicates), upwards),
         )}`,
       };
     },
   );
 }
 
-const column = (name: string, at: number, width: number, top: number, [floor]: Frame['upwards']): Html =>
+const renderBar = (name: string, at: number, width: number, top: number, [floor]: Frame['upwards']): Html =>
   top >= floor
     ? html``
     : html`<rect
         class="${name}"
-        x="${place(at)}"
-        width="${place(width)}"
-        y="${place(top)}"
-        height="${place(floor - top)}"
+        x="${roundCoordinate(at)}"
+        width="${roundCoordinate(width)}"
+        y="${roundCoordinate(top)}"
+        height="${roundCoordinate(floor - top)}"
       />`;
 
 /** Rounds an SVG coordinate to two decimals. More precision would not be visible. */
-const place = (value: number): number => Math.round(100 * value) / 100;
+const roundCoordinate = (value: number): number => Math.round(100 * value) / 100;
 
 /** Charts duplicates per hour, and highlights the hours with bursts. */
 export function hoursChart({ hours, to }: ObserveDocument): Html {
-  const most = Math.max(...hours.map(({ duplicates }) => duplicates), 1);
+  const maxValue = Math.max(...hours.map(({ duplicates }) => duplicates), 1);
   const bursts = hours.filter(({ isBurst }) => isBurst).length;
-  return drawn(
+  return renderChart(
     `Duplicates per hour (UTC)${bursts === 0 ? '' : ', hours with bursts in red'}`,
-    `${bursts} of ${hours.length} hours have bursts; the largest has ${most.toLocaleString('en')} duplicates`,
+    `${bursts} of ${hours.length} hours have bursts; the largest has ${maxValue.toLocaleString('en')} duplicates`,
     ({ across, upwards, width }) => {
       const x = scaleUtc([new Date(hours[0]?.from ?? to), new Date(to)], across);
-      const y = scaleLinear([0, most], upwards).nice(4);
+      const y = scaleLinear([0, maxValue], upwards).nice(4);
       const step = (across[1] - across[0]) / Math.max(hours.length, 1);
       return {
-        below: x
+        xTicks: x
           .ticks(width / 110)
-          .map((at) => ({ at: x(at), text: momentOf(at) }))
+          .map((at) => ({ at: x(at), text: printTimeTick(at) }))
           .filter(({ at }) => at < across[1] - 10),
-        beside: y
+        yTicks: y
           .ticks(4)
           .filter((at) => Number.isInteger(at))
           .map((at) => ({ at: y(at), text: at.toLocaleString('en') })),
         content: html`${hours.map(({ from, duplicates, isBurst }) =>
-          column(isBurst ? 'burst' : 'column', x(new Date(from)), Math.max(step - 0.5, 0.5), y(duplicates), upwards),
+          renderBar(isBurst ? 'burst' : 'column', x(new Date(from)), Math.max(step - 0.5, 0.5), y(duplicates), upwards),
         )}`,
       };
     },
@@ -211,7 +211,7 @@ export function hoursChart({ hours, to }: ObserveDocument): Html {
 }
 
 /** An axis label: the date at midnight UTC, and otherwise the time of day. */
-const momentOf = (time: Date): string =>
+const printTimeTick = (time: Date): string =>
   time.getUTCHours() === 0 && time.getUTCMinutes() === 0
     ? time.toLocaleDateString('en', { month: 'short', day: 'numeric', timeZone: 'UTC' })
     : time.toISOString().slice(11, 16);

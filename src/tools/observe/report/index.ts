@@ -10,31 +10,31 @@ import { printJson } from '../../../report/json.ts';
 /** The dimensions of the chart, in terminal lines and columns. */
 const height = 8;
 const indent = 2;
-const widest = 100;
+const maxWidth = 100;
 
 /**
  * A terminal chart of missed duplicates per message (`escaping`) by window length, with a marker at the user's
  * `--window`. Returns no lines if there is nothing to plot.
  */
 export function windowChart({ curve, window }: ObserveDocument, { width }: Layout): readonly string[] {
-  const most = Math.max(...curve.map(({ escaping }) => escaping.likely));
+  const maxRate = Math.max(...curve.map(({ escaping }) => escaping.likely));
   const [first] = curve;
   const last = curve.at(-1);
-  if (first === undefined || last === undefined || first === last || most <= 0) return [];
+  if (first === undefined || last === undefined || first === last || maxRate <= 0) return [];
   const label = (value: number): string => printSignificant(Math.max(value, 0), 'share', 3);
-  const gutter = Math.max(...Array.from({ length: height + 1 }, (_, row) => label((most * row) / height).length));
-  const columns = Math.max(20, Math.min(width, widest) - indent - gutter - 3);
+  const gutter = Math.max(...Array.from({ length: height + 1 }, (_, row) => label((maxRate * row) / height).length));
+  const columns = Math.max(20, Math.min(width, maxWidth) - indent - gutter - 3);
   // The window length doubles from each point of `curve` to the next, so even spacing gives a logarithmic axis.
   const points = Array.from({ length: columns }, (_, column) => {
-    const place = (column * (curve.length - 1)) / (columns - 1);
-    const from = curve[Math.floor(place)]?.escaping.likely ?? 0;
-    const to = curve[Math.ceil(place)]?.escaping.likely ?? from;
-    return from + (to - from) * (place % 1);
+    const position = (column * (curve.length - 1)) / (columns - 1);
+    const from = curve[Math.floor(position)]?.escaping.likely ?? 0;
+    const to = curve[Math.ceil(position)]?.escaping.likely ?? from;
+    return from + (to - from) * (position % 1);
   });
-  const drawn = plot(points, {
+  const chart = plot(points, {
     height,
     min: 0,
-    max: most,
+    max: maxRate,
     offset: 2,
     format: (value) => label(value).padStart(gutter),
   });
@@ -43,16 +43,16 @@ export function windowChart({ curve, window }: ObserveDocument, { width }: Layou
     Math.round(((columns - 1) * Math.log(seconds / first.seconds)) / Math.log(last.seconds / first.seconds));
   const isInside = window !== null && window >= first.seconds && window <= last.seconds;
   return [
-    ...drawn.split('\n').map((line) => (' '.repeat(indent) + line).trimEnd()),
-    ...(isInside ? [margin + mark('your window', columnOf(window), columns)] : []),
-    margin + scale(columns, columnOf, last.seconds),
+    ...chart.split('\n').map((line) => (' '.repeat(indent) + line).trimEnd()),
+    ...(isInside ? [margin + renderMarker('your window', columnOf(window), columns)] : []),
+    margin + renderAxis(columns, columnOf, last.seconds),
     ...wrap('missed duplicates per message, by window length', width, margin.length),
   ];
 }
 
 /** An arrow that points up at `column`, labelled on the side that has room. */
-const mark = (words: string, column: number, columns: number): string =>
-  column + words.length + 2 > columns ? `${words} ▲`.padStart(column + 1) : `${' '.repeat(column)}▲ ${words}`;
+const renderMarker = (label: string, column: number, columns: number): string =>
+  column + label.length + 2 > columns ? `${label} ▲`.padStart(column + 1) : `${' '.repeat(column)}▲ ${label}`;
 
 const ticks: readonly (readonly [seconds: number, text: string])[] = [
   [1, '1 s'],
@@ -68,7 +68,7 @@ const ticks: readonly (readonly [seconds: number, text: string])[] = [
 ];
 
 /** The labels of the x axis, omitting any that would overlap. The axis starts at 1.023 s, the curve's first window. */
-function scale(columns: number, columnOf: (seconds: number) => number, last: number): string {
+function renderAxis(columns: number, columnOf: (seconds: number) => number, last: number): string {
   let line = '';
   for (const [seconds, text] of ticks) {
     const column = columnOf(Math.max(seconds, 1.023));

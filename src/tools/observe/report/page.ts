@@ -47,31 +47,31 @@ function blockHtml(block: Block, title: string): Html {
   if (block.kind === 'table') return tableHtml(block, title);
   if (block.kind === 'list')
     return html`<ul>
-      ${block.items.map(({ text }) => html`<li>${wordsOf(text)}</li>`)}
+      ${block.items.map(({ text }) => html`<li>${asText(text)}</li>`)}
     </ul>`;
-  if (block.kind === 'paragraph') return html`<p>${wordsOf(block.text)}</p>`;
+  if (block.kind === 'paragraph') return html`<p>${asText(block.text)}</p>`;
   if (block.kind === 'finding') {
     const { level, rule, message, advice } = block;
-    return html`<p><strong>${level}</strong> <code>${rule}</code>: ${wordsOf(message)} ${wordsOf(advice)}</p>`;
+    return html`<p><strong>${level}</strong> <code>${rule}</code>: ${asText(message)} ${asText(advice)}</p>`;
   }
   throw new Error(`an observation has no ${block.kind}`);
 }
 
 /** Narrows report text to a string. Other reports embed links to metrics in their text, but this one has none. */
-function wordsOf(text: unknown): string {
+function asText(text: unknown): string {
   if (typeof text !== 'string') throw new Error('an observe report contains only plain text');
   return text;
 }
 
 function tableHtml({ columns, rows }: Table, title: string): Html {
-  const heads = columns.map(({ head, align }) =>
+  const headerCells = columns.map(({ head, align }) =>
     head === '' ? html`<td></td>` : html`<th scope="col" class="${align}">${head}</th>`,
   );
   const body = rows.map(
     ([first, ...others]) =>
       html`<tr>
-        <th scope="row">${wordsOf(first)}</th>
-        ${others.map((cell) => html`<td class="right">${wordsOf(cell)}</td>`)}
+        <th scope="row">${asText(first)}</th>
+        ${others.map((cell) => html`<td class="right">${asText(cell)}</td>`)}
       </tr>`,
   );
   return html`<div class="scroll" role="group" aria-label="${title}" tabindex="0">
@@ -81,7 +81,7 @@ function tableHtml({ columns, rows }: Table, title: string): Html {
           ? undefined
           : html`<thead>
               <tr>
-                ${heads}
+                ${headerCells}
               </tr>
             </thead>`
       }

@@ -41,41 +41,42 @@ const table = (columns: readonly TableColumn[], rows: readonly (readonly Cell[])
 });
 
 /** Prints three significant digits, because the estimates are no more precise than that. */
-const few = (value: number, unit: Unit): string => printSignificant(value, unit, 3);
+const printEstimate = (value: number, unit: Unit): string => printSignificant(value, unit, 3);
 
 /** The bounds of a 95% confidence interval. */
-interface Band {
+interface Bounds {
   readonly low: number;
   readonly high: number;
 }
 
-const span = ({ low, high }: Band, unit: Unit): string => `${few(low, unit)} to ${few(high, unit)}`;
+const printInterval = ({ low, high }: Bounds, unit: Unit): string =>
+  `${printEstimate(low, unit)} to ${printEstimate(high, unit)}`;
 
 function duplicatesSection({ duplicates, copies, setAside }: ObserveDocument): Section {
   const { share, perDay, bursts, redelivered, publishedAgain } = duplicates;
   if (share.likely === 0) {
     const repeats = countRepeatsSetAside(setAside);
-    const what =
+    const subject =
       repeats === 0 ? 'part of the input was' : `${printCount(repeats, 'repeat')} ${repeats === 1 ? 'was' : 'were'}`;
-    const text = setAside.length === 0 ? 'No duplicates found.' : `No duplicates counted, but ${what} set aside.`;
+    const text = setAside.length === 0 ? 'No duplicates found.' : `No duplicates counted, but ${subject} set aside.`;
     return { title: 'Duplicates', blocks: [paragraph(text)] };
   }
   // `copies` is an ascending histogram: `keys` keys occur `copies` times each. Its last bucket is 1000 or more.
   const repeated = copies.filter((entry) => entry.copies > 1);
   const rows: Cell[][] = [
-    ['duplicate rate', few(share.likely, 'share'), span(share, 'share')],
-    ['duplicates per day', few(perDay.likely, '1'), span(perDay, '1')],
-    ...(redelivered === null ? [] : [['redeliveries (same offset)', few(redelivered, 'share'), '']]),
-    ...(publishedAgain === null ? [] : [['producer resends (new offset)', few(publishedAgain, 'share'), '']]),
+    ['duplicate rate', printEstimate(share.likely, 'share'), printInterval(share, 'share')],
+    ['duplicates per day', printEstimate(perDay.likely, '1'), printInterval(perDay, '1')],
+    ...(redelivered === null ? [] : [['redeliveries (same offset)', printEstimate(redelivered, 'share'), '']]),
+    ...(publishedAgain === null ? [] : [['producer resends (new offset)', printEstimate(publishedAgain, 'share'), '']]),
   ];
   const caveat = setAside.length === 0 ? '' : ' The rate excludes what was set aside.';
-  const most = repeated.at(-1)?.copies ?? 0;
-  const several = repeated.reduce((sum, { keys }) => sum + keys, 0);
-  const times = `${most.toLocaleString('en')} times${most === 1000 ? ' or more' : ''}`;
+  const maxOccurrences = repeated.at(-1)?.copies ?? 0;
+  const repeatedKeys = repeated.reduce((sum, { keys }) => sum + keys, 0);
+  const times = `${maxOccurrences.toLocaleString('en')} times${maxOccurrences === 1000 ? ' or more' : ''}`;
   const keys =
-    several === 1
+    repeatedKeys === 1
       ? `One key occurs ${times}.`
-      : `${several.toLocaleString('en')} keys occur more than once, up to ${times}.`;
+      : `${repeatedKeys.toLocaleString('en')} keys occur more than once, up to ${times}.`;
   return {
     title: 'Duplicates',
     blocks: [
@@ -111,15 +112,15 @@ function windowSection({
 }: ObserveDocument): Section {
   const rows = windows.map(({ seconds, caught, escaping, bursts }): Cell[] => [
     `${printQuantity(seconds, 's')}${seconds === window ? ' (yours)' : ''}`,
-    few(caught.likely, 'share'),
-    escaping.likely === 0 ? 'none seen' : few(escaping.likely, 'share'),
-    escaping.likely === 0 ? `below ${few(escaping.high, 'share')}` : span(escaping, 'share'),
+    printEstimate(caught.likely, 'share'),
+    escaping.likely === 0 ? 'none seen' : printEstimate(escaping.likely, 'share'),
+    escaping.likely === 0 ? `below ${printEstimate(escaping.high, 'share')}` : printInterval(escaping, 'share'),
     escaping.likely === 0 ? '' : bursts.toLocaleString('en'),
   ]);
-  const smallest = smallestWindows.map(({ caught, seconds, rows: most }): Cell[] => [
+  const smallest = smallestWindows.map(({ caught, seconds, rows: peakRows }): Cell[] => [
     printQuantity(caught, 'share'),
-    few(seconds, 's'),
-    few(most, 'row'),
+    printEstimate(seconds, 's'),
+    printEstimate(peakRows, 'row'),
   ]);
   return {
     title: 'Dedup window',
@@ -134,14 +135,14 @@ function windowSection({
         `Rates are duplicates per message${setAside.length === 0 ? '' : ', and exclude what was set aside'}. ${
           longestDelay === null
             ? `The ${setAside.length === 0 ? 'true rate' : 'rate of other duplicates'}`
-            : `No ${setAside.length === 0 ? '' : 'counted '}duplicate was more than ${few(longestDelay, 's')} late. The rate of later duplicates`
-        } is below ${few(beyondLongestDelay, 'share')} with 95% confidence, assuming bursts of at most ${printCount(largestBurst, 'duplicate')}.`,
+            : `No ${setAside.length === 0 ? '' : 'counted '}duplicate was more than ${printEstimate(longestDelay, 's')} late. The rate of later duplicates`
+        } is below ${printEstimate(beyondLongestDelay, 'share')} with 95% confidence, assuming bursts of at most ${printCount(largestBurst, 'duplicate')}.`,
       ),
     ],
   };
 }
 
-const orders = {
+const orderLabels = {
   ascending: 'ascending',
   random: 'random',
   interleaved: 'ascending streams',
@@ -149,7 +150,7 @@ const orders = {
 } as const;
 
 function trafficSection({ throughput, key }: ObserveDocument): Section {
-  const order = key.order === null ? 'unknown (too few keys)' : orders[key.order];
+  const order = key.order === null ? 'unknown (too few keys)' : orderLabels[key.order];
   const detail =
     key.order === 'interleaved'
       ? ` (${key.streams})`
@@ -162,10 +163,10 @@ function trafficSection({ throughput, key }: ObserveDocument): Section {
       table(
         [left(''), right('')],
         [
-          ['mean throughput', few(throughput.mean, 'msg/s')],
-          ['busiest minute', few(throughput.peakMinute, 'msg/s')],
-          ['peak factor', few(throughput.peakFactor, '1')],
-          ['key', `${key.type}, ${few(key.bytes, 'B')}`],
+          ['mean throughput', printEstimate(throughput.mean, 'msg/s')],
+          ['busiest minute', printEstimate(throughput.peakMinute, 'msg/s')],
+          ['peak factor', printEstimate(throughput.peakFactor, '1')],
+          ['key', `${key.type}, ${printEstimate(key.bytes, 'B')}`],
           ['key order', order + detail],
         ],
       ),
@@ -174,25 +175,25 @@ function trafficSection({ throughput, key }: ObserveDocument): Section {
 }
 
 /** The report lists at most this many bursts. The JSON output has all of them. */
-const mostBursts = 10;
+const maxListedBursts = 10;
 
 function burstSections({ hours }: ObserveDocument): readonly Section[] {
   const bursts = hours.filter(({ isBurst }) => isBurst);
   if (bursts.length === 0) return [];
   const rows = bursts
     .toSorted((one, other) => other.duplicates - one.duplicates)
-    .slice(0, mostBursts)
+    .slice(0, maxListedBursts)
     .map(({ from, duplicates, messages }): Cell[] => [
       `${from.slice(0, 16).replace('T', ' ')} UTC`,
       duplicates.toLocaleString('en'),
       messages.toLocaleString('en'),
     ]);
-  const all = `${bursts.length} hours have far more duplicates than usual${bursts.length > mostBursts ? `. The top ${mostBursts}` : ''}:`;
+  const intro = `${bursts.length} hours have far more duplicates than usual${bursts.length > maxListedBursts ? `. The top ${maxListedBursts}` : ''}:`;
   return [
     {
       title: 'Bursts',
       blocks: [
-        paragraph(bursts.length === 1 ? 'One hour has far more duplicates than usual:' : all),
+        paragraph(bursts.length === 1 ? 'One hour has far more duplicates than usual:' : intro),
         table([left('hour'), right('duplicates'), right('messages')], rows),
       ],
     },
@@ -200,9 +201,9 @@ function burstSections({ hours }: ObserveDocument): readonly Section[] {
 }
 
 function notesSection({ notes, sample, setAside }: ObserveDocument): Section {
-  const sampled = `Sampled 1 in ${sample} keys, with all events of each sampled key.`;
+  const sampleNote = `Sampled 1 in ${sample} keys, with all events of each sampled key.`;
   const items = [
-    ...(sample > 1 ? [sampled] : []),
+    ...(sample > 1 ? [sampleNote] : []),
     ...notes.filter((note) => !setAside.some(({ message }) => message === note)),
     'A log cannot show future outages or manual replays. Set their maximum delays as "outage" and "replay" in the profile.',
   ];
