@@ -26,7 +26,7 @@ export interface MeasureRequest {
   readonly limits: Limits;
   /** Cancels the run. Its test data is removed before `measure` rejects with `Cancelled`. */
   readonly signal: AbortSignal;
-  /** Called with the number of rows inserted so far, out of `rowsNeeded`. */
+  /** Called with the number of rows inserted so far, including those of the churn. */
   readonly onProgress: (done: number) => void;
 }
 

@@ -54,8 +54,9 @@ export type SummaryRow = Readonly<Partial<Record<(typeof summaryColumns)[number]
 
 /**
  * The result columns of the summary query, in order. `part` is the type of the row, such as `minute` or `key`. `slot`
- * is the value that this type is grouped by, such as the minute or the key length, and `events` is its count. Rows of
- * the type `late` count repeats, with the fields of `LateCopies`. `summaryQuery` lists all types.
+ * is the value that this type is grouped by, such as the minute or the key length, and `events` is its count. `gap`,
+ * `age` and `kind` are the delay cells and kind of the repeats in a `late` row, as described below. The single `log`
+ * row has the time of the first event in `slot` and the log's length in `age`. `summaryQuery` describes every type.
  */
 export const summaryColumns = ['part', 'slot', 'gap', 'age', 'kind', 'events', 'messages'] as const;
 

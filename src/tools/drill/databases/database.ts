@@ -14,7 +14,7 @@ export interface Database extends Session {
   readonly createSchema: (name: SpaceName) => Promise<void>;
   /** The schemas of all drills on this server. `isActive` is true while the schema's drill is running. */
   readonly listSchemas: () => Promise<readonly { readonly name: SpaceName; readonly isActive: boolean }[]>;
-  /** Drops the schema, but only if it has the marker from `writeMarker`. */
+  /** Drops the schema, but only if its marker shows that a drill created it. */
   readonly dropSchema: (name: SpaceName) => Promise<void>;
   /**
    * Opens a session for a consumer's child process. Only the embedded database, which runs inside the drill's own
