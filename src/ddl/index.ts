@@ -144,7 +144,7 @@ export function renderDdlFiles(
     sides.map((side) => chooseTarget(plan, requested, side)),
     options,
   );
-  const printed = sides.map((side): SideFiles => {
+  const sideFiles = sides.map((side): SideFiles => {
     const target = chooseTarget(plan, requested, side);
     if (isDialect(target)) {
       const script = buildSql(plan, target, { ...options, side }, problems);
@@ -152,7 +152,7 @@ export function renderDdlFiles(
     } else if (target !== 'steps') return { files: printStoreFiles(plan, stores[target], options, problems) };
     return { files: [{ name: `${side}.steps.txt`, text: printSteps(plan, [side], problems) }] };
   });
-  const alerts = printed.flatMap((side) => side.alerts ?? []);
+  const alerts = sideFiles.flatMap((side) => side.alerts ?? []);
   const rules = alerts.length === 0 ? [] : [{ name: 'alerts.yaml', text: printAlertRules(plan, alerts) }];
-  return [...printed.flatMap(({ files }) => files), ...rules];
+  return [...sideFiles.flatMap(({ files }) => files), ...rules];
 }

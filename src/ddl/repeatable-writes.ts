@@ -10,14 +10,14 @@ import { upgradeCleanup } from './upgrade-window.ts';
 /** Builds the table and statements that record each call to an external provider and its result, by idempotency key. */
 export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
   const { windowSeconds, insertsPerSecond, context } = calls;
-  const by = deletes(context, insertsPerSecond);
+  const deleteSchedule = deletes(context, insertsPerSecond);
   const { now } = sql;
   const table = sql.qualify(calls.table);
   const cleanup: Cleanup = {
     table: calls.table,
     timeColumn: 'answered_at',
     retentionSeconds: windowSeconds,
-    by,
+    by: deleteSchedule,
     followsOffsets: false,
   };
   const window = calls.keepsWindow === true ? 'the installed window' : printQuantity(windowSeconds, 's');
@@ -60,7 +60,7 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
         query: `clean_${calls.table}`,
         sql: `CALL ${sql.qualify(`clean_${calls.table}`)}(${now})`,
         notes: [
-          `Run every ${printQuantity(by.intervalSeconds, 's')}, outside a transaction. Deletes results older than ${window}. Calls without a result are kept for reconciliation.`,
+          `Run every ${printQuantity(deleteSchedule.intervalSeconds, 's')}, outside a transaction. Deletes results older than ${window}. Calls without a result are kept for reconciliation.`,
           ...sql.notes.cleanup,
         ],
       },

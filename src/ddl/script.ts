@@ -126,23 +126,23 @@ const delimiterCheck = [
  */
 export function printScript(script: DdlScript, separator?: string): string {
   const isDelimited = separator !== undefined && script.parts.some(({ setup }) => setup.some(isCompound));
-  const head = [...comment([script.title, ...script.notes]), '', ...(isDelimited ? delimiterCheck : [])];
+  const header = [...comment([script.title, ...script.notes]), '', ...(isDelimited ? delimiterCheck : [])];
   const parts = script.parts.flatMap((part, index) => [
     `-- ${'-'.repeat(width - 3)}`,
     ...comment([`${index + 1}. ${part.title}`, ...part.notes]),
     '',
-    ...part.setup.flatMap((statement) => [...ended(statement, separator), '']),
+    ...part.setup.flatMap((statement) => [...terminateStatement(statement, separator), '']),
     ...(part.alternative
       ? [...comment(part.alternative.notes), ...part.alternative.statements.flatMap(commentOut), '']
       : []),
-    ...(part.application.length > 0 ? [...part.application.flatMap(applicationLines), ''] : []),
+    ...(part.application.length > 0 ? [...part.application.flatMap(printApplicationStatement), ''] : []),
   ]);
-  return [...head, ...parts].join('\n').trimEnd() + '\n';
+  return [...header, ...parts].join('\n').trimEnd() + '\n';
 }
 
 export const commentOut = (sql: string): readonly string[] => `${sql};`.split('\n').map((line) => `--   ${line}`);
 
-function ended(statement: string, separator: string | undefined): readonly string[] {
+function terminateStatement(statement: string, separator: string | undefined): readonly string[] {
   if (separator === undefined || !isCompound(statement)) return [`${statement};`];
   return [`DELIMITER ${separator}`, `${statement}${separator}`, 'DELIMITER ;'];
 }
@@ -153,7 +153,7 @@ function ended(statement: string, separator: string | undefined): readonly strin
  */
 const spellParameter = (name: string): string => (name.startsWith('message_key') ? name : name.replaceAll('_', ' '));
 
-function applicationLines({ sql, parameters, notes }: ApplicationStatement): readonly string[] {
+function printApplicationStatement({ sql, parameters, notes }: ApplicationStatement): readonly string[] {
   const legend = parameters.map(({ placeholder, name }) => `${placeholder} ${spellParameter(name)}`).join(', ');
   return [
     ...commentOut(sql),

@@ -12,7 +12,7 @@ import {
 import { hasTrait } from '../inputs/system.ts';
 
 /** Tolerates floating-point error: 0.3 s is three times 0.1 s. */
-const rounding = 1e-9;
+const relativeTolerance = 1e-9;
 
 /** The inputs that the delivery intervals depend on. */
 export const intervalPaths = [
@@ -31,19 +31,19 @@ export const intervalPaths = [
  * extends each timeout, up to the broker's maximum. Empty for a log, or for a queue without a timeout.
  */
 export function deliveryIntervals(profile: Profile): readonly number[] {
-  const bare = bareIntervals(profile);
-  if (bare.length === 0) return bare;
-  const renewed = renewedUpTo(profile, bare[0]);
-  const longest = quantity(profile, 'source.leaseMaximum') ?? Infinity;
-  return bare.map((interval) => Math.min(Math.max(interval, renewed), longest));
+  const baseTimeouts = bareIntervals(profile);
+  if (baseTimeouts.length === 0) return baseTimeouts;
+  const renewalLimit = findRenewalLimit(profile, baseTimeouts[0]);
+  const brokerMaximum = quantity(profile, 'source.leaseMaximum') ?? Infinity;
+  return baseTimeouts.map((interval) => Math.min(Math.max(interval, renewalLimit), brokerMaximum));
 }
 
 /** The visibility timeouts without renewal. They apply after a crash, and to buffered messages that are not renewed. */
 export function bareIntervals(profile: Profile): readonly number[] {
   if (choice(profile, 'source.kind') !== 'queue') return [];
   const lease = quantity(profile, 'source.lease');
-  const curve = readList(profile, 'source.backoff');
-  return curve.length > 0 ? curve : lease === undefined ? [] : [lease];
+  const backoff = readList(profile, 'source.backoff');
+  return backoff.length > 0 ? backoff : lease === undefined ? [] : [lease];
 }
 
 export function readList({ inputs }: Profile, path: 'source.backoff' | 'source.retryDelays'): readonly number[] {
@@ -70,42 +70,42 @@ export function deliveryGaps(
  * For how many seconds the client renews a message's visibility timeout (`lease`). 0 if it does not renew in time, and
  * Infinity if only the renewal interval is known.
  */
-function renewedUpTo(profile: Profile, lease: number | undefined): number {
+function findRenewalLimit(profile: Profile, lease: number | undefined): number {
   // A push endpoint can only respond to the request; it cannot extend the timeout.
   if (flag(profile, 'source.pushes') === true) return 0;
-  const until = quantity(profile, 'consumer.leaseRenewal');
-  if (quantity(profile, 'consumer.renewEvery') === undefined) return until ?? 0;
-  return renewsInTime(profile, lease) ? (until ?? Infinity) : 0;
+  const maxRenewalTime = quantity(profile, 'consumer.leaseRenewal');
+  if (quantity(profile, 'consumer.renewEvery') === undefined) return maxRenewalTime ?? 0;
+  return renewsInTime(profile, lease) ? (maxRenewalTime ?? Infinity) : 0;
 }
 
-export const isRenewed = (profile: Profile): boolean => renewedUpTo(profile, bareIntervals(profile)[0]) > 0;
+export const isRenewed = (profile: Profile): boolean => findRenewalLimit(profile, bareIntervals(profile)[0]) > 0;
 
 /** Whether the client is known to renew before the visibility timeout (`lease`, in seconds) expires. */
 export function renewsInTime(profile: Profile, lease: number | undefined): boolean {
-  const every = quantity(profile, 'consumer.renewEvery');
-  if (every === 0 || quantity(profile, 'consumer.leaseRenewal') === 0) return false;
-  return every !== undefined && lease !== undefined && isShorter(every, lease);
+  const renewalInterval = quantity(profile, 'consumer.renewEvery');
+  if (renewalInterval === 0 || quantity(profile, 'consumer.leaseRenewal') === 0) return false;
+  return renewalInterval !== undefined && lease !== undefined && isShorter(renewalInterval, lease);
 }
 
 /**
  * Counts the deliveries that start while the first one is processed, including the first. A processing time that equals
  * the timeout gives 1.
  */
-export function deliveriesWithin(intervals: readonly number[], work: number): number {
+export function deliveriesWithin(intervals: readonly number[], processingTime: number): number {
   let start = 0;
   for (const [index, interval] of intervals.entries()) {
     start += interval;
-    if (!isShorter(start, work)) return index + 1;
+    if (!isShorter(start, processingTime)) return index + 1;
   }
   const last = intervals.at(-1) ?? Number.NaN;
-  const further = (work - start) / last;
-  return intervals.length + Math.ceil(further * (1 - rounding));
+  const extraDeliveries = (processingTime - start) / last;
+  return intervals.length + Math.ceil(extraDeliveries * (1 - relativeTolerance));
 }
 
 /** The number, from 1, of the first delivery whose interval covers the processing time. Infinity if none does. */
-export function firstLongEnough(intervals: readonly number[], work: number): number {
-  if (intervals.length === 0 || Number.isNaN(work)) return Number.NaN;
-  const index = intervals.findIndex((interval) => !isShorter(interval, work));
+export function firstLongEnough(intervals: readonly number[], processingTime: number): number {
+  if (intervals.length === 0 || Number.isNaN(processingTime)) return Number.NaN;
+  const index = intervals.findIndex((interval) => !isShorter(interval, processingTime));
   return index < 0 ? Infinity : index + 1;
 }
 
@@ -121,26 +121,31 @@ export function mostWithin(intervals: readonly number[], span: number, deliverie
 }
 
 /** Deliveries beyond this number are extrapolated instead of simulated, so that unrealistic counts stay fast. */
-const walked = 1000;
+const maxSimulatedDeliveries = 1000;
 
 /** Seconds from the first delivery to the last. Each waits for its interval and for a free handler. */
-export function lastOffset(intervals: readonly number[], deliveries: number, handlers: number, work: number): number {
+export function lastOffset(
+  intervals: readonly number[],
+  deliveries: number,
+  handlers: number,
+  processingTime: number,
+): number {
   const last = intervals.at(-1);
   if (last === undefined || deliveries <= 1) return Number.NaN;
-  const pause = Math.max(last, Number.isNaN(handlers) ? 0 : work / handlers);
+  const pause = Math.max(last, Number.isNaN(handlers) ? 0 : processingTime / handlers);
   const starts = [0];
-  const listed = Math.min(deliveries, walked);
-  while (starts.length < listed) {
-    const due = (starts.at(-1) ?? 0) + (intervals[starts.length - 1] ?? last);
-    const free = (starts[starts.length - handlers] ?? -Infinity) + work;
-    starts.push(Math.max(due, free));
+  const simulatedCount = Math.min(deliveries, maxSimulatedDeliveries);
+  while (starts.length < simulatedCount) {
+    const dueAt = (starts.at(-1) ?? 0) + (intervals[starts.length - 1] ?? last);
+    const handlerFreeAt = (starts[starts.length - handlers] ?? -Infinity) + processingTime;
+    starts.push(Math.max(dueAt, handlerFreeAt));
   }
-  const walkedTo = starts.at(-1) ?? 0;
-  return deliveries > listed ? walkedTo + (deliveries - listed) * pause : walkedTo;
+  const lastSimulatedStart = starts.at(-1) ?? 0;
+  return deliveries > simulatedCount ? lastSimulatedStart + (deliveries - simulatedCount) * pause : lastSimulatedStart;
 }
 
 /** Whether `one` is shorter than `other` by more than a floating-point error. */
-export const isShorter = (one: number, other: number): boolean => one < other * (1 - rounding);
+export const isShorter = (one: number, other: number): boolean => one < other * (1 - relativeTolerance);
 
 /** The inputs that the buffer size and the concurrency of an instance depend on. */
 export const bufferPaths = [
@@ -179,7 +184,7 @@ export function bufferOf(profile: Profile): number {
 }
 
 /** Whether the client finishes its whole buffer before it requests more messages, instead of refilling continuously. */
-function receivesWhole(profile: Profile): boolean {
+function receivesWholeBuffer(profile: Profile): boolean {
   const receive = chosen(profile, 'consumer.receive');
   if (receive !== undefined) return receive === 'whole';
   return (quantity(profile, 'consumer.prefetch') ?? 0) === 0 && quantity(profile, 'consumer.batch') !== undefined;
@@ -216,10 +221,12 @@ export function groupHandlersOf(profile: Profile): number {
 }
 
 export function meanWorkTime(profile: Profile): number {
-  const work = quantity(profile, 'consumer.workTime') ?? Number.NaN;
+  const processingTime = quantity(profile, 'consumer.workTime') ?? Number.NaN;
   const slowShare = quantity(profile, 'consumer.slowShare');
   const slowTime = quantity(profile, 'consumer.slowTime');
-  return slowShare === undefined || slowTime === undefined ? work : (1 - slowShare) * work + slowShare * slowTime;
+  return slowShare === undefined || slowTime === undefined
+    ? processingTime
+    : (1 - slowShare) * processingTime + slowShare * slowTime;
 }
 
 /** The processing time of a slow message, in seconds. NaN if no message is slow. */
@@ -239,7 +246,7 @@ export const sendsOutOfOrder = (profile: Profile): boolean =>
   !hasTrait(profile, 'source', 'answers-callers');
 
 /** Messages per acknowledgement on a queue. NaN if they are acknowledged one by one or by a timer. */
-function settledTogether(profile: Profile): number {
+function countMessagesPerAck(profile: Profile): number {
   const isBatch = isQueue(profile) && chosen(profile, 'consumer.acknowledge') === 'batch';
   return isBatch ? (quantity(profile, 'consumer.batch') ?? Number.NaN) : Number.NaN;
 }
@@ -266,24 +273,30 @@ export const acknowledgesFirst = (profile: Profile): boolean => chosen(profile, 
  * The seconds that one handler call takes: the given processing time of one message, plus the mean for each other
  * message of its batch. The function timeout and the handler's time limit cap it.
  */
-export function callTime(profile: Profile, work: number): number {
+export function callTime(profile: Profile, processingTime: number): number {
   const timeout = quantity(profile, 'consumer.functionTimeout');
   // A function reports on its whole batch at once.
-  const batch = (isFunction(profile) ? quantity(profile, 'consumer.batch') : settledTogether(profile)) || 1;
-  const others = batch > 1 ? (batch - 1) * meanWorkTime(profile) || 0 : 0;
-  return Math.min(work + others, timeout ?? Infinity, quantity(profile, 'consumer.timeLimit') ?? Infinity);
-}
-
-/** The seconds from delivery to acknowledgement for a message with the given processing time, without a backlog. */
-export function holdTime(profile: Profile, work: number): number {
-  if (acknowledgesFirst(profile)) return Number.isNaN(work) ? work : 0;
-  const run = callTime(profile, work);
-  return (
-    (quantity(profile, 'consumer.batchWindow') ?? 0) + run + (quantity(profile, 'consumer.acknowledgeInterval') ?? 0)
+  const batch = (isFunction(profile) ? quantity(profile, 'consumer.batch') : countMessagesPerAck(profile)) || 1;
+  const restOfBatchTime = batch > 1 ? (batch - 1) * meanWorkTime(profile) || 0 : 0;
+  return Math.min(
+    processingTime + restOfBatchTime,
+    timeout ?? Infinity,
+    quantity(profile, 'consumer.timeLimit') ?? Infinity,
   );
 }
 
-const settlesSingly = (profile: Profile): boolean =>
+/** The seconds from delivery to acknowledgement for a message with the given processing time, without a backlog. */
+export function holdTime(profile: Profile, processingTime: number): number {
+  if (acknowledgesFirst(profile)) return Number.isNaN(processingTime) ? processingTime : 0;
+  const callSeconds = callTime(profile, processingTime);
+  return (
+    (quantity(profile, 'consumer.batchWindow') ?? 0) +
+    callSeconds +
+    (quantity(profile, 'consumer.acknowledgeInterval') ?? 0)
+  );
+}
+
+const acknowledgesIndividually = (profile: Profile): boolean =>
   isQueue(profile) &&
   chosen(profile, 'consumer.acknowledge') !== 'batch' &&
   quantity(profile, 'consumer.acknowledgeInterval') === undefined;
@@ -323,14 +336,14 @@ export const bufferInputs = {
     unit: '1',
     note: '1 if the client finishes a buffer before it requests the next, 0 if it refills continuously.',
     from: ['consumer.receive', 'consumer.prefetch', 'consumer.batch'],
-    value: (profile) => Number(receivesWhole(profile)),
+    value: (profile) => Number(receivesWholeBuffer(profile)),
   },
   'consumer.settledTogether': {
     label: 'messages acknowledged together',
     unit: 'msg',
     note: 'consumer.batch if consumer.acknowledge is batch.',
     from: ['source.kind', 'consumer.acknowledge', 'consumer.batch'],
-    value: settledTogether,
+    value: countMessagesPerAck,
   },
   'consumer.gatherers': {
     label: 'handlers with their own batch',
@@ -345,7 +358,7 @@ export const bufferInputs = {
     note: 'consumer.acknowledgeTime if queue messages are acknowledged individually.',
     from: ['source.kind', 'consumer.acknowledge', 'consumer.acknowledgeInterval', 'consumer.acknowledgeTime'],
     value: (profile) =>
-      settlesSingly(profile) ? (quantity(profile, 'consumer.acknowledgeTime') ?? Number.NaN) : Number.NaN,
+      acknowledgesIndividually(profile) ? (quantity(profile, 'consumer.acknowledgeTime') ?? Number.NaN) : Number.NaN,
   },
   'consumer.noCrashes': {
     label: 'duplicates without crashes',

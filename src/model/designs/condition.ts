@@ -23,8 +23,8 @@ import type { DesignContext } from './design.ts';
 type Verdict = Pick<Condition, 'holds' | 'instead'>;
 
 /** The condition is met unless one of the objections is defined. The first objection becomes the reason. */
-export function unless(...against: readonly (string | undefined)[]): Verdict {
-  const instead = against.find((words) => words !== undefined);
+export function unless(...objections: readonly (string | undefined)[]): Verdict {
+  const instead = objections.find((words) => words !== undefined);
   return instead === undefined ? { holds: true } : { holds: false, instead };
 }
 
@@ -40,13 +40,15 @@ export const offered = (
 
 /** An objection if the system in a role does not support a design, or else undefined. */
 export const refusedBy = (context: DesignContext, role: Role, design: DesignId): string | undefined =>
-  offered(context, role, design) === false ? notOfferedBy(context.profile.systems?.[role]?.name ?? role) : undefined;
+  offered(context, role, design) === false
+    ? describeUnsupported(context.profile.systems?.[role]?.name ?? role)
+    : undefined;
 
-const notOfferedBy = (name: string): string => `not supported by ${name}`;
+const describeUnsupported = (name: string): string => `not supported by ${name}`;
 
 export function explainMissingIdempotence({ profile }: Pick<DesignContext, 'profile'>): string | undefined {
-  const without = findSystemWithoutIdempotence(profile);
-  return without === undefined ? undefined : notOfferedBy(without.name);
+  const unsupportedSystem = findSystemWithoutIdempotence(profile);
+  return unsupportedSystem === undefined ? undefined : describeUnsupported(unsupportedSystem.name);
 }
 
 /**
@@ -56,11 +58,11 @@ export function explainMissingIdempotence({ profile }: Pick<DesignContext, 'prof
 export function practice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
-  good: readonly ChoiceWord<Path>[],
+  safeValues: readonly ChoiceWord<Path>[],
   words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting' | 'limit' | 'risk'>,
 ): Condition {
-  const said = chosen(profile, path);
-  const holds = said === undefined ? undefined : good.includes(said);
+  const statedValue = chosen(profile, path);
+  const holds = statedValue === undefined ? undefined : safeValues.includes(statedValue);
   // The spread comes last: Node.js 20 is slow to add fields after one, and this runs for every design in every
   // decision.
   const condition = { holds, isPractice: true, input: path, ...words } as const;
@@ -71,23 +73,23 @@ export function practice<Path extends ChoicePath>(
  * Whether an input applies only to a log and has more than its built-in default, which implies that the source is a
  * log.
  */
-const saysLog = ({ path, origin }: ResolvedInput): boolean =>
+const impliesLog = ({ path, origin }: ResolvedInput): boolean =>
   origin.kind !== 'default' && inputAt(path)?.onlyWhen?.is.includes('log') === true;
 
 /** Whether configuration files were read, and neither they nor the profile say that the service consumes a log. */
 function lacksSource(profile: Profile): boolean {
-  const isNamed = ['design', 'practices.reliesOn', 'producer.system', 'source.kind'] as const;
-  if (!isNamed.every((path) => isOpen(profile, path))) return false;
+  const sourceHintPaths = ['design', 'practices.reliesOn', 'producer.system', 'source.kind'] as const;
+  if (!sourceHintPaths.every((path) => isOpen(profile, path))) return false;
   const inputs = [...profile.inputs.values()];
-  return inputs.some(({ origin }) => origin.kind === 'setting') && !inputs.some(saysLog);
+  return inputs.some(({ origin }) => origin.kind === 'setting') && !inputs.some(impliesLog);
 }
 
 // Caches `lacksSource`, which a sweep calls at every point. It depends on the origins of inputs, which never change.
-const withoutSource = new WeakMap<Profile, boolean>();
+const unknownSourceCache = new WeakMap<Profile, boolean>();
 
 export function isSourceUnknown(profile: Profile): boolean {
-  const isUnknown = withoutSource.get(profile) ?? lacksSource(profile);
-  withoutSource.set(profile, isUnknown);
+  const isUnknown = unknownSourceCache.get(profile) ?? lacksSource(profile);
+  unknownSourceCache.set(profile, isUnknown);
   return isUnknown;
 }
 
@@ -133,14 +135,14 @@ export function effectIsTransactional(context: DesignContext, design: DesignId):
     (!hasProviderKey(profile) || findOwner(profile) !== undefined);
   // Publishing to a broker is not transactional, so it rules the design out unless a library is used. A library either
   // publishes through its outbox, or keeps its keys apart from the effect.
-  const sendsAlone = kind === 'broker-write' && profile.library === undefined;
+  const publishesWithoutLibrary = kind === 'broker-write' && profile.library === undefined;
   return {
     id: 'effect-is-transactional',
     text: keepsKeysElsewhere
       ? 'The effect is a write or a call that the consumer makes.'
       : 'The effect is transactional, in a database that the consumer controls.',
     ...unless(
-      (kind === 'external-call' && !keepsKeysElsewhere) || sendsAlone ? because('effect.kind') : undefined,
+      (kind === 'external-call' && !keepsKeysElsewhere) || publishesWithoutLibrary ? because('effect.kind') : undefined,
       keepsKeysElsewhere || flag(profile, 'effect.transactional') === true
         ? undefined
         : because('effect.transactional'),
@@ -234,9 +236,9 @@ export const wordCoverage = (window: string, delay: string): Pick<Condition, 'te
 /** The condition that the dedup window covers the maximum delay of every cause of duplicates. */
 export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
   const coverage = missesOnlyTimeouts(value, value('window.effective') ?? 0) ? undefined : value('window.coverage');
-  const given = assumed.map((path) => `${path} {${path}}`).join(', ');
+  const assumedValues = assumed.map((path) => `${path} {${path}}`).join(', ');
   const isInDoubt = (): boolean =>
-    given !== '' || evictionProviso(profile) !== undefined || listUnknownDelays(profile, value).length > 0;
+    assumedValues !== '' || evictionProviso(profile) !== undefined || listUnknownDelays(profile, value).length > 0;
   return {
     id: 'window-covers-the-horizons',
     step: 'sizing',
@@ -245,7 +247,7 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
       'The window ({window.effective})',
       coverage === undefined || (coverage >= 1 && knowsOnlyTimeout(profile, value))
         ? 'the longest duplicate delay, which has no known bound'
-        : `the longest duplicate delay ({window.required}${given === '' ? '' : `, assuming ${given}`})`,
+        : `the longest duplicate delay ({window.required}${assumedValues === '' ? '' : `, assuming ${assumedValues}`})`,
     ),
     // A window that is too short fails. One that is long enough stays undecided if a delay is assumed or unknown, or if
     // the store may evict keys.
@@ -261,8 +263,14 @@ export const defineCoverage =
   ({ value }: DesignContext): Condition => {
     const [length, required] = [value(available), value(needed)];
     const holds = length === undefined || required === undefined ? undefined : length >= required;
-    const [has, needs] = holds === undefined ? ['', ''] : [` ({${available}})`, ` ({${needed}})`];
-    return { id, step, holds, compares: { needed, available }, ...wordCoverage(window + has, delay + needs) };
+    const [windowValue, delayValue] = holds === undefined ? ['', ''] : [` ({${available}})`, ` ({${needed}})`];
+    return {
+      id,
+      step,
+      holds,
+      compares: { needed, available },
+      ...wordCoverage(window + windowValue, delay + delayValue),
+    };
   };
 
 type Term = readonly [words: string, metric: FigureId];
@@ -271,14 +279,14 @@ export function brokerHasWindow(context: DesignContext): Condition {
   const { profile } = context;
   const hasWindow = quantity(profile, 'producer.brokerWindow') !== undefined;
   const role = profile.systems?.producer === undefined ? 'source' : 'producer';
-  const isOffered = offered(context, role, 'broker-dedup');
+  const isSupported = offered(context, role, 'broker-dedup');
   return {
     id: 'broker-has-a-window',
     text:
-      isOffered === true && !hasWindow
+      isSupported === true && !hasWindow
         ? `The broker deduplicates by message id. ${profile.systems?.[role]?.name ?? 'It'} supports this; set producer.brokerWindow to its window.`
         : 'The broker deduplicates by message id.',
-    ...(isOffered === true && !hasWindow
+    ...(isSupported === true && !hasWindow
       ? { holds: undefined }
       : unless(hasWindow ? undefined : 'producer.brokerWindow is not set')),
   };

@@ -43,7 +43,7 @@ export interface Crossing<Id extends string = ValueId> {
 export type Expressions = Readonly<Partial<Record<DesignPart, string>>>;
 
 /** What a design and a mechanism have in common. */
-interface Described {
+interface DesignComponent {
   readonly name: string;
   /** One sentence: how it works. */
   readonly summary: string;
@@ -65,7 +65,7 @@ interface Described {
 }
 
 /** Something that is added to a consumer's design, usually to remove producer-side duplicates. */
-export interface Mechanism extends Described {
+export interface Mechanism extends DesignComponent {
   /** Its entry in the `parts` of a design. */
   readonly id: string;
   /** The mechanism precedes the consumer on a message's path, so it comes first in the name of a combined design. */
@@ -73,7 +73,7 @@ export interface Mechanism extends Described {
 }
 
 /** One design: what it removes, stores and requires. */
-export interface Design extends Described {
+export interface Design extends DesignComponent {
   /** The unique key of the design. Its metrics are `design.<key>.*`. */
   readonly key: string;
   /**
@@ -87,7 +87,7 @@ export interface Design extends Described {
   /** The values of `--design` that can select it, in addition to its family. */
   readonly choices?: readonly string[];
   /** For a combination, the mechanisms and the design that it consists of. */
-  readonly components?: readonly Described[];
+  readonly components?: readonly DesignComponent[];
   /** Formulas for the metrics that cannot be derived from `passes` and `tables`. */
   readonly figures?: Expressions;
   /** What the design protects, in words. */

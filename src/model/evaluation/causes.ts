@@ -29,9 +29,9 @@ export interface Cause {
 }
 
 /** Whether the source is a queue with a known visibility timeout. */
-const hasLease = (profile: Profile): boolean => bareIntervals(profile).length > 0;
+const hasVisibilityTimeout = (profile: Profile): boolean => bareIntervals(profile).length > 0;
 
-const needsFetch = (profile: Profile): Cause['needs'] => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {});
+const listFetchTrial = (profile: Profile): Cause['needs'] => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {});
 
 /** Every cause, in the order of a message's path. */
 const causes: readonly Cause[] = [
@@ -64,7 +64,7 @@ const causes: readonly Cause[] = [
     needsToo: (profile) => ({
       // Crashes also count as rebalances. The trial rate is far above the crash rate, so that other rebalances remain.
       'consumer.rebalanceRate': 1 + 100 * (quantity(profile, 'consumer.crashRate') ?? 0),
-      ...needsFetch(profile),
+      ...listFetchTrial(profile),
     }),
     occurs: (profile) => choice(profile, 'source.kind') === 'log',
   },
@@ -73,18 +73,18 @@ const causes: readonly Cause[] = [
     hop: 'hop2',
     words: 'consumer crashes',
     needs: { 'consumer.crashRate': 1 },
-    needsToo: needsFetch,
+    needsToo: listFetchTrial,
     // On a log, crashes are counted among the rebalances unless `consumer.crashRate` is set.
-    occurs: (profile) => isQueue(profile) || isGiven(profile, 'consumer.crashRate'),
+    occurs: (profile) => isQueue(profile) || isSet(profile, 'consumer.crashRate'),
   },
   {
     id: 'leaseExpiry',
     hop: 'hop2',
     words: 'slow messages',
     needs: { 'consumer.slowShare': 1, 'consumer.slowTime': 1e7 },
-    needsToo: (profile) => (hasLease(profile) ? {} : { 'source.lease': 1 }),
+    needsToo: (profile) => (hasVisibilityTimeout(profile) ? {} : { 'source.lease': 1 }),
     // A named system without a default visibility timeout has no such timeout, so slow messages are not redelivered.
-    occurs: (profile) => isQueue(profile) && (hasLease(profile) || profile.systems?.source === undefined),
+    occurs: (profile) => isQueue(profile) && (hasVisibilityTimeout(profile) || profile.systems?.source === undefined),
   },
   {
     // The handler's processing of a message or batch takes longer than a deadline of the broker or client allows.
@@ -107,7 +107,7 @@ const causes: readonly Cause[] = [
       ...(lacksRetryLimit(profile) && { 'consumer.retryLimit': 1 }),
       ...(retriesBatch(profile) && { [findBatchInput(profile)]: 100 }),
     }),
-    occurs: (profile) => isGiven(profile, 'consumer.errorRate') || repeatsOnError(profile),
+    occurs: (profile) => isSet(profile, 'consumer.errorRate') || repeatsOnError(profile),
   },
 ];
 
@@ -124,58 +124,58 @@ export interface OpenCauses {
   readonly of: (id: string, value: number) => Pick<Figure, 'bound' | 'without'>;
 }
 
-const nothingOpen: OpenCauses = { causes: [], of: () => ({}) };
+const noUnknownCauses: OpenCauses = { causes: [], of: () => ({}) };
 
 /** Finds the causes with an unknown rate. Each is evaluated with trial inputs, to see which metrics it would change. */
-export function openCauses(profile: Profile, { figures, read: now, vary }: Evaluation): OpenCauses {
-  const unknown = causes.flatMap((cause) => {
+export function openCauses(profile: Profile, { figures, read: readCurrent, vary }: Evaluation): OpenCauses {
+  const unknownCauses = causes.flatMap((cause) => {
     const figure = `duplicates.${cause.id}`;
-    if (!Number.isNaN(now(figure)) || !cause.occurs(profile)) return [];
+    if (!Number.isNaN(readCurrent(figure)) || !cause.occurs(profile)) return [];
     if (cause.hop === 'hop2' && publishesOnly(profile)) return [];
-    const lacking = Object.entries({ ...needsOf(profile, cause), [throughput]: 1 }).filter(
-      ([path]) => !isGiven(profile, path),
+    const trialInputs = Object.entries({ ...listTrialInputs(profile, cause), [throughputPath]: 1 }).filter(
+      ([path]) => !isSet(profile, path),
     );
-    const read = vary(lacking.map(([path]) => path))(...lacking.map(([, value]) => value));
+    const read = vary(trialInputs.map(([path]) => path))(...trialInputs.map(([, value]) => value));
     return read(figure) === 0
       ? []
       : [{ ...cause, figure, read, readers: findDependents(figures, [figure, `${figure}Worst`]) }];
   });
-  if (unknown.length === 0) return nothingOpen;
+  if (unknownCauses.length === 0) return noUnknownCauses;
   return {
-    causes: unknown.map((cause) => unknownCause(profile, cause)),
+    causes: unknownCauses.map((cause) => describeUnknownCause(profile, cause)),
     of: (id, value) => {
       // The test is inequality, because a trial can make a total unbounded, which turns a fraction of it into NaN.
-      const open = unknown.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
-      const [first] = open;
+      const omittedCauses = unknownCauses.filter(({ read, readers }) => readers.has(id) && read(id) !== value);
+      const [first] = omittedCauses;
       if (first === undefined) return {};
       // Very slow trial messages lower the cap on consumer-side duplicates (`duplicates.hop2`). A real cause only adds
       // duplicates, so a metric that falls together with that count is still a lower bound.
-      const isLowered = first.read(id) < value && !(first.read('duplicates.hop2') < now('duplicates.hop2'));
-      return { bound: isLowered ? 'at-most' : 'at-least', without: open.map(({ figure }) => figure) };
+      const isLowered = first.read(id) < value && !(first.read('duplicates.hop2') < readCurrent('duplicates.hop2'));
+      return { bound: isLowered ? 'at-most' : 'at-least', without: omittedCauses.map(({ figure }) => figure) };
     },
   };
 }
 
-const needsOf = (profile: Profile, { needs, needsToo }: Cause): Cause['needs'] => ({
+const listTrialInputs = (profile: Profile, { needs, needsToo }: Cause): Cause['needs'] => ({
   ...needs,
   ...needsToo?.(profile),
 });
 
-function unknownCause(profile: Profile, cause: Cause): UnknownCause {
+function describeUnknownCause(profile: Profile, cause: Cause): UnknownCause {
   const { id, hop, words } = cause;
-  const inputs = Object.keys(needsOf(profile, cause)).filter((path) => !isGiven(profile, path));
-  const lacksRate = inputs.length === 0 && !isGiven(profile, throughput);
+  const inputs = Object.keys(listTrialInputs(profile, cause)).filter((path) => !isSet(profile, path));
+  const lacksThroughput = inputs.length === 0 && !isSet(profile, throughputPath);
   return {
     figure: `duplicates.${id}`,
     hop,
-    words: lacksRate ? 'the throughput' : words,
-    inputs: lacksRate ? [throughput] : inputs,
+    words: lacksThroughput ? 'the throughput' : words,
+    inputs: lacksThroughput ? [throughputPath] : inputs,
   };
 }
 
-const throughput = 'workload.throughput';
+const throughputPath = 'workload.throughput';
 
-const isGiven = ({ inputs }: Profile, path: string): boolean => inputs.has(path);
+const isSet = ({ inputs }: Profile, path: string): boolean => inputs.has(path);
 
 /** The most important metrics, for reports with little room. */
 export const headlineFigures = [
@@ -196,7 +196,7 @@ export const headlineFigures = [
 ] as const;
 
 /** How to ask for a missing input, and how to test whether it matters. */
-interface Wanted {
+interface InputRequest {
   /** How the user can find the value. */
   readonly readOff: string;
   /** The value, in base units, with which the plan is evaluated to see what the input would change. */
@@ -206,7 +206,7 @@ interface Wanted {
 }
 
 /** The inputs to ask for, the most important first. */
-const wanted: Readonly<Record<string, Wanted>> = {
+const inputRequests: Readonly<Record<string, InputRequest>> = {
   'workload.throughput': { readOff: 'messages counted at the broker in a day, divided by 86,400', trial: 1 },
   'producer.upstreamHorizon': {
     readOff: 'how long after the first attempt the application or its callers may resend a message, or none',
@@ -246,11 +246,11 @@ const wanted: Readonly<Record<string, Wanted>> = {
 
 /** Whether the plan needs an input for something other than a cause of duplicates. */
 function isNeeded(input: string, profile: Profile, read: FigureReader): boolean {
-  if (publishesOnly(profile)) return input === throughput;
+  if (publishesOnly(profile)) return input === throughputPath;
   if (input === 'horizons.producerRetry')
     return lacksIdempotentProducer(profile) && Number.isNaN(read('horizon.producerRetry'));
-  if (input === 'consumer.instances') return isGiven(profile, 'consumer.workTime');
-  return input === throughput || input.startsWith('horizons.');
+  if (input === 'consumer.instances') return isSet(profile, 'consumer.workTime');
+  return input === throughputPath || input.startsWith('horizons.');
 }
 
 type Outcome = Pick<MissingInput, 'changes' | 'decides'>;
@@ -266,23 +266,23 @@ export function missingInputs(
   { read, vary }: Evaluation,
   open: OpenCauses,
   sizing: readonly string[],
-  decides: (reading: FigureReader) => boolean,
+  decides: (readMetric: FigureReader) => boolean,
 ): readonly MissingInput[] {
-  const ofCauses = new Map(open.causes.flatMap((cause) => cause.inputs.map((input) => [input, cause])));
+  const causeByInput = new Map(open.causes.flatMap((cause) => cause.inputs.map((input) => [input, cause])));
   const tryInputs = (paths: readonly string[]): Outcome => {
-    const tried = vary(paths)(...paths.map((path) => wanted[path]?.trial ?? 1));
+    const readTrial = vary(paths)(...paths.map((path) => inputRequests[path]?.trial ?? 1));
     const changes = [...headlineFigures, 'consumer.capacity'].filter(
-      (id) => Number.isFinite(tried(id)) && tried(id) !== read(id),
+      (id) => Number.isFinite(readTrial(id)) && readTrial(id) !== read(id),
     );
-    const extremes = paths.flatMap((path) => wanted[path]?.extreme ?? []);
+    const extremes = paths.flatMap((path) => inputRequests[path]?.extreme ?? []);
     return {
       changes,
-      decides: decides(tried) || (extremes.length === paths.length && decides(vary(paths)(...extremes))),
+      decides: decides(readTrial) || (extremes.length === paths.length && decides(vary(paths)(...extremes))),
     };
   };
   const outcomes = new Map<string, () => Outcome>();
-  return Object.entries(wanted).flatMap(([input, { readOff }]): readonly MissingInput[] => {
-    const cause = ofCauses.get(input);
+  return Object.entries(inputRequests).flatMap(([input, { readOff }]): readonly MissingInput[] => {
+    const cause = causeByInput.get(input);
     const isWanted = cause !== undefined || sizing.includes(input) || isNeeded(input, profile, read);
     if (!isWanted || profile.inputs.has(input) || !applies(profile, input)) return [];
     // A cause has a rate only if all its inputs are set, so they share one trial.

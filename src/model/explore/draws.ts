@@ -37,12 +37,12 @@ export class SplitMix64 {
 }
 
 /** Nearest-rank percentiles. `fractions` must be ascending and above 0. Ignores NaN, and reorders `values`. */
-export function percentiles(values: Float64Array, shares: readonly number[]): readonly number[] | undefined {
-  const count = withoutNaN(values);
+export function percentiles(values: Float64Array, fractions: readonly number[]): readonly number[] | undefined {
+  const count = compactNumbers(values);
   if (count === 0) return undefined;
   let left = 0;
-  return shares.map((share) => {
-    const rank = Math.max(Math.ceil(share * count) - 1, 0);
+  return fractions.map((fraction) => {
+    const rank = Math.max(Math.ceil(fraction * count) - 1, 0);
     quickselect(values, rank, left, count - 1);
     left = rank;
     return values[rank] ?? Number.NaN;
@@ -50,7 +50,7 @@ export function percentiles(values: Float64Array, shares: readonly number[]): re
 }
 
 /** Moves the values that are not NaN to the front of the array, and returns their count. */
-function withoutNaN(values: Float64Array): number {
+function compactNumbers(values: Float64Array): number {
   let count = 0;
   for (let index = 0; index < values.length; index++) {
     const value = values[index] ?? Number.NaN;
@@ -59,12 +59,12 @@ function withoutNaN(values: Float64Array): number {
   return count;
 }
 
-const shownShares = [0.05, 0.5, 0.95] as const;
+const reportedPercentiles = [0.05, 0.5, 0.95] as const;
 
 /** The 5th, 50th and 95th percentiles. Undefined if all samples are equal or NaN. Reorders `samples`. */
 export function spreadOf(samples: Float64Array): FigureRange | undefined {
   if (!varies(samples)) return undefined;
-  const [low, likely, high] = percentiles(samples, shownShares) ?? [];
+  const [low, likely, high] = percentiles(samples, reportedPercentiles) ?? [];
   return low === undefined || likely === undefined || high === undefined ? undefined : { low, likely, high };
 }
 

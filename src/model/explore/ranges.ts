@@ -25,7 +25,7 @@ export const usualSampling: Sampling = { samples: 10_000, seed: 1 };
 export function quantileOf({ low, likely, high }: QuantityRange, u: number): number {
   if (u <= 0) return low;
   if (u >= 1) return high;
-  const value = likely === undefined ? low + u * (high - low) : triangular(low, likely, high, u);
+  const value = likely === undefined ? low + u * (high - low) : computeTriangularQuantile(low, likely, high, u);
   // Floating-point error can put the value just outside the range.
   return Math.min(Math.max(value, low), high);
 }
@@ -37,7 +37,7 @@ export function wholeQuantileOf(range: QuantityRange, u: number): number {
   return Math.round(quantileOf(range, u));
 }
 
-function triangular(low: number, likely: number, high: number, u: number): number {
+function computeTriangularQuantile(low: number, likely: number, high: number, u: number): number {
   const width = high - low;
   const below = likely - low;
   return u * width < below ? low + Math.sqrt(u * width * below) : high - Math.sqrt((1 - u) * width * (high - likely));
@@ -57,8 +57,8 @@ export type Draw = readonly RangedInput[];
 
 /** The value of an input for a uniform random number `u` from 0 to 1. */
 export function valueAt({ range, isReversed, isWhole }: RangedInput, u: number): number {
-  const share = isReversed ? 1 - u : u;
-  return isWhole ? wholeQuantileOf(range, share) : quantileOf(range, share);
+  const fraction = isReversed ? 1 - u : u;
+  return isWhole ? wholeQuantileOf(range, fraction) : quantileOf(range, fraction);
 }
 
 /** Groups the range inputs of a profile by the random number that they share. */
@@ -68,10 +68,10 @@ export function drawsOf(profile: Profile): readonly Draw[] {
   for (const { path, range } of profile.inputs.values()) {
     if (range === undefined || !applies(profile, path)) continue;
     // If one stated range sets both the inbox window and the dedup table's window, the two vary together.
-    const stated =
+    const statedPath =
       path === 'inbox.shortWindow.length' && hasOneWindow(profile) && !ties.has(path) ? 'inbox.window' : path;
-    const tie = ties.get(stated);
-    const name = tie?.name ?? stated;
+    const tie = ties.get(statedPath);
+    const name = tie?.name ?? statedPath;
     const draw = draws.get(name) ?? [];
     const declaration = inputAt(path);
     const isWhole = declaration?.kind === 'quantity' && declaration.whole === true;

@@ -60,12 +60,12 @@ export function sobolIndices(a: Float64Array, b: Float64Array, aWithB: Float64Ar
   if (!(variance > 0 && varianceOfAll > 0 && Number.isFinite(variance) && Number.isFinite(varianceOfAll)))
     return undefined;
   return {
-    first: cut((products / count - mean * mean) / variance),
-    total: cut(differences / (2 * count) / varianceOfAll),
+    first: clampToUnit((products / count - mean * mean) / variance),
+    total: clampToUnit(differences / (2 * count) / varianceOfAll),
   };
 }
 
-const cut = (share: number): number => Math.min(Math.max(share, 0), 1);
+const clampToUnit = (fraction: number): number => Math.min(Math.max(fraction, 0), 1);
 
 /** The influence of one input, or of a group of correlated inputs, on a metric. */
 export interface Influence extends SobolIndices {
@@ -113,16 +113,18 @@ interface Output extends Pick<HeadlineFigure, 'label' | 'unit' | 'metrics'> {
  * evaluations to compute sensitivity indices" (Computer Physics Communications 145, 2002).
  * @param figureIds the ids of metrics that this profile has; any other id throws
  */
-export function sensitivityOf(stated: Profile, figureIds: readonly string[], sampling: Sampling): Sensitivity {
-  const { context } = configure(stated);
+export function sensitivityOf(statedProfile: Profile, figureIds: readonly string[], sampling: Sampling): Sensitivity {
+  const { context } = configure(statedProfile);
   const { profile } = context;
   // As in `analyzeHeadline`, a summary metric such as `size` must describe the same design in all samples.
-  const kept = figureIds.some(isHeadlineId) ? chooseDesigns(context).selected : undefined;
-  const sheetOf: SheetOf = kept ? (each) => headlineSheetFor(each, kept) : chooseSheet(profile, figureIds);
+  const fixedDesign = figureIds.some(isHeadlineId) ? chooseDesigns(context).selected : undefined;
+  const sheetOf: SheetOf = fixedDesign
+    ? (each) => headlineSheetFor(each, fixedDesign)
+    : chooseSheet(profile, figureIds);
   const outputs = figureIds.map((figure): Output => {
-    const declared = sheetOf(profile).figures.find(({ id }) => id === figure);
-    if (declared === undefined) throw new Error(`${figure} is not a figure of this profile`);
-    return { figure, label: declared.label, unit: declared.unit, metrics: [figure] };
+    const declaration = sheetOf(profile).figures.find(({ id }) => id === figure);
+    if (declaration === undefined) throw new Error(`${figure} is not a figure of this profile`);
+    return { figure, label: declaration.label, unit: declaration.unit, metrics: [figure] };
   });
   return analyze(profile, outputs, sheetOf, sampling);
 }
@@ -155,14 +157,14 @@ function analyze(
   const b = Float64Array.from({ length: samples * draws.length }, () => generator.next());
   const atA = runner.run(a);
   const atB = runner.run(b);
-  const mixed = draws.map((_, changed) =>
-    draws.length === 1 ? atB : runner.run(withColumn(a, b, changed, draws.length)),
+  const mixed = draws.map((_, column) =>
+    draws.length === 1 ? atB : runner.run(withColumn(a, b, column, draws.length)),
   );
-  const ends = draws.map((draw) => runner.ends(draw));
+  const ends = draws.map((draw) => runner.evaluateEnds(draw));
   const figures = outputs.map(({ figure, label, unit }, index): FigureSensitivity => {
-    const [outputA, outputB] = [atA[index] ?? none, atB[index] ?? none];
+    const [outputA, outputB] = [atA[index] ?? noSamples, atB[index] ?? noSamples];
     const influences = draws.flatMap((draw, at): readonly Influence[] => {
-      const indices = sobolIndices(outputA, outputB, mixed[at]?.[index] ?? none);
+      const indices = sobolIndices(outputA, outputB, mixed[at]?.[index] ?? noSamples);
       const [atLow, atHigh] = ends[at]?.[index] ?? [Number.NaN, Number.NaN];
       const inputs = draw.map(({ path, isReversed }) => `${isReversed ? '-' : ''}${path}`);
       return indices === undefined ? [] : [{ inputs, ...indices, atLow, atHigh }];
@@ -181,12 +183,12 @@ function analyze(
   return { profile, samples, seed, figures };
 }
 
-const none = new Float64Array();
+const noSamples = new Float64Array();
 
 /** A copy of the row-major matrix `a` with one column taken from `b`. */
 function withColumn(a: Float64Array, b: Float64Array, column: number, width: number): Float64Array {
   const mixed = a.slice();
-  for (let place = column; place < mixed.length; place += width) mixed[place] = b[place] ?? 0;
+  for (let index = column; index < mixed.length; index += width) mixed[index] = b[index] ?? 0;
   return mixed;
 }
 
@@ -196,7 +198,7 @@ function withColumn(a: Float64Array, b: Float64Array, column: number, width: num
 class Runner {
   readonly #variation: Variation;
   readonly #evaluate: () => void;
-  readonly #likely: Variation;
+  readonly #atLikelyValues: Variation;
   readonly #draws: readonly Draw[];
   readonly #outputs: readonly Output[];
   readonly #samples: number;
@@ -204,7 +206,7 @@ class Runner {
   constructor(profile: Profile, draws: readonly Draw[], outputs: readonly Output[], sheetOf: SheetOf, samples: number) {
     const paths = draws.flat().map(({ path }) => path);
     this.#variation = new Variation(profile, paths, sheetOf);
-    this.#likely = new Variation(profile, paths, sheetOf);
+    this.#atLikelyValues = new Variation(profile, paths, sheetOf);
     this.#draws = draws;
     this.#samples = samples;
     this.#outputs = outputs;
@@ -220,25 +222,25 @@ class Runner {
     for (let sample = 0; sample < this.#samples; sample++) {
       setDraws(this.#variation, this.#draws, uniforms.subarray(sample * width, (sample + 1) * width));
       this.#evaluate();
-      for (const [index, output] of outputs.entries()) output[sample] = this.#number(this.#variation, index);
+      for (const [index, output] of outputs.entries()) output[sample] = this.#readOutput(this.#variation, index);
     }
     return outputs;
   }
 
   /** Evaluates each output with one draw at both ends of its range, and all other inputs at their likely values. */
-  ends(draw: Draw): readonly (readonly [low: number, high: number])[] {
+  evaluateEnds(draw: Draw): readonly (readonly [low: number, high: number])[] {
     const first = this.#draws.slice(0, this.#draws.indexOf(draw)).flat().length;
-    const likely = draw.map((_, index) => this.#likely.input(first + index));
+    const likely = draw.map((_, index) => this.#atLikelyValues.input(first + index));
     const [low, high] = [0, 1].map((u) => {
-      for (const [index, input] of draw.entries()) this.#likely.set(first + index, valueAt(input, u));
-      this.#likely.evaluate();
-      return this.#outputs.map((_, index) => this.#number(this.#likely, index));
+      for (const [index, input] of draw.entries()) this.#atLikelyValues.set(first + index, valueAt(input, u));
+      this.#atLikelyValues.evaluate();
+      return this.#outputs.map((_, index) => this.#readOutput(this.#atLikelyValues, index));
     });
-    for (const [index, value] of likely.entries()) this.#likely.set(first + index, value);
+    for (const [index, value] of likely.entries()) this.#atLikelyValues.set(first + index, value);
     return this.#outputs.map((_, index) => [low?.[index] ?? Number.NaN, high?.[index] ?? Number.NaN]);
   }
 
-  #number(variation: Variation, index: number): number {
+  #readOutput(variation: Variation, index: number): number {
     return this.#outputs[index]?.metrics.reduce((sum, id) => sum + variation.read(id), 0) ?? Number.NaN;
   }
 }

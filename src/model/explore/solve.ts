@@ -25,10 +25,10 @@ const scales: Readonly<Partial<Record<Unit, readonly number[]>>> = {
  * Rounds a boundary value to as few digits as possible, such that the printed value still satisfies the condition.
  * Returns the value unchanged if no rounding does.
  */
-function roundedInside(value: number, unit: Unit, holds: (value: number) => boolean): number {
+function roundBoundary(value: number, unit: Unit, holds: (value: number) => boolean): number {
   const scale = (scales[unit] ?? [1]).find((size) => size <= value) ?? 1;
   for (let digits = fewestDigits; digits <= mostDigits; digits++) {
-    for (const candidate of roundings(value / scale, digits)) {
+    for (const candidate of listRoundings(value / scale, digits)) {
       const printed = parseQuantity(printQuantity(candidate * scale, unit), unit);
       if (printed.ok && isNear(printed.value, value, digits) && holds(printed.value)) return printed.value;
     }
@@ -36,7 +36,7 @@ function roundedInside(value: number, unit: Unit, holds: (value: number) => bool
   return value;
 }
 
-function roundings(value: number, digits: number): readonly number[] {
+function listRoundings(value: number, digits: number): readonly number[] {
   if (value === 0) return [0];
   const nearest = Number(value.toPrecision(digits));
   const step = 10 ** (Math.floor(Math.log10(value)) + 1 - digits);
@@ -99,7 +99,7 @@ export function solve(
   input: string,
   constraint: Constraint,
   linked: readonly string[] = [],
-  stepsADecade: number = usualSteps,
+  stepsPerDecade: number = usualSteps,
 ): Solution {
   const sheetOf = constraint.reads.some(isHeadlineId) ? headlineSheetFor : selectedSheetFor;
   const evaluation = evaluateProfile(configure(profile).context.profile, sheetOf);
@@ -115,76 +115,87 @@ export function solve(
   const { text, figure, unit } = constraint;
   const answer = { input, constraint: { text, figure, ...(unit && { unit }) }, now };
   if (declaration?.kind !== 'quantity' || !applies(profile, input)) {
-    return { ...answer, intervals: [], reason: notCounting(profile, input) };
+    return { ...answer, intervals: [], reason: explainInapplicableInput(profile, input) };
   }
   const paths = [input, ...linked];
   const vary = evaluation.vary(paths, constraint.reads);
-  const at = (value: number): FigureReader => vary(...paths.map(() => value));
-  const satisfied = (value: number): boolean => constraint.holds(at(value)) === true;
-  const point = (value: number): SolvedPoint => ({ value, figure: constraint.measure(at(value)) });
+  const readerAt = (value: number): FigureReader => vary(...paths.map(() => value));
+  const isSatisfied = (value: number): boolean => constraint.holds(readerAt(value)) === true;
+  const pointAt = (value: number): SolvedPoint => ({ value, figure: constraint.measure(readerAt(value)) });
   const domain = domainOf(declaration);
   const { isLess } = constraint;
   // A scan would step over the single point at which == holds, so the values next to each sign change are tested too.
-  const meetings = isLess === undefined ? [] : boundariesOf((value) => isLess(at(value)), domain, stepsADecade);
-  const also = [...present(valueNow), ...meetings.flatMap(({ holds: below, fails: above }) => [below, above])];
-  const found = intervalsWhere(satisfied, domain, also, stepsADecade);
-  const intervals = found.map((interval) => rounded(interval, declaration, satisfied, point));
+  const signChanges =
+    isLess === undefined ? [] : boundariesOf((value) => isLess(readerAt(value)), domain, stepsPerDecade);
+  const extraValues = [
+    ...omitNaN(valueNow),
+    ...signChanges.flatMap(({ holds: below, fails: above }) => [below, above]),
+  ];
+  const exactIntervals = intervalsWhere(isSatisfied, domain, extraValues, stepsPerDecade);
+  const intervals = exactIntervals.map((interval) => roundInterval(interval, declaration, isSatisfied, pointAt));
   if (intervals.length > 0) {
     const unbounded = intervals.every(({ from, to }) => from === undefined && to === undefined);
-    return { ...answer, intervals, ...(unbounded && { reason: whyAlways(evaluation, input, constraint) }) };
+    return {
+      ...answer,
+      intervals,
+      ...(unbounded && { reason: explainAlwaysSatisfied(evaluation, input, constraint) }),
+    };
   }
-  return { ...answer, intervals, ...whyNever(evaluation, declaration, input, constraint, at) };
+  return { ...answer, intervals, ...explainNeverSatisfied(evaluation, declaration, input, constraint, readerAt) };
 }
 
-const present = (value: number): readonly number[] => (Number.isNaN(value) ? [] : [value]);
+const omitNaN = (value: number): readonly number[] => (Number.isNaN(value) ? [] : [value]);
 
-function rounded(
+function roundInterval(
   { from, to }: Interval,
   { unit }: QuantityInput,
-  satisfied: (value: number) => boolean,
-  point: (value: number) => SolvedPoint,
+  isSatisfied: (value: number) => boolean,
+  pointAt: (value: number) => SolvedPoint,
 ): Solution['intervals'][number] {
-  const end = (value: number): SolvedPoint => point(roundedInside(value, unit, satisfied));
-  return { ...(from !== undefined && { from: end(from) }), ...(to !== undefined && { to: end(to) }) };
+  const roundEnd = (value: number): SolvedPoint => pointAt(roundBoundary(value, unit, isSatisfied));
+  return { ...(from !== undefined && { from: roundEnd(from) }), ...(to !== undefined && { to: roundEnd(to) }) };
 }
 
-function notCounting(profile: Profile, input: string): string {
+function explainInapplicableInput(profile: Profile, input: string): string {
   const condition = inputAt(input)?.onlyWhen;
   return condition !== undefined && !applies(profile, input)
     ? `${input} does not count here: it does so only with ${condition.path}: ${condition.is.join(' or ')}.`
     : `${input} is not a number that can be varied.`;
 }
 
-function whyAlways(evaluation: Evaluation, input: string, constraint: Constraint): string {
+function explainAlwaysSatisfied(evaluation: Evaluation, input: string, constraint: Constraint): string {
   return constraint.reads.some(isHeadlineId) || listInputsBehind(evaluation.figures, constraint.reads).includes(input)
     ? `Every value of ${input} satisfies it.`
     : `${constraint.figure} does not depend on ${input}, and satisfies it as it is.`;
 }
 
-function whyNever(
+function explainNeverSatisfied(
   evaluation: Evaluation,
   declaration: QuantityInput,
   input: string,
   constraint: Constraint,
-  at: (value: number) => FigureReader,
+  readerAt: (value: number) => FigureReader,
 ): Pick<Solution, 'reason' | 'closest'> {
   const { figure, wantsLess } = constraint;
-  const needed = listInputsBehind(evaluation.figures, constraint.reads);
-  const values = sampled(domainOf(declaration), 8).map((value) => ({ value, figure: constraint.measure(at(value)) }));
-  const known = values.filter((entry) => !Number.isNaN(entry.figure));
-  if (known.length === 0) {
-    const absent = needed.filter((name) => name !== input && Number.isNaN(evaluation.read(name)));
+  const requiredInputs = listInputsBehind(evaluation.figures, constraint.reads);
+  const values = sampled(domainOf(declaration), 8).map((value) => ({
+    value,
+    figure: constraint.measure(readerAt(value)),
+  }));
+  const knownPoints = values.filter((entry) => !Number.isNaN(entry.figure));
+  if (knownPoints.length === 0) {
+    const missingInputs = requiredInputs.filter((name) => name !== input && Number.isNaN(evaluation.read(name)));
     return {
-      reason: `${figure} does not apply here${absent.length === 0 ? '' : `: it reads ${absent.join(', ')}, which the profile does not give`}.`,
+      reason: `${figure} does not apply here${missingInputs.length === 0 ? '' : `: it reads ${missingInputs.join(', ')}, which the profile does not give`}.`,
     };
   }
   const isConstant = constraint.reads.some(isHeadlineId)
-    ? known.every((each) => each.figure === known[0]?.figure)
-    : !needed.includes(input);
+    ? knownPoints.every((each) => each.figure === knownPoints[0]?.figure)
+    : !requiredInputs.includes(input);
   if (isConstant) return { reason: `${figure} does not depend on ${input}.` };
   if (wantsLess === undefined) return { reason: `No value of ${input} brings ${figure} to it.` };
-  const [first] = known;
-  const closest = known.reduce(
+  const [first] = knownPoints;
+  const closest = knownPoints.reduce(
     (best, entry) => ((wantsLess ? entry.figure < best.figure : entry.figure > best.figure) ? entry : best),
     first ?? { value: Number.NaN, figure: Number.NaN },
   );

@@ -11,10 +11,10 @@ export type SweepScale = (typeof sweepScales)[number];
 export const sweepScales = ['log', 'linear'] as const;
 
 /** If the high end is at least this many times the low end, steps are logarithmic by default. */
-const farApart = 10;
+const logScaleRatio = 10;
 
 export const usualScale = (low: number, high: number): SweepScale =>
-  low > 0 && high / low >= farApart ? 'log' : 'linear';
+  low > 0 && high / low >= logScaleRatio ? 'log' : 'linear';
 
 /**
  * Returns `count` values from `low` to `high`, including both. For an integer input, repeats are removed after
@@ -91,7 +91,7 @@ export interface Sweep {
 export const mostCells = 10_000;
 
 /** The number of metrics shown by default, for one input and for two. */
-const mostUsual = { 1: 4, 2: 2 } as const;
+const defaultMetricCount = { 1: 4, 2: 2 } as const;
 
 /**
  * Plans a profile at every value of one or two inputs. Without `figureIds`, it reports the first few default metrics
@@ -100,25 +100,25 @@ const mostUsual = { 1: 4, 2: 2 } as const;
 export function sweepProfile(profile: Profile, axes: readonly SweepAxis[], figureIds?: readonly string[]): Sweep {
   const [paths, sheetOf] = [axes.flatMap(listVaried), chooseSheet(profile, figureIds)];
   const [scenario, planAt] = [new Scenario(profile, paths, sheetOf), prepareScenarios(profile, paths, sheetOf)];
-  const candidates = figureIds ?? usualFigures(profile, axes);
+  const candidates = figureIds ?? listDefaultMetrics(profile, axes);
   const figures = candidates.flatMap((id): readonly SweepFigure[] => {
-    const declared = scenario.figures[scenario.position(id) ?? -1];
-    return declared === undefined ? [] : [{ id, label: declared.label, unit: declared.unit }];
+    const declaration = scenario.figures[scenario.position(id) ?? -1];
+    return declaration === undefined ? [] : [{ id, label: declaration.label, unit: declaration.unit }];
   });
   const { cells, verdicts } = evaluateCells(axes, (at) => {
     const point = planAt(...axes.flatMap((axis, index) => listVaried(axis).map(() => at[index] ?? Number.NaN)));
     const numbers = figures.map(({ id }) => point.numbers[point.position(id) ?? -1] ?? Number.NaN);
     return { answer: point.answer(), findings: point.findings(), numbers };
   });
-  const kept =
+  const shownIndexes =
     figureIds === undefined
-      ? varying(cells, figures).slice(0, mostUsual[axes.length === 1 ? 1 : 2])
+      ? findVaryingIndexes(cells, figures).slice(0, defaultMetricCount[axes.length === 1 ? 1 : 2])
       : figures.map((_, index) => index);
   return {
     profile,
     axes,
-    figures: figures.filter((_, index) => kept.includes(index)),
-    cells: cells.map((cell) => ({ ...cell, numbers: kept.map((index) => cell.numbers[index] ?? Number.NaN) })),
+    figures: figures.filter((_, index) => shownIndexes.includes(index)),
+    cells: cells.map((cell) => ({ ...cell, numbers: shownIndexes.map((index) => cell.numbers[index] ?? Number.NaN) })),
     verdicts,
   };
 }
@@ -133,7 +133,7 @@ export function evaluateCells(
     return (first?.values ?? []).map((value): SweepCell => {
       const at = outer === undefined ? [value] : [value, outer];
       const { numbers, ...verdict } = evaluate(at);
-      const changes = before === undefined ? [] : changesBetween(before, verdict);
+      const changes = before === undefined ? [] : listChanges(before, verdict);
       before = verdict;
       return { at, numbers, verdict: verdicts.indexOf(verdict), changes };
     });
@@ -141,49 +141,49 @@ export function evaluateCells(
   return { cells, verdicts: verdicts.all };
 }
 
-function changesBetween(before: SweepVerdict, after: SweepVerdict): readonly SweepChange[] {
-  const missingIn = (one: SweepVerdict, other: SweepVerdict): readonly ScenarioFinding[] =>
+function listChanges(before: SweepVerdict, after: SweepVerdict): readonly SweepChange[] {
+  const subtractFindings = (one: SweepVerdict, other: SweepVerdict): readonly ScenarioFinding[] =>
     one.findings.filter(({ rule }) => !other.findings.some((finding) => finding.rule === rule));
   const { answer: from } = before;
   const { answer: to } = after;
-  const isSame = answerKey(from) === answerKey(to);
+  const isSame = identifyDesign(from) === identifyDesign(to);
   return [
     ...(isSame ? [] : [{ kind: 'recommendation', from, to } as const]),
-    ...missingIn(after, before).map((finding) => ({ kind: 'finding', finding, appears: true }) as const),
-    ...missingIn(before, after).map((finding) => ({ kind: 'finding', finding, appears: false }) as const),
+    ...subtractFindings(after, before).map((finding) => ({ kind: 'finding', finding, appears: true }) as const),
+    ...subtractFindings(before, after).map((finding) => ({ kind: 'finding', finding, appears: false }) as const),
   ];
 }
 
-const answerKey = ({ design, parts }: ScenarioDesign): string => [design, ...parts].join(' ');
+const identifyDesign = ({ design, parts }: ScenarioDesign): string => [design, ...parts].join(' ');
 
 /** Collects distinct verdicts. `indexOf` adds a verdict that it has not seen yet. */
 class Verdicts {
   readonly all: SweepVerdict[] = [];
-  readonly #places = new Map<string, number>();
+  readonly #indexByKey = new Map<string, number>();
 
   indexOf(verdict: SweepVerdict): number {
-    const key = [answerKey(verdict.answer), ...verdict.findings.map(({ rule, level }) => `${rule} ${level}`)].join(
+    const key = [identifyDesign(verdict.answer), ...verdict.findings.map(({ rule, level }) => `${rule} ${level}`)].join(
       '\n',
     );
-    const known = this.#places.get(key);
+    const known = this.#indexByKey.get(key);
     if (known !== undefined) return known;
-    this.#places.set(key, this.all.length);
+    this.#indexByKey.set(key, this.all.length);
     this.all.push(verdict);
     return this.all.length - 1;
   }
 }
 
 /** The default metrics that depend on the varied inputs. With two inputs, metrics that depend on both come first. */
-function usualFigures(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
-  const reached = axes.map(
+function listDefaultMetrics(profile: Profile, axes: readonly SweepAxis[]): readonly string[] {
+  const dependentsByAxis = axes.map(
     (axis) => new Set(new Scenario(profile, listVaried(axis), chooseSheet(profile)).reached().map(([id]) => id)),
   );
-  const reachedBy = (count: number): readonly string[] =>
-    listUsualMetrics(reopen(profile)).filter((id) => reached.filter((ids) => ids.has(id)).length === count);
-  return axes.length === 1 ? reachedBy(1) : [...reachedBy(2), ...reachedBy(1)];
+  const listDependingOn = (count: number): readonly string[] =>
+    listUsualMetrics(reopen(profile)).filter((id) => dependentsByAxis.filter((ids) => ids.has(id)).length === count);
+  return axes.length === 1 ? listDependingOn(1) : [...listDependingOn(2), ...listDependingOn(1)];
 }
 
-function varying(cells: readonly SweepCell[], figures: readonly SweepFigure[]): number[] {
+function findVaryingIndexes(cells: readonly SweepCell[], figures: readonly SweepFigure[]): number[] {
   const [first] = cells;
   return figures.flatMap((_, index) =>
     cells.some(({ numbers }) => !Object.is(numbers[index], first?.numbers[index])) ? [index] : [],

@@ -1,7 +1,7 @@
 /** The relative error up to which a number counts as an integer, so that 0.3 / 0.1 is 3. */
-const rounding = 1e-9;
+const relativeTolerance = 1e-9;
 
-const isWhole = (a: number): boolean => Math.abs(a - Math.round(a)) <= rounding * Math.abs(a);
+const isWhole = (a: number): boolean => Math.abs(a - Math.round(a)) <= relativeTolerance * Math.abs(a);
 
 /**
  * The binary functions that formulas can call. A value that is unknown or does not apply is NaN, which `a !== a` tests

@@ -76,11 +76,13 @@ export type TextPath = PathOfKind<'text'>;
 /** The values that the choice input at `Path` accepts. */
 export type ChoiceWord<Path extends ChoicePath> = Inputs[Path]['choices'][number];
 
-export const inputAt = (path: string): InputDeclaration | undefined => table.get(path);
+export const inputAt = (path: string): InputDeclaration | undefined => declarationsByPath.get(path);
 
-const table: ReadonlyMap<string, InputDeclaration> = new Map<string, InputDeclaration>(Object.entries(inputs));
+const declarationsByPath: ReadonlyMap<string, InputDeclaration> = new Map<string, InputDeclaration>(
+  Object.entries(inputs),
+);
 
-export const inputPaths: readonly string[] = [...table.keys()];
+export const inputPaths: readonly string[] = [...declarationsByPath.keys()];
 
 /** Whether the input accepts `none` for an event that never happens. Such a value is stored as 0. */
 export function saysNone(path: string): boolean {

@@ -6,7 +6,7 @@ export interface Applicability {
   readonly is: readonly string[];
 }
 
-interface Described {
+interface BaseInput {
   readonly label: string;
   /** One sentence that describes the input in the help, the JSON schema and the documentation. */
   readonly note: string;
@@ -16,7 +16,7 @@ interface Described {
 }
 
 /** A number with a unit. `default` and `example` are written as a person would write them in a profile. */
-export interface QuantityInput extends Described {
+export interface QuantityInput extends BaseInput {
   readonly kind: 'quantity';
   readonly unit: Unit;
   readonly example: string;
@@ -32,7 +32,7 @@ export interface QuantityInput extends Described {
 }
 
 /** An input whose value is one of a fixed list of words. */
-export interface ChoiceInput<Word extends string = string> extends Described {
+export interface ChoiceInput<Word extends string = string> extends BaseInput {
   readonly kind: 'choice';
   readonly choices: readonly Word[];
   /** A plain description of each choice, for menus, the most common first. */
@@ -52,26 +52,26 @@ export interface ChoiceInput<Word extends string = string> extends Described {
 }
 
 /** A boolean input. Formulas read it as 1 or 0. */
-export interface SwitchInput extends Described {
+export interface SwitchInput extends BaseInput {
   readonly kind: 'switch';
   /** The value that can lose a message or apply it twice, in at least one design. */
   readonly unsafe?: boolean;
   readonly default?: boolean;
 }
 
-export interface TextInput extends Described {
+export interface TextInput extends BaseInput {
   readonly kind: 'text';
   readonly example: string;
   readonly pattern?: RegExp;
 }
 
-export interface QuantityListInput extends Described {
+export interface QuantityListInput extends BaseInput {
   readonly kind: 'quantities';
   readonly unit: Unit;
   readonly example: string;
 }
 
-export interface TextListInput extends Described {
+export interface TextListInput extends BaseInput {
   readonly kind: 'texts';
   readonly example: string;
 }
@@ -94,19 +94,19 @@ export interface Column {
   readonly length?: number;
 }
 
-export interface ColumnListInput extends Described {
+export interface ColumnListInput extends BaseInput {
   readonly kind: 'columns';
   readonly example: string;
 }
 
-export interface RecordListInput extends Described {
+export interface RecordListInput extends BaseInput {
   readonly kind: 'records';
   readonly fields: readonly string[];
   readonly example: string;
 }
 
 /** Groups of input paths. The inputs of a group are given as ranges, and are correlated when they are sampled. */
-export interface TieListInput extends Described {
+export interface TieListInput extends BaseInput {
   readonly kind: 'ties';
   readonly example: string;
 }

@@ -306,9 +306,9 @@ export const isTyped = (input: ResolvedInput | undefined): boolean =>
   input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && !isDerived(input);
 
 /** Whether a single value from the user sets both the inbox window and the dedup table's window. */
-export function hasOneWindow({ inputs: given }: Profile): boolean {
-  const window = given.get('inbox.window');
-  return isTyped(window) && window?.origin === given.get('inbox.shortWindow.length')?.origin;
+export function hasOneWindow({ inputs: resolvedInputs }: Profile): boolean {
+  const window = resolvedInputs.get('inbox.window');
+  return isTyped(window) && window?.origin === resolvedInputs.get('inbox.shortWindow.length')?.origin;
 }
 
 /**
@@ -390,12 +390,12 @@ export function findConfigured(profile: Profile, path: string): ResolvedInput | 
 export const isUnknown = (profile: Profile, path: string): boolean =>
   [profile.inputs.get('practices.unknown')?.value].flat().includes(path) && !profile.inputs.has(path);
 
-const endlessInputs = ['source.retention', 'horizons.producerRetry'] as const;
+const unlimitableInputs = ['source.retention', 'horizons.producerRetry'] as const;
 
 /**
  * Whether an input limits how late a duplicate can arrive, so that an unlimited value must not be treated as unknown.
  */
-export const canBeUnlimited = (path: string): boolean => endlessInputs.some((each) => each === path);
+export const canBeUnlimited = (path: string): boolean => unlimitableInputs.some((each) => each === path);
 
 /** Whether the configuration files set an input to "no limit", and nothing else sets it. */
 export const isUnlimited = (profile: Profile, path: string): boolean =>

@@ -16,8 +16,12 @@ export const joinWords = (words: readonly string[]): string =>
 /** Lowercases the first letter, so that a sentence can continue another one. */
 export const lowerFirst = (sentence: string): string => sentence.charAt(0).toLowerCase() + sentence.slice(1);
 
-const mostJoined = 3;
+const maxJoinedWords = 3;
 
 /** Joins the first few words and counts the rest: "a, b, c and 2 more". */
 export const joinFirstWords = (words: readonly string[]): string =>
-  joinWords(words.length > mostJoined ? [...words.slice(0, mostJoined), `${words.length - mostJoined} more`] : words);
+  joinWords(
+    words.length > maxJoinedWords
+      ? [...words.slice(0, maxJoinedWords), `${words.length - maxJoinedWords} more`]
+      : words,
+  );

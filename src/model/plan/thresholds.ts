@@ -26,7 +26,7 @@ import { createRuleContext } from '../rules/rule.ts';
 const stepsPerDecade = 1;
 
 /** The relative floating-point error up to which two metrics count as equal. */
-const rounding = 1e-12;
+const relativeTolerance = 1e-12;
 
 /** How far past a threshold to plan, as a fraction of its value, so that rounding cannot affect the result. */
 const margin = 1e-6;
@@ -43,29 +43,39 @@ export function findThresholds(
   context: DesignContext,
   design: Design,
   evaluation: Evaluation,
-  most: number,
+  maxCount: number,
 ): FlipPoint[] {
-  const found: FlipPoint[] = [];
-  const own = (design.crossings?.(context) ?? []).filter((crossing) => isBinding(crossing, evaluation.read));
+  const thresholds: FlipPoint[] = [];
+  const designCrossings = (design.crossings?.(context) ?? []).filter((crossing) =>
+    isBinding(crossing, evaluation.read),
+  );
   // The summary shows only the first few thresholds, so those about size and capacity come before those about delays.
-  const first = own.filter((crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window');
-  const ofChecks = listCheckCrossings(context, design);
-  const crossings = new Set<Candidate>([...first, ...ofChecks.filter((each) => !isDelay(each)), ...own, ...ofChecks]);
-  const open = reopen(context.profile);
+  const sizeCrossings = designCrossings.filter(
+    (crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window',
+  );
+  const checkCrossings = listCheckCrossings(context, design);
+  const crossings = new Set<Candidate>([
+    ...sizeCrossings,
+    ...checkCrossings.filter((each) => !isDelay(each)),
+    ...designCrossings,
+    ...checkCrossings,
+  ]);
+  const profileWithoutChoices = reopen(context.profile);
   // The size at which an inbox stops being small is searched without the batch size and other values that the planner
   // chose. The design changes at that point, and the other design may not need them.
-  const unscaled = open === context.profile ? evaluation : evaluateProfile(open);
+  const evaluationWithoutChoices =
+    profileWithoutChoices === context.profile ? evaluation : evaluateProfile(profileWithoutChoices);
   for (const crossing of crossings) {
-    if (found.length >= most) break;
+    if (thresholds.length >= maxCount) break;
     const point = thresholdOf(
       context,
       design,
       crossing,
-      smallInboxCrossings.some((each) => each === crossing) ? unscaled : evaluation,
+      smallInboxCrossings.some((each) => each === crossing) ? evaluationWithoutChoices : evaluation,
     );
-    if (point !== undefined && !found.some((other) => isSame(other, point))) found.push(point);
+    if (point !== undefined && !thresholds.some((other) => isSame(other, point))) thresholds.push(point);
   }
-  return found;
+  return thresholds;
 }
 
 const isDelay = ({ input }: Candidate): boolean => input === 'consumer.slowTime';
@@ -77,7 +87,7 @@ interface Candidate extends Crossing<string> {
 
 function listCheckCrossings(context: DesignContext, design: Design): readonly Candidate[] {
   const { profile } = context;
-  const commits = hasTable(design, 'keys') || hasTable(design, 'offsets');
+  const commitsDedupState = hasTable(design, 'keys') || hasTable(design, 'offsets');
   const checks = [
     ...listStoreChecks(profile, design),
     ...listWorkloadChecks(profile),
@@ -90,7 +100,7 @@ function listCheckCrossings(context: DesignContext, design: Design): readonly Ca
     // The longest safe transaction or processing time is reported even if the profile does not state the actual one.
     const isUseful = (input: QuantityPath): boolean =>
       isKnown ||
-      (commits && input === 'effect.transactionTime' && applies(profile, 'source.partitions')) ||
+      (commitsDedupState && input === 'effect.transactionTime' && applies(profile, 'source.partitions')) ||
       (input === 'consumer.slowTime' && quantity(profile, 'consumer.slowShare') !== 0);
     if (threshold === undefined) return [];
     const finding = { rule, appears: threshold.appears, clears: threshold.clears };
@@ -105,8 +115,9 @@ function listCheckCrossings(context: DesignContext, design: Design): readonly Ca
  * throughput, so only the limit that is reached first can be a threshold. Any other crossing passes this test.
  */
 function isBinding(crossing: Crossing, read: FigureReader): boolean {
-  const load = ({ larger, smaller }: Crossing): number => read(larger) / read(smaller);
-  const isTighter = (other: Crossing): boolean => Number.isFinite(load(other)) && load(other) > load(crossing);
+  const utilizationOf = ({ larger, smaller }: Crossing): number => read(larger) / read(smaller);
+  const isTighter = (other: Crossing): boolean =>
+    Number.isFinite(utilizationOf(other)) && utilizationOf(other) > utilizationOf(crossing);
   return !smallInboxCrossings.includes(crossing) || !smallInboxCrossings.some(isTighter);
 }
 
@@ -126,7 +137,7 @@ function readSides(
 
 function exceeds(profile: Profile, crossing: Candidate, read: FigureReader): boolean {
   const [larger, smaller] = readSides(profile, crossing, read);
-  return larger > smaller * (1 + rounding);
+  return larger > smaller * (1 + relativeTolerance);
 }
 
 function thresholdOf(
@@ -135,21 +146,21 @@ function thresholdOf(
   crossing: Candidate,
   evaluation: Evaluation,
 ): FlipPoint | undefined {
-  const boundary = nearestCrossing(context.profile, crossing, evaluation);
+  const boundary = findNearestCrossing(context.profile, crossing, evaluation);
   if (boundary === undefined) return undefined;
   const { input, finding } = crossing;
   // The comparison has its current result at `boundary.fails`, and the opposite result at `boundary.holds`.
   const side = boundary.holds > boundary.fails ? 'above' : 'below';
-  const outward = side === 'above' ? 1 + margin : 1 - margin;
+  const marginFactor = side === 'above' ? 1 + margin : 1 - margin;
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
   const planAt = (value: number): Configuration => reconfigure(context.profile, { [input]: value });
   // Most crossings change nothing. One choice of design shows that more cheaply than the two plans below.
   if (
     finding === undefined &&
-    decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * outward })) === design
+    decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * marginFactor })) === design
   )
     return undefined;
-  const [within, beyond] = [planAt(boundary.fails / outward), planAt(boundary.holds * outward)];
+  const [within, beyond] = [planAt(boundary.fails / marginFactor), planAt(boundary.holds * marginFactor)];
   // If the design already differs before this crossing, it changed at a nearer threshold.
   if (within.choice.recommended !== design) return undefined;
   const appears = !exceeds(context.profile, crossing, evaluation.read);
@@ -178,29 +189,30 @@ function rateFinding({ context, evaluation, choice }: Configuration, id: string)
   return levels.indexOf((rule && judgeLevel(rule, ruleContext)) ?? 'info');
 }
 
-function nearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: Evaluation): Boundary | undefined {
+function findNearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: Evaluation): Boundary | undefined {
   const { input, larger, smaller } = crossing;
   const declaration = inputAt(input);
-  const now = read(input);
-  const isIncomplete = (reading: FigureReader): boolean => readSides(profile, crossing, reading).some(Number.isNaN);
+  const currentValue = read(input);
+  const isIncomplete = (readMetric: FigureReader): boolean =>
+    readSides(profile, crossing, readMetric).some(Number.isNaN);
   // Another value of an input that is already set cannot supply a missing metric.
-  if (declaration?.kind !== 'quantity' || (!Number.isNaN(now) && isIncomplete(read))) return undefined;
+  if (declaration?.kind !== 'quantity' || (!Number.isNaN(currentValue) && isIncomplete(read))) return undefined;
   const needed = crossing.check === undefined ? [larger] : (crossing.check.reads ?? listNeeded(crossing.check));
   // A check that computes its demand in code lists no metrics and may read any, so all of them are evaluated.
-  const at = vary([input], needed.length === 0 ? undefined : [...needed, smaller]);
-  const today = exceeds(profile, crossing, read);
+  const readerAt = vary([input], needed.length === 0 ? undefined : [...needed, smaller]);
+  const exceedsNow = exceeds(profile, crossing, read);
   const domain = domainOf(declaration);
-  const differs = (value: number): boolean => exceeds(profile, crossing, at(value)) !== today;
+  const differs = (value: number): boolean => exceeds(profile, crossing, readerAt(value)) !== exceedsNow;
   const [nearest] = boundariesOf(
     differs,
     { ...domain, withZero: false },
     stepsPerDecade,
-    Number.isNaN(now) ? [] : [now],
-  ).toSorted((a, b) => distance(a.fails, now) - distance(b.fails, now));
-  return nearest === undefined || isIncomplete(at(nearest.holds)) || isIncomplete(at(nearest.fails))
+    Number.isNaN(currentValue) ? [] : [currentValue],
+  ).toSorted((a, b) => measureDistance(a.fails, currentValue) - measureDistance(b.fails, currentValue));
+  return nearest === undefined || isIncomplete(readerAt(nearest.holds)) || isIncomplete(readerAt(nearest.fails))
     ? undefined
     : nearest;
 }
 
-const distance = (value: number, now: number): number =>
-  Number.isNaN(now) || now === 0 ? value : Math.abs(Math.log(value / now));
+const measureDistance = (value: number, currentValue: number): number =>
+  Number.isNaN(currentValue) || currentValue === 0 ? value : Math.abs(Math.log(value / currentValue));

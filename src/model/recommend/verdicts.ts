@@ -26,8 +26,8 @@ export function judgeDesigns(
   return designs
     .map((design) => {
       const candidate = candidateOf(context, design);
-      const lost = reject(context, design, recommended);
-      const rejection = lost && withPractices(candidate, lost);
+      const baseRejection = reject(context, design, recommended);
+      const rejection = baseRejection && appendUnmetConditions(candidate, baseRejection);
       return { candidate, rejection, key: sortKey(context, candidate, rejection) };
     })
     .toSorted((one, other) => compare(one.key, other.key))
@@ -35,7 +35,7 @@ export function judgeDesigns(
 }
 
 /** Appends a design's unmet conditions to the reason for its rejection, unless a condition already is that reason. */
-function withPractices({ conditions }: Candidate, rejection: Rejection): Rejection {
+function appendUnmetConditions({ conditions }: Candidate, rejection: Rejection): Rejection {
   if (rejection.condition !== undefined) return rejection;
   const unmet = conditions.filter(({ holds }) => holds === false);
   return unmet.length === 0 ? rejection : { ...rejection, reason: `${rejection.reason} ${describeUnmet(unmet)}` };
@@ -61,7 +61,7 @@ function verdictOf(
     window,
     covers,
     uncovered: uncoveredBy(design),
-    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && inSeparateStore),
+    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && separateStoreTexts),
     ...(hasTable(design, 'dedup-table') &&
       hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${uncoveredBy(design)}` }),
     conditions,
@@ -76,7 +76,7 @@ function verdictOf(
 const crashBetweenWrites = 'a crash between the key write and the effect';
 
 /** Replaces the descriptions of an inbox whose keys cannot commit with the effect. */
-const inSeparateStore = {
+const separateStoreTexts = {
   summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
   where: "in a store outside the effect's transaction",
   covers: 'any effect, unless the consumer crashes between the two writes',
@@ -115,10 +115,10 @@ function compare(one: readonly number[], other: readonly number[]): number {
 
 /** The published overhead measurements of a design on the systems that the profile names. */
 function costsOf({ profile }: DesignContext, { id, parts }: Design): readonly DesignCost[] {
-  const named = roles.flatMap((role) => profile.systems?.[role] ?? []);
-  if (named.length === 0) return [];
-  const costs = named.flatMap(({ name, costs: published, facts }) =>
-    published
+  const systems = roles.flatMap((role) => profile.systems?.[role] ?? []);
+  if (systems.length === 0) return [];
+  const costs = systems.flatMap(({ name, costs: publishedCosts, facts }) =>
+    publishedCosts
       .filter(({ design }) => design === id || parts.includes(design))
       .flatMap(({ what, low, high, fact: factId }): readonly DesignCost[] => {
         const fact = facts.find((candidate) => candidate.id === factId);

@@ -20,8 +20,8 @@ export const brokerRules: readonly Rule[] = [
     risk: 'stored-twice',
     check: ({ profile, value }) => {
       const outage = quantity(profile, 'horizons.outage');
-      const retained = value('broker.window');
-      if (outage === undefined || retained === undefined || outage <= retained) return undefined;
+      const brokerWindow = value('broker.window');
+      if (outage === undefined || brokerWindow === undefined || outage <= brokerWindow) return undefined;
       const atRisk = value('outage.atRisk') === undefined ? '' : ' ({outage.atRisk} are at risk)';
       return {
         message: `An outage of {horizons.outage} exceeds the broker's dedup window of {broker.window}. Unconfirmed publishes are retried afterwards and may be stored twice${atRisk}.`,
@@ -82,9 +82,9 @@ export const brokerRules: readonly Rule[] = [
     risk: 'stored-twice',
     harmless: ifResendsRemoved,
     check: (context) => {
-      const retained = context.value('broker.window');
+      const brokerWindow = context.value('broker.window');
       const required = context.value('broker.required');
-      return retained !== undefined && required !== undefined && required > retained
+      return brokerWindow !== undefined && required !== undefined && required > brokerWindow
         ? {
             message:
               "The broker's dedup window is {broker.window}, but a publish can be retried for {broker.required}. Producer-side duplicates ({duplicates.hop1}) pass the broker if they arrive after that window.",
@@ -121,10 +121,10 @@ export const brokerRules: readonly Rule[] = [
     check: ({ profile, value }) => {
       const scope = text(profile, 'producer.brokerWindowScope');
       if (scope === undefined || !narrowScope.test(scope) || producerSession.test(scope)) return undefined;
-      const retained = value('broker.window') === undefined ? '' : ', for {broker.window}';
+      const windowClause = value('broker.window') === undefined ? '' : ', for {broker.window}';
       return {
-        message: `The broker deduplicates only within one "{producer.brokerWindowScope}"${retained}. A retry outside that scope is stored as a new message.`,
-        figures: retained === '' ? [] : ['broker.window'],
+        message: `The broker deduplicates only within one "{producer.brokerWindowScope}"${windowClause}. A retry outside that scope is stored as a new message.`,
+        figures: windowClause === '' ? [] : ['broker.window'],
         advice: 'Derive the scope from the business key, so that it is the same for every attempt.',
       };
     },
@@ -137,8 +137,8 @@ export const brokerRules: readonly Rule[] = [
     risk: 'stored-twice',
     harmless: ifTolerated,
     applies: ({ profile, value }) => {
-      const accepted = value('repeats.acceptedPerDay');
-      return accepted !== undefined && accepted > 0 && flag(profile, 'producer.windowSliding') === false;
+      const acceptedPerDay = value('repeats.acceptedPerDay');
+      return acceptedPerDay !== undefined && acceptedPerDay > 0 && flag(profile, 'producer.windowSliding') === false;
     },
     message:
       'The dedup window of {broker.window} starts at the first publish. For an id published every {producer.repeatPeriod}, the broker accepts {repeats.acceptedPerDay} out of {repeats.perDay}.',
@@ -152,8 +152,8 @@ export const brokerRules: readonly Rule[] = [
     why: 'Each publish restarts the window, so even intended messages are dropped after the first.',
     risk: 'deliberate-resends',
     applies: ({ profile, value }) => {
-      const dropped = value('repeats.droppedPerDay');
-      return dropped !== undefined && dropped > 0 && flag(profile, 'producer.windowSliding') === true;
+      const droppedPerDay = value('repeats.droppedPerDay');
+      return droppedPerDay !== undefined && droppedPerDay > 0 && flag(profile, 'producer.windowSliding') === true;
     },
     message:
       'Each publish restarts the dedup window of {broker.window}. For an id published every {producer.repeatPeriod}, only the first message is accepted, and {repeats.droppedPerDay} are dropped.',

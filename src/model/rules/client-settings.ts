@@ -23,17 +23,17 @@ const heartbeatsPerSession = 3;
 const shortestSession = 6;
 const longestSession = 1800;
 /** The usual default of auto.commit.interval.ms, in seconds. */
-const commitIntervalOfClients = 5;
+const defaultCommitInterval = 5;
 
 /** Whether the user or the service's configuration sets an input. A value from a preset or a system is only assumed. */
 export const isConfigured = (input: ResolvedInput | undefined): boolean =>
   ['setting', 'file', 'flag', 'program'].includes(input?.origin.kind ?? '');
 
 /** The settings that the broker manages with group.protocol=consumer, and that the client must therefore not set. */
-const ofTheBroker = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
+const brokerManagedPaths = ['consumer.sessionTimeout', 'consumer.heartbeat', 'consumer.assignment'] as const;
 
 /** Whether the dead-letter retention of a Lambda function's queue is unknown, and no maximum redrive delay is set. */
-const lacksDeadLetters = (profile: Profile): boolean =>
+const lacksDeadLetterDelay = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'lambda-queue') &&
   isUnknown(profile, 'source.deadLetterRetention') &&
   !profile.inputs.has('horizons.deadLetter');
@@ -44,12 +44,12 @@ function adviseOnUnreadQueue(profile: Profile): string {
   const missing = joinWords([
     ...(profile.inputs.has('source.lease') ? [] : ['source.lease']),
     ...(isAssumed ? ['source.retention'] : []),
-    ...(lacksDeadLetters(profile) ? ['horizons.deadLetter'] : []),
+    ...(lacksDeadLetterDelay(profile) ? ['horizons.deadLetter'] : []),
   ]);
-  const read = hasTrait(profile, 'source', 'lambda-queue')
+  const alternative = hasTrait(profile, 'source', 'lambda-queue')
     ? "read both stacks and join them with --from 'PATH#FUNCTION+QUEUE'"
     : 'add the file that declares the queue';
-  return `Set ${missing}, or ${read}.${isAssumed ? ' Until then, the default retention is assumed.' : ''}`;
+  return `Set ${missing}, or ${alternative}.${isAssumed ? ' Until then, the default retention is assumed.' : ''}`;
 }
 
 export const clientSettingsRules: readonly SettingsRule[] = [
@@ -80,16 +80,16 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       if (profile.inputs.has('source.lease')) {
         const message =
           'The queue was not read, so its dead-letter retention is unknown. A redrive may come after the dedup window.';
-        return lacksDeadLetters(profile) ? { message, advice } : undefined;
+        return lacksDeadLetterDelay(profile) ? { message, advice } : undefined;
       }
       const message = 'The queue was not read, so its visibility timeout (source.lease) is unknown.';
       if (timeout === undefined)
         return isUnknown(profile, 'source.lease') && hasTrait(profile, 'source', 'lambda-queue')
           ? { message, advice }
           : undefined;
-      const least = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
+      const minimumTimeout = leaseOverFunction * timeout + (quantity(profile, 'consumer.batchWindow') ?? 0);
       return {
-        message: `${message} It should be at least ${least} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
+        message: `${message} It should be at least ${minimumTimeout} s for a function timeout of {consumer.functionTimeout} (${nameOf(profile, 'consumer.functionTimeout')}).`,
         inputs: ['consumer.functionTimeout'],
         advice,
       };
@@ -173,11 +173,11 @@ export const clientSettingsRules: readonly SettingsRule[] = [
       if (session === undefined) return undefined;
       const isShort = heartbeat !== undefined && session < heartbeatsPerSession * heartbeat;
       if (!isShort && session >= shortestSession && session <= longestSession) return undefined;
-      const because = isShort
+      const reason = isShort
         ? 'less than three heartbeat intervals of {consumer.heartbeat}'
         : 'outside the range of 6 s to 30 min that brokers accept by default';
       return {
-        message: `${subjectOf(profile, 'consumer.sessionTimeout')} is {consumer.sessionTimeout}, ${because}.`,
+        message: `${subjectOf(profile, 'consumer.sessionTimeout')} is {consumer.sessionTimeout}, ${reason}.`,
         inputs: ['consumer.sessionTimeout', ...(isShort ? (['consumer.heartbeat'] as const) : [])],
         advice:
           'Keep the defaults (a 45 s session timeout and a 3 s heartbeat interval) unless measurements justify a change.',
@@ -191,11 +191,11 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     when: 'A client with group.protocol=consumer has settings of the classic protocol.',
     why: 'The client fails to start if it sets a session timeout, heartbeat interval or assignment strategy.',
     check: ({ profile }) => {
-      const beside = ofTheBroker.find((path) => isConfigured(profile.inputs.get(path)));
-      return chosen(profile, 'consumer.groupProtocol') === 'consumer' && beside !== undefined
+      const conflictingPath = brokerManagedPaths.find((path) => isConfigured(profile.inputs.get(path)));
+      return chosen(profile, 'consumer.groupProtocol') === 'consumer' && conflictingPath !== undefined
         ? {
-            message: `${subjectOf(profile, beside)} is not allowed with ${nameOf(profile, 'consumer.groupProtocol')}. In the consumer protocol, the broker manages sessions and partition assignment.`,
-            inputs: ['consumer.groupProtocol', beside],
+            message: `${subjectOf(profile, conflictingPath)} is not allowed with ${nameOf(profile, 'consumer.groupProtocol')}. In the consumer protocol, the broker manages sessions and partition assignment.`,
+            inputs: ['consumer.groupProtocol', conflictingPath],
             advice: 'Remove the setting from the client, and configure group.consumer.* on the broker.',
           }
         : undefined;
@@ -205,14 +205,14 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     id: 'consumer.long-auto-commit',
     level: 'info',
     needsConsumer: true,
-    when: `The auto-commit interval is longer than the usual default of ${commitIntervalOfClients} s.`,
+    when: `The auto-commit interval is longer than the usual default of ${defaultCommitInterval} s.`,
     why: 'A crash or rebalance redelivers everything processed since the last commit.',
     applies: ({ profile }) => {
       const interval = quantity(profile, 'consumer.commitInterval');
       return (
         chosen(profile, 'practices.progress') === 'auto-commit' &&
         interval !== undefined &&
-        interval > commitIntervalOfClients
+        interval > defaultCommitInterval
       );
     },
     message:

@@ -14,34 +14,35 @@ import type { Found, Rule, RuleContext } from './rule.ts';
 import { unreadRule } from './unread-settings.ts';
 
 /** Two values for the same rate disagree if they differ by more than this fraction. */
-const agreement = 0.1;
+const rateTolerance = 0.1;
 
-const otherRates = (profile: Profile): readonly number[] => {
+const listOtherRates = (profile: Profile): readonly number[] => {
   const value = profile.inputs.get('workload.alsoStatedAs')?.value;
   return typeof value === 'object' ? value.filter((item) => typeof item === 'number') : [];
 };
 
-const differs = (a: number, b: number): boolean => Math.abs(a - b) > agreement * Math.max(a, b);
+const differs = (a: number, b: number): boolean => Math.abs(a - b) > rateTolerance * Math.max(a, b);
 
 /** The most items that a message lists. The JSON document has all of them. */
-const mostListed = 4;
+const maxListedItems = 4;
 
 const labelOf = (figure: string): string => commonFigures[figure]?.label ?? figure;
 
-const listed = (words: readonly string[]): string =>
-  [...words.slice(0, mostListed), ...(words.length > mostListed ? [`${words.length - mostListed} more`] : [])].join(
-    ', ',
-  );
+const joinItems = (words: readonly string[]): string =>
+  [
+    ...words.slice(0, maxListedItems),
+    ...(words.length > maxListedItems ? [`${words.length - maxListedItems} more`] : []),
+  ].join(', ');
 
-const howToGive = ({ input, readOff }: MissingInput): string => `${input} (${readOff})`;
+const describeMissingInput = ({ input, readOff }: MissingInput): string => `${input} (${readOff})`;
 
 /** If observed and estimated duplicates differ by more than this factor, a cause is missing or has the wrong rate. */
-const unexplained = 3;
+const unexplainedFactor = 3;
 
 /** The id of the metric of the largest cause of duplicates, by its mean rate (0) or its worst-case rate (1). */
-const findLargest = ({ read }: RuleContext, side: 0 | 1): string | undefined =>
+const findLargestCause = ({ read }: RuleContext, caseIndex: 0 | 1): string | undefined =>
   causeFigures
-    .map((ids) => ids[side])
+    .map((ids) => ids[caseIndex])
     .filter((id) => read(id) > 0)
     .toSorted((one, other) => Math.sign(read(other) - read(one)) || 0)[0];
 
@@ -49,12 +50,12 @@ function describeDeciding(missing: RuleContext['missing']): string {
   const deciding = missing.filter(({ decides }) => decides).map(({ label }) => label);
   return deciding.length === 0
     ? 'the recommendation does not depend on them'
-    : `the recommendation depends on: ${listed(deciding)}`;
+    : `the recommendation depends on: ${joinItems(deciding)}`;
 }
 
 const nameCause = (id: string): string => labelOf(id).replace(/, worst$/, '');
 
-const atLeastOnce = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
+const atLeastOnceNote = 'An at-least-once broker can also redeliver acknowledged messages, which no setting prevents.';
 
 /**
  * Reports that every instance seems to receive every message. Retries and crashes repeat only some messages, so they do
@@ -80,8 +81,8 @@ function describeFanOut({ profile, read }: RuleContext): Found | undefined {
 function attributeExcess(context: RuleContext, observed: number): Found {
   const { profile, read, missing } = context;
   const lead = 'The observed duplicate rate is {observed.duplicatesPerDay}';
-  const worst = findLargest(context, 1);
-  if (worst !== undefined && read('duplicates.worst') * (1 + agreement) >= observed) {
+  const worst = findLargestCause(context, 1);
+  if (worst !== undefined && read('duplicates.worst') * (1 + rateTolerance) >= observed) {
     return {
       level: 'info',
       message: `${lead}. One cause can explain it in its worst case: ${nameCause(worst)}, with up to {${worst}}.`,
@@ -89,7 +90,7 @@ function attributeExcess(context: RuleContext, observed: number): Found {
       advice: 'Correct that cause first, then count again.',
     };
   }
-  if (worst !== undefined && read(worst) * unexplained >= observed) {
+  if (worst !== undefined && read(worst) * unexplainedFactor >= observed) {
     return {
       level: 'info',
       message: `${lead}. The leading cause explains up to {${worst}} of it: ${nameCause(worst)}.`,
@@ -97,7 +98,7 @@ function attributeExcess(context: RuleContext, observed: number): Found {
       advice: 'Correct that cause first, then count again.',
     };
   }
-  const unrated = missing.filter(({ changes: [figure] }) => causeFigures.some(([mean]) => mean === figure));
+  const missingRates = missing.filter(({ changes: [figure] }) => causeFigures.some(([mean]) => mean === figure));
   if (
     isStated(profile, 'producer.idempotent') &&
     flag(profile, 'producer.idempotent') === false &&
@@ -112,29 +113,30 @@ function attributeExcess(context: RuleContext, observed: number): Found {
   }
   const fanOut = describeFanOut(context);
   if (fanOut !== undefined) return fanOut;
-  const names = [...new Set(unrated.map(({ changes: [figure = ''] }) => nameCause(figure)))];
-  const largest = findLargest(context, 0);
+  const names = [...new Set(missingRates.map(({ changes: [figure = ''] }) => nameCause(figure)))];
+  const largest = findLargestCause(context, 0);
   const suspect =
     names.length > 0
-      ? `Causes without a rate can explain the rest: ${listed(names)}.`
-      : `First check ${largest === undefined ? 'a cause whose rate is set to 0' : `${labelOf(largest)} ({${largest}})`}. ${atLeastOnce}`;
+      ? `Causes without a rate can explain the rest: ${joinItems(names)}.`
+      : `First check ${largest === undefined ? 'a cause whose rate is set to 0' : `${labelOf(largest)} ({${largest}})`}. ${atLeastOnceNote}`;
   return {
     message:
       largest === undefined && names.length > 0
-        ? `${lead}, and no known rate explains it. Possible causes include: ${listed(names)}.`
+        ? `${lead}, and no known rate explains it. Possible causes include: ${joinItems(names)}.`
         : `${lead}, but the known rates explain ${largest === undefined ? 'none' : '{duplicates.total}'}. ${suspect}`,
     figures: ['observed.duplicatesPerDay', ...(largest === undefined ? [] : (['duplicates.total'] as const))],
-    advice: `${trace}${names.length === 0 ? '' : ` Missing: ${listed(unrated.map(({ input }) => input))}.`}`,
+    advice: `${traceAdvice}${names.length === 0 ? '' : ` Missing: ${joinItems(missingRates.map(({ input }) => input))}.`}`,
   };
 }
 
-const trace = 'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.';
+const traceAdvice =
+  'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.';
 
 /** Reports a stated drain rate that is higher than the handlers can process. */
-function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined {
+function checkDrainRate({ profile, value }: RuleContext): Found | undefined {
   const drain = quantity(profile, 'consumer.drainRate');
   const capacity = value('consumer.capacity');
-  return drain !== undefined && capacity !== undefined && drain > capacity * (1 + agreement)
+  return drain !== undefined && capacity !== undefined && drain > capacity * (1 + rateTolerance)
     ? {
         message:
           'The drain rate of {consumer.drainRate} exceeds the capacity of {consumer.capacity} implied by the handler count and processing time.',
@@ -145,24 +147,24 @@ function drainAboveCapacity({ profile, value }: RuleContext): Found | undefined 
 }
 
 /** Reports a stated maximum delay that is shorter than the other inputs imply. */
-function delayBelowInputs({ profile, value }: RuleContext): Found | undefined {
-  const short = (['redelivery', 'deadLetter'] as const).find(
+function checkStatedDelays({ profile, value }: RuleContext): Found | undefined {
+  const shortDelayId = (['redelivery', 'deadLetter'] as const).find(
     (id) => (value(`horizon.${id}`) ?? 0) > (quantity(profile, `horizons.${id}`) ?? Infinity),
   );
-  if (short === undefined) return undefined;
-  const [name, ingredients] =
-    short === 'redelivery'
+  if (shortDelayId === undefined) return undefined;
+  const [name, derivedFrom] =
+    shortDelayId === 'redelivery'
       ? ['redelivery', 'the visibility timeout and delivery limit, or the poll interval']
       : ['dead-letter', 'the dead-letter retention'];
   return {
-    message: `The maximum ${name} delay is set to {horizons.${short}}, but other inputs imply {horizon.${short}}. The plan uses the longer one.`,
-    figures: [`horizon.${short}`],
-    advice: `Correct the inputs, or remove horizons.${short} to derive it from ${ingredients}.`,
+    message: `The maximum ${name} delay is set to {horizons.${shortDelayId}}, but other inputs imply {horizon.${shortDelayId}}. The plan uses the longer one.`,
+    figures: [`horizon.${shortDelayId}`],
+    advice: `Correct the inputs, or remove horizons.${shortDelayId} to derive it from ${derivedFrom}.`,
   };
 }
 
 /** Reports a resend rate above 0 together with a resend delay of `none`, which means that there are no resends. */
-const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined =>
+const checkResendDelay = ({ profile, value }: RuleContext): Found | undefined =>
   quantity(profile, 'producer.upstreamHorizon') === 0 && (value('duplicates.upstreamResend') ?? 0) > 0
     ? {
         message: 'producer.upstreamHorizon is none, but upstream resends {duplicates.upstreamResend}.',
@@ -175,7 +177,7 @@ const resendsWithoutDelay = ({ profile, value }: RuleContext): Found | undefined
  * Reports an `effect.kind` that does not fit the effect's system: an upsert into an append-only store, or a database
  * write to an external provider. Users may call a charge an "insert", but that selects the designs for a database.
  */
-function writeToProvider({ profile }: RuleContext): Found | undefined {
+function checkEffectKind({ profile }: RuleContext): Found | undefined {
   const system = profile.systems?.effect;
   if (hasTrait(profile, 'effect', 'append-only') && ['absolute', 'versioned'].includes(choice(profile, 'effect.kind')))
     return {
@@ -200,7 +202,7 @@ function writeToProvider({ profile }: RuleContext): Found | undefined {
 }
 
 /** The inputs that configuration files can yield even if they do no more than name the broker. */
-const namingInputs: ReadonlySet<string> = new Set([
+const brokerNameInputs: ReadonlySet<string> = new Set([
   'source.system',
   'source.kind',
   'practices.sourceRead',
@@ -216,11 +218,11 @@ export const inputRules: readonly Rule[] = [
     when: 'The configuration files contain no relevant settings, no broker, or only the name of the broker.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
     check: ({ profile }) => {
-      const read = [...profile.inputs.values()]
+      const configuredPaths = [...profile.inputs.values()]
         .filter(({ path, origin }) => origin.kind === 'setting' && path !== 'practices.unread')
         .map(({ path }) => path);
       const isEmpty = flag(profile, 'practices.settingsFound') === false;
-      if (isEmpty && read.every((path) => path === 'practices.settingsFound'))
+      if (isEmpty && configuredPaths.every((path) => path === 'practices.settingsFound'))
         return {
           message: 'No relevant settings were found in the configuration files. Nothing in this plan comes from them.',
           inputs: ['practices.settingsFound'],
@@ -234,7 +236,8 @@ export const inputRules: readonly Rule[] = [
           message: 'The configuration files name no broker, so the plan assumes a partitioned log.',
           advice: 'Set source.system.',
         };
-      const isOnlyNamed = read.includes('source.system') && read.every((path) => namingInputs.has(path));
+      const isOnlyNamed =
+        configuredPaths.includes('source.system') && configuredPaths.every((path) => brokerNameInputs.has(path));
       // Some brokers retain messages forever and have no default retention, so their default timeout is tested instead.
       const timeout = flag(profile, 'practices.sourceRead') === false ? profile.inputs.get('source.lease') : undefined;
       return isOnlyNamed && (profile.inputs.get('source.retention') ?? timeout)?.origin.kind === 'system'
@@ -253,49 +256,52 @@ export const inputRules: readonly Rule[] = [
     check: ({ profile, value, missing, trials }) => {
       // Skip missing maximum delays (`horizons.*`): they affect the window and not the totals, and have their own
       // rules.
-      const open = missing.filter(({ input }) => !input.startsWith('horizons.'));
-      if (open.length === 0) return undefined;
+      const unsetInputs = missing.filter(({ input }) => !input.startsWith('horizons.'));
+      if (unsetInputs.length === 0) return undefined;
       // The throughput that the row count implies depends on the window, so it is quoted only if that is not a default.
-      const counted =
-        open[0]?.input === 'workload.throughput' &&
+      const quotesImpliedThroughput =
+        unsetInputs[0]?.input === 'workload.throughput' &&
         value('inbox.impliedThroughput') !== undefined &&
         !isDefault(profile, 'inbox.window');
       return {
-        message: `Missing inputs: ${listed(open.map(({ label }) => label))}. The estimates omit them${trials ? `, and ${describeDeciding(missing)}` : ''}.`,
-        advice: `Set ${open.slice(0, mostListed).map(howToGive).join('; ')}.${counted ? ' The measured row count implies {inbox.impliedThroughput}.' : ''}`,
+        message: `Missing inputs: ${joinItems(unsetInputs.map(({ label }) => label))}. The estimates omit them${trials ? `, and ${describeDeciding(missing)}` : ''}.`,
+        advice: `Set ${unsetInputs.slice(0, maxListedItems).map(describeMissingInput).join('; ')}.${quotesImpliedThroughput ? ' The measured row count implies {inbox.impliedThroughput}.' : ''}`,
       };
     },
   },
   {
     id: 'observed.unexplained',
     level: 'warning',
-    when: `Observed duplicates are more than ${unexplained} times the estimate, or less than a third of it. It is a note if the worst case of a known cause explains them.`,
+    when: `Observed duplicates are more than ${unexplainedFactor} times the estimate, or less than a third of it. It is a note if the worst case of a known cause explains them.`,
     why: 'The design may not cover a cause that the profile omits.',
     check: (context) => {
-      const counted = context.value('observed.duplicatesPerDay');
-      const explained = context.value('duplicates.total') ?? 0;
-      if (counted === undefined || (counted <= unexplained * explained && counted >= explained / unexplained)) {
+      const observed = context.value('observed.duplicatesPerDay');
+      const estimate = context.value('duplicates.total') ?? 0;
+      if (
+        observed === undefined ||
+        (observed <= unexplainedFactor * estimate && observed >= estimate / unexplainedFactor)
+      ) {
         return undefined;
       }
-      if (counted > explained) return attributeExcess(context, counted);
-      const largest = findLargest(context, 0) ?? 'duplicates.total';
+      if (observed > estimate) return attributeExcess(context, observed);
+      const largest = findLargestCause(context, 0) ?? 'duplicates.total';
       return {
         message: `The observed duplicate rate is {observed.duplicatesPerDay}, but the known rates give {duplicates.total}. Probably overestimated: ${labelOf(largest)} ({${largest}}).`,
         figures: ['observed.duplicatesPerDay', 'duplicates.total'],
-        advice: trace,
+        advice: traceAdvice,
       };
     },
   },
   {
     id: 'inputs.disagree',
     level: 'warning',
-    when: `Two throughput values differ by more than ${agreement * 100}%, a maximum delay is shorter than other inputs imply, or a provider's API is described as a database.`,
+    when: `Two throughput values differ by more than ${rateTolerance * 100}%, a maximum delay is shorter than other inputs imply, or a provider's API is described as a database.`,
     why: 'Most estimates scale with throughput, so an error in it affects the whole plan.',
     check: (context) => {
       const { profile } = context;
       const throughput = quantity(profile, 'workload.throughput');
-      if (throughput === undefined) return delayBelowInputs(context) ?? drainAboveCapacity(context);
-      const others = otherRates(profile).filter((rate) => differs(rate, throughput));
+      if (throughput === undefined) return checkStatedDelays(context) ?? checkDrainRate(context);
+      const others = listOtherRates(profile).filter((rate) => differs(rate, throughput));
       return others.length > 0
         ? {
             message:
@@ -303,10 +309,10 @@ export const inputRules: readonly Rule[] = [
             figures: ['traffic.perSecond'],
             advice: 'Count messages at the broker for a day and use that rate. Most estimates scale with it.',
           }
-        : (writeToProvider(context) ??
-            delayBelowInputs(context) ??
-            drainAboveCapacity(context) ??
-            resendsWithoutDelay(context));
+        : (checkEffectKind(context) ??
+            checkStatedDelays(context) ??
+            checkDrainRate(context) ??
+            checkResendDelay(context));
     },
   },
   {
@@ -317,11 +323,12 @@ export const inputRules: readonly Rule[] = [
     check: ({ profile, value }) => {
       // The row count does not reflect `inbox.window` if the measured table is a dedup table, or is never cleaned up.
       if (findWindowInput(profile) !== 'inbox.window' || keepsKeysForever(profile)) return undefined;
-      const implied = value('inbox.impliedThroughput');
+      const impliedThroughput = value('inbox.impliedThroughput');
       const throughput = quantity(profile, 'workload.throughput');
-      if (implied === undefined || throughput === undefined || !differs(implied, throughput)) return undefined;
+      if (impliedThroughput === undefined || throughput === undefined || !differs(impliedThroughput, throughput))
+        return undefined;
       const figures = ['inbox.impliedThroughput', 'traffic.perSecond'] as const;
-      return implied > throughput
+      return impliedThroughput > throughput
         ? {
             message: 'The table holds {inbox.surplusRows} more than a window of {window.requested} needs.',
             figures: [...figures, 'inbox.surplusRows'],
@@ -343,12 +350,12 @@ export const inputRules: readonly Rule[] = [
     why: 'The service overrides the default, so using the default would be wrong.',
     check: ({ profile }) => {
       const value = profile.inputs.get('practices.unknown')?.value;
-      const open = Array.isArray(value) ? value.map(String).filter((path) => !profile.inputs.has(path)) : [];
-      return open.length > 0
+      const unsetInputs = Array.isArray(value) ? value.map(String).filter((path) => !profile.inputs.has(path)) : [];
+      return unsetInputs.length > 0
         ? {
-            message: `These inputs are unresolved or unlimited, so the plan omits them: ${open.join(', ')}.`,
+            message: `These inputs are unresolved or unlimited, so the plan omits them: ${unsetInputs.join(', ')}.`,
             inputs: ['practices.unknown'],
-            advice: `Look up the value in the running service and pass it with --set ${quoteForShell(`${open[0]}=VALUE`)}.`,
+            advice: `Look up the value in the running service and pass it with --set ${quoteForShell(`${unsetInputs[0]}=VALUE`)}.`,
           }
         : undefined;
     },

@@ -6,16 +6,16 @@ import { ifResendsRemoved, ifRetriesRemoved, ifTolerated } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
 /** The maximum backoff between two attempts of a producer client, in seconds. */
-const longestPause = 1;
+const maxBackoffSeconds = 1;
 
 /**
  * The producer's delivery timeout, in seconds. Undefined if `horizons.producerRetry` was measured in an event log,
  * because an observed delay is not a setting.
  */
-function deliveryTimeout(profile: Profile): number | undefined {
+function readDeliveryTimeout(profile: Profile): number | undefined {
   const origin = profile.inputs.get('horizons.producerRetry')?.origin;
-  const isCounted = origin?.kind === 'file' && origin.counted !== undefined;
-  return isCounted ? undefined : quantity(profile, 'horizons.producerRetry');
+  const isObserved = origin?.kind === 'file' && origin.counted !== undefined;
+  return isObserved ? undefined : quantity(profile, 'horizons.producerRetry');
 }
 
 /** Whether idempotence is off as a side effect of acks, rather than through enable.idempotence. */
@@ -63,14 +63,15 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     harmless: ifRetriesRemoved,
     check: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
-      const isOfClient = isFromSystem(profile, 'producer.idempotent');
-      if (idempotent?.value !== false || !(isConfigured(idempotent) || isOfClient) || isDisabledByAcks(profile))
+      const isClientDefault = isFromSystem(profile, 'producer.idempotent');
+      if (idempotent?.value !== false || !(isConfigured(idempotent) || isClientDefault) || isDisabledByAcks(profile))
         return undefined;
       // Do not advise idempotence on a system that does not support it.
       if (explainMissingIdempotence({ profile }) !== undefined) return undefined;
-      const isDefault = isOfClient || (idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true);
+      const isDefault =
+        isClientDefault || (idempotent.origin.kind === 'setting' && idempotent.origin.isDefault === true);
       return {
-        ...(isOfClient && { level: 'warning' }),
+        ...(isClientDefault && { level: 'warning' }),
         message: `${idempotent.origin.kind === 'setting' ? subjectOf(profile, 'producer.idempotent') : 'Producer idempotence'} is ${isDefault ? 'not set and defaults to off in this client' : 'off'}, so any send that times out may be stored twice.`,
         inputs: ['producer.idempotent'],
         fix: { 'producer.idempotent': true },
@@ -98,11 +99,12 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     applies: ({ profile }) => {
       const idempotent = profile.inputs.get('producer.idempotent');
       // Skip clients whose idempotence is off by default, because this limit cannot disable it there.
-      const isOpen = !isConfigured(idempotent) && !(idempotent?.origin.kind === 'system' && idempotent.value === false);
+      const isImplicitlyIdempotent =
+        !isConfigured(idempotent) && !(idempotent?.origin.kind === 'system' && idempotent.value === false);
       return (
         isConfigured(profile.inputs.get('practices.inFlight')) &&
         (quantity(profile, 'practices.inFlight') ?? 0) > 5 &&
-        isOpen
+        isImplicitlyIdempotent
       );
     },
     message:
@@ -131,14 +133,14 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     when: 'The delivery timeout is shorter than the linger time plus the request timeout.',
     why: 'The client fails to start, or gives up before its first request completes. Application-level resends can then be stored twice.',
     check: ({ profile }) => {
-      const delivery = deliveryTimeout(profile);
+      const delivery = readDeliveryTimeout(profile);
       const linger = quantity(profile, 'producer.linger');
       const request = quantity(profile, 'producer.requestTimeout');
-      const isWhole = [delivery, request].every((time) => time !== undefined);
-      if (!isWhole || (delivery ?? 0) >= (linger ?? 0) + (request ?? 0)) return undefined;
-      const ofRequest = `{producer.requestTimeout} (${nameOf(profile, 'producer.requestTimeout')})`;
+      const hasBothTimeouts = [delivery, request].every((time) => time !== undefined);
+      if (!hasBothTimeouts || (delivery ?? 0) >= (linger ?? 0) + (request ?? 0)) return undefined;
+      const requestTimeoutText = `{producer.requestTimeout} (${nameOf(profile, 'producer.requestTimeout')})`;
       return {
-        message: `${subjectOf(profile, 'horizons.producerRetry')} is {horizons.producerRetry}, less than ${linger === undefined ? `the request timeout of ${ofRequest}` : `{producer.linger} (${nameOf(profile, 'producer.linger')}) plus ${ofRequest}`}.`,
+        message: `${subjectOf(profile, 'horizons.producerRetry')} is {horizons.producerRetry}, less than ${linger === undefined ? `the request timeout of ${requestTimeoutText}` : `{producer.linger} (${nameOf(profile, 'producer.linger')}) plus ${requestTimeoutText}`}.`,
         inputs: [
           'horizons.producerRetry',
           ...(linger === undefined ? [] : (['producer.linger'] as const)),
@@ -157,11 +159,12 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     harmless: ifResendsRemoved,
     applies: ({ profile }) => {
       const retries = quantity(profile, 'producer.clientRetries');
-      const delivery = deliveryTimeout(profile);
+      const delivery = readDeliveryTimeout(profile);
       const request = quantity(profile, 'producer.requestTimeout') ?? 0;
       // A delivery timeout that is too short for one request is reported by `producer.delivery-below-request` instead.
-      const isPossible = delivery !== undefined && delivery >= request + (quantity(profile, 'producer.linger') ?? 0);
-      return retries !== undefined && retries > 0 && isPossible && retries * longestPause < delivery;
+      const allowsOneRequest =
+        delivery !== undefined && delivery >= request + (quantity(profile, 'producer.linger') ?? 0);
+      return retries !== undefined && retries > 0 && allowsOneRequest && retries * maxBackoffSeconds < delivery;
     },
     message:
       '{subject producer.clientRetries} is {producer.clientRetries}, so immediate errors exhaust the retries well before the timeout of {horizons.producerRetry} ({name horizons.producerRetry}). Application-level resends can then be stored twice.',

@@ -11,9 +11,9 @@ import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 
 /** A false positive rate that is more than this many times the expected one is not due to chance. */
-const farMorePositives = 3;
+const falsePositiveFactor = 3;
 
-const lostUnderClaim = 'If a consumer crashes during processing, every retry is rejected and the message is lost.';
+const stuckClaimNote = 'If a consumer crashes during processing, every retry is rejected and the message is lost.';
 
 /**
  * Reports that retries end before a crashed consumer's claim expires, in the case where the claim cannot be shorter
@@ -30,7 +30,7 @@ function reportFewRetries(context: RuleContext): Found | undefined {
   const deliveries = 5 * Math.ceil((1 + (2 * (value('claim.expiry') ?? 0)) / interval) / 5);
   const canRaise = Number.isFinite(deliveries + interval) && flag(profile, 'source.pushes') !== true;
   return {
-    message: `Retries end after {claim.lastRetry}, but a dedup key must stay claimed for {claim.expiry} to outlast the handler. ${lostUnderClaim}`,
+    message: `Retries end after {claim.lastRetry}, but a dedup key must stay claimed for {claim.expiry} to outlast the handler. ${stuckClaimNote}`,
     figures: ['claim.lastRetry'],
     ...(canRaise && { fix: { 'source.deliveries': deliveries } }),
     advice: canRaise
@@ -51,10 +51,10 @@ export const retentionRules: readonly Rule[] = [
       const { profile, value } = context;
       if ((value('claim.expiry') ?? 0) < (value('claim.lastRetry') ?? Infinity)) return undefined;
       if (!profile.inputs.has('inbox.claim.expiry') && !hasTable(context.choice().selected, 'claims')) return undefined;
-      const needed = evaluateWith(profile, { 'inbox.claim.expiry': undefined }).value('claim.expiry');
-      if (value('claim.expiry') === needed) return reportFewRetries(context);
+      const neededExpiry = evaluateWith(profile, { 'inbox.claim.expiry': undefined }).value('claim.expiry');
+      if (value('claim.expiry') === neededExpiry) return reportFewRetries(context);
       return {
-        message: `An in-progress claim lasts {claim.expiry}, but the last retry comes {claim.lastRetry} after the first delivery. ${lostUnderClaim}`,
+        message: `An in-progress claim lasts {claim.expiry}, but the last retry comes {claim.lastRetry} after the first delivery. ${stuckClaimNote}`,
         figures: ['claim.lastRetry'],
         advice:
           'Set the claim expiry between the longest processing time and {claim.lastRetry}, raise the delivery limit, or write the key in the business transaction.',
@@ -120,9 +120,9 @@ export const retentionRules: readonly Rule[] = [
     id: 'bloom.more-false-positives',
     level: 'warning',
     needsConsumer: true,
-    when: `A filter's observed false positive rate is more than ${farMorePositives} times the expected rate.`,
+    when: `A filter's observed false positive rate is more than ${falsePositiveFactor} times the expected rate.`,
     risk: 'false-positives',
-    applies: ({ value }) => (value('observed.falsePositiveRatio') ?? 0) > farMorePositives,
+    applies: ({ value }) => (value('observed.falsePositiveRatio') ?? 0) > falsePositiveFactor,
     message:
       'The filter reported {observed.falsePositives} of {observed.unique} as duplicates although they were new. That is {observed.falsePositiveRatio} times the expected false positive rate.',
     figures: ['observed.falsePositiveRatio'],
@@ -136,14 +136,14 @@ export const retentionRules: readonly Rule[] = [
     describe: (_excess, context) => {
       const { profile } = context;
       const { producer, source } = profile.systems ?? {};
-      const without = findQuotedFact(producer, 'without-dedup') ?? findQuotedFact(source, 'without-dedup');
+      const limitWithoutDedup = findQuotedFact(producer, 'without-dedup') ?? findQuotedFact(source, 'without-dedup');
       const ceilings = [
         clause(context, 'broker.ceiling', '{broker.ceiling} at the current batch size'),
         quantity(profile, 'producer.batchedCeiling') === undefined ? '' : '{producer.batchedCeiling} in full batches',
         quantity(profile, 'producer.byteCeiling') === undefined ? '' : '{producer.byteCeiling}',
       ].filter((text) => text !== '');
       return {
-        message: `The peak of {traffic.peakPerSecond} exceeds the broker's limit with deduplication: ${ceilings.join(', ')}.${without === undefined ? '' : ` ${without.text}`}`,
+        message: `The peak of {traffic.peakPerSecond} exceeds the broker's limit with deduplication: ${ceilings.join(', ')}.${limitWithoutDedup === undefined ? '' : ` ${limitWithoutDedup.text}`}`,
         figures: ['traffic.peakPerSecond', 'broker.load'],
         advice:
           'Send in batches (producer.sendBatch), use the high-throughput mode of a FIFO queue (source.groupThroughput), shard across queues by business key, or deduplicate at the consumer instead.',
@@ -158,13 +158,13 @@ export const retentionRules: readonly Rule[] = [
     why: 'The store accepts the late retry and writes its rows twice.',
     risk: 'repeated-batch',
     check: ({ profile, value }) => {
-      const retained = value('effect.dedupWindow');
+      const dedupWindow = value('effect.dedupWindow');
       const required = value('window.required');
-      const isRecut = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
+      const isRebatched = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
       const isReliedOn = (['effect.dedupTime', 'effect.dedupBlocks', 'effect.tokenOf'] as const).some((path) =>
         isStated(profile, path),
       );
-      return !isRecut && retained !== undefined && required !== undefined && required > retained
+      return !isRebatched && dedupWindow !== undefined && required !== undefined && required > dedupWindow
         ? {
             ...((!isReliedOn || toleratesDuplicates(profile)) && { level: 'info' }),
             message:

@@ -118,8 +118,8 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
   if ('check' in rule) return rule.check(context);
   if (!rule.applies(context)) return undefined;
   const { figures, related, inputs, fix, advice } = rule;
-  const message = rule.message.replaceAll(settingPlaceholder, (_, form: string, path: string) =>
-    (form === 'name' ? nameOf : subjectOf)(context.profile, path),
+  const message = rule.message.replaceAll(settingPlaceholder, (_, variant: string, path: string) =>
+    (variant === 'name' ? nameOf : subjectOf)(context.profile, path),
   );
   return {
     message,
@@ -132,7 +132,7 @@ export function runRule<Context extends Pick<RuleContext, 'profile'>>(
 }
 
 /** Metrics that count duplicates or lost messages. */
-const counted = /^(?:duplicates|loss|escape)\./;
+const countMetricPattern = /^(?:duplicates|loss|escape)\./;
 
 /**
  * Whether a count of duplicates or lost messages is really 0, and not 0 only because the rate of a cause is not set.
@@ -153,18 +153,18 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
   if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
   if (found === undefined) return undefined;
-  const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => counted.test(id));
+  const counts = [...(found.figures ?? []), ...(found.related ?? [])].filter((id) => countMetricPattern.test(id));
   const countsNothing = counts.length > 0 && counts.every((id) => isKnownZero(context, id));
   if (countsNothing && rule.risk === undefined) return undefined;
-  const worded = countsNothing ? omitCounts(rule, found) : found;
-  const placed = withSettings(reword(rule.id, worded, context.profile), context.profile);
+  const baseFinding = countsNothing ? omitCounts(rule, found) : found;
+  const finding = appendSettings(reword(rule.id, baseFinding, context.profile), context.profile);
   const reason = rule.harmless?.(context) ?? (hasNoImpact(rule, context.profile) ? noImpact : undefined);
   return reason === undefined
-    ? placed
+    ? finding
     : {
-        ...placed,
+        ...finding,
         level: 'info',
-        message: `${placed.message} Here, however, ${lowerFirst(reason)}`,
+        message: `${finding.message} Here, however, ${lowerFirst(reason)}`,
         advice: 'No change is needed.',
       };
 }
@@ -182,12 +182,12 @@ const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
 
 /** Applies the texts that the profile's library defines for this rule, if any, so that the finding uses its terms. */
 export function reword<Texts extends Partial<Found>>(rule: RuleId, found: Texts, { library }: Profile): Texts {
-  const own = library?.findings?.[rule];
-  return own === undefined ? found : { ...found, ...own };
+  const libraryTexts = library?.findings?.[rule];
+  return libraryTexts === undefined ? found : { ...found, ...libraryTexts };
 }
 
 /** Appends the names and locations of the settings that caused a finding, unless its message already has them. */
-function withSettings(found: Found, profile: Profile): Found {
+function appendSettings(found: Found, profile: Profile): Found {
   // `practices.settingsFound` summarizes all files, so it has no line to point to.
   const settings = (found.inputs ?? []).filter(
     (path) => path !== 'practices.settingsFound' && profile.inputs.get(path)?.origin.kind === 'setting',

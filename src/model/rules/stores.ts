@@ -8,48 +8,50 @@ import type { Rule, RuleContext } from './rule.ts';
 import { modelNames, storeNameRules } from './store-name.ts';
 
 /** If measured rows are more than this many times a fixed row size, the table stores more than keys. */
-const farAboveFlat = 3;
+const maxRatioToFixedSize = 3;
 
 /**
  * The corresponding ratio for a row size from a store model. It is lower, because a model is accurate to a few percent.
  */
-const farAboveModel = 1.5;
+const maxRatioToModel = 1.5;
 
 /** The heap or the indexes are named as a likely cause if they measure more than this many times their estimate. */
-const partAboveModel = 1.5;
+const maxPartRatio = 1.5;
 
 /**
  * If the measured and the planned row count differ by more than this factor, the table has a different dedup window.
  */
-const sameWindow = 1.25;
+const rowCountTolerance = 1.25;
 
 /** An excess of fewer bytes per row than this is more likely bloat than a stored payload. */
 const smallestPayload = 64;
 
 /** Templates with the likely causes of a row size far above the estimate. */
-function causes({ profile, value }: RuleContext): readonly string[] {
-  const found: string[] = [];
-  const rows = rowsAgainstWindow(value, quantity(profile, 'workload.throughput'));
-  if ((value('measured.indexRatio') ?? 0) > partAboveModel) {
-    found.push('an unused or bloated index ({measured.indexBytesPerRow} measured, {inbox.indexBytesPerRow} estimated)');
+function listLikelyCauses({ profile, value }: RuleContext): readonly string[] {
+  const likelyCauses: string[] = [];
+  const rowCountRatio = computeRowCountRatio(value, quantity(profile, 'workload.throughput'));
+  if ((value('measured.indexRatio') ?? 0) > maxPartRatio) {
+    likelyCauses.push(
+      'an unused or bloated index ({measured.indexBytesPerRow} measured, {inbox.indexBytesPerRow} estimated)',
+    );
   }
-  if ((value('measured.heapRatio') ?? 0) > partAboveModel) {
-    found.push(
-      rows < 1 / sameWindow || (value('measured.excessBytesPerRow') ?? 0) < smallestPayload
+  if ((value('measured.heapRatio') ?? 0) > maxPartRatio) {
+    likelyCauses.push(
+      rowCountRatio < 1 / rowCountTolerance || (value('measured.excessBytesPerRow') ?? 0) < smallestPayload
         ? 'table bloat, since there are fewer rows than the window implies ({measured.heapBytesPerRow} measured, {inbox.heapBytesPerRow} estimated)'
         : 'a stored payload of about {measured.excessBytesPerRow}, or bloat',
     );
   }
-  if (found.length === 0 && rows < 1 / sameWindow) {
-    found.push('bloat, since the row count implies only {inbox.impliedThroughput}');
+  if (likelyCauses.length === 0 && rowCountRatio < 1 / rowCountTolerance) {
+    likelyCauses.push('bloat, since the row count implies only {inbox.impliedThroughput}');
   }
-  return found;
+  return likelyCauses;
 }
 
 /** Measured rows ÷ planned rows; 1 if unknown. */
-function rowsAgainstWindow(value: RuleContext['value'], throughput: number | undefined): number {
-  const implied = value('inbox.impliedThroughput');
-  return implied === undefined || throughput === undefined ? 1 : implied / throughput;
+function computeRowCountRatio(value: RuleContext['value'], throughput: number | undefined): number {
+  const impliedThroughput = value('inbox.impliedThroughput');
+  return impliedThroughput === undefined || throughput === undefined ? 1 : impliedThroughput / throughput;
 }
 
 const measuredStoreRules: readonly Rule[] = [
@@ -57,16 +59,17 @@ const measuredStoreRules: readonly Rule[] = [
     id: 'store.row-far-above-model',
     level: 'warning',
     needsConsumer: true,
-    when: `The measured row size is more than ${farAboveModel} times the store model's estimate, or ${farAboveFlat} times a fixed row size.`,
+    when: `The measured row size is more than ${maxRatioToModel} times the store model's estimate, or ${maxRatioToFixedSize} times a fixed row size.`,
     check: (context) => {
       const { profile, value } = context;
-      const modelled = storeOf(profile).model !== undefined && !hasFlatRowSize(profile);
-      if ((value('measured.rowSizeRatio') ?? 0) <= (modelled ? farAboveModel : farAboveFlat)) return undefined;
-      const found = causes(context);
-      const likely = found.length === 0 ? '' : ` Likely cause: ${found.join('; ')}.`;
+      const usesStoreModel = storeOf(profile).model !== undefined && !hasFlatRowSize(profile);
+      if ((value('measured.rowSizeRatio') ?? 0) <= (usesStoreModel ? maxRatioToModel : maxRatioToFixedSize))
+        return undefined;
+      const likelyCauses = listLikelyCauses(context);
+      const causeSentence = likelyCauses.length === 0 ? '' : ` Likely cause: ${likelyCauses.join('; ')}.`;
       const estimate = usesMeasuredSize(profile) ? 'inbox.leanBytesPerRow' : 'inbox.bytesPerRow';
       return {
-        message: `The measured row size of {measured.bytesPerRow} is {measured.rowSizeRatio} times the estimate of {${estimate}}.${likely}`,
+        message: `The measured row size of {measured.bytesPerRow} is {measured.rowSizeRatio} times the estimate of {${estimate}}.${causeSentence}`,
         figures: ['measured.bytesPerRow', estimate, 'measured.rowSizeRatio'],
         advice: 'Check for payloads stored in the row, bloat after large deletes, and unused indexes.',
       };
@@ -79,14 +82,18 @@ const measuredStoreRules: readonly Rule[] = [
     when: 'The measured row count implies a different dedup window.',
     check: ({ profile, value }) => {
       if (keepsKeysForever(profile)) return undefined;
-      const rows = rowsAgainstWindow(value, quantity(profile, 'workload.throughput'));
-      if (value('measured.window') === undefined || (rows <= sameWindow && rows >= 1 / sameWindow)) return undefined;
+      const rowCountRatio = computeRowCountRatio(value, quantity(profile, 'workload.throughput'));
+      if (
+        value('measured.window') === undefined ||
+        (rowCountRatio <= rowCountTolerance && rowCountRatio >= 1 / rowCountTolerance)
+      )
+        return undefined;
       return {
         message:
           'The measured row count implies a dedup window of {measured.window}, but the plan uses {window.requested}.',
         figures: ['measured.window', 'window.requested'],
         advice:
-          rows > 1
+          rowCountRatio > 1
             ? 'Check whether cleanup is lagging or retention is longer than intended.'
             : 'Check whether the table is still filling or rows expire earlier than intended.',
       };
@@ -141,12 +148,12 @@ export const storeRules: readonly Rule[] = [
     when: 'Interleaved ascending sequences in one key column leave PostgreSQL index pages half full.',
     applies: ({ profile }) => {
       const streams = quantity(profile, 'inbox.key.streams') ?? 1;
-      const trapped =
+      const leavesPagesHalfFull =
         storeOf(profile).id === 'postgres' &&
         streams > 1 &&
         profile.inputs.get('inbox.key.order')?.value !== 'random' &&
         !isIntegerPair(readColumns({ profile, section: 'inbox' }).key);
-      return trapped;
+      return leavesPagesHalfFull;
     },
     message:
       'The key interleaves {inbox.key.streams} ascending sequences, so index pages are only {postgres.leafFill} full and the index takes {inbox.freshUniqueIndexBytesPerRow}. All but the rightmost sequence split pages in the middle and never refill the left half.',

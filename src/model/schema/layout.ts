@@ -52,24 +52,31 @@ const defaultLength = 30;
 /** The average bytes in a text or binary column. */
 export const contentLength = ({ length }: Column): number => length ?? defaultLength;
 
-export const sumOf = <Item>(items: readonly Item[], each: (item: Item) => number): number =>
-  items.reduce((sum, item) => sum + each(item), 0);
+export const sumOf = <Item>(items: readonly Item[], valueOf: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + valueOf(item), 0);
 
 /** Defines a NOT NULL column. To make it nullable, pass `nulls`, the fraction of NULLs: 0 sizes it as always filled. */
-export function defineColumn(name: string, type: string, traits: Partial<LayoutColumn> = {}): LayoutColumn {
+export function defineColumn(name: string, type: string, overrides: Partial<LayoutColumn> = {}): LayoutColumn {
   const sqlType = parseSqlType(type === 'timestamp' ? 'datetime(6)' : type);
   if (sqlType === undefined) throw new Error(`unknown column type ${type}`);
   const values = sqlType.isTime ? 'ascending' : 'random';
-  return { name, type: sqlType.base, sqlType, use: 'value', values, ...columnTraits, ...traits };
+  return { name, type: sqlType.base, sqlType, use: 'value', values, ...columnDefaults, ...overrides };
 }
 
 /** `at` is the `file:line` of a declaration, which only the user's own columns and indexes have. */
-const columnTraits = { isLengthAssumed: false, nulls: undefined, default: undefined, at: undefined };
+const columnDefaults = { isLengthAssumed: false, nulls: undefined, default: undefined, at: undefined };
 /** `rows` is the fraction of rows that have an entry. `equalNulls` lists the columns in which two NULLs conflict. */
-const indexTraits = { kind: 'index', included: [], rows: 1, where: undefined, equalNulls: [], at: undefined } as const;
+const indexDefaults = {
+  kind: 'index',
+  included: [],
+  rows: 1,
+  where: undefined,
+  equalNulls: [],
+  at: undefined,
+} as const;
 
-export function defineIndex(columns: readonly LayoutColumn[], traits: Partial<LayoutIndex> = {}): LayoutIndex {
-  return { name: columns.map(({ name }) => name).join('_'), columns, ...indexTraits, ...traits };
+export function defineIndex(columns: readonly LayoutColumn[], overrides: Partial<LayoutIndex> = {}): LayoutIndex {
+  return { name: columns.map(({ name }) => name).join('_'), columns, ...indexDefaults, ...overrides };
 }
 
 /** The columns that identify a message, without the partition and the handler. */
@@ -98,10 +105,10 @@ export function findSizedShape(layout: Layout): Shape {
  * Sums a value over the secondary indexes, each weighted by the fraction of rows that it covers. Returns NaN ("does not
  * apply") if there are none, unless the table is the user's own.
  */
-export function sumOverIndexes(layout: Layout, each: (columns: readonly LayoutColumn[]) => number): number {
+export function sumOverIndexes(layout: Layout, valueOf: (columns: readonly LayoutColumn[]) => number): number {
   const indexes = listSecondaryIndexes(layout);
   if (indexes.length === 0 && layout.existing === undefined) return Number.NaN;
-  return sumOf(indexes, ({ columns, rows }) => rows * each(columns));
+  return sumOf(indexes, ({ columns, rows }) => rows * valueOf(columns));
 }
 
 /** Computes a result once per layout. */
@@ -115,7 +122,7 @@ export function perLayout<Result>(compute: (layout: Layout) => Result): (layout:
 }
 
 /** The number of characters in a value of each fixed-size type when it is written as text. */
-const digits: Readonly<Record<string, number>> = {
+const textLengths: Readonly<Record<string, number>> = {
   uuid: 36,
   int: 10,
   bigint: 19,
@@ -126,4 +133,4 @@ const digits: Readonly<Record<string, number>> = {
 
 /** The length of these columns as text, joined by a one-character separator. */
 export const countCharacters = (columns: readonly Column[]): number =>
-  sumOf(columns, (column) => digits[column.type] ?? contentLength(column)) + Math.max(0, columns.length - 1);
+  sumOf(columns, (column) => textLengths[column.type] ?? contentLength(column)) + Math.max(0, columns.length - 1);

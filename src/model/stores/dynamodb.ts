@@ -9,7 +9,7 @@ import type { LayoutInput, Store } from './store.ts';
 /**
  * The size of an attribute value in bytes. A string takes its UTF-8 length, and a number 1 byte per two digits plus 1.
  */
-function valueBytes(column: Column): number {
+function countValueBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column);
   return { uuid: 16, int: 6, bigint: 11, timestamp: 8, smallint: 4, boolean: 1, text: 0, bytes: 0, jsonb: 0 }[
     column.type
@@ -17,18 +17,18 @@ function valueBytes(column: Column): number {
 }
 
 /** The numbers that the formulas below read from the columns and indexes of a table. */
-const derived = {
+const layoutInputs = {
   'table.dynamodb.keyData': {
     label: 'key value',
     unit: 'B/row',
     note: 'The total size of the key columns.',
-    value: (layout) => sumOf(listKeyColumns(layout), valueBytes),
+    value: (layout) => sumOf(listKeyColumns(layout), countValueBytes),
   },
   'table.dynamodb.furtherData': {
     label: 'extra attributes',
     unit: 'B/row',
     note: 'Their values, plus an assumed 10 bytes per attribute name.',
-    value: (layout) => sumOf(listValueColumns(layout), (column) => 10 + valueBytes(column)),
+    value: (layout) => sumOf(listValueColumns(layout), (column) => 10 + countValueBytes(column)),
   },
   'table.dynamodb.indexes': {
     label: 'global secondary indexes',
@@ -40,12 +40,12 @@ const derived = {
     label: 'secondary index attributes',
     unit: 'B/row',
     note: 'Their values, plus an assumed 10 bytes per attribute name.',
-    value: (layout) => sumOverIndexes(layout, (columns) => sumOf(columns, (column) => 10 + valueBytes(column))),
+    value: (layout) => sumOverIndexes(layout, (columns) => sumOf(columns, (column) => 10 + countValueBytes(column))),
   },
 } as const satisfies Record<string, LayoutInput>;
 
 /** The size formulas. "Fresh" means before any deletes, and the "heap" is the items without their secondary indexes. */
-const bytes = cite(sections.otherStores, {
+const sizeFormulas = cite(sections.otherStores, {
   'table.dynamodb.attributeBytes': {
     label: 'attribute bytes per item',
     unit: 'B/row',
@@ -100,10 +100,10 @@ export const dynamodb: Store = {
   longestKey: 2048,
   model: {
     figures: {
-      ...bytes,
+      ...sizeFormulas,
       ...withoutBloat(['SecondaryIndex']),
       ...rowBytes(['SecondaryIndex'], [], 'table.dynamodb.attributeBytes'),
     },
-    derived,
+    derived: layoutInputs,
   },
 };

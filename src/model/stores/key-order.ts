@@ -31,13 +31,13 @@ export interface JitterFill {
  */
 export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
   const jitter = 'either(table.key.jitter, 0 * oneRow)';
-  const between = (low: string, high: string, from: number, to: number): string =>
+  const interpolate = (low: string, high: string, from: number, to: number): string =>
     `${low} + (${high} - ${low}) * log(${jitter} / (${from} * oneRow)) / log(${to / from})`;
   return [
     `${jitter} <= 10 * oneRow ? ${none}`,
-    `${jitter} <= 200 * oneRow ? ${between(none, at200, 10, 200)}`,
-    `${jitter} <= 5000 * oneRow ? ${between(at200, at5000, 200, 5000)}`,
-    `${jitter} <= 100000 * oneRow ? ${between(at5000, at100000, 5000, 100_000)}`,
+    `${jitter} <= 200 * oneRow ? ${interpolate(none, at200, 10, 200)}`,
+    `${jitter} <= 5000 * oneRow ? ${interpolate(at200, at5000, 200, 5000)}`,
+    `${jitter} <= 100000 * oneRow ? ${interpolate(at5000, at100000, 5000, 100_000)}`,
     at100000,
   ].join(' : ');
 }
@@ -65,7 +65,8 @@ export interface InsertTree {
  * An expression for the fraction of the insert rate that cache misses cost. `rate` is the relative insert rate that was
  * measured at the miss rate `missesMeasured`; the added time per insert is scaled to this table's miss rate.
  */
-const slowed = (rate: string): string => `1 - 1 / (1 + (1 / ${rate} - 1) / missesMeasured * table.missShare)`;
+const expressInsertLoss = (rate: string): string =>
+  `1 - 1 / (1 + (1 / ${rate} - 1) / missesMeasured * table.missShare)`;
 
 /**
  * The formulas for the index pages that inserts touch, and for the reads that result if those do not fit in the cache.
@@ -127,13 +128,13 @@ export function pageReads({
     'table.insertLossLow': {
       label: 'insert rate lost, at least',
       unit: 'share',
-      expression: slowed('bestUncachedRate'),
+      expression: expressInsertLoss('bestUncachedRate'),
       note: 'Concurrent consumers hide most of the wait for a read, as long as the disk has the IOPS.',
     },
     'table.insertLossHigh': {
       label: 'insert rate lost, at most',
       unit: 'share',
-      expression: slowed('worstUncachedRate'),
+      expression: expressInsertLoss('worstUncachedRate'),
       note: 'Measured with reads of 0.17 ms. Slower storage needs more concurrent consumers.',
     },
   });
@@ -151,7 +152,7 @@ export const isIntegerPair = (key: readonly Column[]): boolean =>
   key.length === 2 && key.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp');
 
 /** The parts of the PostgreSQL size model that `integerKeyFigures` needs, as expressions. */
-interface Formulas {
+interface PostgresExpressions {
   /** The heap bytes per row for a tuple size. */
   readonly heap: (tuple: string) => string;
   /** The bytes per row of an index with ascending keys, for a tuple size. */
@@ -163,7 +164,7 @@ interface Formulas {
 /**
  * The formulas for the size with an (int, bigint) key, to compare with a key that interleaves sequences in one column.
  */
-export const integerKeyFigures = ({ heap, index, churn }: Formulas): Record<string, FigureDeclaration> =>
+export const integerKeyFigures = ({ heap, index, churn }: PostgresExpressions): Record<string, FigureDeclaration> =>
   cite(sections.postgres, {
     'table.integerKey.heapBytesPerRow': {
       label: 'heap bytes per row with an (int, bigint) key',

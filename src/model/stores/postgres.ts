@@ -11,7 +11,7 @@ import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
 /** The numbers that the formulas below read from the columns and indexes of a table. */
-const derived = {
+const layoutInputs = {
   'table.postgres.rowData': {
     label: 'column data per row',
     unit: 'B/row',
@@ -75,31 +75,31 @@ const derived = {
 } as const satisfies Record<string, LayoutInput>;
 
 /** An expression for the heap bytes per row. A page holds only whole rows, and long values go to TOAST storage. */
-const heap = (tuple: string): string =>
+const expressHeapBytes = (tuple: string): string =>
   `${tuple} > toastThreshold ? ${tuple} * toastOverhead : heapPageBytes / (floor(heapPageUsable / ${tuple} / rowPerPage) * rowPerPage)`;
 
 /** An expression for the B-tree bytes per row, including inner pages. `fill` is the fraction of a leaf page in use. */
-const tree = (tuple: string, fill: string): string =>
+const expressBTreeBytes = (tuple: string, fill: string): string =>
   `${tuple} / ${fill} * (heapPageBytes / indexPageUsable) * (1 + 1 / longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage)))`;
 
 /** The bytes per row of a fresh table, which means one without any deletes or bloat. */
-const freshRow = 'table.growthPerSecond / table.insertsPerSecond';
+const freshRowBytes = 'table.growthPerSecond / table.insertsPerSecond';
 
 /**
  * The bytes that each row of a peak or backlog adds. Such a row gets only part of the average bloat, because most bloat
  * of a small table is a fixed amount, caused by the vacuum threshold and the intervals between maintenance runs.
  */
-const addedRow = `${freshRow} + (table.bytesPerRow - ${freshRow}) * capped(longest(table.vacuumLag, 0.2) / (table.dueShare + table.postgres.deadShare))`;
+const addedRowBytes = `${freshRowBytes} + (table.bytesPerRow - ${freshRowBytes}) * capped(longest(table.vacuumLag, 0.2) / (table.dueShare + table.postgres.deadShare))`;
 
 /**
  * The factors by which deletes bloat an index with random and with ascending keys, fitted to measurements. They grow
  * with the fractions of rows that are expired but not deleted (`dueShare`), and deleted but not vacuumed (`deadShare`).
  */
-const randomChurn = '(randomChurnBase + randomChurnSlope * (table.dueShare + table.postgres.deadShare))';
-const ascendingChurn = '(1 + ascendingChurnSlope * (table.dueShare + table.postgres.deadShare))';
+const randomKeyBloat = '(randomChurnBase + randomChurnSlope * (table.dueShare + table.postgres.deadShare))';
+const ascendingKeyBloat = '(1 + ascendingChurnSlope * (table.dueShare + table.postgres.deadShare))';
 
 /** The formulas for dead rows, which remain until a vacuum runs and every transaction that could see them has ended. */
-const dead = cite(sections.postgres, {
+const deadRowFormulas = cite(sections.postgres, {
   'table.postgres.deadUntilVacuum': {
     label: 'dead rows before a vacuum',
     unit: 'row',
@@ -116,7 +116,7 @@ const dead = cite(sections.postgres, {
   'table.maxBytes': {
     label: 'peak <table> size',
     unit: 'B',
-    expression: `total(table.peakBytes, (table.maxRows - table.peakRows) * (${addedRow})) * table.spaceFactor`,
+    expression: `total(table.peakBytes, (table.maxRows - table.peakRows) * (${addedRowBytes})) * table.spaceFactor`,
     note: 'The storage that the table needs at the peak rate and with a backlog. Those rows bloat by no more than the scale factor or its default of 20%, whichever is larger.',
   },
   'table.deadRows': {
@@ -128,8 +128,8 @@ const dead = cite(sections.postgres, {
 });
 
 /** The size formulas. A "stream" is one of several ascending key sequences that are interleaved in the same index. */
-const bytes = cite(sections.postgres, {
-  ...dead,
+const sizeFormulas = cite(sections.postgres, {
+  ...deadRowFormulas,
   'table.postgres.heapTuple': {
     label: 'heap tuple',
     unit: 'B/row',
@@ -139,7 +139,7 @@ const bytes = cite(sections.postgres, {
   'table.freshHeapBytesPerRow': {
     label: 'heap bytes per row, fresh',
     unit: 'B/row',
-    expression: heap('table.postgres.heapTuple'),
+    expression: expressHeapBytes('table.postgres.heapTuple'),
     note: 'The page size divided by the whole rows that fit. Rows above 2 kB use TOAST storage.',
   },
   'table.postgres.interleavedFill': {
@@ -171,7 +171,7 @@ const bytes = cite(sections.postgres, {
   'table.freshUniqueIndexBytesPerRow': {
     label: 'unique index bytes per row, fresh',
     unit: 'B/row',
-    expression: `table.postgres.uniqueIndexes * ${tree('table.postgres.indexTuple', 'table.postgres.leafFill')}`,
+    expression: `table.postgres.uniqueIndexes * ${expressBTreeBytes('table.postgres.indexTuple', 'table.postgres.leafFill')}`,
     note: 'Includes free space and inner pages.',
   },
   'table.postgres.timestampTuple': {
@@ -184,7 +184,7 @@ const bytes = cite(sections.postgres, {
   'table.postgres.timestampIndexBytesPerRow': {
     label: 'timestamp index bytes per row, fresh',
     unit: 'B/row',
-    expression: `table.postgres.timestampIndexes * ${tree('table.postgres.timestampTuple', 'fillAscending')} + table.postgres.orderedIndexTuples / fillAscending * (heapPageBytes / indexPageUsable)`,
+    expression: `table.postgres.timestampIndexes * ${expressBTreeBytes('table.postgres.timestampTuple', 'fillAscending')} + table.postgres.orderedIndexTuples / fillAscending * (heapPageBytes / indexPageUsable)`,
     note: 'Timestamps and surrogate keys ascend, so pages are filled to 90%.',
   },
   'table.postgres.otherIndexBytesPerRow': {
@@ -210,13 +210,13 @@ const bytes = cite(sections.postgres, {
   'table.uniqueIndexBytesPerRow': {
     label: 'unique index bytes per row',
     unit: 'B/row',
-    expression: `table.freshUniqueIndexBytesPerRow * (table.deletesRows > 0 ? (table.hasRandomKeys > 0 ? ${randomChurn} : ${ascendingChurn}) : 1)`,
+    expression: `table.freshUniqueIndexBytesPerRow * (table.deletesRows > 0 ? (table.hasRandomKeys > 0 ? ${randomKeyBloat} : ${ascendingKeyBloat}) : 1)`,
     note: 'Deletes leave free space in pages that new keys only partly reuse.',
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
-    expression: `table.deletesRows > 0 ? table.postgres.timestampIndexBytesPerRow * ${ascendingChurn} + table.postgres.otherIndexBytesPerRow * ${randomChurn} : table.freshSecondaryIndexBytesPerRow`,
+    expression: `table.deletesRows > 0 ? table.postgres.timestampIndexBytesPerRow * ${ascendingKeyBloat} + table.postgres.otherIndexBytesPerRow * ${randomKeyBloat} : table.freshSecondaryIndexBytesPerRow`,
     note: 'The indexes in inbox.indexes, in the steady state.',
   },
 });
@@ -224,17 +224,21 @@ const bytes = cite(sections.postgres, {
 const model: SizeModel = {
   figures: {
     ...deletedShare,
-    ...bytes,
-    ...cleanupIndex(`${tree('table.postgres.timestampTuple', 'fillAscending')} * ${ascendingChurn}`),
+    ...sizeFormulas,
+    ...cleanupIndex(`${expressBTreeBytes('table.postgres.timestampTuple', 'fillAscending')} * ${ascendingKeyBloat}`),
     ...rowBytes(['UniqueIndex', 'SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
-    ...integerKeyFigures({ heap, index: (tuple) => tree(tuple, 'fillAscending'), churn: ascendingChurn }),
+    ...integerKeyFigures({
+      heap: expressHeapBytes,
+      index: (tuple) => expressBTreeBytes(tuple, 'fillAscending'),
+      churn: ascendingKeyBloat,
+    }),
     ...pageReads({ bytesPerRow: 'table.uniqueIndexBytesPerRow', pageBytes: 'heapPageBytes' }),
     ...writeAhead,
     ...commitFigures,
     ...checkpointFigures,
     ...postgresLoad.byCache,
   },
-  derived,
+  derived: layoutInputs,
   roles: { offsets: declareOffsetLoad('walOffsetBytes', 'offsetCpuUnits'), outbox: postgresOutbox },
 };
 

@@ -11,7 +11,7 @@ import { type LayoutInput, relational, type SizeModel, type Store } from './stor
 const longContent = 58;
 
 /** The bytes of a column's content plus its serial type. A timestamp is stored as milliseconds, in six bytes. */
-function storedBytes(column: Column): number {
+function countStoredBytes(column: Column): number {
   if (isVariable(column)) return contentLength(column) + (contentLength(column) >= longContent ? 2 : 1);
   return (
     1 + { uuid: 16, int: 4, bigint: 8, timestamp: 6, smallint: 2, boolean: 0, text: 0, bytes: 0, jsonb: 0 }[column.type]
@@ -19,18 +19,18 @@ function storedBytes(column: Column): number {
 }
 
 /** The numbers that the formulas below read from the columns and indexes of a table. */
-const derived = {
+const layoutInputs = {
   'table.sqlite.keyData': {
     label: 'primary key data',
     unit: 'B/row',
     note: 'The key columns and their serial types.',
-    value: (layout) => sumOf(layout.primaryKey, storedBytes),
+    value: (layout) => sumOf(layout.primaryKey, countStoredBytes),
   },
   'table.sqlite.furtherData': {
     label: 'extra columns',
     unit: 'B/row',
     note: 'The columns in inbox.columns and their serial types.',
-    value: (layout) => sumOf(listValueColumns(layout), storedBytes),
+    value: (layout) => sumOf(listValueColumns(layout), countStoredBytes),
   },
   'table.sqlite.indexes': {
     label: 'secondary indexes',
@@ -42,18 +42,18 @@ const derived = {
     label: 'secondary index columns',
     unit: 'B/row',
     note: 'The indexed columns and their serial types.',
-    value: (layout) => sumOverIndexes(layout, (columns) => sumOf(columns, storedBytes)),
+    value: (layout) => sumOverIndexes(layout, (columns) => sumOf(columns, countStoredBytes)),
   },
 } as const satisfies Record<string, LayoutInput>;
 
 /** The factor by which the unusable part of each page increases the size. */
-const page = 'sqlitePageBytes / sqlitePageUsable';
+const pageOverhead = 'sqlitePageBytes / sqlitePageUsable';
 
 /**
  * The size formulas. "Fresh" means before any deletes, and the "heap" is the table without its secondary indexes.
  * `table.dueShare` is the fraction of rows that have expired and await cleanup.
  */
-const bytes = cite(sections.otherStores, {
+const sizeFormulas = cite(sections.otherStores, {
   'table.sqlite.pageFill': {
     label: 'page fill',
     unit: 'share',
@@ -63,19 +63,19 @@ const bytes = cite(sections.otherStores, {
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID, fresh',
     unit: 'B/row',
-    expression: `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData) / table.sqlite.pageFill * (${page})`,
+    expression: `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData) / table.sqlite.pageFill * (${pageOverhead})`,
     note: 'The row is stored in the primary key index.',
   },
   'table.sqlite.rowidBytesPerRow': {
     label: 'bytes per row in a rowid table, fresh',
     unit: 'B/row',
-    expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + (sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill) * (${page})`,
+    expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + (sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill) * (${pageOverhead})`,
     note: 'An ordinary rowid table stores the key twice.',
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row, fresh',
     unit: 'B/row',
-    expression: `(table.sqlite.indexes * (sqliteCellBytes + table.sqlite.keyData) + table.sqlite.indexData) / sqliteFillAscending * (${page})`,
+    expression: `(table.sqlite.indexes * (sqliteCellBytes + table.sqlite.keyData) + table.sqlite.indexData) / sqliteFillAscending * (${pageOverhead})`,
     note: 'Each entry repeats the primary key.',
   },
   'table.heapBytesPerRow': {
@@ -95,14 +95,14 @@ const bytes = cite(sections.otherStores, {
 const model: SizeModel = {
   figures: {
     ...deletedShare,
-    ...bytes,
+    ...sizeFormulas,
     ...cleanupIndex(
-      `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes) / sqliteFillAscending * (${page}) * (1 + table.dueShare)`,
+      `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes) / sqliteFillAscending * (${pageOverhead}) * (1 + table.dueShare)`,
     ),
     ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     ...pageReads({ bytesPerRow: 'table.heapBytesPerRow', pageBytes: 'sqlitePageBytes' }),
   },
-  derived,
+  derived: layoutInputs,
 };
 
 /** SQLite, with a table WITHOUT ROWID. */

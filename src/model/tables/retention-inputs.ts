@@ -11,7 +11,7 @@ import { uncleanedPaths } from './uncleaned.ts';
  * The fraction of its capacity that Redis reliably retains under a policy that samples old keys for eviction, such as
  * LRU. 63% to 74% was measured on Redis 7.
  */
-const sampledLeast = 0.6;
+const sampledEvictionRetention = 0.6;
 
 /**
  * Classifies the Redis eviction policy by its effect on dedup keys, which are written once and read once, in order of
@@ -33,14 +33,14 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
   return /-(?:lru|lrm|ttl)$/.test(policy) ? 'sampled' : 'random';
 }
 
-const expiresWhole = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
+const expiresWholeSet = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
 
 /** Which keys the store removes when it reaches its count limit. */
-const forgets = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
+const readCountLimitEviction = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
 
 /** The number of sets of keys that are rotated, each expiring as a whole. NaN if keys are not kept in such sets. */
-const generations = (profile: Profile): number =>
-  quantity(profile, 'inbox.generations') ?? (expiresWhole(profile) ? 1 : Number.NaN);
+const countGenerations = (profile: Profile): number =>
+  quantity(profile, 'inbox.generations') ?? (expiresWholeSet(profile) ? 1 : Number.NaN);
 
 /**
  * Whether the planner must assume the length of a consumer outage. A TTL keeps running while consumers are down, so the
@@ -73,7 +73,7 @@ const limitInputs = {
     unit: '1',
     note: 'inbox.generations, or 1 for a set that expires as a whole.',
     from: ['inbox.generations', 'practices.expiry'],
-    value: generations,
+    value: countGenerations,
   },
   'memory.windowSaid': {
     label: 'the window is set',
@@ -88,7 +88,8 @@ const limitInputs = {
     note: '1 if keys expire by age. Absent for rotated sets, and for sets cleared by count without a stated window.',
     from: ['inbox.generations', 'practices.expiry', 'inbox.forgets', 'inbox.window'],
     value: (profile) =>
-      Number.isNaN(generations(profile)) && (forgets(profile) === 'oldest' || !isOpen(profile, 'inbox.window'))
+      Number.isNaN(countGenerations(profile)) &&
+      (readCountLimitEviction(profile) === 'oldest' || !isOpen(profile, 'inbox.window'))
         ? 1
         : Number.NaN,
   },
@@ -97,7 +98,7 @@ const limitInputs = {
     unit: 'share',
     note: '50% or 0%, according to inbox.forgets. Absent if each new key replaces the oldest one.',
     from: ['inbox.forgets'],
-    value: (profile) => ({ oldest: Number.NaN, half: 0.5, all: 0 })[forgets(profile)],
+    value: (profile) => ({ oldest: Number.NaN, half: 0.5, all: 0 })[readCountLimitEviction(profile)],
   },
   'memory.leastKept': {
     label: 'fraction of capacity safe from eviction',
@@ -105,7 +106,7 @@ const limitInputs = {
     note: '60% for policies that sample old keys (63% to 74% measured on Redis 7), and 0% for random and LFU policies. Absent without eviction.',
     from: ['inbox.eviction', 'inbox.store', 'inbox.retention.kind', ...uncleanedPaths],
     value: (profile) =>
-      ({ none: Number.NaN, refuses: Number.NaN, sampled: sampledLeast, random: 0 })[evictionOf(profile)],
+      ({ none: Number.NaN, refuses: Number.NaN, sampled: sampledEvictionRetention, random: 0 })[evictionOf(profile)],
   },
   'memory.refuses': {
     label: 'writes fail at the memory limit',
