@@ -206,7 +206,7 @@ export const systemTraits = [
   'table-format',
   /** It gives up on a message at the delivery limit, and has no queue to move it to. */
   'no-dead-letter-queue',
-  /** Appends every record itself. It cannot replace a row by its key, and has no handler that could skip a duplicate. */
+  /** Appends every record itself. It cannot replace a row by key, and has no handler that could skip a duplicate. */
   'append-only',
   /** Stores a key as a column without an index. */
   'columnar',
