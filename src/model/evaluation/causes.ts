@@ -164,6 +164,7 @@ const listTrialInputs = (profile: Profile, { needs, needsToo }: Cause): Cause['n
 function describeUnknownCause(profile: Profile, cause: Cause): UnknownCause {
   const { id, hop, words } = cause;
   const inputs = Object.keys(listTrialInputs(profile, cause)).filter((path) => !isSet(profile, path));
+  // If the cause has all its own inputs, only the throughput is missing, so the report asks for that instead.
   const lacksThroughput = inputs.length === 0 && !isSet(profile, throughputPath);
   return {
     figure: `duplicates.${id}`,

@@ -45,7 +45,7 @@ export type Origin =
   | { readonly kind: 'preset'; readonly preset: string; readonly line: number }
   /** A default of a named system. `fact` identifies the catalogue fact that documents it. */
   | { readonly kind: 'system'; readonly system: string; readonly fact: string; readonly source: string }
-  /** A value that code passed in, such as a caller of the library. */
+  /** A value that was set in code, for example through `loadProfile({ values })`. */
   | { readonly kind: 'program' }
   | { readonly kind: 'default' };
 

@@ -10,8 +10,9 @@ import type { IgnoredQueue } from '../inputs/profile.ts';
 export type BudgetLevel = Exclude<Level, 'info'>;
 
 /**
- * `broken`: the budget is exceeded. `unknown`: it cannot be computed, which fails like `broken`. `new`: it compares
- * with a baseline that does not have this profile yet, which passes.
+ * - `broken`: the budget is exceeded.
+ * - `unknown`: the budget cannot be computed. This fails like `broken`.
+ * - `new`: the budget compares with a baseline that does not have this profile yet. This passes.
  */
 export type BudgetOutcome = 'met' | 'broken' | 'unknown' | 'new';
 

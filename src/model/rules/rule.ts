@@ -139,8 +139,8 @@ const countMetricPattern = /^(?:duplicates|loss|escape)\./;
  */
 export function isKnownZero({ profile, value }: DesignContext, id: string): boolean {
   if (value(id) !== 0) return false;
-  // In a transactional design, handler errors are not a cause of duplicates, so `openCauses` does not report their
-  // missing rate. They still lose messages under at-most-once delivery.
+  // In a transactional design, handler errors cause no duplicates, so the check below would overlook their missing
+  // rate. They still lose messages under at-most-once delivery.
   if (id === 'loss.atMostOnce' && !profile.inputs.has('consumer.errorRate')) return false;
   return openCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
 }
