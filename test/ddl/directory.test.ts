@@ -59,7 +59,7 @@ test('it creates the directory, lists its files and replaces them, also after a 
   expect(readFileSync(join(cwd, schema), 'utf8')).toContain('InnoDB');
 });
 
-test("someone else's file stops every write, even with --force", async () => {
+test('a file that the tool did not create stops every write, even with --force', async () => {
   const own = '-- My queries, adapted from dedup-planner.\n';
   const cwd = folderWith({ [queries]: own });
   const { code, stderr } = await write(cwd, '--force');
@@ -69,7 +69,7 @@ test("someone else's file stops every write, even with --force", async () => {
   expect(readFileSync(join(cwd, queries), 'utf8')).toBe(own);
 });
 
-test('check does not take the alerts for a profile, unless they are not ours', async () => {
+test('check skips the generated alerts.yaml, but reads any other file of that name as a profile', async () => {
   const cwd = folderWith({ 'db/service.yaml': 'extends: payments-ledger\n' });
   await write(cwd);
   expect(await runInMemory(['check', 'db'], { cwd })).toMatchObject({ code: 0, stderr: '' });

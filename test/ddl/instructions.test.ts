@@ -70,7 +70,7 @@ test.each(['stored-offsets', 'inbox-table', 'time-partitioned-inbox', 'claim', '
   },
 );
 
-test('a short window that a TTL would not cover is a failure only in the code for that store', async () => {
+test("a dedup table's window that is too short under a TTL is a failure only in the code for a store with a TTL", async () => {
   const flags = '--preset payments-ledger --set inbox.shortWindow.length=15min';
   const { stderr, stdout } = await runInMemory(['ddl', ...flags.split(' '), '--for', 'mongodb']);
   for (const text of [stderr, stdout]) expect(text).toContain('Failure (window.resend-not-covered)');
@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each(['postgres', 'mysql --short', 'mongodb'])(
-  '--for %s does not pass on a requirement of Redis',
+  '--for %s omits the noeviction requirement of Redis',
   async (target) => {
     expect(await print(`--preset redis-dedup-set --for ${target}`)).not.toContain('noeviction');
   },
@@ -133,7 +133,7 @@ describe.each(['inbox-table', 'time-partitioned-inbox', 'inbox-table --for steps
 test.each([
   ['7d', 'safe while consumer lag stays below 3 d'],
   ['4d', 'Do not use the current time during a backlog'],
-])('a window of %s says whether cleanup may go by the clock', async (window, words) => {
+])('a window of %s says whether cleanup may use the wall clock', async (window, words) => {
   expect(await print(`${sqs} --database postgres --window ${window}`)).toContain(words);
 });
 
@@ -177,14 +177,17 @@ describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('stored off
   });
 });
 
-describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('the markers --for %s', (target) => {
+describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('transaction markers with --for %s', (target) => {
   const printOffsets = (flags: string) => print(`${flags} --database postgres --throughput 500/s --for ${target}`);
   const passes = /if every fetched record of the partition is committed, compare the consumer's position minus 1/;
 
-  test.each(['kafka', 'librdkafka', 'spring-kafka', 'sarama'])('are passed on %s', async (source) => {
-    for (const design of ['stored-offsets', 'stored-offsets-only'])
-      expect(await printOffsets(`--source ${source} --design ${design}`)).toMatch(passes);
-  });
+  test.each(['kafka', 'librdkafka', 'spring-kafka', 'sarama'])(
+    'are passed by the stored offset on %s',
+    async (source) => {
+      for (const design of ['stored-offsets', 'stored-offsets-only'])
+        expect(await printOffsets(`--source ${source} --design ${design}`)).toMatch(passes);
+    },
+  );
 
   test.each([
     '--source kinesis --design stored-offsets',
@@ -195,7 +198,7 @@ describe.each(['postgres', 'mysql', 'mongodb', 'dynamodb', 'steps'])('the marker
     expect(await printOffsets(flags)).not.toContain('marker');
   });
 
-  test('are left alone on KafkaJS, whose script names no call that it lacks', async () => {
+  test('are not passed on KafkaJS, whose script names no call that this client lacks', async () => {
     const script = await printOffsets('--source kafkajs --design stored-offsets');
     expect(script).toContain('do not advance the offset past a marker');
     expect(script).toContain('pass the cluster id and a number');

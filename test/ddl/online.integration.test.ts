@@ -119,21 +119,24 @@ function keepWriting(write: () => Promise<unknown>): () => Promise<number> {
 describe.each(servers)('on $name', (server) => {
   const it = testOn(server);
 
-  it.each([uniqueKey, library, claims, constraint, offsets])('$name gives way to a long reader', async (migration) => {
-    const { connect, insert, count, migrate, readTimeout } = await prepare(server, migration, 2);
-    const [reader, writer, timeout] = [await connect(), await connect(), await readTimeout()];
-    await reader.query('BEGIN');
-    await reader.query(`SELECT count(*) FROM ${migration.table}`);
+  it.each([uniqueKey, library, claims, constraint, offsets])(
+    '$name times out behind a long reader, and succeeds once it ends',
+    async (migration) => {
+      const { connect, insert, count, migrate, readTimeout } = await prepare(server, migration, 2);
+      const [reader, writer, timeout] = [await connect(), await connect(), await readTimeout()];
+      await reader.query('BEGIN');
+      await reader.query(`SELECT count(*) FROM ${migration.table}`);
 
-    // Without a timeout, neither the migration nor the writer behind it would return while the reader is open.
-    const stopWriting = keepWriting(() => insert(writer));
-    await expect(migrate()).rejects.toThrow(/lock (?:wait )?timeout/i);
-    const written = await stopWriting();
+      // Without a timeout, neither the migration nor the writer behind it would return while the reader is open.
+      const stopWriting = keepWriting(() => insert(writer));
+      await expect(migrate()).rejects.toThrow(/lock (?:wait )?timeout/i);
+      const written = await stopWriting();
 
-    await reader.query('COMMIT');
-    await migrate();
-    expect([await count(), await readTimeout()]).toEqual([100 + written, timeout]);
-  });
+      await reader.query('COMMIT');
+      await migrate();
+      expect([await count(), await readTimeout()]).toEqual([100 + written, timeout]);
+    },
+  );
 
   it.each([uniqueKey, library, claims, spelling])(
     '$name does not copy 100,000 rows or fail a writer',

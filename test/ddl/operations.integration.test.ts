@@ -32,7 +32,7 @@ describe.each(servers)('an inbox table on $name', (server) => {
     expect(await database.balance()).toBe(100);
   });
 
-  it('gives the scope to one of four groups that start at once', async () => {
+  it('registers exactly one of four consumer groups that start at once', async () => {
     const sessions = await Promise.all([1, 2, 3, 4].map((await install(server, plain)).session));
     const results = await Promise.allSettled(
       sessions.map((session, index) => session.execute('register', { consumer_group: `group-${index}` })),
@@ -90,7 +90,7 @@ describe.each(servers)('a time-partitioned inbox on $name', (server) => {
   });
 });
 
-describe.each(servers)('stored positions on $name', (server) => {
+describe.each(servers)('stored offsets on $name', (server) => {
   const it = testOn(server);
 
   it('hold Kinesis sequence numbers and compare them exactly', async () => {

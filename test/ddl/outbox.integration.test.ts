@@ -97,7 +97,7 @@ describe.each(servers)('the outbox on $name', (server) => {
   it.each([
     [1, []],
     [3, ['c']],
-  ])('keeps a lease until it expires, with %i relays', async (relays, meanwhile) => {
+  ])("keeps a relay's claim on events until it expires, with %i relays", async (relays, meanwhile) => {
     const session = await (await opened({ claim: 'lease', claimLease: '5 min', relays })).session();
     const findFree = async () => {
       const rows = await session.rows('claim events');
@@ -128,7 +128,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     return ids;
   };
 
-  it('keeps what waits and what is young, and deletes what was published long ago', async () => {
+  it('keeps unpublished and recent events, and deletes those published long ago', async () => {
     const database = await opened({ rowRetention: '1 h' });
     const session = await database.session();
     await write(session, ['old', 'young', 'waiting']);
@@ -140,7 +140,7 @@ describe.each(servers)('the outbox on $name', (server) => {
     expect(await claimed(session)).toEqual(['waiting']);
   });
 
-  it('has neither mark nor relay where a connector reads the log', async () => {
+  it('has no published_at column and no relay query if a connector reads the log', async () => {
     const plan = planned({ flushInterval: '60 s' });
     await opened({ flushInterval: '60 s' });
     expect(renderDdl(plan, server.dialect)).not.toMatch(/published_at|SKIP LOCKED.*\n.*mark/);

@@ -20,7 +20,7 @@ describe('the placeholders of a transaction', () => {
     ]);
   });
 
-  test('go by their order for MySQL, each use one of its own', () => {
+  test('are positional for MySQL, with one for each use of a parameter', () => {
     const advance = statements(mysqlScript(logPlan())).find(({ name }) => name === 'advance');
     expect(advance?.parameters.map(({ name }) => name)).toEqual([
       'offset',
@@ -47,7 +47,7 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
     expect(printed).not.toContain('PARTITION BY');
   });
 
-  test('of a log without numbered producers has a table for each of two windows', () => {
+  test('of a log without idempotent producers has a table for each of two windows', () => {
     const printed = renderDdl(unnumberedPlan(), dialect).replaceAll(/\s*\n-- +(?:-- )?/g, ' ');
     // 2,000 messages a second, of which upstream can resend a tenth.
     expect(printed).toContain('window: 1.24 h at 200 rows/s');
@@ -56,7 +56,7 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
     expect(printed).toContain('CALL clean_retried_inbox()');
   });
 
-  test('of such a log has one table where all keys are needed for as long', () => {
+  test('of a log without idempotent producers has one table if all keys need the same window', () => {
     const printed = renderDdl(unnumberedPlan({ producer: { upstreamHorizon: 'none' } }), dialect);
     expect(printed).toContain('window: 3 min at 2,000 rows/s');
     expect(printed).not.toContain('retried_inbox');
@@ -74,13 +74,13 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
   });
 
   test.each(['90.5 s', '0.5 s', '1.0001 d'])(
-    'has no partition of %s, which bounds in whole seconds cannot hold',
+    'rejects a partition length of %s, which is not a whole number of seconds',
     (partition) => {
       expect(() => queuePlan({ retention: { kind: 'drop-partitions', partition } })).toThrow(/not a whole number/);
     },
   );
 
-  test('counts the messages of a plan in the same partitions that it makes', () => {
+  test('uses the partition length with which the plan counts rows', () => {
     const plan = queuePlan({ window: '1 h', retention: { kind: 'drop-partitions', partition: '45 s' } });
     expect(renderDdl(plan, dialect)).toMatch(/(?:\/|DIV) 45\) \* 45/);
     expect(plan.figures.get('inbox.peakRows')?.value).toBe(2000 * (3600 + 45));
@@ -114,7 +114,7 @@ describe.each(['postgres', 'mysql'] as const)('the SQL for %s', (dialect) => {
     expect(statementsOf(printed)).toEqual([]);
   });
 
-  test('cannot be broken out of by a name in the profile', () => {
+  test("keeps a line break in the profile's name from ending a SQL comment", () => {
     const plan = queuePlan();
     const printed = renderDdl({ ...plan, profile: { ...plan.profile, name: 'x\nDROP TABLE inbox; --' } }, dialect);
     for (const line of printed.split('\n').filter((text) => text.includes('DROP TABLE inbox;'))) {

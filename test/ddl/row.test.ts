@@ -27,7 +27,7 @@ test.each([
   expect(stdout).not.toMatch(/entity_state|store a version/);
 });
 
-test.each(['postgres', 'mysql'])('a crowded short script for %s has at most 40 lines', async (store) => {
+test.each(['postgres', 'mysql'])('a short script for %s with many key columns has at most 40 lines', async (store) => {
   const columns = Array.from({ length: 6 }, () => '{type:\ttext}').join();
   const inputs = [
     `inbox.key.columns=[${columns}]`,

@@ -50,7 +50,7 @@ describe.each(servers)('$name', (server) => {
     expect(await session.remember('2026-03-10 12:00:00', 'key')).toBe('duplicate');
   });
 
-  it('cuts the time of an event down to its partition, however the clock of a retry stands', async () => {
+  it('rounds an event time down to its partition, even if the clock of a retry differs', async () => {
     const retention = { kind: 'drop-partitions', partition: '90 s' };
     const session = await (await install(server, queuePlan({ window: '10 min', retention }))).session();
     await session.makePartitions('2026-03-10 12:00:00');
@@ -149,8 +149,8 @@ describe.each(servers)('$name', (server) => {
   });
 });
 
-describe.each(mysqlServers)('the traps of $name', (server) => {
-  test('RANGE partitions would take a key whose partition was dropped a second time', async () => {
+describe.each(mysqlServers)('the pitfalls of $name', (server) => {
+  test('RANGE partitions would accept a key again after its partition was dropped', async () => {
     const session = await (await install(server, queuePlan())).session();
     await session.run(`CREATE TABLE by_range (event_date date NOT NULL, message_key varbinary(30) NOT NULL,
       PRIMARY KEY (message_key, event_date)) PARTITION BY RANGE COLUMNS (event_date) (
@@ -163,14 +163,14 @@ describe.each(mysqlServers)('the traps of $name', (server) => {
     expect(await session.numbers('SELECT count(*) FROM by_range')).toEqual([1]);
   });
 
-  test('a unique key without the partition column is refused', async () => {
+  test('a unique key without the partition column is rejected', async () => {
     const session = await (await install(server, queuePlan())).session();
     const create = session.run(`CREATE TABLE refused (event_date date NOT NULL, message_key varbinary(30) NOT NULL,
       PRIMARY KEY (message_key)) PARTITION BY LIST COLUMNS (event_date) (PARTITION p VALUES IN ('2026-03-10'))`);
     await expect(create).rejects.toMatchObject({ errno: 1503 });
   });
 
-  test('INSERT IGNORE swallows a missing partition, and the message with it', async () => {
+  test('INSERT IGNORE hides a missing partition, and silently drops the message', async () => {
     const session = await (await install(server, queuePlan())).session();
     await session.run(`INSERT IGNORE INTO inbox (message_key, event_date) VALUES ('payment-1', '2020-01-01')`);
     expect(await session.numbers('SELECT count(*) FROM inbox')).toEqual([0]);

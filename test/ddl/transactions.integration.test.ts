@@ -70,7 +70,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     await session.ensure(now);
   });
 
-  it('gives a redelivery inside the window no second effect, also the day after', async () => {
+  it('does not apply a redelivery within the window, even on the next day', async () => {
     expect(await session.handle('2026-03-10', 'payment-1')).toBe('applied');
     expect(await session.handle('2026-03-10', 'payment-1')).toBe('duplicate');
     // The day after the partitions have moved on; the event still carries its own date.
@@ -80,12 +80,12 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  it('keeps messages apart whose keys differ in case or in a space at the end', async () => {
+  it('distinguishes keys that differ in case or in a trailing space', async () => {
     for (const key of ['a', 'A', 'a ', 'ä']) expect(await session.handle('2026-03-10', key)).toBe('applied');
     expect(await database.balance()).toBe(40);
   });
 
-  it('gives two consumers at once one effect, when the first was only slow', async () => {
+  it('applies a message once for two concurrent consumers, if the first is only slow', async () => {
     const second = await database.session();
     await session.begin();
     expect(await session.remember('2026-03-10', 'payment-2')).toBe('new');
@@ -98,7 +98,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  it('gives two consumers at once one effect, when the first is gone for good', async () => {
+  it('applies a message once for two concurrent consumers, if the first crashes', async () => {
     const paused = await database.session();
     await paused.begin();
     expect(await paused.remember('2026-03-10', 'payment-3')).toBe('new');
@@ -122,7 +122,7 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  it('answers a key whose partition was dropped with an error, and not with a second effect', async () => {
+  it('rejects a key whose partition was dropped, instead of applying it again', async () => {
     expect(await session.handle('2026-03-10', 'payment-5')).toBe('applied');
     await session.makePartitions('2026-03-19 12:00:00');
     await session.dropPartitions('2026-03-19 12:00:00');
@@ -139,12 +139,12 @@ describe.each(servers)('the time-partitioned inbox on $name', (server) => {
     expect(await session.handle('2026-03-10', 'payment-6')).toBe('expired');
   });
 
-  it('takes an event whose clock is a day ahead', async () => {
+  it('accepts an event whose time is a day ahead', async () => {
     expect(await session.handle('2026-03-12', 'payment-7')).toBe('applied');
   });
 });
 
-describe.each(servers)('the naive forms in $name', (server) => {
+describe.each(servers)('the naive implementations on $name', (server) => {
   const it = testOn(server);
 
   let database: Database;
@@ -200,7 +200,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     for (const offset of [-1, 5]) await session.execute('start', { offset });
   });
 
-  it('applies each offset once, over the holes between them', async () => {
+  it('applies each offset once, even with gaps between offsets', async () => {
     const { session, deliver } = await owner();
     expect(await deliver(0, 'a')).toBe('applied');
     expect(await deliver(1, 'b')).toBe('applied');
@@ -211,7 +211,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(30);
   });
 
-  it('moves past a key that upstream sent again, without a second effect', async () => {
+  it('advances past an upstream resend without applying it again', async () => {
     const { session, deliver } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'a')).toBe('duplicate');
@@ -229,7 +229,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(30);
   });
 
-  it('stops a consumer that goes on after a record that failed', async () => {
+  it('stops a consumer that continues past a failed record', async () => {
     const { session, deliver } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'b', 'fails')).toBe('failed');
@@ -248,7 +248,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(40);
   });
 
-  it('moves past a record that is skipped on purpose, and files it', async () => {
+  it('advances past a record that is skipped on purpose, and stores it as a dead letter', async () => {
     const { session, deliver, skip } = await owner();
     await deliver(0, 'a');
     expect(await deliver(1, 'b', 'fails')).toBe('failed');
@@ -263,7 +263,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await session.numbers('SELECT record_offset FROM dead_record')).toEqual([1]);
   });
 
-  it('applies nothing of a replay from below the position, sought past or not', async () => {
+  it('applies nothing of a replay from before the stored offset, with or without a seek', async () => {
     const first = await owner();
     for (const offset of [0, 1, 2, 3]) await first.deliver(offset, `key-${offset}`);
     // The same keys are long forgotten: only the position stands against the replay.
@@ -280,7 +280,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await third.deliver(4, 'key-4')).toBe('applied');
   });
 
-  it('lets an owner that was replaced write nothing', async () => {
+  it('rejects the writes of a consumer that was replaced', async () => {
     const stale = await owner();
     expect(await stale.deliver(0, 'a')).toBe('applied');
     const current = await owner();
@@ -293,7 +293,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(40);
   });
 
-  it('lets one of two owners at once apply a record', async () => {
+  it('lets only one of two concurrent consumers apply a record', async () => {
     const [one, other] = [await owner(), await owner()];
     await one.session.begin();
     expect(await one.session.advance(0, -1)).toBe(true);
@@ -306,7 +306,7 @@ describe.each(servers)('stored offsets on $name', (server) => {
     expect(await database.balance()).toBe(10);
   });
 
-  it('loses nothing and doubles nothing over failures, holes, replays and replaced owners', async () => {
+  it('applies each record exactly once through failures, gaps, replays and replaced consumers', async () => {
     const offsets = Array.from({ length: 30 }, (_, index) => index * 3 + (index % 3));
     // A broker hands out in order from where a group stands; after an assignment that may be below the position.
     const [one, other] = [

@@ -48,7 +48,7 @@ describe.each(servers)('ddl --upgrade on $name, after the recommendation has cha
     await expect(upgrade(`${flags} --design ${design}`)).resolves.toBeUndefined();
   });
 
-  test('sends a service without tables to the page on adoption', async () => {
+  test('refers a service without tables to the page on adoption', async () => {
     const connection = await (await createSchema(server)).connect();
     const { stdout } = await runInMemory(['ddl', '--upgrade', '--preset', 'payments-ledger', '--for', server.dialect]);
     await expect(connection.runScript(stdout)).rejects.toThrow(

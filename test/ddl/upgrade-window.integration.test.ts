@@ -174,7 +174,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(await session.remember(null, '')).toBe('new');
   });
 
-  it('stops for a table of --short, whose window is in the job of its user', async () => {
+  it("stops for a table of --short until its window is stated, because only the user's job has it", async () => {
     const inbox = planService('rabbitmq', { design: 'inbox-table' });
     const { session } = await installScript(server, '../released/26f382f/sql/short-inbox.DIALECT.sql', inbox);
     await expect(upgrade(server, session, inbox)).rejects.toThrow('Set window to the installed window');
@@ -208,7 +208,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
       ['time-partitioned-inbox', 'inbox', planPreset('payments-ledger-queue')],
       ['batched-inbox', 'inbox', plan(loadProfile({ file: `test/released/${release}/profiles/batched-inbox.yaml` }))],
       ['provider-key', 'provider_call', planPreset('notifications')],
-    ])('takes the %s with its rows and without a warning', async (name, table, planned) => {
+    ])('upgrades the %s with its rows and without a warning', async (name, table, planned) => {
       const { session } = await installScript(server, `../released/${release}/sql/${name}.DIALECT.sql`, planned);
       const values = { event_time: printTime(Date.now()), message_key: 'old', idempotency_key: 'old' };
       await session.execute(table === 'inbox' ? 'remember' : 'claim', values);
@@ -225,7 +225,7 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
           ['partitioned-offsets', 'offsets-directory/consumer.schema.sql'],
         ]
       : [['saved-offsets', 'saved-offsets.mysql.sql']],
-  )('takes the %s of d42d6b7 with its rows and without a warning', async (name, file) => {
+  )('upgrades the %s of d42d6b7 with its rows and without a warning', async (name, file) => {
     const planned = plan(loadProfile({ file: `test/released/d42d6b7/profiles/${name}.yaml` }));
     const { session } = await installScript(server, `../released/d42d6b7/sql/${file}`, planned);
     await session.execute('remember', { event_time: printTime(Date.now()), message_key: 'old' });

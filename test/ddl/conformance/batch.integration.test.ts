@@ -70,7 +70,7 @@ describe.each(servers.map(describeServer))('concurrent batches on $name', (datab
 });
 
 describe.each(mysqlServers.map(describeServer))('the lookup on $name', (database) => {
-  test('does not take an overlong key for the stored key that it starts with', async () => {
+  test('does not match an overlong key with a stored key that is its prefix', async () => {
     const { run } = await installBatches(database, inbox);
     await run(deliver(1, 'k'.repeat(255)));
     for (const length of [256, 70_000])

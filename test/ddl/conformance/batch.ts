@@ -59,7 +59,7 @@ function describeKeys(it: TestAPI, database: BatchDatabase, flags: string): void
 }
 
 function describeKeyTypes(it: TestAPI, database: BatchDatabase): void {
-  it.each(unsetKeys)('never takes an unset key for a duplicate: %s', async (_type, flags, set, unset) => {
+  it.each(unsetKeys)('never treats an unset key as a duplicate: %s', async (_type, flags, set, unset) => {
     const { run, listEffects } = await installBatches(database, `${inbox} ${flags}`);
     expect(await run([1, 2].map((id) => ({ ...set, id })))).toEqual([1]);
     await expect(run([3, 4].map((id) => ({ ...unset, id })))).rejects.toThrow(/constraint|null/i);
@@ -79,7 +79,7 @@ function describeKeyTypes(it: TestAPI, database: BatchDatabase): void {
     expect(await run(deliver(1, `${long}a`, `${long}b`, `${long}a`))).toEqual([1, 2]);
   });
 
-  it('keeps the keys of handlers apart', async () => {
+  it('stores the same key separately for each handler', async () => {
     const { run } = await installBatches(database, `${inbox} --set workload.handlers=2`);
     const runHandler = (handler: string) => run([1, 2].map((id) => ({ id, handler, message_key: 'a' })));
     expect([await runHandler('mail'), await runHandler('bill'), await runHandler('mail')]).toEqual([[1], [1], []]);

@@ -30,7 +30,7 @@ export function describeClaims({ name, id, install }: Subject): void {
       expect(await race((worker) => claim(`next-${worker}`))).toEqual(oneOf('claimed', 'busy'));
     });
 
-    test('only its holder releases a claim, which is then free at once', async () => {
+    test('only its holder can release a claim, which is then immediately available', async () => {
       const { claim, release } = await installClaims();
       await claim('first');
       expect([await release('second'), await claim('second')]).toEqual(['lost', 'busy']);

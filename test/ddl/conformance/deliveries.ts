@@ -14,7 +14,7 @@ export function testDeliveries(install: (flags?: string) => Promise<Consumer>): 
     expect(await readBalance()).toBe(100);
   });
 
-  test('applies one of concurrent duplicates, and keeps similar keys apart', async () => {
+  test('applies one of several concurrent duplicates, and distinguishes similar keys', async () => {
     const { deliver, readBalance } = await install();
     for (const message_key of ['a', 'A', 'a ', ' ', '$a', 'ä']) {
       expect(await race(() => deliver({ message_key }))).toEqual(oneOf('applied', 'duplicate'));
@@ -22,14 +22,14 @@ export function testDeliveries(install: (flags?: string) => Promise<Consumer>): 
     expect(await readBalance()).toBe(6);
   });
 
-  test('takes a number for the same key as its digits', async () => {
+  test('treats a number and its digits as the same key', async () => {
     const { deliver } = await install();
     const outcomes = [];
     for (const message_key of ['order-1', 7, '7', '07', 8]) outcomes.push(await deliver({ message_key }));
     expect(outcomes).toEqual(['applied', 'applied', 'duplicate', 'applied', 'applied']);
   });
 
-  test.each(unsetKeys)('never takes an unset key for a duplicate: %s', async (_type, flags, set, unset) => {
+  test.each(unsetKeys)('never treats an unset key as a duplicate: %s', async (_type, flags, set, unset) => {
     const { deliver, readBalance } = await install(flags);
     expect(await countOutcomes(3, () => deliver(unset))).toEqual({ invalid: 3 });
     expect([await deliver(set), await deliver(set), await readBalance()]).toEqual(['applied', 'duplicate', 1]);

@@ -34,7 +34,7 @@ describe.each([
 
   testRow(install);
 
-  test('does not take a conflict on another unique index for a duplicate', async () => {
+  test('does not treat a conflict on another unique index as a duplicate', async () => {
     await checkOtherIndex(await install(undefined, true));
   });
 });

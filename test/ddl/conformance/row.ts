@@ -65,7 +65,7 @@ export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Pr
       return createConsumer(borrow, printed);
     }
 
-    test('does not take a conflict on another unique index for a duplicate', async () => {
+    test('does not treat a conflict on another unique index as a duplicate', async () => {
       await checkOtherIndex(await migrate(['CREATE TABLE your_table (amount bigint PRIMARY KEY)']));
     });
 

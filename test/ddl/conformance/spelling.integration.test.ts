@@ -142,7 +142,7 @@ test.each([
   [`mysql ${inbox} --set inbox.key.type=bytes`, { insert_inbox_key: 'as bytes', find_new_inbox_keys: 'in hex' }],
   ['mysql --source sqs --design claim --set inbox.key.type=uuid', { claim_key: 'as 16 bytes, not as text' }],
   [`mysql ${inbox}`, { insert_inbox_key: 'as a string' }],
-])('each statement states the form that it needs: %s', async (flags, forms) => {
+])('each statement documents the key format that it needs: %s', async (flags, forms) => {
   const { queries } = await printFiles(`--throughput 1/s --set inbox.messagesPerTransaction=50 --database ${flags}`);
   for (const [name, form] of Object.entries(forms))
     expect(queries.find((query) => query.name === name)?.notes).toContain(form);

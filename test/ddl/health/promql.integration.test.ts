@@ -50,7 +50,7 @@ test.each([
   ['retry-rate', 0.0005],
   ['rebalance-rate', 1440 / 113],
   ['outage', 7200],
-])("the manual's query gives %s within a twentieth", async (input, truth) => {
+])("the manual's query gives %s within 5 percent", async (input, truth) => {
   const queries = readManualBlocks('promql').flatMap((block) => block.split('\n\n'));
   const query = queries.find((text) => text.startsWith(`# ${input}`)) ?? '';
   const body = new URLSearchParams({ query, time: String(start + 60 * minutes) });

@@ -91,7 +91,7 @@ describe.each(servers)('the health query on $name', (server) => {
     expectAge(findAge(health[`${side}_checked_timestamp_seconds`]), 0);
   });
 
-  it('gives the progress, and the oldest key that is no dead letter', async () => {
+  it('gives the age of the progress, and of the oldest key that has no dead letter', async () => {
     const { run, readHealth, fill, countRead, expectNoScan } = await install('--preset payments-ledger');
     await fill('inbox', `(message_key, received_at) SELECT concat('key-', n), ${ago('n')}`);
     await run(`INSERT INTO inbox (message_key, received_at) VALUES ('dead', ${ago(900_000)})`);

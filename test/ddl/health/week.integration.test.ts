@@ -90,13 +90,13 @@ test.each(
 });
 
 // A window of hours is sized for a peak that lasts as long, which a wave does not reach.
-test('rows that are a third larger raise TableTooLarge in the default short window, under a lasting peak', async () => {
+test("rows that are a third larger raise TableTooLarge with the dedup table's default window, under a lasting peak", async () => {
   const shape = days['silent nights'];
   const { checkFired } = await runService(offsets, { bytesPerRow: 267, shape });
   expect(checkFired('TableTooLarge', 1)).toBe('passed');
 });
 
-describe('in such weeks', () => {
+describe('in weeks with weekends and a fault', () => {
   const designs = [`${offsets} --window 12min`, `${inbox} --window 1d`, `${partitioned} --window 4d`];
   const failures: readonly [string, string, Partial<Service>][] = [
     ['TableTooLarge', 'rows that are a third larger', { bytesPerRow: 267 }],

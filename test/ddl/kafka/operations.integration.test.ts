@@ -114,7 +114,7 @@ describe.each(servers)('Kafka and $name', (server) => {
   });
 
   describe('an offset out of range', () => {
-    it('stops a consumer even with default settings, and the reset saves what is left', async () => {
+    it('stops a consumer even with default settings, and the reset recovers the remaining records', async () => {
       const { topic, consumer, addConsumer, tally } = await applyHundred();
       await topic.send(101, 300);
       await topic.run('truncate', 110);

@@ -56,7 +56,7 @@ describe.each(stores)('$name', ({ id, install }) => {
     expect(await read()).toEqual(planted);
   });
 
-  test('code without claims does not take an unfinished claim for a duplicate', async () => {
+  test('code without claims does not treat an unfinished claim as a duplicate', async () => {
     const { run, deploy } = await installTogether('--set inbox.claim.expiry=5min');
     await run('claimKey', message, { token: 'crashed' });
     await deploy(await writeFiles(`${inbox} --database ${id}`));
@@ -98,10 +98,13 @@ describe.each(moduleStores)('$name', ({ id, install }) => {
     expect(await run('applyOnce', message, { effect })).toBe('invalid');
   });
 
-  test.each([Number.NaN, 2 ** 53, false])('%s is no key, because different ids could give it', async (message_key) => {
-    const { run } = await install(await writeFiles(`--preset small-webhooks --for ${id}`));
-    expect(await run('applyOnce', { message_key }, { effect })).toBe('invalid');
-  });
+  test.each([Number.NaN, 2 ** 53, false])(
+    '%s is rejected as a key, because different ids could produce it',
+    async (message_key) => {
+      const { run } = await install(await writeFiles(`--preset small-webhooks --for ${id}`));
+      expect(await run('applyOnce', { message_key }, { effect })).toBe('invalid');
+    },
+  );
 
   test.each([`--database ${id} --design stored-offsets`, `--for ${id}`])(
     'with %s, the keys of the ledger outlast its outage of 2 h and a resend after 10 min',
@@ -178,7 +181,7 @@ describe.each(redisStores)('$name', ({ install }) => {
   });
 });
 
-test('a counter without a TTL is not taken for a dedup key', async () => {
+test('a counter without a TTL is not mistaken for a dedup key', async () => {
   const { read } = await writeFiles('--source sqs --database redis --throughput 10/s');
   const client = await createClient({ url: services.redis }).connect();
   const keys = ['ddl-test:counter', 'ddl-test:account'];
