@@ -21,8 +21,8 @@ const differing = (inputs: Inputs): readonly string[] => {
   return ids.filter((id) => !agree(at(theirs, id), at(ours, id)));
 };
 
-describe('the sheet and the second derivation', () => {
-  test('have the same figures', () => {
+describe('the formulas and their independent second derivation', () => {
+  test('have the same metrics', () => {
     // The sheet omits table metrics that nothing reads, and loads that need a store model. The lists below pin those it has.
     const optional =
       /^\w+Table\.|^outbox\.(?:itemSize|shortfallBytes|throughput)|^design\..*\.(?:(?!writes)\w+PerSecond|pagesPerInsert)$/;
@@ -44,14 +44,14 @@ describe('the sheet and the second derivation', () => {
     expect(fc.sample(withOverrides(), { seed: 1, numRuns: 200 }).flatMap(differing)).toEqual([]);
   });
 
-  test('have no figure that the random inputs never reach', () => {
+  test('have no metric that the random inputs never produce', () => {
     const samples = [partialInputs(), withOverrides()]
       .flatMap((inputs) => fc.sample(inputs, { seed: 1, numRuns: 100 }))
       .map(derive);
     expect(ids.filter((id) => samples.every((figures) => Number.isNaN(figures[id])))).toEqual([]);
   });
 
-  test('agree on the writes of the narrow check where a horizon is zero', () => {
+  test('agree on the writes of the dedup table if a maximum delay is zero', () => {
     const inputs = {
       ...example,
       'producer.upstreamHorizon': 600,
@@ -63,7 +63,7 @@ describe('the sheet and the second derivation', () => {
     expect(evaluated(inputs)['narrowCheck.writesPerSecond']).toBe(derive(inputs)['narrowCheck.writesPerSecond']);
   });
 
-  test('have nothing at all without inputs but the default window, the zeros of designs and their measurements', () => {
+  test('have no values without inputs, except the default window, measured constants and the zeros of designs', () => {
     const {
       'window.default': usual,
       'window.configured': configured,
@@ -193,7 +193,7 @@ describe.each([
     expect(figuresAt(example)['duplicates.shareOfUnique']).toBeCloseTo(0.00108, 5);
   });
 
-  test('a required window, coverage and narrow check are absent where no horizon is given', () => {
+  test('the required window, coverage and dedup table are absent if no maximum delay is set', () => {
     const figures = figuresAt(example);
     expect(figures['window.effective']).toBe(604_800);
     for (const id of ['window.required', 'window.coverage', 'window.escaping', 'narrowCheck.rows']) {
@@ -334,12 +334,12 @@ const apart: Inputs = Object.fromEntries(
 const shrunk = (before: Inputs, after: Inputs, watched: readonly string[]): readonly string[] =>
   watched.filter((id) => at(after, id) < at(before, id));
 
-describe('the sheet under change', () => {
-  test('has every figure listed once as following the throughput, not moved by it, or neither', () => {
+describe('the formulas when an input changes', () => {
+  test('classify every metric once: linear in the throughput, independent of it, or neither', () => {
     expect([...linear, ...unmoved, ...neither].toSorted()).toEqual(ids.toSorted());
   });
 
-  test('doubles what is linear in the throughput with the throughput, and leaves what is not', () => {
+  test('double the linear metrics when the throughput doubles, and leave the independent ones unchanged', () => {
     fc.assert(
       fc.property(completeInputs(), (complete) => {
         const inputs = { ...complete, ...apart };
@@ -355,7 +355,7 @@ describe('the sheet under change', () => {
     );
   });
 
-  test('doubles the repeats of late runs and errors with the throughput, if no handlers limit them', () => {
+  test('double the repeats of overruns and errors with the throughput, if no handlers limit them', () => {
     const watched = words('duplicates.{lateRun,handlerError}{,Worst} error.failuresPerDay');
     const unlimited = Object.fromEntries(
       words('consumer.atWork source.{partitions,retentionCount,retentionBytes}').map((name) => [name, Number.NaN]),
@@ -371,7 +371,7 @@ describe('the sheet under change', () => {
     );
   });
 
-  test('never has fewer duplicates at a higher retry rate', () => {
+  test('never give fewer duplicates at a higher retry rate', () => {
     const watched = words(
       'duplicates.producerRetry duplicates.producerRetryWorst duplicates.hop1 duplicates.total duplicates.worst duplicates.shareOfUnique design.atLeastOnce.hop1Left design.brokerDedup.hop1Left design.keyedInbox.hop1Left design.storedPosition.hop1Left',
     );
@@ -384,7 +384,7 @@ describe('the sheet under change', () => {
     );
   });
 
-  test('never has fewer rows, and never lets more through, with a longer window', () => {
+  test('never give fewer rows or more missed duplicates with a longer window', () => {
     // But for a full memory that evicts: a longer window fills it.
     const roomy: Inputs = { 'memory.leastKept': Number.NaN };
     const more = words(

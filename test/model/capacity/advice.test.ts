@@ -58,7 +58,7 @@ test('a larger batch is advised with its longer transaction', () => {
   ]);
 });
 
-test('a small database is told the size that carries its present load as well', () => {
+test('the size advised for a small database also carries its present load', () => {
   // (1 vCPU in use + 1.47 for the consumer) ÷ 70%, and 1 + 2.94 with a slow CPU.
   const given = { ...unscaled, 'provision.existing.vcpus': '1.25', 'provision.existing.utilization': '80%' };
   expect(plan(load('payments-ledger', 1, given)).recommendation.changes.at(-1)).toMatchObject({

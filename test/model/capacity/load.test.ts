@@ -66,7 +66,7 @@ describe('the purchase', () => {
     },
   );
 
-  test('buys RAM instead of IOPS where IOPS are dear', () => {
+  test('buys RAM instead of IOPS where IOPS are expensive', () => {
     const given = { ...partitions, 'workload.throughput': '10000/s' };
     const usual = planOn('aws-rds', given);
     const dear = planOn('aws-rds', given, 'services: {aws-rds: {prices: {iops: 5}}}');
@@ -149,7 +149,7 @@ describe('the verdict', () => {
     expect(rulesOf({ ...log, ...batched, 'workload.throughput': `${rate}/s` })).toEqual(rules);
   });
 
-  test('names the bottleneck and the way out', () => {
+  test('names the bottleneck and the remedy', () => {
     const overloadOf = (given: Given): string => {
       const planned = planWith({ ...unscaled, ...given });
       const finding = planned.findings.find(({ rule }) => rule === 'store.overloaded');

@@ -46,7 +46,7 @@ test('lists cheaper stores after those that can join the transaction', () => {
   expect(services[3]?.monthly).toBeLessThan(services[0]?.monthly ?? 0);
 });
 
-test('names the instance and a nearby step', () => {
+test('names the instance, and a smaller one that almost fits', () => {
   // 1.47 vCPUs against the 1.4 that a db.r6g.large carries.
   expect(planOn('aws-rds', { design: 'stored-offsets' }).cost?.instance).toMatchObject({
     name: 'db.m6g.xlarge',
@@ -77,7 +77,7 @@ test('has no cost if nothing is large enough', () => {
 });
 
 test.each(['aws-rds', 'aws-dynamodb', 'aws-elasticache'])(
-  'a variation on %s selects design and size anew',
+  'a variation on %s selects the design and size again',
   (service) => {
     // A variation keeps the batch and the shards.
     const variation = new Variation(

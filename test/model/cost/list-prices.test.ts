@@ -26,7 +26,7 @@ test('every source is a commit of a repository or a web address', () => {
     expect(source).toMatch(/^[\w-]+\/[\w-]+ [\da-f]{7}$|^\w+\.\w+\/\S+$/);
 });
 
-test('shards of a capacity tier are named in that order', async () => {
+test('the summary says "shards of capacity tier", in that word order', async () => {
   const argv = 'plan --source queue --throughput 2500/s --window 20d --cost gcp-memorystore-basic'.split(' ');
   expect((await runInMemory(argv)).stdout.replaceAll(/\s+/g, ' ')).toMatch(/for \d+ shards of capacity tier M5\b/);
 });

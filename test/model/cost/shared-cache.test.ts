@@ -15,14 +15,14 @@ function price(given: Given) {
 const GiB = 2 ** 30;
 
 describe('keys in a Redis that the effect does not use', () => {
-  test('cost a share of a node if they are few', () => {
+  test('cost a fraction of a node if they are few', () => {
     const { cost, bill, ram } = price({ throughput: '1000/day' });
     // Two cache.t4g.micro cost 2 × 730 × $0.016. Memory is cheapest on a cache.r6g.8xlarge.
     expect(bill).toBeCloseTo(23.36);
     expect(cost).toBeCloseTo((2 * 730 * (ram / GiB) * 3.284) / (209.548 * 0.75), 3);
   });
 
-  test('cost a share of the first GiB of Memorystore', () => {
+  test('cost a fraction of the first GiB of Memorystore', () => {
     const { cost, bill, ram } = price({ throughput: '1000/day', cost: 'gcp' });
     expect(bill).toBeCloseTo(730 * 0.064);
     expect(cost).toBeCloseTo((730 * 0.064 * ram) / GiB, 2);

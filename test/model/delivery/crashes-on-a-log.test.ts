@@ -24,7 +24,7 @@ test.each<[Given, number[]]>([
   expect(count(values)).toEqual(expected);
 });
 
-test('the summary says which rebalances it takes for crashes', () => {
+test('the summary says which rebalances it treats as crashes', () => {
   const rebalances = { 'rebalance-rate': '10/day' };
   expect(renderText(planWith(rebalances))).toContain('A rebalance repeats as many messages as a crash (--crash-rate)');
   expect(renderText(planWith({ ...rebalances, 'crash-rate': '1/day' }))).toContain('The other rebalances are graceful');

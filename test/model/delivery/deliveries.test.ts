@@ -53,8 +53,8 @@ describe('intervals between deliveries', () => {
   });
 });
 
-describe('deliveries that begin before the work ends', () => {
-  test('are those that a walk through the deliveries finds', () => {
+describe('the deliveries that start before processing ends', () => {
+  test('match a step-by-step simulation', () => {
     fc.assert(
       fc.property(curve, fc.integer({ min: 1, max: 400 }), (intervals, work) => {
         expect(deliveriesWithin(intervals, work)).toBe(startsOf(intervals, work).length);
@@ -62,25 +62,25 @@ describe('deliveries that begin before the work ends', () => {
     );
   });
 
-  test('are one where the work is as long as the lease, also after rounding', () => {
+  test('are one if the processing time equals the visibility timeout, despite floating-point error', () => {
     expect(deliveriesWithin([30], 30)).toBe(1);
     expect(deliveriesWithin([0.1], 0.3)).toBe(3);
     expect(deliveriesWithin([0.1], 0.1 + 0.2)).toBe(3);
   });
 
-  test('go on for ever at no interval, and never begin again at one without end', () => {
+  test('are unbounded with an interval of 0, and one with an infinite interval', () => {
     expect(deliveriesWithin([0], 1)).toBe(Infinity);
     expect(deliveriesWithin([Infinity], 1e9)).toBe(1);
   });
 });
 
-test('a refused acknowledgement is settled by the first attempt that may last as long as the work', () => {
+test('firstLongEnough finds the first delivery whose timeout covers the processing time', () => {
   expect(firstLongEnough([1, 5, 30], 8)).toBe(3);
   expect(firstLongEnough([2, 9, 4], 9)).toBe(2);
   expect(firstLongEnough([1, 5], 8)).toBe(Infinity);
 });
 
-test('the most deliveries within one work time are those of the busiest span', () => {
+test('mostWithin counts the deliveries in the busiest period of a given length', () => {
   fc.assert(
     fc.property(curve, fc.integer({ min: 1, max: 200 }), fc.integer({ min: 1, max: 12 }), (intervals, span, most) => {
       const starts = startsOf([...intervals, ...Array(12).fill(intervals.at(-1) ?? 1)], 1000).slice(0, most);
@@ -108,7 +108,7 @@ describe('the last delivery', () => {
   const deliveries = fc.integer({ min: 2, max: 40 });
   const work = fc.integer({ min: 0, max: 200 });
 
-  test('begins when a walk through the handlers says so', () => {
+  test('starts at the time that a simulation of the handlers gives', () => {
     fc.assert(
       fc.property(curve, deliveries, handlers, work, (intervals, count, free, seconds) => {
         expect(lastOffset(intervals, count, free, seconds)).toBe(lastStart(intervals, count, free, seconds));
@@ -130,7 +130,7 @@ describe('the last delivery', () => {
     );
   });
 
-  test('is found at once however many there are', () => {
+  test('is computed quickly for any number of deliveries', () => {
     expect(lastOffset([30], 1e9, 2, 10)).toBe(30 * (1e9 - 1));
     expect(lastOffset([10], 1e6 + 1, 2, 40)).toBeCloseTo(20 * 1e6, -2);
     expect(lastOffset([30], Infinity, 1, 0)).toBe(Infinity);

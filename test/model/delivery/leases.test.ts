@@ -19,7 +19,7 @@ const buffer = (lease: string, work: string, concurrency: string, prefetch: stri
   'consumer.prefetch': prefetch,
 });
 
-describe('a prefetch that the lease outlives', () => {
+describe('a prefetch that outlasts the visibility timeout', () => {
   const first = buffer('30 s', '28 s', '1', '10 msg');
   const second = buffer('10 s', '300 ms', '1', '1000 msg');
   const third = buffer('1 s', '40 ms', '1', '60 msg');
@@ -63,7 +63,7 @@ describe('a prefetch that the lease outlives', () => {
   ]);
 });
 
-describe('messages that outlast their lease', () => {
+describe('messages that outlast their visibility timeout', () => {
   const long: Given = { 'workload.throughput': '1/s', 'source.lease': '30 s', ...slow('1%', '900 s', '1 s') };
   const short: Given = { 'workload.throughput': '2000/day', 'source.lease': '1 s', ...slow('5%', '2.5 s') };
   holdsFigures([
@@ -111,7 +111,7 @@ describe('messages that outlast their lease', () => {
   ]);
 });
 
-describe('what the consumers can do', () => {
+describe('the capacity of the consumers', () => {
   holdsFigures([
     [
       'a bulk handler counts with the time of one message',
@@ -156,7 +156,7 @@ describe('what the consumers can do', () => {
     ],
   ]);
 
-  test('a backlog that grows by its copies never drains', () => {
+  test('a backlog that grows through its own redeliveries never drains', () => {
     const planned = planOf({
       'workload.throughput': '10/s',
       'source.lease': '4 s',
@@ -169,7 +169,7 @@ describe('what the consumers can do', () => {
   });
 });
 
-describe('a buffer over several leases', () => {
+describe('a buffer that spans several visibility timeouts', () => {
   const jobs: Given = {
     'workload.throughput': '22/day',
     'consumer.instances': '1',
@@ -192,7 +192,7 @@ describe('a buffer over several leases', () => {
   ]);
 });
 
-describe('how late a queue delivers again', () => {
+describe('the maximum redelivery delay of a queue', () => {
   const queue: Given = { 'source.lease': '600 s', 'source.deliveries': '4', 'source.retention': '14 d' };
   const deadLetters: Given = { 'source.deadLetterRetention': '14 d' };
   const renewed: Given = { 'source.lease': '120 s', 'source.deliveries': '5' };

@@ -28,7 +28,7 @@ describe('an outage', () => {
     expect(plan.horizons.map(({ id }) => id)).not.toContain('outage');
   });
 
-  test('has its count and cure in the summary, which ticks no redelivery after it', () => {
+  test('has its loss and fix in the summary, which does not list a redelivery after it as covered', () => {
     const summary = summarize(planFor('slack', { 'effect.system': 'postgres', 'horizons.outage': '2 h' }));
     expect(summary).toContain('An outage of 2 h loses 6,831 msg');
     expect(summary).toContain('Fetch missed events from the sender, or store them first');
@@ -87,7 +87,7 @@ describe('without a retry', () => {
   });
 });
 
-test('both losses are risks that a baseline guards', () => {
+test('both kinds of loss are risks that are compared with a baseline', () => {
   const given = { 'horizons.outage': '1 h', 'consumer.crashRate': '2/day', 'effect.kind': 'external-call' };
   const { risks } = assessProtection(planFor('github', { ...given, design: 'claim' }));
   expect(risks.map(({ messages, unit }) => [messages, unit])).toEqual([

@@ -87,7 +87,7 @@ describe.each<[string, Given, Readonly<Record<string, number>>]>([
   });
 });
 
-describe('what follows a lost slot', () => {
+describe('the consequence of a lost replication slot', () => {
   const lost = { 'outbox.slotCap': '10 GB', 'outbox.databaseWal': '20 GB/h', 'outbox.restartTime': '4 h' };
   test.each([
     ['never', 'never published'],
@@ -95,14 +95,14 @@ describe('what follows a lost slot', () => {
     ['initial', 'fails or skips the missing changes'],
     ['when_needed', 'republishes whole tables'],
     ['always', 'republishes whole tables'],
-  ])('is for the snapshot mode to say: %s', (snapshot, words) => {
+  ])('depends on the snapshot mode: %s', (snapshot, words) => {
     const planned = planOf({ ...lost, 'outbox.snapshot': snapshot });
     const finding = planned.findings.find(({ rule }) => rule === 'outbox.slot-lost');
     expect(fillTemplate(finding?.message ?? '', planned)).toContain(words);
   });
 });
 
-test('without an outbox there is none of its figures', () => {
+test('a plan without an outbox has no outbox metrics', () => {
   const ids = [...planOf({ 'effect.longestTransaction': '1 h', 'horizons.outage': '2 h' }).figures.keys()];
   expect(ids.filter((id) => id.startsWith('outbox.'))).toEqual([]);
 });

@@ -215,18 +215,21 @@ describe('a retry schedule', () => {
 describe('a batch that is acknowledged as a whole', () => {
   const batches = fc.record({ size: between(1, 10), work: between(1, 9), slow: between(10, 60), wait: between(0, 20) });
 
-  test.each(draw(batches, 10))('%j is held from its first message to its last', ({ size, work, slow, wait }) => {
-    const value = measure({
-      'source.lease': '30 s',
-      'consumer.acknowledge': 'batch',
-      'consumer.batch': `${size}`,
-      'consumer.batchWindow': `${wait} s`,
-      'consumer.workTime': `${work} s`,
-      'consumer.slowTime': `${slow} s`,
-      'consumer.slowShare': '0.0001%',
-    });
-    expect(value('lease.held')).toBeCloseTo(wait + attempt([...fill(size - 1, work), slow], Infinity).lasts, 2);
-  });
+  test.each(draw(batches, 10))(
+    '%j stays unacknowledged from its first message to its last',
+    ({ size, work, slow, wait }) => {
+      const value = measure({
+        'source.lease': '30 s',
+        'consumer.acknowledge': 'batch',
+        'consumer.batch': `${size}`,
+        'consumer.batchWindow': `${wait} s`,
+        'consumer.workTime': `${work} s`,
+        'consumer.slowTime': `${slow} s`,
+        'consumer.slowShare': '0.0001%',
+      });
+      expect(value('lease.held')).toBeCloseTo(wait + attempt([...fill(size - 1, work), slow], Infinity).lasts, 2);
+    },
+  );
 });
 
 const failing: Given = { ...log, ...call, 'consumer.errorRate': '1%', 'source.retention': '1 h' };
@@ -244,7 +247,7 @@ const open: Given = {
   'consumer.workTime': '0.1 s',
 };
 
-describe('corners', () => {
+describe('edge cases', () => {
   holdsFigures([
     [
       'retries with an unknown limit have an unknown count',

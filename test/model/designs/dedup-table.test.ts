@@ -29,7 +29,7 @@ const stream: Given = {
   'producer.upstreamHorizon': '10 min',
 };
 
-describe('behind a log that does not number what producers send', () => {
+describe('on a log without idempotent producers', () => {
   test.each<[string, number, Given]>([
     // 1,980 · (120 + 60) + 20 · (3,600 + 120) · 1.2
     ['Kinesis', 445_680, kinesis],
@@ -40,14 +40,14 @@ describe('behind a log that does not number what producers send', () => {
     ['Kinesis, and upstream resends nothing', 360_000, { ...kinesis, 'producer.upstreamHorizon': 'none' }],
     // (1,980 · 720 + 20 · 4,320) · 1.2: a relay that was away for ten minutes publishes any message again.
     ['Kinesis, and a relay that restarts', 1_814_400, { ...kinesis, 'outbox.outage': '10 min' }],
-  ])('the key check beside a position knows every retry: %s, %d rows', (_about, rows, given) => {
+  ])('the dedup table of stored offsets covers every retry: %s, %d rows', (_about, rows, given) => {
     const planned = planOf(given);
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(rows, 6);
     expect(planned.recommendation.design).toBe('stored-position');
     expect(planned.recommendation.parts.filter((part) => part !== 'outbox')).toEqual(['narrow-key-check']);
   });
 
-  test('it keeps 59 MB where the inbox keeps 145 GB, and inserts a key for every message', () => {
+  test('the dedup table stores 59 MB where the inbox stores 145 GB, and inserts a key for every message', () => {
     const planned = planOf(kinesis);
     // Eleven tenths at peak, and 24 positions.
     expect(value(planned, 'design.storedPositionUnnumbered.bytes')).toBeCloseTo((445_680 * 1.1 + 24) * 120, 3);
@@ -55,14 +55,14 @@ describe('behind a log that does not number what producers send', () => {
     expect(value(planned, 'design.storedPositionUnnumbered.writesPerSecond')).toBe(2000 + 2 * 2000);
   });
 
-  test('the same numbers behind Kafka give the check of upstream alone', () => {
+  test('the same workload on Kafka needs the dedup table only for upstream resends', () => {
     const planned = planOf({ ...kinesis, 'source.system': 'kafka' });
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(2000 * 0.01 * 3600 * 1.2, 6);
     expect(planned.recommendation.parts).toEqual(['idempotent-producer', 'narrow-key-check']);
     expect(planned.designs.map(({ name }) => name)).not.toContain('stored offsets + dedup table');
   });
 
-  test('its size is that of two kinds of messages, each known for as long as it can come again', () => {
+  test('the dedup table retains each of two kinds of messages for as long as it can be repeated', () => {
     const seconds = fc.integer({ min: 1, max: 100_000 });
     fc.assert(
       fc.property(seconds, seconds, fc.integer({ min: 0, max: 100 }), (retry, upstream, percent) => {
@@ -81,7 +81,7 @@ describe('behind a log that does not number what producers send', () => {
     );
   });
 
-  test('it assumes 2 min of client retries if they are not set, and asks for them', () => {
+  test('the plan assumes 2 min of client retries if they are not set, and asks for them', () => {
     const { 'horizons.producerRetry': _retry, ...given } = kinesis;
     const planned = planOf(given);
     // 1,980 · (120 + 60) + 20 · (3,600 + 120) · 1.2
@@ -93,7 +93,7 @@ describe('behind a log that does not number what producers send', () => {
     expect(planned.recommendation.conditions.find(({ id }) => id === 'retries-end')?.holds).toBeUndefined();
   });
 
-  test('it assumes 10 min of upstream resends if they are not set, and keeps their keys longer', () => {
+  test('the plan assumes 10 min of upstream resends if they are not set, and keeps their keys longer', () => {
     const { 'producer.upstreamHorizon': _horizon, ...given } = kinesis;
     const planned = planOf({ ...given, 'producer.upstreamRetryRate': '1%' });
     // 1,980 · (120 + 60) + 20 · 6 h
@@ -106,7 +106,7 @@ describe('behind a log that does not number what producers send', () => {
   });
 });
 
-describe('the keyed inbox stays', () => {
+describe('the inbox stays the recommendation', () => {
   test.each<[string, Given, string]>([
     ['several consumers own a partition', { 'source.singleOwner': 'no' }, 'source.singleOwner is no'],
     ['the key changes with each attempt', { 'practices.key': 'random-per-attempt' }, 'practices.key is'],
@@ -121,13 +121,13 @@ describe('the keyed inbox stays', () => {
     expect(fillTemplate(planned.recommendation.reasons[0] ?? '', planned)).toContain(reason);
   });
 
-  test('and where the consumer does not control the database there is neither', () => {
+  test('unless the effect is not transactional, which gets claims', () => {
     const planned = planOf({ ...kinesis, 'effect.transactional': 'no' });
     expect(planned.recommendation.design).toBe('claim');
   });
 });
 
-test('whatever the profile, a position without an idempotent producer leaves nothing and keeps less than an inbox', () => {
+test('stored offsets without an idempotent producer always miss no duplicates and store less than an inbox', () => {
   const one = (...words: readonly string[]) => fc.constantFrom(...words);
   const given = fc.record<Given>({
     'source.system': one('kinesis', 'rabbitmq-stream', 'kinesis', 'rabbitmq-stream', 'event-hubs', 'sqs-standard'),

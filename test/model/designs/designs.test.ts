@@ -25,7 +25,7 @@ const undisturbed = { throughputLow: 1, throughputHigh: 1 } as const;
 const withInsert = { throughputLow: 0.31, throughputHigh: 0.76 } as const;
 const withUpdate = { throughputLow: 0.79, throughputHigh: 0.95 } as const;
 
-describe('what each design leaves of 8,640 + 864 + 200 publish and 2,500 delivery duplicates', () => {
+describe('the duplicates that each design misses, of 8,640 + 864 + 200 producer-side and 2,500 consumer-side', () => {
   const planned = planOf(everyCause);
   test.each<[string, Partial<Record<DesignPart, number>>]>([
     ['at-most-once', { hop2Left: 0, lost: 2500, ...undisturbed }],
@@ -77,7 +77,7 @@ describe('what each design leaves of 8,640 + 864 + 200 publish and 2,500 deliver
   });
 });
 
-describe('a memory removes a cause whole or not at all', () => {
+describe('a dedup window removes a cause entirely or not at all', () => {
   const given: Given = {
     ...everyCause,
     'horizons.producerRetry': '2 min',
@@ -90,7 +90,7 @@ describe('a memory removes a cause whole or not at all', () => {
     ['1 min', 'the relay', 9504],
     ['2 min', 'the relay and the client, at the very end of its retries', 864],
     ['1 h', 'all of them', 0],
-  ])('a broker that remembers %s removes %s', (window, _what, hop1Left) => {
+  ])('a broker window of %s removes %s', (window, _what, hop1Left) => {
     const numbers = numbersOf(planOf({ ...given, 'producer.brokerWindow': window }), 'broker send-side dedup');
     expect(numbers).toMatchObject({ hop1Left, hop2Left: 2500 });
   });
@@ -100,7 +100,7 @@ describe('a memory removes a cause whole or not at all', () => {
     ['3 min', 864, 2500],
     ['5 min', 864, 0],
     ['2 h', 0, 0],
-  ])('an inbox of %s leaves %s and %s', (window, hop1Left, hop2Left) => {
+  ])('an inbox window of %s misses %s producer-side and %s consumer-side duplicates', (window, hop1Left, hop2Left) => {
     expect(numbersOf(planOf({ ...given, 'inbox.window': window }), 'inbox table')).toMatchObject({
       hop1Left,
       hop2Left,
@@ -119,7 +119,7 @@ describe('the external call', () => {
     'horizons.redelivery': '2 h',
   };
 
-  test('a stored result answers what the provider forgot, but not the call that a crash cut off', () => {
+  test('a stored result covers keys that the provider has expired, but not a call that a crash interrupted', () => {
     const planned = planOf(given);
     expect(numbersOf(planned, 'idempotency key at the provider')).toMatchObject({ hop1Left: 864, hop2Left: 2500 });
     expect(numbersOf(planned, 'idempotency key at the provider + stored call results')).toMatchObject({
@@ -132,7 +132,7 @@ describe('the external call', () => {
 });
 
 describe('combinations', () => {
-  test('stored offsets, idempotent producer and dedup table: what each keeps and writes', () => {
+  test('stored offsets, idempotent producer and dedup table have the expected storage and writes', () => {
     const planned = planOf({
       ...everyCause,
       'outbox.restartRate': '0/day',
@@ -149,12 +149,12 @@ describe('combinations', () => {
     expect(numbers.throughputHigh).toBeCloseTo(0.95 / (0.8 + 0.2 / 0.76), 9);
   });
 
-  test('a queue has no dedup table, since it has no position beside which it could stand', () => {
+  test('a queue has no dedup table, because it has no stored offsets', () => {
     const { figures } = planOf({ 'producer.upstreamHorizon': '10 min', 'outbox.restartTime': '1 min' });
     expect([...figures.keys()].filter((id) => id.startsWith('narrowCheck.'))).toEqual([]);
   });
 
-  test('behind an outbox the dedup table knows every message while the relay restarts', () => {
+  test('behind an outbox, the dedup table retains every key while the relay restarts', () => {
     const planned = planOf({
       ...everyCause,
       'producer.upstreamShare': '20%',
@@ -185,7 +185,7 @@ describe('combinations', () => {
     expect([...planned.figures.keys()].filter((id) => id.startsWith('design.reconcile'))).toEqual([]);
   });
 
-  test('a broker window beside an inbox is judged where it removes what the inbox forgets', () => {
+  test('a broker window is combined with an inbox if it removes duplicates that the inbox misses', () => {
     const planned = planOf({
       'producer.retryRate': '0.1%',
       'inbox.window': '1 min',
@@ -201,7 +201,7 @@ describe('combinations', () => {
 describe('declarations', () => {
   const all = Object.entries(designs);
 
-  test('names and figure names are unique, and the key is the figure name', () => {
+  test('design names are unique, and each design is registered under its key', () => {
     expect(new Set(all.map(([, { name }]) => name)).size).toBe(all.length);
     for (const [entry, { key }] of all) expect(key).toBe(entry);
   });
@@ -211,7 +211,7 @@ describe('declarations', () => {
       expect(words).toMatch(/\S{3,}/);
   });
 
-  test('conditions have an id and a sentence each, and say the same thing once', () => {
+  test('the conditions of a design have unique ids, and a full sentence each', () => {
     const planned = planOf(everyCause);
     for (const { conditions } of planned.designs) {
       const ids = conditions.map(({ id }) => id);
@@ -221,7 +221,7 @@ describe('declarations', () => {
   });
 });
 
-test('a system that cannot hold a design rules it out', () => {
+test('a system that does not support a design rules it out', () => {
   const verdict = (given: Given, name: string) =>
     planOf(given).designs.find((design) => design.name === name)?.possible;
   expect(verdict({ ...log, 'effect.system': 'postgres' }, 'stored offsets')).toBe(true);
@@ -230,7 +230,7 @@ test('a system that cannot hold a design rules it out', () => {
   expect(verdict({ ...log, 'producer.system': 'kinesis' }, 'idempotent producer')).toBe(false);
 });
 
-test('published costs stand at the design that pays them, with their source and grade', () => {
+test('published overheads are listed with their design, source and grade', () => {
   const planned = planOf({ ...log, 'effect.system': 'postgres' });
   const costs = (name: string) => planned.designs.find((design) => design.name === name)?.costs;
   expect(costs('stored offsets')).toEqual([
@@ -246,7 +246,7 @@ test('published costs stand at the design that pays them, with their source and 
   expect(costs('at-most-once')).toEqual([]);
 });
 
-test('a sink that keeps its place removes replays of the log, and nothing that was published twice before', () => {
+test('a sink that stores offsets removes replays, but not producer-side duplicates', () => {
   const given = { ...everyCause, 'effect.kind': 'append', 'effect.transactional': 'no' };
   expect(numbersOf(planOf({ ...given, 'effect.system': 'snowflake' }), 'offsets stored by the sink')).toEqual({
     hop1Left: 9704,

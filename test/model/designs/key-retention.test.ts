@@ -40,7 +40,7 @@ describe.each(withoutPeriod)('%s', (database) => {
     expect(describeTables(own)).toEqual(describeTables(stripe));
   });
 
-  test('gets the tick, with the same tables, from a period that covers a redrive', () => {
+  test('is safe, with the same tables, given a key retention that covers a redrive', () => {
     const [unknown, short, long] = [{}, { [input]: '3 d' }, { [input]: '5 d' }].map((given) =>
       planCalls({ database, ...given }),
     );
@@ -63,12 +63,12 @@ describe.each(withoutPeriod)('%s', (database) => {
   });
 });
 
-test('a stated key at an unnamed provider keeps its tick, on a condition that names the input', async () => {
+test('a stated key at an unnamed provider stays safe, on a condition that names the input', async () => {
   const summary = await summarize('--effect call --design provider-key');
   expect(summary).toMatch(/✓ Your design.*Safe if.*for at least 4 d\..*--provider-window/);
 });
 
-test('at-least-once with a window is not taken for the saved name of a key, which needed a period', async () => {
+test("at-least-once with a window is not mistaken for the old saved name of a provider's key", async () => {
   const profile = 'source: sqs\ndatabase: paypal\nthroughput: 5/s\ndesign: at-least-once\nwindow: 7d\n';
   const { code } = await runInMemory(['plan', 'a.yaml', '--fail-on', 'failure'], {
     cwd: folderWith({ 'a.yaml': profile }),

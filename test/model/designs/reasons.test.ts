@@ -144,7 +144,7 @@ const rejections = conditions.flatMap(({ name, home, id }) => {
   return [{ name, id, names, failed: broken(verdict), reason: fillTemplate(verdict.rejected, planned(given)) }];
 });
 
-describe('where one condition alone does not hold, the reason is that condition, with the value that breaks it', () => {
+describe('if exactly one condition fails, the rejection quotes it and the value that breaks it', () => {
   test.each(rejections)('$name: $id', ({ id, names, failed, reason }) => {
     expect(failed).toContain(id);
     expect(reason).toContain(names);

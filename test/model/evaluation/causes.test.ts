@@ -10,13 +10,13 @@ const backingOff = {
   'consumer.crashRate': '0/day',
 };
 
-test('a back-off takes the place of a lease, and nobody is asked for one', () => {
+test('a backoff replaces the visibility timeout, which is then not listed as missing', () => {
   const planned = plan(withoutKind(backingOff));
   expect(planned.unknownCauses.map(({ inputs }) => inputs)).toEqual([['consumer.slowShare', 'consumer.slowTime']]);
   expect(planned.missing.map(({ input }) => input)).not.toContain('source.lease');
 });
 
-test('where an unknown cause could have no end, all that reads it is a least', () => {
+test('if an unknown cause could be unbounded, every metric that reads it is a lower bound', () => {
   const { figures } = plan(withoutKind({ ...backingOff, 'source.lateAcknowledgement': 'refused' }));
   for (const id of ['duplicates.total', 'duplicates.shareOfUnique', 'duplicates.shareOfDeliveries']) {
     expect(figures.get(id)?.bound, id).toBe('at-least');

@@ -12,7 +12,7 @@ const levelOf = (plan: Plan, rule: string) => plan.findings.find((finding) => fi
 const behindRelay = (outbox: Record<string, string>, more = {}): Plan =>
   planOf({ ...kafka, producer: { upstreamHorizon: 'none' }, outbox: { restartTime: '30 s', ...outbox }, ...more });
 
-describe('the short dedup window', () => {
+describe("the dedup table's window", () => {
   test.each([
     ['upstream resends', ledger(), 600 * 1.2],
     ['a relay outage', planPreset('outbox-to-broker'), 8 * 3600 * 1.2],
@@ -27,7 +27,7 @@ describe('the short dedup window', () => {
     expect(renderDdl(plan, 'postgres')).toContain(`interval '${seconds} seconds'`);
   });
 
-  test('rests on an assumption while one delay is unknown, and gets no tick', () => {
+  test('rests on an assumption while one delay is unknown, and is not marked as covered', () => {
     const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
     expect(plan.shortWindow?.covered).toBeUndefined();
     // 10 min of resends and a relay outage of 1 h.
@@ -123,7 +123,7 @@ test('the SQL shows a window that is too short while another design runs today',
 describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
   const offsets = { effect: { system }, design: 'stored-offsets' };
 
-  test('makes the short window outlast the outage and its drain, in the plan and in the code', () => {
+  test("makes the dedup table's window outlast the outage and its drain, in the plan and in the code", () => {
     const plan = ledger(offsets);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(13_680);
     expect(plan.figures.get('narrowCheck.rows')?.value).toBeCloseTo(2000 * 13_680);
@@ -141,7 +141,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(600 * 1.2);
   });
 
-  test('assumes an outage of an hour if none is set, and gives no tick', () => {
+  test('assumes an outage of an hour if none is set, and does not mark the window as covered', () => {
     const unstated = { ...kafka, ...offsets, producer: { upstreamHorizon: '10 min' } };
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
@@ -152,7 +152,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');
   });
 
-  test.each(['12 min', '2.5 h'])('makes a stated short window of %s unsafe', (length) => {
+  test.each(['12 min', '2.5 h'])('makes a stated window of %s for the dedup table unsafe', (length) => {
     const plan = ledger({ ...offsets, inbox: { shortWindow: { length } } });
     expect([plan.shortWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);
     expect(plan.verdict.safe).toBe(false);

@@ -37,32 +37,35 @@ const cases = starts.map(([name, start]) => {
   return { name, start, before, given };
 });
 
-describe.each(cases.filter(({ given }) => given.length > 0))('the horizons of $name', ({ start, before, given }) => {
-  const stating = (path: string, text: string): readonly number[] =>
-    seconds(loadProfile({ ...start, flags: [{ flag: '--set', path, text }] }, presetSources));
+describe.each(cases.filter(({ given }) => given.length > 0))(
+  'the maximum delays of $name',
+  ({ start, before, given }) => {
+    const stating = (path: string, text: string): readonly number[] =>
+      seconds(loadProfile({ ...start, flags: [{ flag: '--set', path, text }] }, presetSources));
 
-  test('stay as they are when what they rest on is stated with the same values', () => {
-    for (const { path, written } of given) expect(stating(path, written), path).toEqual(seconds(before));
-  });
+    test('do not change when the defaults that they depend on are stated', () => {
+      for (const { path, written } of given) expect(stating(path, written), path).toEqual(seconds(before));
+    });
 
-  if (!seconds(before).every(Number.isNaN))
-    test('never become shorter when a lease, a limit of deliveries or a retention becomes longer', () => {
-      for (const { path, value } of given) {
-        const unit = path === 'source.deliveries' ? '' : ' s';
-        for (const factor of [2, 10]) {
-          for (const [index, after] of stating(path, `${value * factor}${unit}`).entries()) {
-            const earlier = seconds(before)[index] ?? Number.NaN;
-            if (!Number.isNaN(earlier)) expect(after, `${path} × ${factor}`).toBeGreaterThanOrEqual(earlier);
+    if (!seconds(before).every(Number.isNaN))
+      test('never shrink when a visibility timeout, delivery limit or retention grows', () => {
+        for (const { path, value } of given) {
+          const unit = path === 'source.deliveries' ? '' : ' s';
+          for (const factor of [2, 10]) {
+            for (const [index, after] of stating(path, `${value * factor}${unit}`).entries()) {
+              const earlier = seconds(before)[index] ?? Number.NaN;
+              if (!Number.isNaN(earlier)) expect(after, `${path} × ${factor}`).toBeGreaterThanOrEqual(earlier);
+            }
           }
         }
-      }
-    });
-});
+      });
+  },
+);
 
 const queues = cases.filter(({ before }) => before.inputs.get('source.kind')?.value === 'queue');
 
-describe.each(queues)('the horizons of $name', ({ start }) => {
-  test('follow a lease and a limit of deliveries that are stated, whatever the catalogue or the preset says', () => {
+describe.each(queues)('the maximum delays of $name', ({ start }) => {
+  test('follow a stated visibility timeout and delivery limit, whatever the catalogue or the preset says', () => {
     const flags = [
       { flag: '--set', path: 'source.lease', text: '7 min' },
       { flag: '--set', path: 'source.deliveries', text: '9' },

@@ -25,7 +25,7 @@ const sqs: Given = {
   'inbox.window': '30 min',
 };
 
-describe('what is stated beats what the catalogue or a preset says', () => {
+describe('stated values override the catalogue and presets', () => {
   test.each<[about: string, given: Given, preset: string | undefined, id: string, seconds: number]>([
     [
       'SQS FIFO, a lease of 10 min, 4 deliveries',
@@ -95,21 +95,24 @@ describe('what is stated beats what the catalogue or a preset says', () => {
     expect(horizonOf(planned(given, preset), id)?.seconds).toBe(seconds);
   });
 
-  test('a window below the horizons that follow is not covered', () => {
+  test('a window shorter than the derived maximum delays is not covered', () => {
     const { findings } = planned({ 'source.system': 'sqs-fifo', ...sqs });
     expect(findings.map(({ rule }) => rule)).toContain('window.not-covered');
   });
 
-  test.each(['horizons.redelivery', 'horizons.deadLetter'])('%s below what its ingredients give is told', (path) => {
-    const disagrees = (seconds: string): boolean =>
-      planned({ ...sqs, 'source.system': 'sqs-fifo', [path]: seconds }).findings.some(
-        ({ rule }) => rule === 'inputs.disagree',
-      );
-    expect(disagrees('5 min')).toBe(true);
-    expect(disagrees('28 d')).toBe(false);
-  });
+  test.each(['horizons.redelivery', 'horizons.deadLetter'])(
+    '%s is reported if it is shorter than other inputs imply',
+    (path) => {
+      const disagrees = (seconds: string): boolean =>
+        planned({ ...sqs, 'source.system': 'sqs-fifo', [path]: seconds }).findings.some(
+          ({ rule }) => rule === 'inputs.disagree',
+        );
+      expect(disagrees('5 min')).toBe(true);
+      expect(disagrees('28 d')).toBe(false);
+    },
+  );
 
-  test('what a preset says does not happen stays away, whatever retention is stated', () => {
+  test('a delay that a preset sets to none stays absent, whatever retention is stated', () => {
     expect(horizonOf(planned({ 'source.retention': '60 d' }, 'analytics-read-model'), 'replay')).toBeUndefined();
   });
 });
@@ -117,7 +120,7 @@ describe('what is stated beats what the catalogue or a preset says', () => {
 describe('an assumption', () => {
   const kafka = planned({ 'workload.throughput': '100/s', 'inbox.window': '7 d', 'source.system': 'kafka' });
 
-  test('never ticks a window: the verdict names it', () => {
+  test('never confirms a window, and is named in the verdict', () => {
     expect(kafka.horizons.map(({ assumed }) => assumed?.length)).not.toContain(undefined);
     expect(renderMarkdown(kafka, undefined, { full: true })).toMatch(
       /a manual replay \| 7 d \| covered if --source-retention is 7 d/,
@@ -129,7 +132,7 @@ describe('an assumption', () => {
     expect(condition).toMatchObject({ holds: undefined });
   });
 
-  test('says nothing of a window that is too long, until outage, replay and dead letters are stated', () => {
+  test('does not report a window as too long until the outage, replay and dead-letter delays are stated', () => {
     const long: Given = { 'workload.throughput': '1/s', 'inbox.window': '365 d', 'horizons.producerRetry': '1 min' };
     const rules = (given: Given): readonly string[] => planned({ ...long, ...given }).findings.map(({ rule }) => rule);
     expect(rules({})).not.toContain('window.far-too-long');
@@ -140,7 +143,7 @@ describe('an assumption', () => {
   });
 });
 
-test('a horizon that does not happen has no row and no length', () => {
+test('a maximum delay of none has no verdict and no metric', () => {
   const stated = planned({ 'workload.throughput': '1/s', 'horizons.outage': 'none', 'horizons.replay': '1 d' });
   expect(stated.horizons.map(({ id }) => id)).toEqual(['replay']);
   expect(stated.figures.has('horizon.outage')).toBe(false);
@@ -156,7 +159,7 @@ test.each([
   expect(open.findings.map(({ rule }) => rule)).not.toContain('window.not-covered');
 });
 
-test('rows that stand there have bytes without any throughput', () => {
+test('existing rows have a size even without a throughput', () => {
   const { figures } = planned({ 'inbox.rowsToday': '100M', 'inbox.rowSize': '120 B' });
   expect(figures.get('inbox.bytesToday')?.value).toBe(12e9);
 });

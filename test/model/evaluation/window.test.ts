@@ -5,7 +5,7 @@ import { type Given, planOf } from '../given.ts';
 
 const figure = (given: Given, id: string): number | undefined => planOf(given).figures.get(id)?.value;
 
-describe('the retry horizon', () => {
+describe('the maximum retry delay', () => {
   test.each<[string, Given, number]>([
     ['a list of delays', { 'horizons.retryDelays': '[30 s, 5 min, 30 min, 6 h]' }, 23_730],
     ['growing delays: 1, 2, 4, 8, 16', { 'horizons.retryBase': '1 s', 'horizons.retryAttempts': '6' }, 31],
@@ -30,7 +30,7 @@ describe('the retry horizon', () => {
     expect(figure(given, 'horizon.producerRetry')).toBeCloseTo(seconds, 9);
   });
 
-  test('in closed form is the sum of the pauses', () => {
+  test('in closed form equals the sum of the backoffs', () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0.01, max: 100, noNaN: true }),
@@ -46,7 +46,7 @@ describe('the retry horizon', () => {
     );
   });
 
-  test('of the system counts unless the profile says how it retries', () => {
+  test('of the system applies unless the profile describes its retries', () => {
     const system = { 'producer.system': 'kafka' };
     expect(figure(system, 'horizon.producerRetry')).toBe(120);
     expect(figure({ ...system, 'horizons.retryDelays': '[10 s, 20 s]' }, 'horizon.producerRetry')).toBe(30);
@@ -55,7 +55,7 @@ describe('the retry horizon', () => {
   });
 });
 
-test('the redelivery horizon is lease times deliveries where it is not given', () => {
+test('the maximum redelivery delay defaults to the visibility timeout times the delivery limit', () => {
   const given = { 'source.lease': '30 s', 'source.deliveries': '10' };
   expect(figure(given, 'horizon.redelivery')).toBe(300);
   expect(figure({ ...given, 'horizons.redelivery': '1 h' }, 'horizon.redelivery')).toBe(3600);
@@ -65,7 +65,7 @@ test.each<[string, Given, number]>([
   ['inbox.window', { 'inbox.window': '1 d' }, 86_400],
   ['inbox.rowRetention', { 'inbox.window': '1 d', 'inbox.rowRetention': '1 h' }, 3600],
   ['inbox.countLimit', { 'inbox.window': '1 d', 'inbox.countLimit': '60,000 msg' }, 600],
-])('%s is named as what ends the window', (limitedBy, given, seconds) => {
+])('%s is named as the limit of the window', (limitedBy, given, seconds) => {
   const planned = planOf(given);
   expect(planned.window).toMatchObject({ limitedBy, figure: 'window.effective' });
   expect(planned.figures.get('window.effective')?.value).toBe(seconds);
@@ -74,15 +74,15 @@ test.each<[string, Given, number]>([
 test.each<[string, Given]>([
   ['producer.brokerWindow', { 'producer.brokerWindow': '1 min' }],
   ['producer.brokerCountLimit', { 'producer.brokerWindow': '1 min', 'producer.brokerCountLimit': '1000 msg' }],
-])('%s is named as what ends the window of the broker', (limitedBy, given) => {
+])("%s is named as the limit of the broker's window", (limitedBy, given) => {
   expect(planOf(given).brokerWindow).toMatchObject({ limitedBy, figure: 'broker.window' });
 });
 
-test('no broker window, nothing that ends it', () => {
+test('a plan without a broker window has no limit for it', () => {
   expect(planOf({}).brokerWindow).toBeUndefined();
 });
 
-describe('the same id again and again', () => {
+describe('an id that is published periodically', () => {
   test.each<[string, string, string, string, number]>([
     // nats-io/nats-server issue 7302: every second one is accepted.
     ['fixed', '2 min', '1 min', 'no', 720],

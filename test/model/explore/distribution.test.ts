@@ -18,8 +18,8 @@ const ordered = fc
   .map((values) => values.toSorted((a, b) => a - b));
 const share = fc.double({ min: 0, max: 1, noNaN: true });
 
-describe('a range of two ends', () => {
-  it('is uniform: a quarter of it lies below a quarter of the way', () => {
+describe('a range without a likely value', () => {
+  it('is uniform, so its quantiles are evenly spaced', () => {
     const range = { low: 4, high: 12 };
     expect([0, 0.25, 0.5, 1].map((u) => quantileOf(range, u))).toEqual([4, 6, 8, 12]);
   });
@@ -49,12 +49,12 @@ describe('a range with a likely value', () => {
 });
 
 describe('a range of whole numbers', () => {
-  it('gives each the same share: of 1 to 4 a quarter', () => {
+  it('makes each equally likely', () => {
     const shares = [0, 0.24, 0.25, 0.49, 0.5, 0.74, 0.75, 1];
     expect(shares.map((u) => wholeQuantileOf({ low: 1, high: 4 }, u))).toEqual([1, 1, 2, 2, 3, 3, 4, 4]);
   });
 
-  it('with a likely value is the triangle, rounded', () => {
+  it('with a likely value is triangular, rounded to integers', () => {
     expect([0, 0.2, 0.55, 0.6, 1].map((u) => wholeQuantileOf({ low: 0, likely: 2, high: 10 }, u))).toEqual([
       0, 2, 4, 4, 10,
     ]);
@@ -62,7 +62,7 @@ describe('a range of whole numbers', () => {
 });
 
 describe('every range', () => {
-  it('stays within its ends, reaches them, and never falls as the share grows', () => {
+  it('has quantiles that stay within its ends, reach them, and never decrease', () => {
     fc.assert(
       fc.property(ordered, share, share, fc.boolean(), ([low = 0, likely = 0, high = 0], u, v, withLikely) => {
         fc.pre(low < high);
@@ -77,7 +77,7 @@ describe('every range', () => {
     );
   });
 
-  it('has the share below its quantile that was asked for', () => {
+  it('has the requested fraction of its distribution below each quantile', () => {
     const part = fc.double({ min: 0.01, max: 1e6, noNaN: true });
     fc.assert(
       fc.property(part, part, part, share, (low, left, right, u) => {

@@ -21,7 +21,7 @@ describe('a plan without ranges', () => {
     expect(withUncertainty(planned)).toBe(planned);
   });
 
-  it('is byte for byte the plan of ranges at their likely values, but for what says that they are ranges', () => {
+  it('has the same JSON as a plan of ranges at their likely values, apart from the ranges themselves', () => {
     const fixed = plan(ranged({ 'inbox.window': '7 d', 'producer.retryRate': '0.05%' }));
     const varying = plan(ranged({ 'inbox.window': '1 d..7 d..30 d', 'producer.retryRate': '0.05%..0.05%..0.2%' }));
     const withoutRanges = renderJson(varying, '0').replaceAll(/"written": "[^"]*",(\s+"range": \{[^}]*\},)?/g, '');
@@ -45,7 +45,7 @@ describe('the same seed', () => {
   });
 
   // Computed by a few lines of Python: SplitMix64 on whole numbers, the quantiles of the triangle, sorting.
-  it('gives these very numbers on every machine', () => {
+  it('gives exactly these numbers on every machine', () => {
     const { figures } = uncertaintyOf(ranged({ 'inbox.window': '1 d..7 d..30 d' }), { samples: 1000 });
     expect(figures.get('inbox.rows')).toEqual({
       low: 645_488_430.521_809,
@@ -55,7 +55,7 @@ describe('the same seed', () => {
   });
 });
 
-describe('the spread of a figure', () => {
+describe('the spread of a metric', () => {
   it('that is proportional to a uniform input has its quantiles', () => {
     const { figures } = uncertaintyOf(ranged({ 'inbox.window': '10 d..20 d' }), { samples: 100_000 });
     const { low, likely, high } = figures.get('inbox.rows') ?? { low: 0, likely: 0, high: 0 };
@@ -70,7 +70,7 @@ describe('the spread of a figure', () => {
     }
   });
 
-  it('is kept for the figures that vary, and for no others', () => {
+  it('is reported only for the metrics that vary', () => {
     const { figures } = uncertaintyOf(ranged({ 'producer.retryRate': '0.02%..0.2%' }), rough);
     expect(figures.has('duplicates.total')).toBe(true);
     expect(figures.has('inbox.rows')).toBe(false);
@@ -80,7 +80,7 @@ describe('the spread of a figure', () => {
     }
   });
 
-  it('reaches figures through a derived input', () => {
+  it('extends to metrics that depend on a derived input', () => {
     const { figures } = uncertaintyOf(
       ranged({ 'inbox.retention.kind': 'drop-partitions', 'inbox.retention.partition': '1 h..1 d' }),
       rough,
@@ -88,7 +88,7 @@ describe('the spread of a figure', () => {
     expect(figures.has('inbox.peakRows')).toBe(true);
   });
 
-  it('may have no end', () => {
+  it('can be unbounded', () => {
     const { figures } = uncertaintyOf(
       ranged({ 'horizons.outage': '1 h', 'consumer.drainRate': '1000..2500..4000 msg/s' }),
       rough,
@@ -96,7 +96,7 @@ describe('the spread of a figure', () => {
     expect(figures.get('outage.drainTime')?.high).toBe(Infinity);
   });
 
-  it('of tied inputs is wider when they move together, and narrower when they move against each other', () => {
+  it('is wider if correlated inputs vary together, and narrower if they vary inversely', () => {
     const inputs = { 'workload.throughput': '1000..3000 msg/s', 'inbox.window': '5 d..15 d' };
     const widthOf = (ties?: string): number => {
       const range = uncertaintyOf(ranged(inputs, ties), rough).figures.get('inbox.rows');
@@ -112,15 +112,15 @@ describe('the spread of a figure', () => {
   });
 });
 
-describe('what the samples come to', () => {
-  it('is the share of each finding: a window from 3.5 to 10.5 days misses a replay of 7 days half the time', () => {
+describe('the result of sampling', () => {
+  it('has the frequency of each finding: a window of 3.5 to 10.5 days misses a replay of 7 days half the time', () => {
     const { findings } = uncertaintyOf(ranged({ design: 'inbox-table', 'inbox.window': '3.5 d..10.5 d' }));
     const found = findings.find(({ rule }) => rule === 'window.not-covered');
     expect(found?.level).toBe('failure');
     expect(Math.abs((found?.share ?? 0) - 0.5)).toBeLessThan(0.02);
   });
 
-  it('is the share of each design, which add up to one', () => {
+  it('has the frequency of each design, and those add up to one', () => {
     const { designs } = uncertaintyOf(
       ranged({
         'effect.kind': 'external-call',
@@ -135,7 +135,7 @@ describe('what the samples come to', () => {
     expect(Math.abs((designs[0]?.share ?? 0) - 0.5)).toBeLessThan(0.02);
   });
 
-  it('is judged for at most 10,000 samples, and says for how many', () => {
+  it('evaluates designs and findings for at most 10,000 samples, and says for how many', () => {
     const profile = ranged({ 'inbox.window': '3.5 d..10.5 d' });
     expect(uncertaintyOf(profile, { samples: 500 }).judged).toBe(500);
     expect(uncertaintyOf(profile, { samples: 20_000 }).judged).toBe(10_000);

@@ -20,10 +20,10 @@ const profiles = sampleCases(presets, 4).map(({ name }) => ({
 const given = (profile: Profile): Profile =>
   withValues(profile, { 'inbox.window': 1, 'workload.throughput': 1, 'inbox.retention.partition': 1 });
 
-describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
+describe.each(profiles)('scenarios of the preset $name', ({ profile }) => {
   const paths = ['inbox.window', 'workload.throughput', 'inbox.retention.partition'];
 
-  it('have the figures, the answer and the findings of a plan of the same numbers', () => {
+  it('have the metrics, recommendation and findings of a plan with the same values', () => {
     const scenarioAt = prepareScenarios(given(profile), paths, selectedSheetFor);
     const numbers = fc.tuple(
       fc.integer({ min: 3600, max: 5_000_000 }),
@@ -53,7 +53,7 @@ describe.each(profiles)('scenario of the preset $name', ({ profile }) => {
     );
   });
 
-  it('reach exactly the figures that change', () => {
+  it('list every metric that changes as dependent on the varied inputs', () => {
     const scenario = new Scenario(given(profile), paths, selectedSheetFor);
     scenario.evaluate();
     const reached = new Set(scenario.reached().map(([id]) => id));
@@ -73,7 +73,7 @@ describe('a derived input', () => {
     changes: quantities.map((path) => ({ path, changed: withValues(profile, { [path]: 3 }) })),
   }));
 
-  it.each([...derivedInputs])('%s comes from the quantities that it says, and from no others', (_, input) => {
+  it.each([...derivedInputs])('%s declares every quantity that changes it', (_, input) => {
     for (const { profile, changes } of cases) {
       const value = input.value(profile);
       const read = changes.filter(({ changed }) => !Object.is(input.value(changed), value)).map(({ path }) => path);
@@ -82,8 +82,8 @@ describe('a derived input', () => {
   });
 });
 
-describe('an evaluator of some figures', () => {
-  it.each(profiles)('of the preset $name gives the numbers that all of them have', ({ profile }) => {
+describe('an evaluator for a subset of the metrics', () => {
+  it.each(profiles)('of the preset $name gives the same values as the full evaluation', ({ profile }) => {
     const paths = ['inbox.window', 'workload.throughput'];
     const [some, all] = [new Scenario(profile, paths), new Scenario(profile, paths)];
     const reached = some.reached();

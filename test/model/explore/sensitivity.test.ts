@@ -8,7 +8,7 @@ const of = (inputs: Readonly<Record<string, string>>, figure: string, ties?: str
   return found;
 };
 
-describe('the sensitivity of a figure', () => {
+describe('the sensitivity of a metric', () => {
   it('of a product of two uniforms is that of the closed form', () => {
     // Rows are throughput times window. Throughput: mean 2000, variance 2000² / 12. Window: mean 10 d, variance 10² / 12.
     const { influences } = of({ 'workload.throughput': '1000..3000 msg/s', 'inbox.window': '5 d..15 d' }, 'inbox.rows');
@@ -21,7 +21,7 @@ describe('the sensitivity of a figure', () => {
     }
   });
 
-  it('of a sum is by variance, the greatest first', () => {
+  it('of a sum follows the variance of its terms, the largest first', () => {
     // Duplicates a day: hop 1 from 0 to 17,280 · 10, hop 2 from 4,000 to 40,000 · … : 20 · λ · C / 2.
     const { influences } = of(
       { 'producer.retryRate': '0%..0.1%', 'consumer.commitInterval': '0.2 s..2 s' },
@@ -34,7 +34,7 @@ describe('the sensitivity of a figure', () => {
     expect(Math.abs((influences[1]?.first ?? 0) - replays / (retries + replays))).toBeLessThan(0.02);
   });
 
-  it('says what the figure is at the ends of each input, the others at their likely values', () => {
+  it('gives the metric at both ends of each input, with the others at their likely values', () => {
     const { influences } = of({ 'inbox.window': '1 d..2 d..4 d', 'inbox.rowSize': '100..200 B' }, 'inbox.bytes');
     const bytes = (days: number, size: number): number => 2000 * 86_400 * days * size;
     const ends = influences.map(({ inputs, atLow, atHigh }) => [inputs.join(), atLow, atHigh]);
@@ -42,7 +42,7 @@ describe('the sensitivity of a figure', () => {
     expect(ends).toContainEqual(['inbox.rowSize', bytes(2, 100), bytes(2, 200)]);
   });
 
-  it('takes tied inputs together', () => {
+  it('treats correlated inputs as one', () => {
     const { influences } = of(
       { 'workload.throughput': '1000..3000 msg/s', 'inbox.window': '5 d..15 d' },
       'inbox.rows',
@@ -54,7 +54,7 @@ describe('the sensitivity of a figure', () => {
     expect(influences[0]?.first).toBeCloseTo(1, 6);
   });
 
-  it('says why there is nothing to divide', () => {
+  it('says whether a metric without influences is constant or unbounded', () => {
     expect(of({ 'producer.retryRate': '0%..0.1%' }, 'inbox.rows')).toMatchObject({
       because: 'constant',
       influences: [],

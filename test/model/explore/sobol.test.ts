@@ -35,7 +35,7 @@ describe('Sobol indices', () => {
     }
   });
 
-  it('of a sum are the squares of its weights, and nothing acts together', () => {
+  it('of a sum are proportional to the squares of its weights, without interactions', () => {
     // Variances of 3x + 2y + z are 9, 4 and 1 parts of 14.
     const found = indicesOf(3, ([x = 0, y = 0, z = 0]) => 3 * x + 2 * y + z);
     for (const [index, part] of [9, 4, 1].entries()) {
@@ -44,7 +44,7 @@ describe('Sobol indices', () => {
     }
   });
 
-  it('of a product of two uniforms are 3/7 alone and 4/7 together with the other', () => {
+  it('of a product of two uniforms are 3/7 (first order) and 4/7 (total)', () => {
     // Mean 1/2, variance 1/12 each: alone 1/48, together 1/144, of 7/144 in all.
     for (const found of indicesOf(2, ([x = 0, y = 0]) => x * y)) {
       expect(Math.abs((found?.first ?? 0) - 3 / 7)).toBeLessThan(0.01);
@@ -59,7 +59,7 @@ describe('Sobol indices', () => {
     expect(only?.total).toBeCloseTo(1, 1);
   });
 
-  it('are undefined where there is no spread to divide, or an endless one', () => {
+  it('are undefined if the output is constant or not finite', () => {
     expect(indicesOf(1, () => 5, 100)).toEqual([undefined]);
     expect(indicesOf(1, ([x = 0]) => (x > 0.5 ? Infinity : x), 100)).toEqual([undefined]);
     expect(indicesOf(1, ([x = 0]) => (x > 0.5 ? Number.NaN : x), 100)).toEqual([undefined]);

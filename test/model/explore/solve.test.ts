@@ -50,7 +50,7 @@ describe('one boundary', () => {
   });
 });
 
-test('a value that is no round number is rounded inwards, and still satisfies as it is printed', () => {
+test('a boundary that is not a round number is rounded inwards, and satisfies the constraint as printed', () => {
   const solution = solved(worked, 'inbox.window', 'inbox.bytes <= 50 GB');
   const [to] = solution.intervals.map((interval) => interval.to);
   // 208,333.3 s
@@ -61,7 +61,7 @@ test('a value that is no round number is rounded inwards, and still satisfies as
 });
 
 describe('several intervals', () => {
-  test('a figure that falls and rises again: copies within a band', () => {
+  test('a limit on the duplicates of a slow message gives a minimum visibility timeout', () => {
     const given = { 'consumer.slowTime': '10 min', 'source.lease': '1 min' };
     // A copy begins for each lease before the work ends: five of them where the lease is two minutes.
     const [interval] = ends(solved(given, 'source.lease', 'lease.copies < 6'));
@@ -69,7 +69,7 @@ describe('several intervals', () => {
     expect(interval?.[1]).toBeUndefined();
   });
 
-  test('a fixed window accepts 720 a day for two stretches of the period', () => {
+  test('a fixed broker window accepts at least 700 a day in several ranges of the repeat period', () => {
     const given = { 'producer.brokerWindow': '2 min', 'producer.repeatPeriod': '1 min' };
     const { intervals } = solved(given, 'producer.repeatPeriod', 'repeats.acceptedPerDay >= 700/day');
     // 120 ≤ period · ceil(120 / period) ≤ 123.4: periods up to just above each divisor of the window.
@@ -80,8 +80,8 @@ describe('several intervals', () => {
   });
 });
 
-describe('no answer', () => {
-  test('no value satisfies: the closest one is named', () => {
+describe('no solution', () => {
+  test('names the closest value if none satisfies the constraint', () => {
     const solution = solved(worked, 'consumer.commitInterval', 'duplicates.total <= 1000 msg/day');
     expect(solution.intervals).toEqual([]);
     expect(solution.reason).toContain('No value of consumer.commitInterval');
@@ -89,19 +89,19 @@ describe('no answer', () => {
     expect(solution.closest?.figure).toBeCloseTo(86_400, 0);
   });
 
-  test('the figure does not apply: what it lacks is named', () => {
+  test('names the missing input if the metric does not apply', () => {
     const solution = solved(worked, 'inbox.window', 'inbox.timeToFull >= 1 d');
     expect(solution.reason).toContain('inbox.freeDisk');
   });
 
-  test('the figure does not depend on the input', () => {
+  test('says so if the metric does not depend on the input', () => {
     expect(solved(worked, 'inbox.window', 'duplicates.hop1 <= 1 msg/day').reason).toContain('does not depend');
     const always = solved(worked, 'inbox.window', 'duplicates.hop1 <= 1M msg/day');
     expect(always.intervals).toEqual([{}]);
     expect(always.reason).toContain('does not depend');
   });
 
-  test('the input does not count here', () => {
+  test('says so if the input does not apply', () => {
     const solution = solved({}, 'source.partitions', 'inbox.rows <= 1M rows');
     expect(solution.reason).toBe('source.partitions does not count here: it does so only with source.kind: log.');
   });
@@ -117,12 +117,12 @@ test.each([
   'inbox.rows - 5 > 1M',
   'inbox.bytes == 50 GB',
   '50 GB != inbox.bytes',
-])('what a budget accepts, a condition accepts: %s', (expression) => {
+])('an expression that is a valid budget is a valid constraint: %s', (expression) => {
   expect(readBudget({ expression, origin: { kind: 'flag', flag: '--budget' } }).ok).toBe(true);
   expect(readConstraint(expression).ok).toBe(true);
 });
 
-test('an equation is solved where both sides meet, and what must not meet leaves that value out', () => {
+test('== is solved where both sides are equal, and != excludes that value', () => {
   // 50 GB ÷ (100 a second · 120 B)
   const seconds = 50e9 / (100 * 120);
   const [only, ...others] = solved({}, 'inbox.window', 'inbox.bytes == 50 GB').intervals;
@@ -137,7 +137,7 @@ test('an equation is solved where both sides meet, and what must not meet leaves
   });
 });
 
-describe('a condition that is none', () => {
+describe('an invalid constraint', () => {
   const problem = (text: string) => {
     const reading = readConstraint(text);
     return reading.ok ? undefined : reading.problem;
@@ -164,7 +164,7 @@ const compare = {
   '>': (left: number, right: number) => left > right,
 } as const;
 
-test('whatever is answered satisfies the condition, as printed, and a little further out nothing does', () => {
+test('every solution satisfies the constraint as printed, and a value just outside it does not', () => {
   const questions = fc.record({
     input: fc.constantFrom(
       'inbox.window',

@@ -22,14 +22,14 @@ const rates: SweepAxis = {
 };
 
 describe('the steps of a sweep', () => {
-  it('have equal factors or equal differences, by hand', () => {
+  it('have equal ratios or equal differences', () => {
     expect(sweepSteps(1, 10_000, 5, 'log').map((value) => Number(value.toPrecision(12)))).toEqual([
       1, 10, 100, 1000, 10_000,
     ]);
     expect(sweepSteps(0, 1, 5, 'linear')).toEqual([0, 0.25, 0.5, 0.75, 1]);
   });
 
-  it('are whole where only whole numbers make sense, each once', () => {
+  it('are distinct integers for an integer input', () => {
     expect(sweepSteps(1, 4, 10, 'linear', true)).toEqual([1, 2, 3, 4]);
   });
 
@@ -37,7 +37,7 @@ describe('the steps of a sweep', () => {
     expect([usualScale(1, 9.9), usualScale(1, 10), usualScale(0, 10)]).toEqual(['linear', 'log', 'linear']);
   });
 
-  it('begin and end exactly, and rise', () => {
+  it('include both ends exactly, and ascend', () => {
     const ends = fc.tuple(
       fc.double({ min: 1e-6, max: 1e9, noNaN: true }),
       fc.double({ min: 1.001, max: 1e6, noNaN: true }),
@@ -64,7 +64,7 @@ describe('a sweep', () => {
   it.each([
     ['the recommended design', ranged({})],
     ['an inbox', inbox],
-  ])('of %s has the figures and the answer of a plan at every place', (_, profile) => {
+  ])('of %s has the metrics and findings of a full plan at every point', (_, profile) => {
     const { cells, figures, verdicts } = sweepProfile(profile, [windows, rates], ['inbox.bytes', 'window.coverage']);
     expect(cells).toHaveLength(8);
     for (const { at, numbers, verdict } of cells) {
@@ -77,27 +77,27 @@ describe('a sweep', () => {
     }
   });
 
-  it('marks the place from which on the window covers a replay of seven days', () => {
+  it('marks the first point at which the window covers a replay of seven days', () => {
     const { cells } = sweepProfile(inbox, [windows]);
     const covered = { kind: 'finding', finding: { rule: 'window.not-covered', level: 'failure' }, appears: false };
     expect(cells.map(({ changes }) => changes)).toEqual([[], [], [covered], []]);
   });
 
-  it('marks the place from which on another design is recommended', () => {
+  it('marks the first point at which another design is recommended', () => {
     const profile = ranged({ 'effect.kind': 'external-call', 'effect.idempotencyKeyWindow': '1 d' });
     const { cells } = sweepProfile(profile, [{ ...windows, path: 'effect.idempotencyKeyWindow' }]);
     const kinds = cells.map(({ changes }) => changes.map(({ kind }) => kind));
     expect(kinds.map((list) => list.includes('recommendation'))).toEqual([false, false, true, false]);
   });
 
-  it('shows headline figures that vary when nobody says which', () => {
+  it('shows by default the main metrics that vary', () => {
     const { figures } = sweepProfile(ranged({}), [
       { ...rates, path: 'producer.retryRate', unit: 'share', values: [0, 0.1] },
     ]);
     expect(figures.map(({ id }) => id)).toEqual(['duplicates.total', 'duplicates.shareOfUnique']);
   });
 
-  it('varies an input that the profile does not give', () => {
+  it('varies an input that the profile does not set', () => {
     const axis: SweepAxis = { ...rates, path: 'consumer.drainRate', values: [1000, 4000] };
     const { cells } = sweepProfile(ranged({ 'horizons.outage': '1 h' }), [axis], ['outage.drainTime']);
     expect(cells.map(({ numbers }) => numbers)).toEqual([[Infinity], [3600]]);

@@ -8,7 +8,7 @@ const scopes = samples.map((inputs) => ({ scope: scopeAt(inputs), plain: evaluat
 const first = scopes[0]?.scope ?? new Map<string, number>();
 
 describe('with units of measure', () => {
-  test.each(statedSheet.figures)('the expression of $id comes out in $unit, as the same number', (figure) => {
+  test.each(statedSheet.figures)('the expression of $id evaluates to the same number in $unit', (figure) => {
     const evaluate = withUnits(figure.expression, figure.unit);
     for (const { scope, plain } of scopes) {
       const value = plain[figure.id] ?? Number.NaN;
@@ -28,11 +28,11 @@ describe('with units of measure', () => {
     ['1 - inbox.window', 's', 'Unexpected type'],
     ['(inbox.window > inbox.rows ? 1 : 0) * inbox.window', 's', 'Cannot compare units'],
     ['floor(inbox.window)', 's', 'is not a plain number'],
-  ] as const)('a wrong formula is refused: %s in %s', (expression, unit, message) => {
+  ] as const)('a wrong formula is rejected: %s in %s', (expression, unit, message) => {
     expect(() => withUnits(expression, unit)(first)).toThrow(message);
   });
 
-  test('a formula that forgets how long a day is has the right unit and the wrong number', () => {
+  test('a formula that omits the seconds per day has the right unit and the wrong value', () => {
     expect(withUnits('workload.throughput', 'msg/day')(first)).not.toBeCloseTo(
       samples[0]?.['workload.throughput'] ?? Number.NaN,
     );

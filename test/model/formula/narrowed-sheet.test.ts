@@ -5,7 +5,7 @@ import { partialInputs, statedSheet } from '../random-inputs.ts';
 const { inputs: names, figures, evaluate, narrowed } = statedSheet;
 const ids = new Set(figures.map(({ id }) => id));
 
-test('a sheet without what reads absent inputs gives the same figures, whatever the other inputs are', () => {
+test('skipping the formulas that read absent inputs gives the same metrics, whatever the other inputs are', () => {
   fc.assert(
     fc.property(partialInputs(), fc.double({ min: 0.1, max: 10, noNaN: true }), (inputs, times) => {
       const numbers = names.map((name) => inputs[name] ?? Number.NaN);
@@ -20,7 +20,7 @@ test('a sheet without what reads absent inputs gives the same figures, whatever 
   );
 });
 
-test('a sheet leaves figures out that need an absent input, and reads no input for them', () => {
+test('the metrics that need an absent input are not evaluated', () => {
   const [whole, part] = [new Float64Array(figures.length), new Float64Array(figures.length)];
   const nothing = names.map(() => Number.NaN);
   evaluate(nothing, whole);

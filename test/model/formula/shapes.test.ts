@@ -4,14 +4,14 @@ import { compileSheet, splitExpression } from '../../../src/model/formula/compil
 const compile = (expression: string) =>
   compileSheet(new Map([['a.result', { label: '', unit: '1', expression, note: '', source: '' }]]), () => true);
 
-it('a shape numbers the ids, and keeps constants, functions and numbers', () => {
+it('the shape of an expression replaces ids with numbered slots, and keeps constants, functions and numbers', () => {
   expect(splitExpression('either(inbox.rows, 0.5) * secondsPerDay / (table.mysql.p99 + inbox.rows + 1.5e3)')).toEqual({
     shape: 'either($0, 0.5) * secondsPerDay / ($1 + $0 + 1.5e3)',
     reads: ['inbox.rows', 'table.mysql.p99'],
   });
 });
 
-it('formulas of one shape read their own names', () => {
+it('formulas with the same shape each read their own ids', () => {
   const results = ['a.x / a.y', 'a.y / a.x'].map((expression) => {
     const { inputs, evaluate } = compile(expression);
     const figures = new Float64Array(1);

@@ -194,7 +194,7 @@ const trials = combine(services, limits).filter(
   ([{ base }, { path, binds }]) => applies(base.profile, path) && binds(base),
 );
 
-test('every limit binds some service', () => {
+test('every limit applies to at least one service', () => {
   expect(limits.filter((limit) => !trials.some(([, each]) => each === limit))).toEqual([]);
 });
 

@@ -136,7 +136,7 @@ const isAmount = ({ measure }: Setting) => !['word', 'words', 'switch'].includes
 const isTried = (names: readonly string[], isOwner: (owner: string) => boolean) =>
   ladders.some(({ owner, setting }) => names.includes(setting) && isOwner(owner));
 
-test('every setting with a number has a ladder or a reason', () => {
+test('every numeric setting has a series of test values, or a reason to have none', () => {
   const ofFiles = settingsKinds.flatMap(({ id, settings }) =>
     settings
       .filter((setting) => isAmount(setting) && !isTried(setting.names, (owner) => owner.split(' ')[0] === id))

@@ -19,7 +19,7 @@ test('an inbox is not offered if it would get a warning', () => {
   expect([kafka, small].map((values) => /--design\s+inbox/.test(renderText(planOf(values))))).toEqual([true, false]);
 });
 
-test("at-least-once as a flag is not taken for a provider's key that 0.4.0 saved", async () => {
+test("at-least-once as a flag is not mistaken for a provider's key that 0.4.0 saved", async () => {
   const flags = '--source sqs --database stripe --throughput 50/s --design at-least-once --window 7d';
   expect(await runInMemory(`plan ${flags} --fail-on failure`.split(' '))).toMatchObject({
     code: 1,

@@ -19,7 +19,7 @@ const example: Given = {
 const value = ({ figures }: Plan, id: string): number => figures.get(id)?.value ?? Number.NaN;
 const costs = (planned: Plan, design: string, part: string): number => value(planned, `design.${design}.${part}`);
 
-describe('the recommended design of the worked example owns up to its costs', () => {
+describe('the recommended design of the worked example reports its overhead', () => {
   const planned = planOf(example);
   const { recommendation } = planned;
 
@@ -35,7 +35,7 @@ describe('the recommended design of the worked example owns up to its costs', ()
     expect(costs(planned, 'keyedInbox', 'writesPerSecond')).toBe(4000);
   });
 
-  test('its price is one line with its numbers and those of the inbox', () => {
+  test('its overhead is one line with its numbers and those of the inbox', () => {
     const price = fillTemplate(recommendation.price ?? '', planned);
     for (const words of ['4,000 rows/s', '190.08', '2,000 rows/s', '165.888 GB']) {
       expect(price).toContain(words);
@@ -44,7 +44,7 @@ describe('the recommended design of the worked example owns up to its costs', ()
   });
 });
 
-test('behind an outbox it is held against an inbox behind the same outbox', () => {
+test('behind an outbox, it is compared with an inbox behind the same outbox', () => {
   const planned = planOf({ ...example, 'producer.system': 'outbox-relay', 'outbox.restartTime': '1 min' });
   // Each event is inserted, marked and deleted in the outbox, whatever the consumer remembers.
   const inbox = 3 * 2000 + 2000;
@@ -52,8 +52,8 @@ test('behind an outbox it is held against an inbox behind the same outbox', () =
   expect(fillTemplate(planned.recommendation.price ?? '', planned)).toContain('an inbox writes 8,000 rows/s');
 });
 
-describe('the share of the traffic from which a keyed inbox is the cheaper one', () => {
-  test.each([2, 10, 100])('in writes, with %d messages a transaction, is 1 − 1/B', (messages) => {
+describe('the fraction of resendable traffic above which an inbox is cheaper, with B messages per transaction', () => {
+  test.each([2, 10, 100])('in writes, with %d messages per transaction, is 1 − 1/B', (messages) => {
     const planned = planOf({
       ...example,
       'inbox.messagesPerTransaction': String(messages),
@@ -66,7 +66,7 @@ describe('the share of the traffic from which a keyed inbox is the cheaper one',
     [1, '99%', true],
     [1, '100%', false],
     [2, '100%', true],
-  ])('against row deletes is 2 − 1/B: %d a transaction, %s of the traffic', (messages, share, isCheaper) => {
+  ])('compared with row deletes is 2 − 1/B: %d per transaction, %s of the traffic', (messages, share, isCheaper) => {
     const planned = planOf({
       ...example,
       'inbox.messagesPerTransaction': String(messages),
@@ -79,18 +79,18 @@ describe('the share of the traffic from which a keyed inbox is the cheaper one',
     expect(own < deleting).toBe(isCheaper);
   });
 
-  test('in throughput left is where an update and some inserts take as long as an insert each', () => {
+  test('in relative throughput is where an offset update and some inserts take as long as one insert per message', () => {
     // 0.79 ÷ (1 + s · (1 ÷ 0.31 − 1)) = 0.31
     const planned = planOf({ ...example, 'producer.upstreamShare': `${(100 * (0.79 - 0.31)) / (1 - 0.31)}%` });
     expect(costs(planned, 'storedPositionNarrow', 'throughputLow')).toBeCloseTo(0.31, 5);
   });
 });
 
-describe('the narrow key check', () => {
+describe('the dedup table', () => {
   test.each([
     [{ 'producer.upstreamShare': '0%' }, 'producer.upstreamShare is 0%'],
     [{ 'producer.upstreamHorizon': 'none' }, '--resend-delay is none'],
-  ])('is left out where upstream sends nothing again, with that as its reason: %o', (given, reason) => {
+  ])('is omitted if upstream never resends, with that as the reason: %o', (given, reason) => {
     const planned = planOf({ ...example, ...given });
     expect(planned.recommendation.parts).toEqual(['idempotent-producer']);
     expect(planned.recommendation.reasons.map((text) => fillTemplate(text, planned)).join(' ')).toContain(reason);
@@ -110,13 +110,13 @@ describe('the narrow key check', () => {
   });
 });
 
-test('a position leaves an old version at each update while a transaction is open', () => {
+test('each update of a stored offset leaves a dead row while a transaction is open', () => {
   const open = { ...example, 'effect.longestTransaction': '1 min' };
   expect(value(planOf(open), 'position.deadRows')).toBe(120_000);
   expect(value(planOf({ ...open, 'inbox.messagesPerTransaction': '100' }), 'position.deadRows')).toBe(1200);
 });
 
-test('with the model of a store the log and the pages read stand beside them', () => {
+test('with a store model, designs are also compared by write-ahead log and page reads', () => {
   const { 'inbox.rowSize': _flat, ...modelled } = example;
   const planned = planOf({ ...modelled, 'inbox.store': 'postgres', 'inbox.memory': '8 GiB' });
   // The index of seven days does not fit in memory, that of ten minutes does.

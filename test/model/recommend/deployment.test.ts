@@ -72,7 +72,7 @@ test.each(busy)('each design has the resources that it gets as the stated one: %
 /** From 1,000 to 250,000 msg/s, ten steps per decade. */
 const rates = Array.from({ length: 25 }, (_, step) => 1000 * 10 ** (step / 10));
 
-test.each(busy)('a batch stays as the throughput rises: %j', (given) => {
+test.each(busy)('batching is never dropped as the throughput rises: %j', (given) => {
   const profile = load(given);
   const batches = rates.map((rate) =>
     quantity(

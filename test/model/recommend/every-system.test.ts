@@ -95,7 +95,7 @@ test.each(byEffort(typicalSources, sources))(
   },
 );
 
-test('the same is true of any effect system with any dedup store', () => {
+test('any effect system with any dedup store gets a design that it can run', () => {
   const systems = fc.record({
     'source.system': fc.constantFrom(...systemsAs('source')),
     'effect.system': fc.constantFrom(...systemsAs('effect')),

@@ -135,12 +135,12 @@ describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
   const today = evaluateProfile(profileOf(given)).read(crossing.input);
   // An input that is not set lies on neither side.
   if (!Number.isNaN(today))
-    test('lies on the other side of today', () => {
+    test('is beyond the current value, in the stated direction', () => {
       expect(crossing.side === 'above' ? today <= crossing.value : today >= crossing.value).toBe(true);
     });
 });
 
-test('the questions of a reviewer have an answer in each kind of design', () => {
+test('every kind of design has thresholds, and together they cover the main inputs', () => {
   expect(new Set(every.map(([about]) => about))).toEqual(new Set(Object.keys(profiles)));
   const inputs = new Set(every.map(([, , , { input }]) => input));
   for (const input of [
@@ -154,13 +154,13 @@ test('the questions of a reviewer have an answer in each kind of design', () => 
     expect(inputs, input).toContain(input);
 });
 
-test('where all work outlasts its lease, no time of slow work is short enough', () => {
+test('there is no threshold for slow messages if all messages outlast the visibility timeout', () => {
   const given = { 'source.lease': '1 s', 'consumer.workTime': '4 s', 'consumer.slowShare': '1%' };
   const inputs = plan(profileOf(given)).recommendation.flipPoints.map(({ input }) => input);
   expect(inputs).not.toContain('consumer.slowTime');
 });
 
-test('the worked example turns where its formulas do', () => {
+test('the thresholds of the worked example match its formulas', () => {
   const { flipPoints } = plan(profileOf(profiles['the worked example'] ?? {})).recommendation;
   const value = (input: string): number | undefined => flipPoints.find((crossing) => crossing.input === input)?.value;
   // 2,000 msg/s over 24 partitions are 83.3 a partition: 12 ms each.

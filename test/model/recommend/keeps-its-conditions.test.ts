@@ -14,7 +14,7 @@ const brokenBy = ({ recommendation: { conditions } }: Plan): readonly string[] =
 
 const booking = { 'effect.kind': 'relative', 'effect.harm': 'financial', 'effect.transactional': 'yes' };
 
-describe('a recommendation holds what it asks for', () => {
+describe('a recommendation meets its own conditions', () => {
   test.each(standing('source'))('behind %s', (system) => {
     expect(brokenBy(plan(withoutKind({ ...booking, 'source.system': system })))).toEqual([]);
   });
@@ -29,7 +29,7 @@ describe('a recommendation holds what it asks for', () => {
   });
 });
 
-test('no position is recommended alone where neither it nor the broker recognises what producers send again', () => {
+test('stored offsets get a dedup table if the broker does not remove producer retries', () => {
   const { recommendation } = plan(
     withoutKind({
       ...booking,

@@ -50,7 +50,7 @@ const workloads: fc.Arbitrary<Given> = fc
   )
   .map((given) => ({ ...given, 'effect.harm': 'financial' }));
 
-test('no rejected design whose conditions hold leaves fewer duplicates that cost money than the recommended one', () => {
+test('no rejected design that meets its conditions misses fewer harmful duplicates than the recommended one', () => {
   fc.assert(
     fc.property(workloads, (given) => {
       const first = plan(profileOf(given));

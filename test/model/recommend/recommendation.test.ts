@@ -36,7 +36,7 @@ describe.each(branches)('$about', ({ given, design, parts, headline, advice, rea
     expect(recommendation.uncovered.length).toBeGreaterThan(0);
   });
 
-  test('leaves no gap in its texts', () => {
+  test('has a value for every placeholder in its texts', () => {
     const { headline: answer, reasons, uncovered, conditions, rejected, flipPoints } = recommendation;
     const texts = [answer, ...reasons, ...uncovered, ...conditions.map(({ text }) => text)];
     const others = [...rejected.map((other) => other.reason), ...flipPoints.map(({ text }) => text)];
@@ -52,7 +52,7 @@ describe.each(branches)('$about', ({ given, design, parts, headline, advice, rea
     expect(ids.size).toBe(9);
   });
 
-  test('ranks the recommended design first, and what a condition rules out last', () => {
+  test('ranks the recommended design first, and impossible designs last', () => {
     expect(planned.designs.map(({ rank }) => rank)).toEqual(planned.designs.map((_, index) => index + 1));
     expect(planned.designs[0]?.rejected).toBeUndefined();
     const possible = planned.designs.slice(1).map((verdict) => verdict.possible);
@@ -74,7 +74,7 @@ test('every design is recommended somewhere, except at-most-once and those of th
   ]);
 });
 
-test('a practice that is in order is a condition that holds, and a bad one does not rule the design out', () => {
+test('a good practice meets its condition, and a bad one does not rule the design out', () => {
   expect(uniquenessHolds('constraint')).toEqual({ holds: true, possible: true });
   expect(uniquenessHolds('read-before-write')).toEqual({ holds: false, possible: true });
 });
@@ -85,7 +85,7 @@ function uniquenessHolds(uniqueness: string) {
   return { holds: condition?.holds, possible: planned.designs[0]?.possible };
 }
 
-describe('what comes after the window of the recommended design', () => {
+describe('a duplicate that arrives after the window of the recommended design', () => {
   const uncovered = (given: Given): string => planOf({ ...strict, ...given }).recommendation.uncovered.join(' ');
 
   test('is rejected by a partitioned inbox, and applied again by a plain one', () => {

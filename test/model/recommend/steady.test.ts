@@ -22,7 +22,7 @@ const loadPreset = (preset: string, service?: string): Profile =>
     profileSources('.'),
   );
 
-test.each(presetNames())('a design that %s has left does not return', (preset) => {
+test.each(presetNames())('a design that %s has outgrown is not recommended again at a higher rate', (preset) => {
   const stages = listStages(loadPreset(preset));
   expect(stages).toEqual([...new Set(stages)]);
 });
@@ -38,14 +38,14 @@ const settings: readonly Given[] = [
 ];
 
 test.each(services.flatMap((service) => settings.map((given) => [service, given] as const)))(
-  'on %s with %j, a design that was left does not return',
+  'on %s with %j, an outgrown design is not recommended again at a higher rate',
   (service, given) => {
     const stages = listStages(loadExample({ 'cost.service': service, ...given }));
     expect(stages).toEqual([...new Set(stages)]);
   },
 );
 
-test('a few dollars do not overturn partitions', () => {
+test('a saving of a few dollars does not replace the time-partitioned inbox', () => {
   const steps = Array.from({ length: 40 }, (_, step) => 10 * (step + 1));
   expect(listStages(loadPreset('payments-ledger-queue', 'aws-rds'), steps)).toEqual([
     'keyedInbox',
@@ -60,7 +60,7 @@ test.each(['aws-rds', 'aws-aurora', 'aws-aurora-io-optimized', 'gcp-cloud-sql'])
   },
 );
 
-test('a clear saving overturns a small inbox, and a small one does not', () => {
+test('a clear saving replaces a small inbox, and a small saving does not', () => {
   // The inbox takes 200 × 7 d × 120 B with headroom on two nodes: 32.4 GiB.
   const at = (price: number) =>
     planOn(
@@ -83,8 +83,13 @@ test('a small inbox gives way to offsets on a database without the IOPS for it',
   );
 });
 
-test.each(['dynamodb', 'mongodb'])('on %s, offsets and a key table must write less than an inbox', (store) => {
-  const keyOf = (given: Given) => decide(contextOf(loadExample({ 'inbox.store': store, ...given }))).key;
-  expect(keyOf({})).toBe('keyedInboxExpiring');
-  expect(keyOf({ 'inbox.messagesPerTransaction': '20', 'producer.upstreamShare': '10%' })).toBe('storedPositionNarrow');
-});
+test.each(['dynamodb', 'mongodb'])(
+  'on %s, offsets and a dedup table are recommended only if they write less than an inbox',
+  (store) => {
+    const keyOf = (given: Given) => decide(contextOf(loadExample({ 'inbox.store': store, ...given }))).key;
+    expect(keyOf({})).toBe('keyedInboxExpiring');
+    expect(keyOf({ 'inbox.messagesPerTransaction': '20', 'producer.upstreamShare': '10%' })).toBe(
+      'storedPositionNarrow',
+    );
+  },
+);

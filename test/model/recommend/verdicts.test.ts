@@ -26,7 +26,7 @@ function order(plain: Partial<Record<DesignPart, number>>, dropped: Partial<Reco
 const { name: plain } = designs.keyedInbox;
 const { name: dropped } = designs.keyedInboxPartitioned;
 
-test('among designs that leave the same, the smaller one comes first; rows count only where bytes are equal', () => {
+test('of designs that miss the same duplicates, the smaller ranks first; rows count only if bytes are equal', () => {
   expect(order({ bytes: 2, rows: 1 }, { bytes: 1, rows: 2 })).toEqual([dropped, plain]);
   expect(order({ bytes: 1, rows: 2 }, { bytes: 2, rows: 1 })).toEqual([plain, dropped]);
   expect(order({ bytes: 1, rows: 2 }, { bytes: 1, rows: 1 })).toEqual([dropped, plain]);
@@ -36,7 +36,7 @@ test('among designs that leave the same, the smaller one comes first; rows count
   ]);
 });
 
-test('a size is told in rows first, with its bytes where they are known', () => {
+test('a size is given in rows, followed by bytes if they are known', () => {
   const context = { profile: profileOf({}), assumed: [] };
   const [rows, bytes] = [designFigure(designs.keyedInbox, 'rows'), designFigure(designs.keyedInbox, 'bytes')];
   expect(rowsAndBytes({ ...context, value: () => 1 }, rows, bytes)).toBe(`{${rows}} ({${bytes}})`);

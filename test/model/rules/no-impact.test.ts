@@ -53,7 +53,7 @@ test.each([
   expect(await exitCode(`${line} --impact none`)).toBe(1);
 });
 
-test('the summary says why a stated setting costs no tick', async () => {
+test('the summary says why a stated setting is harmless, and keeps its check mark', async () => {
   const { stdout } = await runInMemory(`plan ${kafka} --set acks=1 --impact none`.split(' '));
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/✓ Recommended.*Harmless .* accepts duplicates and lost messages/);
 });

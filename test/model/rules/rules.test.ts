@@ -12,7 +12,7 @@ const ownTests = /^(?:design\.renamed|store|table|bloom|cleanup\.does-not-conver
 const findingOf = (given: Given, rule: string) => planOf(given).findings.find((finding) => finding.rule === rule);
 
 describe.each(ruleCases)('$rule', ({ rule, speaks, silent, says }) => {
-  test('speaks where it should, with its numbers and what to do', () => {
+  test('reports its problem, with numbers and advice', () => {
     const planned = planOf(speaks);
     const finding = planned.findings.find((candidate) => candidate.rule === rule);
     if (finding === undefined) throw new Error(`${rule} is silent`);
@@ -29,7 +29,7 @@ describe.each(ruleCases)('$rule', ({ rule, speaks, silent, says }) => {
     }
   });
 
-  test('is silent where the thing is in order', () => {
+  test('reports nothing if the problem is absent', () => {
     expect(findingOf(silent, rule)).toBeUndefined();
   });
 });
@@ -40,7 +40,7 @@ test('every rule has a case, and every case a rule', () => {
   expect(ruleCases.map(({ rule }) => rule).toSorted()).toEqual(ids.toSorted());
 });
 
-test('rules have ids of their own, a level, and say when they speak and why', () => {
+test('rules have unique ids, and sentences that say when they apply and why', () => {
   const ids = rules.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   for (const { id, when, why } of rules) {
@@ -66,7 +66,7 @@ test('at least twenty-five rules come from practices and lessons', () => {
   ).toBeGreaterThanOrEqual(25);
 });
 
-test('a profile that breaks none is silent', () => {
+test('a profile that breaks no rule has no findings', () => {
   const planned = planOf({
     'inbox.window': '7 d',
     'horizons.redelivery': '1 d',
@@ -90,7 +90,7 @@ test('a profile that breaks none is silent', () => {
   expect(planned.findings).toEqual([]);
 });
 
-test('practices that nobody states are never spoken of', () => {
+test('practices that are not stated cause no findings', () => {
   const spoken = planOf({ 'horizons.redelivery': '1 d', 'consumer.crashRate': '10/day', 'consumer.unacked': '10 msg' });
   expect(spoken.findings).toEqual([]);
 });

@@ -29,7 +29,7 @@ function run(id: string, profile: Profile) {
 const foundBy = (rule: string, given: Given) => run(rule, fromFile(given));
 
 describe.each(settingsRuleCases)('$rule', ({ rule, speaks, silent, says }) => {
-  test('speaks where it should, of inputs that are there, and names the setting and its line', () => {
+  test('reports its problem, quotes only inputs that are set, and names the setting and its line', () => {
     const found = foundBy(rule, speaks);
     if (found === undefined) throw new Error(`${rule} is silent`);
     expect(found.message).toContain(says);
@@ -41,11 +41,11 @@ describe.each(settingsRuleCases)('$rule', ({ rule, speaks, silent, says }) => {
     expect(Object.keys(speaks)).toContain(deciding);
   });
 
-  test('is silent where the setting is fine', () => {
+  test('reports nothing if the setting is fine', () => {
     expect(foundBy(rule, silent)).toBeUndefined();
   });
 
-  test('is silent where nothing is set', () => {
+  test('reports nothing if nothing is set', () => {
     expect(foundBy(rule, {})).toBeUndefined();
   });
 });
@@ -54,7 +54,7 @@ test('every rule of settings has a case', () => {
   expect(settingsRuleCases.map(({ rule }) => rule).toSorted()).toEqual(settingsRules.map(({ id }) => id).toSorted());
 });
 
-test('how late copies came in a log is held against no setting of the client', () => {
+test("a retry delay that was observed in a log is not compared with the client's settings", () => {
   const said = fromFile({ 'horizons.producerRetry': '7 s', 'producer.requestTimeout': '30 s' });
   const late = said.inputs.get('horizons.producerRetry');
   if (late === undefined) throw new Error('no time of retries');

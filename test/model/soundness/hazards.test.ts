@@ -80,7 +80,7 @@ it('the catalogue has at least 25 hazards', () => {
 });
 
 describe.each(Object.keys(hazards))('%s', (name) => {
-  it('removes the tick and fails the gate, whichever unrelated inputs are added', async () => {
+  it('removes the check mark and fails the gate, whichever unrelated inputs are added', async () => {
     const faults: string[] = [];
     const noises = [
       [0, 0],
@@ -125,7 +125,7 @@ describe.each(Object.keys(hazards))('%s', (name) => {
 });
 
 it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === undefined ? [] : [[name, statedBy]])))(
-  'if %s and nobody says so, the full report and JSON name %s',
+  'if %s and the profile does not say so, the full report and JSON name %s',
   (name, path) => {
     const faults = listPlanted(name).flatMap(({ given, edit }) => {
       const { [path]: _, ...silent } = { ...given, ...edit };
@@ -145,16 +145,19 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
   },
 );
 
-it.each(harmless.map((edit) => [print(edit), edit] as const))('%s keeps the tick and passes', async (_name, edit) => {
-  const faults: string[] = [];
-  for (const { given, planned } of listHealthy().slice(0, byEffort(4, 100))) {
-    const after = planOf({ ...given, ...edit });
-    if (!hasTick(after) || !(await passes(after, planned))) faults.push(print({ ...given, ...edit }));
-  }
-  expect(faults).toEqual([]);
-});
+it.each(harmless.map((edit) => [print(edit), edit] as const))(
+  '%s keeps the check mark and passes',
+  async (_name, edit) => {
+    const faults: string[] = [];
+    for (const { given, planned } of listHealthy().slice(0, byEffort(4, 100))) {
+      const after = planOf({ ...given, ...edit });
+      if (!hasTick(after) || !(await passes(after, planned))) faults.push(print({ ...given, ...edit }));
+    }
+    expect(faults).toEqual([]);
+  },
+);
 
-it('a longer window keeps the tick and passes, where there is room for it', async () => {
+it('a longer window keeps the check mark and passes, if there is room for it', async () => {
   const faults: string[] = [];
   const small = listHealthy().filter(
     ({ given, planned }) =>

@@ -32,7 +32,7 @@ function readCells(markdown: string, label: string): readonly string[] {
 }
 
 test.each(Array.from({ length: byEffort(4, 150) }, (_, index) => firstSeed + index))(
-  'every command gives the same figures for the service of seed %i',
+  'every command gives the same metrics for the service of seed %i',
   async (seed) => {
     const drawn = drawService(seed).given;
     const services = seed % 2 === 0 ? listServices(drawn) : undefined;

@@ -120,7 +120,7 @@ export function testMatrix(half: 0 | 1): void {
       exemptions.some((each) => each.values.test(name) && each.covers(designOf({ key }), service));
     const isHarmful = service['effect.harm'] !== 'none';
 
-    it('is healthy, with a tick unless it leaves duplicates to others', () => {
+    it('is healthy, and safe unless it leaves duplicates to others', () => {
       const { base } = matrix();
       expect([base.assessment.key, listProblems(base), base.verdict.safe]).toEqual([
         key,
@@ -142,7 +142,7 @@ export function testMatrix(half: 0 | 1): void {
       expect(list(({ name, isUnsafe, added }) => isHarmful && isUnsafe && isExempt(name) && added.length > 0)).toBe('');
     });
 
-    it('does not call a value ignored that it catches', () => {
+    it('does not report a value as ignored if it causes a finding', () => {
       expect(list(({ path, isUnsafe, added, given }) => isUnsafe && added.length > 0 && isIgnored(given, path))).toBe(
         '',
       );
@@ -156,7 +156,7 @@ export function testMatrix(half: 0 | 1): void {
       ).toBe('');
     });
 
-    it('takes each new finding about wrong data for a regression', () => {
+    it('treats each new finding about wrong data as a regression', () => {
       expect(
         list(
           ({ added, regressions }) => isHarmful && added.some(({ rule }) => findRisk(rule)) && regressions.length === 0,
@@ -164,7 +164,7 @@ export function testMatrix(half: 0 | 1): void {
       ).toBe('');
     });
 
-    it('gains no table that the gate lets pass', () => {
+    it('gains no table without a regression', () => {
       const count = ({ assessment }: Plan) =>
         designOf(assessment).tables.filter(({ role }) => role !== 'outbox').length;
       const statesPart = /^(?:design|practices\.callResults|effect\.transactional)/;

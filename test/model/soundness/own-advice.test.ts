@@ -72,7 +72,7 @@ const groups = Object.entries({
   ...Object.fromEntries(randomGroups),
 });
 
-it.each(groups)('stating what the summary advises or assumes keeps its tick: %s', (_name, services) => {
+it.each(groups)('stating what the summary advises or assumes keeps its check mark: %s', (_name, services) => {
   const safe = services
     .map((given) => ({ given, planned: planQuickly(given) }))
     .filter(({ planned }) => planned.verdict.safe);

@@ -55,7 +55,7 @@ test.each([
   ['1 > 0 ? inbox.rows : inbox.bytes', 'beside'],
   ['floor(inbox.rows)', 'beside'],
   ['total(inbox.rows, 1)', 'beside'],
-])('a wrong formula is refused: %s', (expression, message) => {
+])('a wrong formula is rejected: %s', (expression, message) => {
   const units = new Map([
     ['inbox.rows', 'row'],
     ['inbox.bytes', 'B'],

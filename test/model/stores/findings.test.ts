@@ -10,7 +10,7 @@ const trapped: Inputs = {
 };
 
 describe('store.interleaved-streams', () => {
-  test('names the cheaper key and what it saves: 156.4 B a row against 84 B, as measured', () => {
+  test('names the cheaper key and its saving: 156.4 B per row compared with 84 B, as measured', () => {
     const found = findingOf(trapped, 'store.interleaved-streams');
     expect(found?.level).toBe('warning');
     expect(found?.advice).toContain('(int, bigint)');
@@ -23,7 +23,7 @@ describe('store.interleaved-streams', () => {
     expect(value('integerKey.saved')).toBeCloseTo(value('inbox.rows') * value('integerKey.savedPerRow'), -3);
   });
 
-  test('one stream fills pages to 0.9, and not to a hair below', () => {
+  test('one stream fills pages to exactly 0.9', () => {
     expect(figuresWith({ ...trapped, 'inbox.key.streams': '1' })('postgres.leafFill')).toBe(0.9);
   });
 
@@ -46,12 +46,12 @@ describe('store.interleaved-streams', () => {
     ['random keys', { ...trapped, 'inbox.key.order': 'random' }],
     ['the integer key itself', { ...trapped, 'inbox.key.columns': '[{type: int}, {type: bigint}]' }],
     ['InnoDB, which splits where it inserts', { ...trapped, 'inbox.store': 'mysql' }],
-  ] as const)('is silent with %s', (_about, inputs) => {
+  ] as const)('reports nothing with %s', (_about, inputs) => {
     expect(findingOf(inputs, 'store.interleaved-streams')).toBeUndefined();
   });
 });
 
-test('a store without a model is named', () => {
+test('an unknown store gets a finding, and an alias of a known one does not', () => {
   expect(findingOf({ 'inbox.store': 'oracle' }, 'store.unknown')?.advice).toContain('postgres');
   expect(findingOf({ 'inbox.store': 'mariadb' }, 'store.unknown')).toBeUndefined();
 });
@@ -68,7 +68,7 @@ describe('store.row-far-above-model names the cause', () => {
     'inbox.measured.indexBytes': `${count * index} B`,
   });
 
-  test('nothing to say when the store takes what the model says', () => {
+  test('no finding if the measured size matches the model', () => {
     const value = figuresWith(postgres);
     expect(saidOf(measured(value('inbox.heapBytesPerRow'), value('inbox.indexBytesPerRow')))).toBe('');
   });
@@ -77,7 +77,7 @@ describe('store.row-far-above-model names the cause', () => {
     expect(saidOf(measured(900, 75))).toContain('Likely cause: a stored payload of about {measured.excessBytesPerRow}');
   });
 
-  test('a dead index', () => {
+  test('an unused or bloated index', () => {
     const said = saidOf(measured(82, 300));
     expect(said).toContain('Likely cause: an unused or bloated index');
     expect(said).not.toContain('payload');
@@ -92,7 +92,7 @@ describe('store.row-far-above-model names the cause', () => {
     [1.2, false],
     [1 / 1.2, false],
     [1 / 1.3, true],
-  ])('rows %d times those of the window are of another window: %s', (factor, isOther) => {
+  ])('%d times the rows of the window are reported as another window: %s', (factor, isOther) => {
     const given = measured(82, 75, Math.round(rows * factor));
     expect(findingOf(given, 'store.another-window') !== undefined).toBe(isOther);
   });
@@ -104,7 +104,7 @@ describe('store.row-far-above-model names the cause', () => {
   });
 });
 
-describe('clean-up outage', () => {
+describe('a cleanup outage', () => {
   const cleaning: Inputs = {
     'inbox.retention.interval': '1 min',
     'inbox.retention.batch': '5000',
@@ -112,7 +112,7 @@ describe('clean-up outage', () => {
     'inbox.retention.outage': '3 d',
   };
 
-  test('piles up at the insert rate and drains at what the ceiling has to spare', () => {
+  test('accumulates rows at the insert rate, and drains at the spare delete capacity', () => {
     const value = figuresWith(cleaning);
     expect(value('cleanup.outageRows')).toBe(3 * 86_400 * 1000);
     expect(value('cleanup.ceiling')).toBe(2000);
@@ -121,13 +121,13 @@ describe('clean-up outage', () => {
     expect(findingOf(cleaning, 'cleanup.outage-never-drains')).toBeUndefined();
   });
 
-  test('never drains when the ceiling has nothing to spare', () => {
+  test('never drains without spare delete capacity', () => {
     const tight = { ...cleaning, 'inbox.retention.batchesPerRun': '12' };
     expect(findingOf(tight, 'cleanup.outage-never-drains')?.level).toBe('failure');
   });
 });
 
-test('every finding names only figures and inputs that the plan has', () => {
+test('every finding names only metrics and inputs that the plan has', () => {
   const given = [
     { ...trapped, 'inbox.memory': '1 MB', 'inbox.key.order': 'random' },
     trapped,

@@ -14,7 +14,7 @@ const cases = measuredShapes.flatMap(({ about, source, given, expect: expected }
   })),
 );
 
-describe('bytes a row as measured', () => {
+describe('bytes per row as measured', () => {
   test.each(cases)('$store, $about: $figure is $bytes B ($source)', ({ given, figure, bytes, within }) => {
     const modelled = figuresWith(given)(figure);
     const error = Math.abs(modelled / bytes - 1);

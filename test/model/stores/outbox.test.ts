@@ -37,7 +37,7 @@ test.each(modelledStores.map(({ id }) => id).filter((store) => store !== 'redis'
   },
 );
 
-test('a row size given flat wins, and the payload comes on top', () => {
+test('a stated row size overrides the store model, and the payload is added to it', () => {
   const given = { 'outbox.store': 'postgres', 'outbox.rowSize': '150 B', 'outbox.payload': '600 B' };
   expect(figure(given, 'outbox.bytesPerRow')).toBe(750);
 });
@@ -66,7 +66,7 @@ describe('the write-ahead log of an outbox in PostgreSQL', () => {
   });
 });
 
-test('a slot waits for the log of the outbox and of everything else', () => {
+test('a replication slot retains the write-ahead log of the outbox and of the rest of the database', () => {
   const given = {
     'outbox.store': 'postgres',
     'outbox.payload': '512 B',
@@ -78,7 +78,7 @@ test('a slot waits for the log of the outbox and of everything else', () => {
   expect(figure(given, 'outbox.walPerSecond')).toBeGreaterThan(100 * 512);
 });
 
-test('dead rows stand until a vacuum comes, which a large table puts off', () => {
+test('dead rows remain until a vacuum, which comes later for a large table', () => {
   const given = { 'outbox.store': 'postgres', 'outbox.rowRetention': '10 d', 'outbox.longestTransaction': '0 s' };
   // 86.4 million rows; autovacuum starts at 50 dead rows and a fifth of the table.
   expect(figure(given, 'outbox.deadRows')).toBeCloseTo(50 + 0.2 * 86_400_000, 3);

@@ -46,7 +46,7 @@ describe('index against memory', () => {
     expect(value('inbox.touchedBytes')).toBeCloseTo(86_400_000 * value('inbox.uniqueIndexBytesPerRow'), 0);
   });
 
-  test('the finding speaks when memory is too small, and not when it is large enough', () => {
+  test('the finding appears only if memory is too small', () => {
     expect(findingOf({ ...memory(postgres), design: 'inbox-table' }, 'store.index-exceeds-memory')?.figures).toContain(
       'plainTable.readsPerSecond',
     );

@@ -154,7 +154,7 @@ test('runs that delete all that is due converge', () => {
   expect(findingOf(given, 'cleanup.does-not-converge')).toBeUndefined();
 });
 
-test('runs that do not fall come to an end, however much is left', () => {
+test('runs that each delete the same number of rows converge, however many are left', () => {
   const given = { ...givenOf('sweep-1299'), 'inbox.retention.deletedPerRun': '[5000, 5000, 5000]' };
   expect(findingOf(given, 'cleanup.does-not-converge')).toBeUndefined();
 });

@@ -8,7 +8,7 @@ import { figuresWith, profileWith } from './inbox-of.ts';
 
 const models = modelledStores;
 
-test.each(models)('$id has the figures that every store has', ({ id }) => {
+test.each(models)('$id has the metrics that every store has', ({ id }) => {
   const value = figuresWith({ 'inbox.store': id });
   for (const figure of [
     'freshHeapBytesPerRow',
@@ -55,7 +55,7 @@ test.each(models)('$id keeps every metric, and replaces only those that depend o
   expect(changed.filter(({ id }) => !expressions.has(id) || !(ofEngine.test(id) || isPeakSize(id)))).toEqual([]);
 });
 
-test('every store answers to its names, and no two to the same', () => {
+test('every store is found by each of its names, and no two share a name', () => {
   const words = models.flatMap((store) => storeNames(store).map((word) => [word, store.id]));
   expect(words.map(([word]) => [word, findStore(word)?.id])).toEqual(words);
   expect(words).toContainEqual(['mariadb', 'mysql']);
@@ -63,14 +63,14 @@ test('every store answers to its names, and no two to the same', () => {
   expect(findStore('no-such-store')).toBeUndefined();
 });
 
-test('a sheet is compiled once for a store', () => {
+test('the formulas are compiled once per store', () => {
   const one = sheetFor(profileWith({ 'inbox.store': 'postgres' }));
   expect(sheetFor(profileWith({ 'inbox.store': 'postgresql', 'inbox.window': '1 d' }))).toBe(one);
   expect(sheetFor(profileWith({ 'inbox.store': 'postgres', 'inbox.rowSize': '99 B' }))).not.toBe(one);
   expect(sheetFor(profileWith({}))).not.toBe(one);
 });
 
-test('every figure of a store says what it means and where it comes from', () => {
+test('every metric of a store says what it means and where it comes from', () => {
   for (const store of models) {
     for (const { id, label, note, source } of sheetWith(() => [store, 'model']).figures) {
       expect(

@@ -53,7 +53,7 @@ describe('PostgreSQL, steady state ÷ fresh, as measured', () => {
     expect(tuned.index).toBeLessThan(factors({ ...churn, ...random }).index);
   });
 
-  test('autovacuum waits for its threshold as well, also where no share is asked for', () => {
+  test('autovacuum also waits for its threshold, even with a scale factor of 0', () => {
     // PostgreSQL documentation: threshold + scale factor · rows.
     const calm = { 'inbox.store': 'postgres', 'workload.throughput': '1M/day', 'inbox.window': '1 d' };
     const byNumber = { 'inbox.retention.vacuumScaleFactor': '0%', 'inbox.retention.vacuumThreshold': '100000 rows' };
@@ -89,7 +89,7 @@ describe('PostgreSQL, steady state ÷ fresh, as measured', () => {
     expect(figuresWith({ ...large, 'inbox.retention.vacuum': 'after-batch' })('inbox.deadRows')).toBe(0);
   });
 
-  test('autovacuum looks once a minute, so a window of a minute has as many dead rows as living ones', () => {
+  test('autovacuum checks once a minute, so a window of a minute has as many dead rows as live ones', () => {
     const small = {
       ...churn,
       'workload.throughput': '40/s',
@@ -99,7 +99,7 @@ describe('PostgreSQL, steady state ÷ fresh, as measured', () => {
     expect(figuresWith(small)('inbox.deadRows')).toBe(2400);
   });
 
-  test('row deletes need an index on received_at, which is there once only', () => {
+  test('row deletes need an index on received_at, which is counted only once', () => {
     const own = figuresWith({ ...batched, ...random });
     const listed = figuresWith({ ...batched, ...random, 'inbox.indexes': '[{type: timestamp}]' });
     expect(own('inbox.cleanupIndexBytesPerRow')).toBeGreaterThan(22.5);
@@ -120,7 +120,7 @@ describe('other stores', () => {
     expect(value('inbox.peakBytes') / value('inbox.bytes')).toBeCloseTo(1.28, 10);
   });
 
-  test('a key that Redis never expires stands in one table only', () => {
+  test('a Redis key without a TTL is in only one hash table', () => {
     const expiring = figuresWith({ 'inbox.store': 'redis', 'inbox.window': '1000 s' });
     const kept = figuresWith({ 'inbox.store': 'redis', 'inbox.window': '1000 s', 'inbox.retention.kind': 'delete' });
     expect(expiring('inbox.freshBytesPerRow') - kept('inbox.freshBytesPerRow')).toBeCloseTo(
@@ -139,18 +139,18 @@ describe('other stores', () => {
 const rowIn = (store: string): number => figuresWith({ 'inbox.store': store })('inbox.bytesPerRow');
 
 describe('row sizes', () => {
-  test('without a store a row takes the flat 120 B', () => {
+  test('without a store, a row has the default size of 120 B', () => {
     expect(figuresWith({})('inbox.bytesPerRow')).toBe(120);
   });
 
-  test('a row size given flat wins over the store, and the model stays beside it', () => {
+  test('a stated row size overrides the store model, whose estimate is still reported', () => {
     const value = figuresWith({ ...churn, 'inbox.rowSize': '200 B' });
     expect(value('inbox.bytesPerRow')).toBe(200);
     expect(value('inbox.bytes')).toBe(200 * value('inbox.rows'));
     expect(value('inbox.steadyBytesPerRow')).not.toBe(200);
   });
 
-  test('a store without a model keeps the flat row size', () => {
+  test('a store without a model keeps the default row size', () => {
     expect(figuresWith({ 'inbox.store': 'oracle' })('inbox.bytesPerRow')).toBe(120);
   });
 

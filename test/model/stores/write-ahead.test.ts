@@ -10,12 +10,12 @@ describe('write-ahead log of PostgreSQL, key of 30 characters, as measured', () 
     expect(value('inbox.walPerPlainInsert')).toBeCloseTo(253, 6);
   });
 
-  test('265 B at 100 messages a transaction', () => {
+  test('265 B at 100 messages per transaction', () => {
     const value = figuresWith({ ...postgres, 'inbox.messagesPerTransaction': '100' });
     expect(value('inbox.walPerInsert')).toBeCloseTo(265, 0);
   });
 
-  test('about 338 B for a whole turnover of a plain insert, a delete and a vacuum', () => {
+  test('about 338 B for a plain insert, its delete and the vacuum', () => {
     const value = figuresWith(postgres);
     // That measurement had no cleanup index, whose entry takes 64 B.
     expect(value('inbox.walPerPlainInsert') + value('inbox.walPerDelete')).toBeCloseTo(338 + 64, 6);
@@ -43,7 +43,7 @@ describe('write-ahead log of PostgreSQL, key of 30 characters, as measured', () 
     expect(Math.abs((withoutDeletes + 85) / 2098 - 1)).toBeLessThan(0.005);
   });
 
-  test('hardly any page is logged whole under ascending keys', () => {
+  test('ascending keys cause hardly any full-page images', () => {
     expect(figuresWith(postgres)('inbox.fullPageImagesPerRow')).toBeLessThan(1);
   });
 
@@ -52,7 +52,7 @@ describe('write-ahead log of PostgreSQL, key of 30 characters, as measured', () 
     expect(one('inbox.walPerInsert')).toBeCloseTo(302 + 48 + 16, 6);
   });
 
-  test('a second of it is inserts times bytes a row; a stored position adds 90 B to each transaction', () => {
+  test('the rate is inserts times bytes per row, and a stored offset adds 90 B to each transaction', () => {
     const value = figuresWith({
       ...postgres,
       'source.partitions': '24',

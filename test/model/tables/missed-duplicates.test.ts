@@ -16,20 +16,20 @@ const drill: Given = { 'workload.throughput': '40/s', 'consumer.drainRate': '490
 describe('a replay', () => {
   const late: Given = { ...drill, 'inbox.window': '5 s', 'horizons.replay': '20 s' };
 
-  test('is worked off while new messages arrive, so late ones come later still: 653 were measured', () => {
+  test('drains while new messages arrive, which delays its duplicates further: 653 were measured', () => {
     expect(valueOf(late, 'escape.replay')).toBeCloseTo(653, 0);
   });
 
-  test('lets nothing through within the window', () => {
+  test('has no missed duplicates within the window', () => {
     expect(valueOf({ ...late, 'inbox.window': '20 s' }, 'escape.replay')).toBe(0);
   });
 
-  test('is applied twice as a whole where the consumer gains nothing on it', () => {
+  test('is applied twice in full if the consumer cannot catch up', () => {
     expect(valueOf({ ...late, 'consumer.drainRate': '40/s' }, 'escape.replay')).toBe(800);
     expect(valueOf({ ...late, 'consumer.drainRate': '41/s' }, 'escape.replay')).toBe(800);
   });
 
-  test('is worked off at what the consumers can do where nobody gives a drain rate', () => {
+  test('drains at the capacity of the consumers if no drain rate is set', () => {
     const { 'consumer.drainRate': _, ...unsaid } = late;
     // 49 handlers of 100 ms are the 490 a second of the drill.
     const given = { ...unsaid, 'consumer.instances': '49', 'consumer.workTime': '100 ms' };
@@ -37,14 +37,14 @@ describe('a replay', () => {
     expect(notCovered(given)).not.toContain('at least');
   });
 
-  test('is counted at least where nobody gives a drain rate', () => {
+  test('is counted as a lower bound if the drain rate is unknown', () => {
     const given = { 'workload.throughput': '40/s', 'inbox.window': '5 s', 'horizons.replay': '20 s' };
     expect(valueOf(given, 'escape.replay')).toBe(600);
     expect(notCovered(given)).toContain('at least 600 msg would be applied twice');
   });
 });
 
-describe('what a dead consumer held', () => {
+describe('the messages of a crashed consumer', () => {
   const crashing: Given = {
     'inbox.window': '30 min',
     'source.deliveries': '10',
@@ -52,27 +52,27 @@ describe('what a dead consumer held', () => {
     'consumer.unacked': '20 msg',
   };
 
-  test('comes back after one lease, within a window that ten of them outlast', () => {
+  test('are redelivered after one visibility timeout, even if the window is shorter than ten of them', () => {
     const given = { ...crashing, 'source.lease': '10 min' };
     expect(valueOf(given, 'horizon.redelivery')).toBe(6000);
     expect(valueOf(given, 'escape.redelivery')).toBe(0);
     expect(valueOf({ ...given, 'source.lease': '40 min' }, 'escape.redelivery')).toBe(100);
   });
 
-  test('comes back at once from a broker that notices', () => {
+  test('are redelivered at once by a broker that detects the crash', () => {
     const given = { ...crashing, 'source.system': 'rabbitmq', 'source.lease': '40 min' };
     expect(valueOf(given, 'escape.redelivery')).toBe(0);
   });
 });
 
-describe('a provider of calls that forgets keys', () => {
+describe('a provider whose idempotency keys expire', () => {
   const call: Given = {
     'effect.kind': 'external-call',
     'effect.transactional': 'no',
     'effect.idempotencyKeyWindow': '1 d',
   };
 
-  test('is called again by a replay, as late as its messages come', () => {
+  test('is called again for the replayed messages whose keys have expired', () => {
     // The oldest four days, worked off at twice the rate at which messages still arrive.
     const given = { ...call, 'horizons.replay': '14 d', 'consumer.drainRate': '200/s' };
     expect(valueOf({ ...given, 'effect.idempotencyKeyWindow': '10 d' }, 'keys.escaping')).toBe(100 * 86_400 * 4 * 2);
@@ -96,7 +96,7 @@ describe('with dropped partitions', () => {
     'inbox.retention.partition': '60 s',
   };
 
-  test('nothing of a replay is applied twice, and the database refuses the rest: 3,062 were measured', () => {
+  test('nothing of a replay is applied twice, and the database rejects the expired part: 3,062 were measured', () => {
     const { figures } = planOf(dropped);
     expect(figures.get('escape.replay')?.value).toBe(0);
     const [least, most] = ['refused.replayLeast', 'refused.replayMost'].map(
@@ -108,7 +108,7 @@ describe('with dropped partitions', () => {
     expect(notCovered(dropped)).not.toContain('would be applied twice');
   });
 
-  test('by arrival time the old row finds a partition, and is applied twice', () => {
+  test('by arrival time, an old message lands in a current partition and is applied twice', () => {
     const given = { ...dropped, 'inbox.retention.partitionBy': 'arrival-time' };
     expect(valueOf(given, 'escape.replay')).toBeCloseTo((3600 * 490) / 450, 6);
     expect(valueOf(given, 'refused.replayMost')).toBeUndefined();
@@ -125,17 +125,17 @@ describe('an outage', () => {
     'horizons.outage': '2 h',
   };
 
-  test('repeats what was applied and not settled when it began, not all that waited', () => {
+  test('repeats the messages that were applied but unacknowledged when it began, not the whole backlog', () => {
     expect(valueOf({ ...outage, 'inbox.window': '1 h' }, 'escape.outage')).toBe(5000);
   });
 
-  test('of a log repeats that first, so a window of little more than the outage covers it', () => {
+  test('on a log repeats those messages first, so a window slightly longer than the outage covers them', () => {
     const covered = { ...outage, 'inbox.window': '2.5 h' };
     expect(valueOf(covered, 'escape.outage')).toBe(0);
     expect(notCovered(covered)).toBe('');
   });
 
-  test('of a queue without order repeats it until the backlog is drained', () => {
+  test('on an unordered queue can repeat those messages until the backlog is drained', () => {
     const queue: Given = {
       'workload.throughput': '2,000/s',
       'consumer.drainRate': '6,000/s',
@@ -147,7 +147,7 @@ describe('an outage', () => {
   });
 });
 
-test('of retries those escape whose delay is above the window', () => {
+test('retries are missed if their delay exceeds the window', () => {
   const given = { 'workload.throughput': '1,000,000/day', 'producer.retryRate': '1%', 'horizons.producerRetry': '4 h' };
   // Delays spread evenly over 4 h: a quarter of 10,000 a day is later than 3 h.
   expect(valueOf({ ...given, 'inbox.window': '3 h' }, 'escape.producerRetry')).toBeCloseTo(2500, 6);

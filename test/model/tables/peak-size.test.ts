@@ -29,7 +29,7 @@ describe.each([
   });
 });
 
-test('even traffic has no weekdays', () => {
+test('even traffic needs no extra disk for weekdays', () => {
   expect(countHours('provision.diskBytes', { inbox: { window: '2 d' } }, 1)).toBeCloseTo(48, 2);
 });
 

@@ -14,7 +14,7 @@ describe('a set that is cleared when it is full', () => {
     'horizons.replay': '30 d',
   };
 
-  test('guarantees nothing, and goes every 100 days', () => {
+  test('guarantees no window, and is cleared every 100 days', () => {
     expect(valueOf(full, 'window.effective')).toBe(0);
     expect(valueOf(full, 'memory.longest') / day).toBeCloseTo(100, 9);
     expect(valueOf(full, 'window.mean') / day).toBeCloseTo(50, 9);
@@ -30,7 +30,7 @@ describe('a set that is cleared when it is full', () => {
     expect(valueOf(full, 'escape.replay')).toBeCloseTo(30_000, 6);
   });
 
-  test('keeps half of its count limit for sure when only half of it goes', () => {
+  test('guarantees half of its count limit if only half of it is cleared', () => {
     const half = { ...full, 'inbox.forgets': 'half', 'workload.peakFactor': '2' };
     expect(valueOf(half, 'window.effective') / day).toBeCloseTo(25, 9);
     expect(valueOf(half, 'window.mean') / day).toBeCloseTo(75, 9);
@@ -40,15 +40,18 @@ describe('a set that is cleared when it is full', () => {
 test.each<[string, number, Given]>([
   ['generations', 1e6, { 'inbox.generations': '2', 'inbox.generationPeriod': '12 h' }],
   ['a set cleared by count', 3e6, { 'inbox.countLimit': '3M msg', 'inbox.forgets': 'all' }],
-])('%s without a stated window are planned with their own, and not with seven days', (_about, keys, ends) => {
-  const given = { 'workload.throughput': '1,000,000/day', ...ends };
-  expect(valueOf(given, 'window.requested') / day).toBeCloseTo(keys / 1e6, 9);
-  for (const rows of ['inbox.rows', 'memory.rows']) expect(valueOf(given, rows) / keys, rows).toBeCloseTo(1, 9);
-  // What somebody states stands.
-  expect(valueOf({ ...given, 'inbox.window': '2 d' }, 'window.requested')).toBe(2 * day);
-});
+])(
+  '%s without a stated window are planned with the window that they imply, not with seven days',
+  (_about, keys, ends) => {
+    const given = { 'workload.throughput': '1,000,000/day', ...ends };
+    expect(valueOf(given, 'window.requested') / day).toBeCloseTo(keys / 1e6, 9);
+    for (const rows of ['inbox.rows', 'memory.rows']) expect(valueOf(given, rows) / keys, rows).toBeCloseTo(1, 9);
+    // What somebody states stands.
+    expect(valueOf({ ...given, 'inbox.window': '2 d' }, 'window.requested')).toBe(2 * day);
+  },
+);
 
-describe('generations that take turns', () => {
+describe('rotating generations', () => {
   const filters: Given = {
     'workload.throughput': '1,000,000/day',
     'inbox.generations': '2',
@@ -56,13 +59,13 @@ describe('generations that take turns', () => {
     'horizons.redelivery': '20 h',
   };
 
-  test('two filters of 12 h guarantee 12 h, which 20 h of redelivery outlast, with a million keys at most', () => {
+  test('two filters of 12 h guarantee 12 h, which a redelivery delay of 20 h exceeds, with at most a million keys', () => {
     expect(valueOf(filters, 'window.effective')).toBe(12 * hour);
     expect(rulesOf(filters)).toContain('window.not-covered');
     expect(valueOf(filters, 'memory.rows')).toBeCloseTo(1e6, 3);
   });
 
-  test('are asked for their period: 24 h with two of them are 12 to 24 h, or 24 to 48 h', () => {
+  test('need their period: a window of 24 h with two of them can mean 12 to 24 h, or 24 to 48 h', () => {
     const { 'inbox.generationPeriod': _, ...unsaid }: Given = { ...filters, 'inbox.window': '24 h' };
     expect(rulesOf(unsaid)).toContain('inbox.generation-period-unknown');
     expect([valueOf(unsaid, 'window.effective'), valueOf(unsaid, 'memory.longest')]).toEqual([12 * hour, 24 * hour]);
@@ -70,7 +73,7 @@ describe('generations that take turns', () => {
     expect([valueOf(slow, 'window.effective'), valueOf(slow, 'memory.longest')]).toEqual([24 * hour, 48 * hour]);
   });
 
-  test('one of them is a set that expires as a whole', () => {
+  test('a single generation is a set that expires as a whole', () => {
     const one = { ...filters, 'inbox.generations': '1' };
     expect(valueOf(one, 'window.effective')).toBe(0);
     const { 'inbox.generations': _, 'inbox.generationPeriod': __, ...plain } = filters;
@@ -84,12 +87,12 @@ test('ids kept by count are guaranteed at the peak rate: 6,000 s at the mean are
   expect([valueOf(given, 'window.effective'), valueOf(given, 'window.mean')]).toEqual([1500, 6000]);
 });
 
-test('a size limit ends the window at its bytes ÷ bytes a second', () => {
+test('a size limit ends the window at its bytes ÷ bytes per second', () => {
   const given = { 'workload.throughput': '100/s', 'inbox.rowSize': '100 B', 'inbox.sizeLimit': '36 MB' };
   expect(valueOf(given, 'window.effective')).toBe(hour);
 });
 
-test('lateness keeps state for longer and guarantees nothing more', () => {
+test('allowed lateness retains state for longer, but does not lengthen the window', () => {
   const given = { 'workload.throughput': '100/s', 'inbox.window': '1 h', 'inbox.lateness': '10 min' };
   expect(valueOf(given, 'window.effective')).toBe(hour);
   expect(valueOf(given, 'memory.rows')).toBe(100 * 70 * 60);
@@ -134,12 +137,12 @@ describe('a memory limit', () => {
     expect(valueOf({ ...given, 'workload.peakFactor': '3' }, 'window.effective')).toBe(0);
   });
 
-  test('counts the share that these keys may hold', () => {
+  test('counts only the fraction of memory that these keys may use', () => {
     const given = { ...limited, 'inbox.eviction': 'volatile-ttl', 'inbox.memoryShare': '50%' };
     expect(valueOf(given, 'window.mean')).toBeCloseTo(hour / 2, 6);
   });
 
-  test('without eviction refuses writes, and says so', () => {
+  test('without eviction rejects writes, and says so', () => {
     const given = { ...limited, 'inbox.eviction': 'noeviction' };
     expect(valueOf(given, 'window.effective')).toBe(24 * hour);
     // Room for one hour of keys that stay for 24.
@@ -149,7 +152,7 @@ describe('a memory limit', () => {
 });
 
 describe('a filter in place of keys', () => {
-  test('by its size errs by the keys that it holds', () => {
+  test('of a given size has a false positive rate that follows from its number of keys', () => {
     // A public report: 2 GiB, 20 functions and 597,453,122 keys give 1.0e-6.
     const given = {
       'workload.throughput': '597,453,122/day',
@@ -165,7 +168,7 @@ describe('a filter in place of keys', () => {
     expect(rulesOf({ ...counted, 'observed.falsePositives': '2 msg' })).not.toContain('bloom.more-false-positives');
   });
 
-  test('of cuckoo kind errs at most 8 ÷ 2^f, as often again with each generation', () => {
+  test('of the cuckoo kind has a false positive rate of at most 8 ÷ 2^f per generation', () => {
     const given = { 'workload.throughput': '8,192/day', 'inbox.cuckoo.fingerprint': '16' };
     expect(valueOf(given, 'cuckoo.errorRate')).toBeCloseTo(8 / 65_536, 12);
     expect(valueOf(given, 'cuckoo.lostPerDay')).toBeCloseTo(1, 9);

@@ -6,7 +6,7 @@ const rulesOf = (given: Given): readonly string[] => planOf(given).findings.map(
 
 const [minute, hour] = [60, 3600];
 
-describe('the broker remembers', () => {
+describe('the broker retains', () => {
   const stream: Given = { 'workload.throughput': '10,000/s', 'producer.system': 'jetstream' };
 
   test.each([
@@ -22,7 +22,7 @@ describe('the broker remembers', () => {
   });
 });
 
-describe('a claim with an end', () => {
+describe('a claim with an expiry', () => {
   const claim: Given = { 'source.lease': '30 s', 'source.deliveries': '5' };
 
   test('of 1 h outlasts five deliveries 30 s apart, and the message is lost', () => {
@@ -33,12 +33,12 @@ describe('a claim with an end', () => {
     expect(rulesOf({ ...given, 'inbox.claim.expiry': '120 s' })).toContain('claim.outlives-redelivery');
   });
 
-  test('of 10 s lets six attempts at 60 s of work run at once', () => {
+  test('of 10 s lets six attempts with 60 s of processing run at once', () => {
     const given = { 'source.lease': '5 s', 'inbox.claim.expiry': '10 s', 'consumer.workTime': '60 s' };
     expect(valueOf(given, 'claim.atOnce')).toBe(6);
   });
 
-  test('that begins with the receive has to hold for the wait in the buffer too', () => {
+  test('that starts on receipt must also last for the wait in the buffer', () => {
     const given = {
       'inbox.claim.expiry': '60 s',
       'consumer.workTime': '10 s',
@@ -51,13 +51,13 @@ describe('a claim with an end', () => {
   });
 });
 
-test('four groups on one key lose three handlings of each message', () => {
+test('four consumer groups that share one key skip each message three times', () => {
   const given = { 'workload.throughput': '10/s', 'workload.handlers': '4', 'inbox.uniqueColumns': '[message_id]' };
   expect(valueOf(given, 'inbox.lostHandlings')).toBe(2_592_000);
   expect(valueOf({ ...given, 'inbox.uniqueColumns': '[message_id, consumer_id]' }, 'inbox.lostHandlings')).toBeNaN();
 });
 
-test('a sender that forgets its keys after 1 h ends every later memory, one of 24 h at the provider among them', () => {
+test('a sender whose keys expire after 1 h limits every later window, including 24 h at the provider', () => {
   const given = {
     'producer.keyLifetime': '1 h',
     'effect.kind': 'external-call',
@@ -69,23 +69,23 @@ test('a sender that forgets its keys after 1 h ends every later memory, one of 2
   expect(planOf(given).window?.limitedBy).toBe('producer.keyLifetime');
 });
 
-describe('a warehouse that remembers inserts', () => {
+describe('a warehouse that deduplicates inserts', () => {
   const inserts: Given = {
     'workload.throughput': '10,000/s',
     'consumer.batch': '1,000 msg',
     'effect.system': 'clickhouse',
   };
 
-  test('recognises a repeated one for as long as its blocks or its time last', () => {
+  test('detects a repeated insert until its block limit or its time limit is reached', () => {
     expect(valueOf(inserts, 'effect.dedupWindow')).toBe(1000);
     expect(valueOf({ ...inserts, 'consumer.batch': '100,000 msg' }, 'effect.dedupWindow')).toBe(hour);
   });
 
-  test('had a block for each partition that an insert touches', () => {
+  test('uses one block for each partition that an insert touches', () => {
     expect(valueOf({ ...inserts, 'effect.blocksPerInsert': '4' }, 'effect.dedupWindow')).toBe(250);
   });
 
-  test('knows no token of a batch that a redelivery cuts anew: 4,000 rows more with a message that always fails', () => {
+  test('does not detect a batch that a redelivery regroups: 4,000 extra rows with a message that always fails', () => {
     const given = { ...inserts, 'effect.tokenOf': 'redelivered-batch', 'source.deliveries': '5' };
     expect(valueOf(given, 'effect.dedupWindow')).toBe(0);
     expect(valueOf(given, 'effect.repeatedByLostAnswer')).toBe(4000);
@@ -106,12 +106,12 @@ describe('the retention of the source', () => {
   test.each([
     ['52 MB/s', 165],
     ['123 MB/s', 70],
-  ])('of 8 GiB shared with others who write %s is %d s', (other, seconds) => {
+  ])('of 8 GiB, shared with other writers of %s, is %d s', (other, seconds) => {
     const given = { ...log, 'source.partitions': '1', 'source.retentionBytes': '8 GiB', 'source.otherBytes': other };
     expect(Math.round(valueOf(given, 'retention.effective'))).toBe(seconds);
   });
 
-  test('is the shortest of its ends, with the bytes of each partition', () => {
+  test('is the shortest of its limits, with the size limit applied to each partition', () => {
     const given: Given = {
       ...log,
       'source.partitions': '12',
@@ -124,7 +124,7 @@ describe('the retention of the source', () => {
     expect(valueOf({ ...given, 'source.retentionCount': '360,000 msg' }, 'retention.effective')).toBe(hour);
   });
 
-  test('loses what an outage leaves beyond it', () => {
+  test('loses the messages that expire during an outage', () => {
     const given = { 'source.retentionCount': '360,000 msg', 'horizons.outage': '2 h' };
     expect(valueOf(given, 'retention.lostByOutage')).toBe(360_000);
     expect(rulesOf(given)).toContain('outage.exceeds-retention');
@@ -134,7 +134,7 @@ describe('the retention of the source', () => {
 describe('a FIFO queue of Amazon SQS', () => {
   const queue: Given = { 'producer.system': 'sqs-fifo', 'workload.throughput': '1,000/s' };
 
-  test('takes 300 sends a second, and 3,000 messages in tens', () => {
+  test('accepts 300 sends per second, or 3,000 messages in batches of ten', () => {
     expect(valueOf(queue, 'broker.ceiling')).toBe(300);
     expect(rulesOf(queue)).toContain('broker.dedup-ceiling');
     const inTens = { ...queue, 'producer.sendBatch': '10' };

@@ -4,7 +4,7 @@ import { planWith, run, say } from '../../systems/libraries/run.ts';
 const none = '--set practices.expiry=none';
 const yearOfRows = 100 * 86_400 * 365;
 
-test('a table with bodies that fills its disk', async () => {
+test('the summary shows the growth of an uncleaned table with message bodies', async () => {
   const measured = '--set inbox.measured.rows=90k --set inbox.measured.bytes=720MB --set inbox.freeDisk=100MB';
   const text = await say(`plan --source webhook --database postgres --throughput 3000/day ${measured} ${none}`);
   // 3,000 rows of 8 kB are 24 MB a day, and 720 MB + 365 × 24 MB are 9.48 GB.
@@ -53,7 +53,7 @@ test('the price is that of the storage in a year', async () => {
   expect(year.read('cost.storage') / week.read('cost.storage')).toBeCloseTo(365 / 9);
 });
 
-test('an outbox states it apart from the inbox', async () => {
+test('an uncleaned outbox is reported separately from the inbox', async () => {
   const flags =
     '--throughput 100/s --set outbox.retention.kind=none --set outbox.rowSize=1kB --set outbox.freeDisk=8.64TB';
   const { figures, read, problems } = await planWith(flags);

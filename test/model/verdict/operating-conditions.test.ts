@@ -21,7 +21,7 @@ describe('a late first delivery', () => {
       '--source stripe --database postgres --throughput 5/s --window 30d --design time-partitioned-inbox',
       'arrives within 30 d',
     ],
-  ])('is a condition in the summary of %s, which keeps its tick', async (flags, words) => {
+  ])('is a condition in the summary of %s, which keeps its check mark', async (flags, words) => {
     const summary = await print(`plan ${flags}`);
     expect(summary.split(words)).toHaveLength(2);
     expect(summary).toContain('✓');
@@ -34,7 +34,7 @@ describe('a late first delivery', () => {
     expect(await print(`plan ${flags}`)).toContain(`each event is published within ${windows[1]} of`);
   });
 
-  test('a dedup table with partitions is not said to do without event times', async () => {
+  test('the report does not claim that a partitioned dedup table needs no event times', async () => {
     const gain = 'does not rely on event times';
     expect(await print(`plan ${kafka} --full`)).toContain(gain);
     const report = await print(`plan ${dropping} --full`);

@@ -30,7 +30,7 @@ describe('a key that is stored before the effect', () => {
     });
   });
 
-  it('passes the gate if it is accepted, but gets no tick', async () => {
+  it('passes the gate if it is accepted, but gets no check mark', async () => {
     const accept = [{ rule: 'inbox.marker-before-effect', reason: 'A job repairs it' }];
     const planned = plan(loadProfile({ values: { ...values, accept } }));
     expect(planned.verdict.safe).toBe(false);
@@ -47,7 +47,7 @@ it('reports a broken requirement that no other rule has', async () => {
   expect(text).not.toContain('✓');
 });
 
-it("takes a sender's limit for a manual resend as an assumption, and counts nothing from it", async () => {
+it("treats a sender's limit for a manual resend as an assumption, and counts no duplicates from it", async () => {
   const line = '--source github --database postgres --throughput 1/s --design inbox --window 2min';
   const assumed = await run(line);
   expect(assumed).toContain('! The window of 2 min is too short');
@@ -149,7 +149,7 @@ it.each([
     `${kafka} --throughput 2000/s --set producer.upstreamHorizon=1h --set producer.keyLifetime=5min`,
     'Lengthen producer.keyLifetime',
   ],
-])('%s gets no tick', async (line, words) => {
+])('%s gets no check mark', async (line, words) => {
   const text = await run(line);
   expect(text).toContain(words);
   expect(text).not.toContain('✓');
@@ -184,7 +184,7 @@ describe('an input of a design that is not built', () => {
   });
 });
 
-it('gives no tick to a design that leaves resends, even if it is the best one and no requirement is broken', () => {
+it('does not call a design safe that misses resends, even if it is the best one and no requirement is broken', () => {
   const { recommendation, verdict } = plan(loadProfile({ preset: 'flink-to-kafka' }));
   expect(recommendation.guarantee).toBe('partial');
   expect(verdict.requirements.filter(({ state, rule }) => state === 'broken' || rule !== undefined)).toEqual([]);
