@@ -37,7 +37,7 @@ export interface Flag extends Options {
   /** Like `synonyms`, for the names that reports print. These are accepted too, but the help does not list them. */
   readonly printedAs?: Readonly<Record<string, string>>;
   /** The allowed items, for a flag that takes a comma-separated list. */
-  readonly words?: readonly string[];
+  readonly listItems?: readonly string[];
 }
 
 /** A positional argument. All are declared optional to yargs, so that each command reports a missing one itself. */

@@ -1,7 +1,7 @@
 import { inputAt, type InputPath } from '../model/inputs.ts';
 import { libraries } from '../systems/libraries.ts';
 import type { Flag, FlagGroup, Flags, OrderedArguments, Positional } from './command.ts';
-import { formatNames, type DocumentKind, formats } from './output/formats.ts';
+import { listFormatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
 import { type FlagValue, readSetting } from '../profile/index.ts';
 import { headlineIds } from '../model/index.ts';
@@ -289,7 +289,7 @@ export function reportFlags(kind: DocumentKind) {
 }
 
 /** Like `reportFlags`, but `--output` is repeatable, and its files are written in addition to standard output. */
-export function reportsFlags(kind: DocumentKind) {
+export function multiReportFlags(kind: DocumentKind) {
   const output = {
     type: 'string',
     array: true,
@@ -322,7 +322,7 @@ export const outputFlags = {
 } as const satisfies Record<string, Flag>;
 
 function formatFlag(kind: DocumentKind) {
-  const choices = formatNames(kind);
+  const choices = listFormatNames(kind);
   const purposes = choices.map((name) => `${name} ${formats[name]?.purpose ?? ''}`.trim());
   const format = {
     type: 'string',
@@ -334,7 +334,7 @@ function formatFlag(kind: DocumentKind) {
     choices,
     synonyms: Object.fromEntries(
       choices.flatMap((name) =>
-        (formats[name]?.endings ?? [])
+        (formats[name]?.extensions ?? [])
           .filter((extension) => extension !== name)
           .map((extension) => [extension, name] as const),
       ),

@@ -10,14 +10,14 @@ import { DeprecationLog } from './profile/deprecations.ts';
  * anywhere in a line. An inserted zero-width space disables both kinds of command.
  * @param isJson Writes the second `#` as a JSON escape sequence instead, which leaves the parsed data unchanged.
  */
-export function inert(text: string, isJson = false): string {
+export function escapeCiCommands(text: string, isJson = false): string {
   return text
     .replaceAll(/##(?=\[|vso\[)/g, isJson ? String.raw`#\u0023` : '#\u200B#')
     .replaceAll(/^([^\S\n]*)(?=::)/gm, '$1\u200B');
 }
 
 /** An output stream, with the terminal properties that a renderer needs. */
-export interface Sink {
+export interface OutputStream {
   readonly write: (text: string) => void;
   readonly isTTY: boolean;
   /** Columns of the terminal; undefined for a pipe or a file. */
@@ -26,8 +26,8 @@ export interface Sink {
 
 /** The streams, environment and per-run state of the CLI. Tests pass an in-memory implementation. */
 export interface Io {
-  readonly stdout: Sink;
-  readonly stderr: Sink;
+  readonly stdout: OutputStream;
+  readonly stderr: OutputStream;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Standard input as chunks of decoded text. */
   readonly stdin: AsyncIterable<string>;
@@ -40,20 +40,20 @@ export interface Io {
   /** Collects the deprecated keys and values that were used, for one warning at the end of the run. */
   readonly deprecations: DeprecationLog;
   /** The streams for interactive prompts. Undefined unless both standard input and standard error are terminals. */
-  readonly conversation?: Conversation | undefined;
+  readonly conversation?: PromptStreams | undefined;
 }
 
 /** The input and output streams of an interactive terminal. */
-export interface Conversation {
+export interface PromptStreams {
   readonly input: NodeJS.ReadableStream;
   readonly output: NodeJS.WritableStream;
 }
 
 /** Creates the `Io` of the current process. */
-export function processIo(): Io {
+export function createProcessIo(): Io {
   return {
     stdout: createSink('stdout'),
-    stderr: createSink('stderr', inert),
+    stderr: createSink('stderr', escapeCiCommands),
     env: process.env,
     // A getter, so that standard input is opened only by a run that reads it.
     get stdin() {
@@ -80,7 +80,7 @@ const descriptors = { stdout: 1, stderr: 2 } as const;
  * takes about 5% of a short run. The stream is used only for a character device such as a terminal, or after a write to
  * a full non-blocking pipe has failed with EAGAIN.
  */
-function createSink(name: 'stdout' | 'stderr', transform = (text: string) => text): Sink {
+function createSink(name: 'stdout' | 'stderr', transform = (text: string) => text): OutputStream {
   // After a non-bigint stat of a pipe, Node.js stops resolving symbolic links, which breaks drivers installed by pnpm.
   const isDevice = fstatSync(descriptors[name], { bigint: true }).isCharacterDevice();
   // True from the start for standard error, so that a broken pipe there is never reported as a failure.

@@ -3,7 +3,7 @@ import { InputError } from '../errors/input-error.ts';
 import { version } from '../version.ts';
 import { completionRequest } from './command.ts';
 import type { Io } from './io.ts';
-import { namedCommand, printGeneral, runCommand, withDefaultCommand } from './parsing/parser.ts';
+import { findCommandName, printHelpOrVersion, runCommand, withDefaultCommand } from './parsing/parser.ts';
 import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
 
@@ -48,9 +48,9 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     return exitCodes.fine;
   }
   const commandLine = withDefaultCommand(argv);
-  const name = await namedCommand(commandLine);
+  const name = await findCommandName(commandLine);
   if (name !== undefined) return (await runCommand(name, commandLine, io)) ?? exitCodes.fine;
-  await printGeneral(argv, io);
+  await printHelpOrVersion(argv, io);
   return exitCodes.fine;
 }
 

@@ -19,5 +19,5 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 /** The outcome of a command: its exit code, and the messages to print to standard error, one per line. */
 export interface Verdict {
   readonly code: ExitCode;
-  readonly says?: readonly string[];
+  readonly messages?: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { run } from '../../src/cli/run.ts';
-import type { Conversation, Io } from '../../src/cli/io.ts';
+import type { PromptStreams, Io } from '../../src/cli/io.ts';
 import { DeprecationLog } from '../../src/cli/profile/deprecations.ts';
 
 /** What a run left behind. */
@@ -17,7 +17,7 @@ export interface World {
   /** Whether standard output is a terminal, and how wide it is. */
   readonly terminal?: number;
   /** Where a person answers questions. */
-  readonly conversation?: Conversation;
+  readonly conversation?: PromptStreams;
 }
 
 /** Runs the whole command line in this process. */

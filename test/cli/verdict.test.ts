@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failOnLevels } from '../../src/gate/fail-on.ts';
-import { planVerdict } from '../../src/cli/gate/plan-verdict.ts';
+import { decidePlanVerdict } from '../../src/cli/gate/plan-verdict.ts';
 import { choosePolicy } from '../../src/gate/fail-on.ts';
 import { exitCodes } from '../../src/cli/verdict.ts';
 import { listRefusals } from '../../src/gate/refusals.ts';
@@ -8,7 +8,7 @@ import type { Finding, Level } from '../../src/model/results/finding.ts';
 
 const finding = (level: Level): Finding => ({ rule: `test.${level}`, level, message: '', figures: [], advice: '' });
 const exitCodeOf = (findings: readonly Finding[], failOn: (typeof failOnLevels)[number]): number =>
-  planVerdict(findings, undefined, failOn).code;
+  decidePlanVerdict(findings, undefined, failOn).code;
 const all = [finding('info'), finding('warning'), finding('failure')];
 
 test('the documented exit codes do not change', () => {

@@ -36,7 +36,7 @@ test.each([
 test('every machine-readable format has a schema', () => {
   // Search results are an explain document, validated above.
   expect([...Object.keys(documentSchemas), 'search'].toSorted()).toEqual(
-    Object.keys(formats['json']?.of ?? {}).toSorted(),
+    Object.keys(formats['json']?.renderers ?? {}).toSorted(),
   );
 });
 

@@ -11,8 +11,8 @@ import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
-import { profileOf, usualProfile } from '../profile/profile-arguments.ts';
-import { report } from '../skeleton.ts';
+import { loadProfileFromArguments, defaultProfileFile } from '../profile/profile-arguments.ts';
+import { runReport } from '../report-steps.ts';
 import { findShortName, shortNames } from '../../profile/short-names.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -47,13 +47,14 @@ export const explain = command({
   run: (args, io) => {
     const id = args.FIGURE && io.deprecations.resolvePath(spellFigure(args.FIGURE));
     const rule = ruleCatalogue.find((candidate) => candidate.id === id);
-    if (rule !== undefined) return report({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
+    if (rule !== undefined)
+      return runReport({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
     const hasService =
       Object.entries(args).some(
         ([name, value]) =>
           value !== undefined &&
           (name === 'PROFILE' || (name in describingFlags && name !== 'cost' && name !== 'prices')),
-      ) || existsSync(resolve(io.cwd, usualProfile));
+      ) || existsSync(resolve(io.cwd, defaultProfileFile));
     // Without a service, a short name is a word to search for.
     const isShort = hasService && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
     if (
@@ -63,12 +64,12 @@ export const explain = command({
       !listKnownFigures().has(id) &&
       !costFigure.test(id)
     ) {
-      return report({ document: 'search', read: () => id, compute: search }, args, io);
+      return runReport({ document: 'search', read: () => id, compute: search }, args, io);
     }
-    return report(
+    return runReport(
       {
         document: 'explain',
-        read: () => profileOf(args, io),
+        read: () => loadProfileFromArguments(args, io),
         compute: (profile) => {
           if (id !== undefined && !isShort) requireInProfile(id, profile);
           return { plan: plan(profile), id, full: args.full };

@@ -13,7 +13,7 @@ export const commandGroups = [
 ] as const;
 
 /** A command's entry in the top-level help. Its flags and implementation are imported on demand by `load`. */
-export interface Listed {
+export interface CommandEntry {
   /** The usage line: the command name and its positional arguments. */
   readonly line: string;
   readonly group: (typeof commandGroups)[number];
@@ -167,6 +167,6 @@ export const commands = {
     summary: 'Print a completion script for bash, zsh or fish',
     load: async () => (await import('./completion.ts')).completion,
   },
-} as const satisfies Record<string, Listed>;
+} as const satisfies Record<string, CommandEntry>;
 
 export type CommandName = keyof typeof commands;

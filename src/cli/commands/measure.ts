@@ -15,9 +15,9 @@ import { keyFlags, profileFlags, profilePositional, reportFlags } from '../flags
 import type { Io } from '../io.ts';
 import { readQuantity } from '../parsing/numbers.ts';
 import { openOutput } from '../output/output.ts';
-import { profileOf } from '../profile/profile-arguments.ts';
-import { cancelSignal, Progress } from '../output/progress.ts';
-import { report } from '../skeleton.ts';
+import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
+import { createCancelSignal, Progress } from '../output/progress.ts';
+import { runReport } from '../report-steps.ts';
 import { type ExitCode, exitCodes, type Verdict } from '../verdict.ts';
 
 const vacuumModes = ['after-batch', 'autovacuum'] as const;
@@ -120,14 +120,14 @@ export const measure = command({
   run: (args, io) => {
     const readAddress = () => parseStore(args.store ?? 'pglite', io.env);
     if (args.clean === true) return cleanUp(readAddress(), readTimeouts(args.timeout), io);
-    return report(
+    return runReport(
       {
         document: 'measure',
         read: async () => {
           const store = readAddress();
           // In this command, `--store` is a database URL, so it must not set the profile input of the same name.
           const { store: _url, ...profileArguments } = args;
-          const statedProfile = await profileOf(profileArguments, io, { values: placeholderProfile });
+          const statedProfile = await loadProfileFromArguments(profileArguments, io, { values: placeholderProfile });
           // With `--write`, ignore the profile's row size, so that an earlier measurement does not affect this one.
           const { profile } = configure(
             args.write === undefined ? statedProfile : withoutRowSize(statedProfile),
@@ -163,7 +163,7 @@ type Request = Omit<MeasureRequest, 'signal' | 'onProgress'>;
 /** Runs the measurement with a progress line, and cancels it on a signal such as Ctrl-C. */
 async function measureWithProgress(request: Request, io: Io): Promise<Measurement> {
   const progress = new Progress(rowsNeeded(request.rows, request.churn), io, 'rows');
-  const cancel = cancelSignal(io);
+  const cancel = createCancelSignal(io);
   try {
     return await measureStore({ ...request, signal: cancel.signal, onProgress: (done) => progress.at(done) });
   } finally {
@@ -177,13 +177,13 @@ async function measureWithProgress(request: Request, io: Io): Promise<Measuremen
  * reports an unwritable file before any rows are loaded.
  */
 function openProfileWriter(file: string, io: Io): (calibration: Calibration) => Verdict {
-  const target = openOutput(file, io, { edits: true, flag: '--write' });
+  const target = openOutput(file, io, { editsInPlace: true, flag: '--write' });
   const profile = readProfile(file, io.cwd);
   return (calibration) => {
     const { bytesPerRow, derivation, warnings } = calibration;
     target.write(writeRowSize(profile.name, profile.text, calibration));
     const updateMessage = `Updated row-size in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;
-    return { code: exitCodes.fine, says: [updateMessage, ...warnings] };
+    return { code: exitCodes.fine, messages: [updateMessage, ...warnings] };
   };
 }
 

@@ -14,10 +14,10 @@ import {
   samplingFlags,
   serviceFlags,
 } from '../flags.ts';
-import { samplingOf } from '../parsing/whole-numbers.ts';
-import { profileOf } from '../profile/profile-arguments.ts';
+import { readSampling } from '../parsing/whole-numbers.ts';
+import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { reportOrSave } from '../output/plan-outputs.ts';
-import { planVerdict } from '../gate/plan-verdict.ts';
+import { decidePlanVerdict } from '../gate/plan-verdict.ts';
 
 const outputFlag = {
   ...reportFlags('plan').output,
@@ -89,14 +89,14 @@ export const plan = command({
       {
         document: 'plan',
         read: async (formats) => {
-          const sampling = samplingOf(args);
-          const profile = await profileOf(args, io, { printsIgnored: args.output === undefined });
+          const sampling = readSampling(args);
+          const profile = await loadProfileFromArguments(args, io, { printsIgnored: args.output === undefined });
           const checkBudgets = hasBudgets(args, profile)
-            ? await (await import('../gate/budgets.ts')).planGate(args, io, profile)
+            ? await (await import('../gate/budgets.ts')).prepareBudgetCheck(args, io, profile)
             : undefined;
-          return { profile, sampling, judge: checkBudgets, forms: formats };
+          return { profile, sampling, checkBudgets, formats };
         },
-        compute: ({ profile, sampling, judge: checkBudgets, forms: formats }) => {
+        compute: ({ profile, sampling, checkBudgets, formats }) => {
           const { full = false } = args;
           // The text and Markdown summaries do not show the results of the slower searches (such as thresholds, and
           // which missing inputs could change the recommendation), so those searches are skipped for them.
@@ -108,7 +108,7 @@ export const plan = command({
             invocation: describeInvocation(args),
           };
         },
-        verdict: ({ plan: result, gate }) => planVerdict(listObjections(result.verdict), gate, args['fail-on']),
+        verdict: ({ plan: result, gate }) => decidePlanVerdict(listObjections(result.verdict), gate, args['fail-on']),
       },
       args,
       io,

@@ -3,11 +3,11 @@ import { InputError } from '../../errors/input-error.ts';
 import { renderPresets } from '../../report/reference/catalogue.ts';
 import { nearest } from '../../units/index.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../parsing/faults.ts';
+import { describeUnknownValue } from '../parsing/faults.ts';
 import { presetNames } from '../../files/profile-files.ts';
 import { presetTexts } from '../../generated/presets.ts';
 import type { Io } from '../io.ts';
-import { openOutput, layoutOf } from '../output/output.ts';
+import { openOutput, readLayout } from '../output/output.ts';
 import { exitCodes } from '../verdict.ts';
 
 /** `dedup-planner presets`: lists the built-in profiles, or prints one. */
@@ -31,7 +31,7 @@ export const presets = command({
 
 function renderPresetList(io: Io): string {
   const descriptions = presetNames().map((name) => [name, readDescription(name)] as const);
-  return renderPresets(descriptions, layoutOf({}, io, openOutput(undefined, io)));
+  return renderPresets(descriptions, readLayout({}, io, openOutput(undefined, io)));
 }
 
 /** Validates the arguments of `presets NAME`, the short form of `presets show NAME`, and returns the name. */
@@ -41,7 +41,7 @@ function readBareName(name: string, extraArgument: string | undefined): string {
     throw new InputError([
       {
         ...(suggestedText !== undefined && { suggestion: suggestedText }),
-        ...notOneOf('presets', name, presetNames()),
+        ...describeUnknownValue('presets', name, presetNames()),
       },
     ]);
   }
@@ -65,7 +65,7 @@ function getPresetText(name: string | undefined): string {
     ]);
   }
   const text = presetTexts.get(name);
-  if (text === undefined) throw new InputError([notOneOf('presets show', name, names)]);
+  if (text === undefined) throw new InputError([describeUnknownValue('presets show', name, names)]);
   return text;
 }
 

@@ -1,9 +1,9 @@
 import { ruleCatalogue as catalogue, type RuleDescription } from '../../model/index.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../parsing/faults.ts';
+import { describeUnknownValue } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
-import { report } from '../skeleton.ts';
+import { runReport } from '../report-steps.ts';
 
 /** `dedup-planner rules`: lists the rules that produce findings, or shows one. */
 export const rules = command({
@@ -17,7 +17,7 @@ export const rules = command({
     ['rules show window.not-covered', 'Show one rule and why it matters'],
   ],
   run: ({ show, ID: id, ...args }, io) =>
-    report(
+    runReport(
       {
         document: 'rules',
         read: () => (show === undefined ? catalogue : getRule(id)),
@@ -41,6 +41,6 @@ function getRule(id: string | undefined): RuleDescription {
     ]);
   }
   const rule = catalogue.find((candidate) => candidate.id === id);
-  if (rule === undefined) throw new InputError([notOneOf('rules show', id, ids)]);
+  if (rule === undefined) throw new InputError([describeUnknownValue('rules show', id, ids)]);
   return rule;
 }

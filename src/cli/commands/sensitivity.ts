@@ -3,11 +3,11 @@ import type { Profile } from '../../model/inputs.ts';
 import { analyzeHeadline, drawsOf, sensitivityOf } from '../../model/explore.ts';
 import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
-import { figureList } from '../parsing/numbers.ts';
+import { readMetricList } from '../parsing/numbers.ts';
 import { profileFlags, profilePositional, reportFlags, samplingFlags, serviceFlags } from '../flags.ts';
-import { profileOf } from '../profile/profile-arguments.ts';
-import { report } from '../skeleton.ts';
-import { samplingOf } from '../parsing/whole-numbers.ts';
+import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
+import { runReport } from '../report-steps.ts';
+import { readSampling } from '../parsing/whole-numbers.ts';
 
 /**
  * The default sample count for the metrics of the plan summary (the headline metrics). It is lower than the usual
@@ -45,17 +45,17 @@ export const sensitivity = command({
     'A range is low..high (uniform distribution) or low..likely..high (triangular distribution). Correlated inputs ' +
     'are listed under `ties:` in the profile: [[peak, retry-rate]].',
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'sensitivity',
         read: async (formats) => {
-          const sampling = samplingOf(args);
-          const profile = await profileOf(args, io);
+          const sampling = readSampling(args);
+          const profile = await loadProfileFromArguments(args, io);
           // A draw is one random variable: an input with a range, or a group of such inputs that vary together.
           if (drawsOf(profile).length === 0) throw createNoRangeError();
-          return { profile, sampling, forms: formats, asked: figureList('--of', args.of, profile) };
+          return { profile, sampling, formats, requestedMetrics: readMetricList('--of', args.of, profile) };
         },
-        compute: ({ profile, sampling, forms: formats, asked: requestedMetrics }) => {
+        compute: ({ profile, sampling, formats, requestedMetrics }) => {
           if (requestedMetrics === undefined && !formats.includes('json'))
             return analyzeHeadline(
               plan(profile, unprinted),

@@ -9,10 +9,10 @@ import { version } from '../../version.ts';
 import { syntaxTitles } from '../../tools/settings/syntax.ts';
 import { command } from '../command.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
-import { failOnFlag, fromFlag, reportsFlags } from '../flags.ts';
+import { failOnFlag, fromFlag, multiReportFlags } from '../flags.ts';
 import { openOutput } from '../output/output.ts';
 import { Configuration } from '../profile/settings-files.ts';
-import { report } from '../skeleton.ts';
+import { runReport } from '../report-steps.ts';
 import { choosePolicy } from '../../gate/fail-on.ts';
 import { exitCodes } from '../verdict.ts';
 import type { SettingsReading } from '../../tools/settings/index.ts';
@@ -38,7 +38,7 @@ export const settings = command({
       describe: 'Save the values as a commented profile, or update an existing profile.',
       example: 'service.yaml',
     },
-    ...reportsFlags('settings'),
+    ...multiReportFlags('settings'),
     ...failOnFlag,
   },
   examples: [
@@ -55,7 +55,7 @@ export const settings = command({
     'Pulsar, Flink, Redis, PostgreSQL, Celery, MassTransit and NServiceBus. `dedup-planner systems show kafka` lists the settings of a system. ' +
     'File contents are never executed, and passwords are never printed.',
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'settings',
         read: async () => {
@@ -65,7 +65,7 @@ export const settings = command({
           const target =
             args.write === undefined
               ? undefined
-              : openOutput(args.write, io, { force: args.force, edits: profile !== undefined, flag: '--write' });
+              : openOutput(args.write, io, { force: args.force, editsInPlace: profile !== undefined, flag: '--write' });
           const settingsFiles = await new Configuration(args, io, noSources).read(args.PATH);
           for (const note of settingsFiles.absenceNotes) io.stderr.write(`${note}\n`);
           const settingsToSave = selectCommonSettings(settingsFiles.reading);
@@ -80,11 +80,11 @@ export const settings = command({
           const failingFindings = findings.filter(({ level }) =>
             choosePolicy(args['fail-on']).findings.includes(level),
           );
-          if (failingFindings.length === 0) return { code: exitCodes.fine, says: writeMessages };
+          if (failingFindings.length === 0) return { code: exitCodes.fine, messages: writeMessages };
           const rules = [...new Set(failingFindings.map(({ rule }) => rule))].join(', ');
           return {
             code: exitCodes.limitBroken,
-            says: [...writeMessages, `Findings rejected by --fail-on ${args['fail-on']}: ${rules}`],
+            messages: [...writeMessages, `Findings rejected by --fail-on ${args['fail-on']}: ${rules}`],
           };
         },
       },

@@ -4,8 +4,8 @@ import { type Fault, InputError } from '../../errors/input-error.ts';
 import { suggestId, suggestPaths } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
-import { profileOf } from '../profile/profile-arguments.ts';
-import { report } from '../skeleton.ts';
+import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
+import { runReport } from '../report-steps.ts';
 import { exitCodes } from '../verdict.ts';
 import { piecesOf } from '../../gate/tokens.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
@@ -40,14 +40,14 @@ export const solve = command({
   ],
   epilogue: 'Results are rounded so that the printed values still satisfy the condition.',
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'solve',
         read: async () => {
           const input = requireNumericInput(args.INPUT && io.deprecations.resolvePath(args.INPUT));
           const condition = args['such-that'];
           if (condition === undefined) throw new InputError([missingConditionError]);
-          const profile = await profileOf(args, io);
+          const profile = await loadProfileFromArguments(args, io);
           const parseResult = readConstraint(condition, readSourceKind(profile));
           if (!parseResult.ok)
             throw new InputError([{ place: '--such-that', given: condition, ...parseResult.problem, example }]);

@@ -2,9 +2,9 @@ import { InputError } from '../../errors/input-error.ts';
 import { listSystemsNamed } from '../../profile/system-names.ts';
 import { applyRequirements, findSystem, listSystems, type System, systemIds } from '../../systems/index.ts';
 import { command } from '../command.ts';
-import { notOneOf } from '../parsing/faults.ts';
+import { describeUnknownValue } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
-import { report } from '../skeleton.ts';
+import { runReport } from '../report-steps.ts';
 import { listMeanings } from '../../model/inputs.ts';
 
 /** `dedup-planner systems`: lists the supported brokers, databases and frameworks, or shows the facts about one. */
@@ -20,7 +20,7 @@ export const systems = command({
     ['systems show kafka --format json', 'Print the facts as JSON'],
   ],
   run: ({ show, NAME: id, ...args }, io) =>
-    report(
+    runReport(
       {
         document: 'systems',
         read: () => (show === undefined ? listSystems() : getSystem(id)),
@@ -44,7 +44,7 @@ function getSystem(id: string | undefined): System {
   }
   const system = findSystem(listSystemsNamed(id)[0] ?? id);
   const choices = listMeanings(id)[0]?.question?.choices ?? systemIds;
-  if (system === undefined) throw new InputError([notOneOf('systems show', id, choices)]);
+  if (system === undefined) throw new InputError([describeUnknownValue('systems show', id, choices)]);
   // The name may be a product that shares a catalogue entry with others. If so, apply that product's own requirements.
   const product = listMeanings(id).find((each) => each.system === system.id);
   return product ? applyRequirements(system, product) : system;

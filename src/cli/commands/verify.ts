@@ -3,7 +3,7 @@ import { profileSources } from '../../files/profile-files.ts';
 import { command } from '../command.ts';
 import { reportFlags } from '../flags.ts';
 import { readReferenceCases } from '../../files/reference-cases.ts';
-import { report } from '../skeleton.ts';
+import { runReport } from '../report-steps.ts';
 import { exitCodes } from '../verdict.ts';
 
 /** `dedup-planner verify`: compares this version with published results. */
@@ -18,7 +18,7 @@ export const verify = command({
     'The cases come from public issues, documentation and articles. Their inputs and expected results are in ' +
     'cases/public-reports.json in the package. No network access is needed.',
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'verify',
         read: readReferenceCases,

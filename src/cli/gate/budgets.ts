@@ -47,7 +47,7 @@ function readBudgetFile(file: string, io: Io): ProfileText {
  * both; the `gate` in its result has the outcome of each check.
  * @throws InputError if a budget or the baseline cannot be read.
  */
-export async function planGate(
+export async function prepareBudgetCheck(
   args: BudgetArguments & OrderedArguments & { readonly PROFILE?: string | undefined },
   io: Io,
   profile: Profile,

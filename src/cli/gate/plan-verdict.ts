@@ -17,7 +17,7 @@ function listFailedBudgets(gate: Gate | undefined, failOn: FailOn | undefined): 
  * @param objections The rule and level of each finding, including regressions against a baseline.
  * @param gate The results of the budget checks, if there were any.
  */
-export function planVerdict(
+export function decidePlanVerdict(
   objections: readonly Objection[],
   gate: Gate | undefined,
   failOn: FailOn | undefined,
@@ -30,5 +30,5 @@ export function planVerdict(
     ...(failingRules.length > 0 ? [`Findings at or above --fail-on ${failOn}: ${failingRules.join(', ')}`] : []),
     ...(failedBudgets.length > 0 ? [`Failed budgets: ${failedBudgets.join(', ')}`] : []),
   ];
-  return { code: says.length === 0 ? exitCodes.fine : exitCodes.limitBroken, says };
+  return { code: says.length === 0 ? exitCodes.fine : exitCodes.limitBroken, messages: says };
 }

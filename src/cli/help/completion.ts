@@ -2,7 +2,7 @@ import { inputAt, inputPaths, roles } from '../../model/inputs.ts';
 import { headlineIds, listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
 import { knownWords } from '../../profile/value.ts';
 import type { Command, Flag, Positional } from '../command.ts';
-import { commands, type Listed } from '../commands/index.ts';
+import { commands, type CommandEntry } from '../commands/index.ts';
 import { expandShorthand, listShorthands } from '../parsing/shorthands.ts';
 import { presetNames } from '../../files/profile-files.ts';
 import { resolveKey, shortNames } from '../../profile/short-names.ts';
@@ -52,7 +52,7 @@ function rejoinBashWords(words: readonly string[]): {
 
 async function listCandidates(precedingWords: readonly string[], current: string): Promise<readonly string[]> {
   const [name = ''] = precedingWords;
-  const entry: Listed | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
+  const entry: CommandEntry | undefined = Object.entries(commands).find(([candidate]) => candidate === name)?.[1];
   if (entry === undefined) {
     // Flags without a command belong to `plan`.
     if (name.startsWith('-')) return listCandidates(['plan', ...precedingWords], current);
@@ -73,7 +73,7 @@ async function listCandidates(precedingWords: readonly string[], current: string
 
 function completeFlagValue(
   name: string,
-  { choices = [], synonyms = {}, words, path }: Flag,
+  { choices = [], synonyms = {}, listItems: words, path }: Flag,
   current: string,
 ): readonly string[] {
   if (name === 'preset') return presetNames();

@@ -1,7 +1,7 @@
 import { wrap, wrapBeside } from '../../report/text/wrap.ts';
 import type { Command, Flag, Flags, Positional } from '../command.ts';
-import { commandGroups, commands, type Listed } from '../commands/index.ts';
-import type { Sink } from '../io.ts';
+import { commandGroups, commands, type CommandEntry } from '../commands/index.ts';
+import type { OutputStream } from '../io.ts';
 import { listShorthands } from '../parsing/shorthands.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { findShortName } from '../../profile/short-names.ts';
@@ -35,7 +35,7 @@ export const firstExamples: Command['examples'] = [
 ];
 
 /** Renders the help of the whole tool: commands grouped by task. */
-export function renderOverview(sink: Sink): string {
+export function renderOverview(sink: OutputStream): string {
   const width = measureWidth(sink);
   const nameWidth = Math.max(...Object.keys(commands).map((name) => name.length));
   return joinSections([
@@ -61,7 +61,11 @@ export function renderOverview(sink: Sink): string {
 }
 
 /** Renders the help of one command, with only the exit codes that it can return. */
-export function renderCommandHelp({ line, summary, exitCodes }: Listed, command: Command, sink: Sink): string {
+export function renderCommandHelp(
+  { line, summary, exitCodes }: CommandEntry,
+  command: Command,
+  sink: OutputStream,
+): string {
   const width = measureWidth(sink);
   const flags = Object.entries(command.flags);
   const positionals = Object.entries(command.positionals);
@@ -105,7 +109,7 @@ function listValueShorthands(flags: Flags): Row[] {
 }
 
 /** Prose is hard to read beyond 120 columns. Some terminals report 0. */
-export const measureWidth = ({ columns }: Sink): number => Math.max(40, Math.min(columns || 80, 120));
+export const measureWidth = ({ columns }: OutputStream): number => Math.max(40, Math.min(columns || 80, 120));
 
 function describePositional({ describe, choices = [] }: Positional): string {
   return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;

@@ -2,7 +2,7 @@ import { wrap } from '../../report/text/wrap.ts';
 import type { Command, Flag } from '../command.ts';
 import { commandGroups, type CommandName, commands } from '../commands/index.ts';
 import { firstExamples, joinSections, measureWidth, renderExamples, renderList, spellFlag } from './help.ts';
-import type { Sink } from '../io.ts';
+import type { OutputStream } from '../io.ts';
 import { shortNames } from '../../profile/short-names.ts';
 
 /** The flags that a first run needs. A command that is not listed shows all of its flags. */
@@ -25,7 +25,7 @@ export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]
 };
 
 /** Renders `-h` for the whole tool. */
-export function renderShortOverview(sink: Sink): string {
+export function renderShortOverview(sink: OutputStream): string {
   const width = measureWidth(sink);
   const listNames = (heading: string): string[] =>
     Object.entries(commands).flatMap(([name, { group }]) => (group === heading ? name : []));
@@ -43,7 +43,7 @@ export function renderShortOverview(sink: Sink): string {
 }
 
 /** Renders `-h` for one command: about one screen. */
-export function renderShortHelp(name: CommandName, { flags, examples }: Command, sink: Sink): string {
+export function renderShortHelp(name: CommandName, { flags, examples }: Command, sink: OutputStream): string {
   const width = measureWidth(sink);
   const { line, summary } = commands[name];
   const rows = (commonFlags[name] ?? Object.keys(flags)).flatMap((key) => {

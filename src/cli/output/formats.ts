@@ -59,14 +59,14 @@ export interface Format {
   /** The intended use, which the help prints after the name of the format. */
   readonly purpose: string;
   /** The file extensions that select this format, without the dot. */
-  readonly endings: readonly string[];
+  readonly extensions: readonly string[];
   /**
    * Adds a signature line to the text of a file, so that a later run recognizes the file as generated and may replace
    * it. A format without `sign` is recognized by its content, and needs a pattern in `signature.ts`.
    */
   readonly sign?: (text: string) => string;
   /** For each kind of document that supports this format, a function that loads its renderer on demand. */
-  readonly of: { readonly [Kind in DocumentKind]?: () => Promise<Renderer<Documents[Kind]>> };
+  readonly renderers: { readonly [Kind in DocumentKind]?: () => Promise<Renderer<Documents[Kind]>> };
 }
 
 /**
@@ -76,9 +76,9 @@ export interface Format {
 export const formats: Readonly<Record<string, Format>> = {
   text: {
     purpose: 'for a terminal',
-    endings: ['txt'],
+    extensions: ['txt'],
     sign: signText,
-    of: {
+    renderers: {
       plan: async () => renderPlanText,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetText,
       diff: async () => (await import('../../report/diff/review.ts')).renderDiffText,
@@ -99,8 +99,8 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   json: {
     purpose: 'for programs',
-    endings: ['json'],
-    of: {
+    extensions: ['json'],
+    renderers: {
       plan: async () => renderPlanJson,
       check: async () => (await import('../../report/fleet/csv.ts')).renderFleetJson,
       diff: async () => (await import('../../report/diff/json.ts')).renderDiffJson,
@@ -121,9 +121,9 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   markdown: {
     purpose: 'for a pull request',
-    endings: ['md', 'markdown'],
+    extensions: ['md', 'markdown'],
     sign: signMarkdown,
-    of: {
+    renderers: {
       plan: async () => renderPlanMarkdown,
       check: async () => (await import('../../report/fleet/review.ts')).renderFleetMarkdown,
       diff: async () => (await import('../../report/diff/review.ts')).renderDiffMarkdown,
@@ -139,30 +139,30 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   html: {
     purpose: 'for a browser',
-    endings: ['html', 'htm'],
-    of: {
+    extensions: ['html', 'htm'],
+    renderers: {
       plan: async () => renderPlanHtml,
       observe: async () => (await import('../../tools/observe/report/page.ts')).renderObservePage,
     },
   },
   csv: {
     purpose: 'for a spreadsheet',
-    endings: ['csv'],
-    of: {
+    extensions: ['csv'],
+    renderers: {
       check: async () => (await import('../../report/fleet/csv.ts')).renderFleetCsv,
       sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.csv,
     },
   },
   chart: {
     purpose: 'for a plot in the terminal',
-    endings: [],
+    extensions: [],
     sign: signText,
-    of: { sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.chart },
+    renderers: { sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.chart },
   },
   junit: {
     purpose: 'for CI test reports',
-    endings: ['xml'],
-    of: {
+    extensions: ['xml'],
+    renderers: {
       check: async () => (await import('../../report/ci/junit.ts')).renderFleetJunit,
       drill: async () => (await import('../../tools/drill/report.ts')).drillFormats.junit,
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.junit,
@@ -170,26 +170,26 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   github: {
     purpose: 'for GitHub Actions annotations',
-    endings: [],
+    extensions: [],
     sign: signText,
-    of: {
+    renderers: {
       check: async () => (await import('../../report/fleet/github.ts')).renderFleetGithub,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsGithub,
     },
   },
   sarif: {
     purpose: 'for code scanning',
-    endings: ['sarif'],
-    of: {
+    extensions: ['sarif'],
+    renderers: {
       check: async () => (await import('../../report/ci/sarif.ts')).renderFleetSarif,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsSarif,
     },
   },
   sql: {
     purpose: 'for a database client',
-    endings: ['sql'],
+    extensions: ['sql'],
     sign: signScript,
-    of: { ddl: async () => renderSql },
+    renderers: { ddl: async () => renderSql },
   },
 };
 
@@ -224,26 +224,26 @@ async function renderSql({ plan, target, ...options }: Documents['ddl']): Promis
 }
 
 /** The names of the formats that support a kind of document. The default format comes first. */
-export function formatNames(kind: DocumentKind): readonly string[] {
-  return Object.keys(formats).filter((name) => formats[name]?.of[kind] !== undefined);
+export function listFormatNames(kind: DocumentKind): readonly string[] {
+  return Object.keys(formats).filter((name) => formats[name]?.renderers[kind] !== undefined);
 }
 
 /** The format that a file's extension selects, if that format supports this kind of document. */
 export function formatOfFile(kind: DocumentKind, file: string): string | undefined {
   const extension = /\.(\w+)$/.exec(file)?.[1]?.toLowerCase() ?? '';
-  return formatNames(kind).find((name) => formats[name]?.endings.includes(extension));
+  return listFormatNames(kind).find((name) => formats[name]?.extensions.includes(extension));
 }
 
 /** Loads the renderer for a kind of document in the named format. */
-export async function rendererOf<Kind extends DocumentKind>(
+export async function loadRenderer<Kind extends DocumentKind>(
   kind: Kind,
   name: string,
 ): Promise<Renderer<Documents[Kind]>> {
-  const load: (() => Promise<Renderer<Documents[Kind]>>) | undefined = formats[name]?.of[kind];
+  const load: (() => Promise<Renderer<Documents[Kind]>>) | undefined = formats[name]?.renderers[kind];
   if (load === undefined) throw new Error(`${kind} has no form ${name}`);
   return load();
 }
 
 /** Whether an `--output` value is written as `FORMAT=FILE`. */
-export const namesFormat = (kind: DocumentKind, argument: string): boolean =>
-  formatNames(kind).some((name) => argument.startsWith(`${name}=`));
+export const hasFormatPrefix = (kind: DocumentKind, argument: string): boolean =>
+  listFormatNames(kind).some((name) => argument.startsWith(`${name}=`));

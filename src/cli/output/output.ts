@@ -19,7 +19,7 @@ import { systemReason } from '../../files/system-error.ts';
 import type { Io } from '../io.ts';
 import { readWholeNumber } from '../parsing/whole-numbers.ts';
 import { EnvironmentError } from '../../errors/environment-error.ts';
-import { type DocumentKind, formatNames, formats } from './formats.ts';
+import { type DocumentKind, listFormatNames, formats } from './formats.ts';
 import { readSignature, readSignedFile, type Signed } from './signature.ts';
 
 /** The destination of a result: a file or standard output. */
@@ -39,11 +39,11 @@ export interface Output {
 }
 
 /** Options for opening an output file. By default, only a file that dedup-planner wrote may be overwritten. */
-export interface Overwriting {
+export interface OutputOptions {
   /** Allows overwriting any file that is not an input of this run. */
   readonly force?: boolean | undefined;
   /** The command edits the file in place, so it may overwrite the file even if that is an input of this run. */
-  readonly edits?: boolean;
+  readonly editsInPlace?: boolean;
   /** The flag that named the file, for error messages. Default: `--output`. */
   readonly flag?: OutputFile['flag'];
   /** With an explicit format, any file extension is accepted. */
@@ -56,7 +56,7 @@ export interface Overwriting {
 export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undefined): void {
   const [extension] = /\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub|png|jpe?g|gif|svg|parquet)$/i.exec(file) ?? [];
   if (extension === undefined) return;
-  const extensions = kind && formatNames(kind).flatMap((name) => formats[name]?.endings[0] ?? []);
+  const extensions = kind && listFormatNames(kind).flatMap((name) => formats[name]?.extensions[0] ?? []);
   const expected = extensions ? `a file ending in .${extensions.join(', .')}` : 'a text file';
   throw new InputError([{ place: `--output ${file}`, message: `cannot write ${extension} files`, expected }]);
 }
@@ -68,7 +68,7 @@ export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undef
 export function openOutput(
   file: string | undefined,
   io: Io,
-  { force = false, edits = false, flag = '--output', format, kind }: Overwriting = {},
+  { force = false, editsInPlace: edits = false, flag = '--output', format, kind }: OutputOptions = {},
 ): Output {
   if (file === undefined || file === '-') {
     return { write: io.stdout.write, check: () => undefined, isStandardOutput: true };
@@ -214,7 +214,7 @@ export interface LayoutArguments {
 }
 
 /** Determines the width and colours of an output from the flags, the environment and the terminal. */
-export function layoutOf({ color = 'auto', width }: LayoutArguments, io: Io, output: Output): Layout {
+export function readLayout({ color = 'auto', width }: LayoutArguments, io: Io, output: Output): Layout {
   const isTerminal = output.isStandardOutput && io.stdout.isTTY;
   // Chalk level 1 uses only the 16 basic ANSI colours, which every terminal supports and the user's theme defines.
   const level = wantsColor(color, io.env, isTerminal) ? 1 : 0;

@@ -1,13 +1,13 @@
 import type { Profile } from '../../model/inputs.ts';
 import type { Io } from '../io.ts';
-import { pronounced, report, type Steps } from '../skeleton.ts';
+import { printVerdict, runReport, type ReportSteps } from '../report-steps.ts';
 import type { ExitCode } from '../verdict.ts';
-import { namesFormat } from './formats.ts';
+import { hasFormatPrefix } from './formats.ts';
 import type { SaveArguments } from './save-profile.ts';
 
-type PlanSteps<Input> = Required<Omit<Steps<'plan', Input>, 'checkReplacement'>>;
+type PlanSteps<Input> = Required<Omit<ReportSteps<'plan', Input>, 'checkReplacement'>>;
 
-const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument) && !namesFormat('plan', argument);
+const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument) && !hasFormatPrefix('plan', argument);
 
 /** One `--output` takes the place of standard output, and several are written besides it. A YAML file gets a profile. */
 export async function reportOrSave<Input extends { readonly profile: Profile }>(
@@ -21,13 +21,13 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
     const output = files.filter((file) => !profiles.includes(file));
     const { readTargets, rejectSharedFile } = await import('./targets.ts');
     rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);
-    return report(await addProfiles(steps, profiles, args, io), { ...args, output }, io);
+    return runReport(await addProfiles(steps, profiles, args, io), { ...args, output }, io);
   }
   const [output] = files;
-  if (args.format !== undefined || !isProfile(output ?? '')) return report(steps, { ...args, output }, io);
+  if (args.format !== undefined || !isProfile(output ?? '')) return runReport(steps, { ...args, output }, io);
   const { read, compute, verdict } = await addProfiles(steps, files, args, io);
   const input = await read([]);
-  return pronounced(await verdict(await compute(input), input), io);
+  return printVerdict(await verdict(await compute(input), input), io);
 }
 
 /** The steps, which also save the profile in these files. */
@@ -47,8 +47,8 @@ async function addProfiles<Input extends { readonly profile: Profile }>(
     },
     verdict: async (document, input) => {
       const lines = outputs.flatMap(({ write }) => write(input.profile));
-      const { code, says = [] } = await steps.verdict(document, input);
-      return { code, says: [...lines, ...says] };
+      const { code, messages: says = [] } = await steps.verdict(document, input);
+      return { code, messages: [...lines, ...says] };
     },
   };
 }

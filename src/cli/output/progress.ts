@@ -38,7 +38,7 @@ export class Progress {
 }
 
 /** A status line on standard error that names the current step. Prints nothing unless standard error is a terminal. */
-export class Activity {
+export class StatusLine {
   readonly #io: Io;
   #text = '';
 
@@ -47,16 +47,16 @@ export class Activity {
   }
 
   /** Replaces the text of the status line. */
-  says(text: string): void {
+  show(text: string): void {
     this.#text = text;
     if (this.#io.stderr.isTTY) this.#io.stderr.write(`\r\u001B[K${text}`);
   }
 
   /** Clears the status line, calls `write` to print other output, and redraws the status line below that output. */
-  around(write: () => void): void {
+  printAbove(write: () => void): void {
     if (this.#io.stderr.isTTY) this.#io.stderr.write('\r\u001B[K');
     write();
-    if (this.#text !== '') this.says(this.#text);
+    if (this.#text !== '') this.show(this.#text);
   }
 }
 
@@ -69,7 +69,7 @@ const cleanupMilliseconds = 10_000;
  * Returns an AbortSignal that fires on SIGINT, SIGTERM or SIGHUP, so that the command can clean up. A second signal, or
  * a cleanup that takes too long, prints the given message and exits. `release` removes the signal handlers.
  */
-export function cancelSignal(
+export function createCancelSignal(
   io: Io,
   forcedExitMessage = 'Stopped before cleanup finished. Run dedup-planner measure --clean with the same --store.\n',
 ): { readonly signal: AbortSignal; readonly release: () => void } {

@@ -10,7 +10,7 @@ import { InputError } from '../../profile/index.ts';
 import { type Difference, listPins } from '../../profile/pins.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Io } from '../io.ts';
-import type { ReportArguments } from '../skeleton.ts';
+import type { ReportArguments } from '../report-steps.ts';
 import { openOutput } from './output.ts';
 import { type Draft, printDraft } from './profile-draft.ts';
 import { nameKey } from '../../profile/input-names.ts';

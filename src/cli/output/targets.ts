@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { InputError } from '../../errors/input-error.ts';
 import type { Io } from '../io.ts';
-import { notOneOf } from '../parsing/faults.ts';
-import { type DocumentKind, formatNames, formatOfFile } from './formats.ts';
+import { describeUnknownValue } from '../parsing/faults.ts';
+import { type DocumentKind, listFormatNames, formatOfFile } from './formats.ts';
 import { rejectUnsupportedFormat } from './output.ts';
 
 interface Target {
@@ -29,12 +29,12 @@ export function rejectSharedFile(files: readonly string[], { cwd }: Io): void {
 
 /** Parses one `--output` value: either `FORMAT=FILE`, or a file name whose extension selects the format. */
 function readTarget(kind: DocumentKind, argument: string): Target {
-  const names = formatNames(kind);
+  const names = listFormatNames(kind);
   const equals = argument.indexOf('=');
   const formatName = argument.slice(0, Math.max(equals, 0));
   const file = argument.slice(equals + 1);
   if (equals > 0 && file !== '') {
-    if (!names.includes(formatName)) throw new InputError([notOneOf('--output', formatName, names)]);
+    if (!names.includes(formatName)) throw new InputError([describeUnknownValue('--output', formatName, names)]);
     return { format: formatName, file };
   }
   const format = equals < 0 ? formatOfFile(kind, file) : undefined;

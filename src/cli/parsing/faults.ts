@@ -4,7 +4,7 @@ import { nearest } from '../../units/index.ts';
 import type { Flag } from '../command.ts';
 
 /** The error for a flag whose value is missing or empty. */
-export function withoutValue(name: string, { example }: Flag): Fault {
+export function describeMissingValue(name: string, { example }: Flag): Fault {
   return {
     place: `--${name}`,
     message: 'requires a value',
@@ -14,7 +14,7 @@ export function withoutValue(name: string, { example }: Flag): Fault {
 }
 
 /** The error for a value that is not among the allowed ones. It suggests the closest match, if there is one. */
-export function notOneOf(place: string, value: string, allowedValues: readonly string[]): Fault {
+export function describeUnknownValue(place: string, value: string, allowedValues: readonly string[]): Fault {
   const closestMatch = nearest(value, allowedValues);
   return {
     place,

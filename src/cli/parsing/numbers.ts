@@ -42,7 +42,11 @@ export function readQuantity(text: string, { name, unit, least, most }: Quantity
  * Parses a comma-separated list of metric ids. Returns undefined if the flag was not given.
  * @throws InputError listing every id that is not a metric of this profile, with the closest match for each.
  */
-export function figureList(flag: string, text: string | undefined, profile: Profile): readonly string[] | undefined {
+export function readMetricList(
+  flag: string,
+  text: string | undefined,
+  profile: Profile,
+): readonly string[] | undefined {
   if (text === undefined) return undefined;
   const knownIds = headlineSheetFor(profile).figures.map(({ id }) => id);
   const ids = [

@@ -4,15 +4,15 @@ import { findChoice } from '../../model/inputs.ts';
 import { version } from '../../version.ts';
 import { describeBareNumbers } from './bare-numbers.ts';
 import type { Command, Flags, GivenFlag } from '../command.ts';
-import { commands, type CommandName, type Listed } from '../commands/index.ts';
-import { withoutValue } from './faults.ts';
+import { commands, type CommandName, type CommandEntry } from '../commands/index.ts';
+import { describeMissingValue } from './faults.ts';
 import type { Io } from '../io.ts';
 import { keepLast } from './repeated-flags.ts';
 import { expandShorthand } from './shorthands.ts';
 import type { ExitCode } from '../verdict.ts';
 
 /** The command that the arguments name. Undefined if they ask for the top-level help or the version. */
-export async function namedCommand(argv: readonly string[]): Promise<CommandName | undefined> {
+export async function findCommandName(argv: readonly string[]): Promise<CommandName | undefined> {
   const [first = ''] = argv;
   const word = topLevelArguments.has(first) ? argv.find((text) => !text.startsWith('-') && text !== 'help') : first;
   if (word === undefined || isCommand(word)) return word;
@@ -31,7 +31,7 @@ const topLevelArguments = new Set(['help', '--help', '-h', ...versionFlags]);
 const isCommand = (word: string): word is CommandName => Object.hasOwn(commands, word);
 
 /** Prints the top-level help or the version. */
-export async function printGeneral([first = '']: readonly string[], { stdout }: Io): Promise<void> {
+export async function printHelpOrVersion([first = '']: readonly string[], { stdout }: Io): Promise<void> {
   if (versionFlags.includes(first)) stdout.write(`${version}\n`);
   else if (first === '-h') stdout.write((await import('../help/short-help.ts')).renderShortOverview(stdout));
   else stdout.write((await import('../help/help.ts')).renderOverview(stdout));
@@ -39,7 +39,7 @@ export async function printGeneral([first = '']: readonly string[], { stdout }: 
 
 /** Runs one command, or prints its help. */
 export async function runCommand(name: CommandName, argv: readonly string[], io: Io): Promise<ExitCode | undefined> {
-  const { line, summary, load }: Listed = commands[name];
+  const { line, summary, load }: CommandEntry = commands[name];
   const command = await load();
   const words = escapePositionals(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv).map((word) =>
     expandShorthand(word, command.flags),
@@ -168,7 +168,7 @@ function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, pos
   for (const [name, flag] of Object.entries(flags)) {
     if (flag.type === 'boolean' || args[name] === undefined) continue;
     const values = [args[name]].flat().map(String);
-    if (values.some((value) => value.trim() === '')) throw new InputError([withoutValue(name, flag)]);
+    if (values.some((value) => value.trim() === '')) throw new InputError([describeMissingValue(name, flag)]);
   }
 }
 

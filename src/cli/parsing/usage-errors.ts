@@ -3,7 +3,7 @@ import { quoteForShell } from '../../errors/shell-word.ts';
 import { inputAt } from '../../model/inputs.ts';
 import { nearest, parseQuantity } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
-import { notOneOf, withoutValue } from './faults.ts';
+import { describeUnknownValue, describeMissingValue } from './faults.ts';
 import { describeUnknownFlag } from './unknown-flag.ts';
 import { resolveKey } from '../../profile/short-names.ts';
 import { findMisplacedChoice } from '../../profile/value.ts';
@@ -42,7 +42,7 @@ export function describeRejection(
   if (flags[flagWithoutValue] !== undefined) {
     // In `--seed -x`, yargs also parses the intended value as an unknown flag, so report only unknown `--` flags.
     return [
-      withoutValue(flagWithoutValue, flags[flagWithoutValue]),
+      describeMissingValue(flagWithoutValue, flags[flagWithoutValue]),
       ...unknownFlagErrors.filter(({ place }) => place.startsWith('--')),
     ];
   }
@@ -52,7 +52,7 @@ export function describeRejection(
     if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
     return choices.length === 1
       ? describeMissingSubcommand(key, value, invocation)
-      : notOneOf(name, value, choices.map(String));
+      : describeUnknownValue(name, value, choices.map(String));
   });
   const faults = [...unknownFlagErrors, ...invalidChoiceErrors];
   return faults.length > 0 ? faults : [describeExtraArgument(message, args, invocation)];
@@ -91,7 +91,7 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
   const meanings = Object.entries((input?.kind === 'choice' ? input.meanings : undefined) ?? {});
   const suggestion = nearest(value, [...choices.map(String), ...Object.keys(synonyms)]);
   return {
-    ...notOneOf(`--${name}`, value, choices.map(String)),
+    ...describeUnknownValue(`--${name}`, value, choices.map(String)),
     ...(meanings.length > 0 && { expected: meanings.map(([word, meaning]) => `${word}: ${meaning}`).join('; ') }),
     ...(suggestion !== undefined && { suggestion }),
   };
@@ -103,7 +103,7 @@ function describeMissingSubcommand(subcommand: string, value: string, { name, li
   const correctedCommand = value === 'list' ? name : `${name} ${subcommand} ${quoteForShell(value)}`;
   return {
     suggestion: `dedup-planner ${correctedCommand}`,
-    ...notOneOf(name, value, [subcommand]),
+    ...describeUnknownValue(name, value, [subcommand]),
     expected: line,
     example: `dedup-planner ${example}`,
   };

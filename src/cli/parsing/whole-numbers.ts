@@ -35,7 +35,7 @@ const maxSamples = 100_000;
 const minSamples = 100;
 
 /** Reads `--samples` and `--seed`, which control the random sampling of inputs that are given as ranges. */
-export function samplingOf({
+export function readSampling({
   samples,
   seed,
 }: {

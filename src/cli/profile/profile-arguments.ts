@@ -18,7 +18,7 @@ import { resolveFlags } from './native-settings.ts';
 import { mayBeSameInput } from '../../profile/short-names.ts';
 import {
   Configuration,
-  noteUnused,
+  noteUnusedStoreSettings,
   refuseConflicts,
   requestSettings,
   type SettingsArguments,
@@ -44,7 +44,7 @@ interface LoadOptions {
  * Loads the profile that the arguments describe. The precedence, highest first, is: flags, the profile file, the
  * configuration files of `--from`, the preset, defaults.
  */
-export async function profileOf(
+export async function loadProfileFromArguments(
   args: ProfileArguments,
   io: Io,
   { flags = [], values, printsIgnored = false }: LoadOptions = {},
@@ -61,7 +61,7 @@ export async function profileOf(
   const sources = profileSources(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
   const settings = await configuration.selectVariant(request, from ?? (args.table && []));
-  if (!printsIgnored) configuration.noteIgnored(settings);
+  if (!printsIgnored) configuration.noteIgnoredQueues(settings);
   const resolvedRequest = await resolveFlags(
     {
       ...request,
@@ -76,27 +76,27 @@ export async function profileOf(
     // List the values taken from the implicit profile before loading it, because one of them may cause a flag to be
     // rejected.
     const inheritedValues = describeInherited(readStatedInputs(resolvedRequest, sources));
-    if (inheritedValues !== undefined) io.stderr.write(`Inherited from ${usualProfile}: ${inheritedValues}\n`);
+    if (inheritedValues !== undefined) io.stderr.write(`Inherited from ${defaultProfileFile}: ${inheritedValues}\n`);
   }
   const profile = loadProfile(resolvedRequest, sources);
   if (settings !== undefined) {
     refuseConflicts(settings, profile);
-    noteUnused(settings, profile, io);
+    noteUnusedStoreSettings(settings, profile, io);
   }
   return profile;
 }
 
 /** The profile file that is read if the arguments name no profile or preset. */
-export const usualProfile = 'dedup-planner.yaml';
+export const defaultProfileFile = 'dedup-planner.yaml';
 
 /**
  * Looks for the default profile in the current directory. Its use is announced on standard error, so that no result
  * depends on a file that the user is unaware of.
  */
 function findDefaultProfile({ cwd, stderr }: Io): string | undefined {
-  if (!existsSync(resolve(cwd, usualProfile))) return undefined;
-  stderr.write(`Using ${usualProfile} from the current directory\n`);
-  return usualProfile;
+  if (!existsSync(resolve(cwd, defaultProfileFile))) return undefined;
+  stderr.write(`Using ${defaultProfileFile} from the current directory\n`);
+  return defaultProfileFile;
 }
 
 /** Reads a profile from a file, or from standard input if the name is `-`. */

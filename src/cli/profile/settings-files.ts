@@ -94,7 +94,7 @@ export class Configuration {
    * Prints a note on the queues that were ignored because they belong to another broker. Commands call this if their
    * own report does not list those queues.
    */
-  noteIgnored(variant: SettingsVariant | undefined): void {
+  noteIgnoredQueues(variant: SettingsVariant | undefined): void {
     this.#printNotes(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
   }
 
@@ -138,7 +138,7 @@ function describeSelection(
  * Prints a note on settings that were ignored because they apply only to a particular dedup store and the profile names
  * no store. An example is `maxmemory` in a redis.conf.
  */
-export function noteUnused({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {
+export function noteUnusedStoreSettings({ layer }: SettingsVariant, { inputs }: Profile, { stderr }: Io): void {
   // `layer` maps input paths to the values read from the files. `onlyWhen` is the condition for using a value.
   const ignoredSettings = [...layer.values()].filter(
     ({ onlyWhen }) => onlyWhen !== undefined && !inputs.has(onlyWhen.path),

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { commands, type Listed } from '../../../src/cli/commands/index.ts';
+import { commands, type CommandEntry } from '../../../src/cli/commands/index.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { presetTexts } from '../../../src/generated/presets.ts';
 import { inputAt, inputPaths } from '../../../src/model/inputs.ts';
@@ -14,7 +14,7 @@ import { paste, splitAsShell } from '../paste.ts';
 import { runInMemory } from '../program.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
-const listed: Readonly<Record<string, Listed>> = commands;
+const listed: Readonly<Record<string, CommandEntry>> = commands;
 const loaded = new Map(
   await Promise.all(Object.entries(listed).map(async ([name, { load }]) => [name, await load()] as const)),
 );

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { formatNames, formats } from '../../../src/cli/output/formats.ts';
+import { listFormatNames, formats } from '../../../src/cli/output/formats.ts';
 import { readSignature } from '../../../src/cli/output/signature.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
@@ -64,10 +64,10 @@ describe.each([
 });
 
 const reports = [
-  ...formatNames('check').map((format) => [format, `check preset:telemetry --output ${format}=report`]),
-  ...formatNames('settings').map((format) => [format, `settings app.properties --output ${format}=report`]),
-  ...formatNames('plan').map((format) => [format, `plan ${preset} --format ${format} -o report`]),
-  ...formatNames('sweep').map((format) => [
+  ...listFormatNames('check').map((format) => [format, `check preset:telemetry --output ${format}=report`]),
+  ...listFormatNames('settings').map((format) => [format, `settings app.properties --output ${format}=report`]),
+  ...listFormatNames('plan').map((format) => [format, `plan ${preset} --format ${format} -o report`]),
+  ...listFormatNames('sweep').map((format) => [
     format,
     `sweep ${preset} --vary inbox.window=1h..1d --format ${format} -o report`,
   ]),

@@ -1,6 +1,6 @@
 import { evaluateDesign } from '../../../src/model/cost/quote.ts';
 import { toSource } from '../../../src/model/plan/headline.ts';
-import { planVerdict } from '../../../src/cli/gate/plan-verdict.ts';
+import { decidePlanVerdict } from '../../../src/cli/gate/plan-verdict.ts';
 import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
@@ -269,7 +269,7 @@ export const properties: Readonly<Record<string, Property>> = {
     const opening = text.split('\n\n')[1] ?? '';
     const ranks = planned.findings.map(({ level }) => ['failure', 'warning', 'info'].indexOf(level));
     return [
-      (planVerdict(planned.findings, undefined, 'failure').code === 1) !== text.includes('✗') &&
+      (decidePlanVerdict(planned.findings, undefined, 'failure').code === 1) !== text.includes('✗') &&
         'marks and exit code differ',
       opening.startsWith('✗') !== failures.length > 0 && 'the opening and the failures differ',
       planned.recommendation.feasible === false && failures.length === 0 && 'infeasible without a failure',

@@ -19,9 +19,9 @@ import { openBaseline } from './baseline.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
 import { type Checker, checkSubject, type SubjectResult, toVersion, wasInvalid } from './check-subject.ts';
 import { command } from '../../command.ts';
-import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, reportsFlags, setFlag } from '../../flags.ts';
+import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, multiReportFlags, setFlag } from '../../flags.ts';
 import { Progress } from '../../output/progress.ts';
-import { report } from '../../skeleton.ts';
+import { runReport } from '../../report-steps.ts';
 import { findSubjects, type Subject } from './subjects.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 import { describeSkipped } from '../../gate/skipped-paths.ts';
@@ -39,7 +39,7 @@ export const check = command({
       describe: 'Files, directories, globs, preset:NAME, or - for standard input; !GLOB excludes files',
     },
   },
-  flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...reportsFlags('check'), ...gateFlag },
+  flags: { ...setFlag, ...fromFlag, ...costFlags, ...budgetFlags, ...multiReportFlags('check'), ...gateFlag },
   examples: [
     ['check services/', 'Check every profile in a directory'],
     ["check services/ --budget 'size <= 50 GB'", 'Fail if any service needs more than 50 GB'],
@@ -60,7 +60,7 @@ export const check = command({
     'service configuration, and --fail-on defaults to failure. To plan each queue as well, add ' +
     '--set throughput=RATE.',
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'check',
         read: async () => {
@@ -234,7 +234,7 @@ function judgeFleet({ rows, totals }: Fleet, format: string | undefined): Verdic
     ...(omittedCount > 0 ? [`and ${omittedCount} more errors`] : []),
     ...(failedProfiles.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
   ];
-  return { code, says };
+  return { code, messages: says };
 }
 
 /** The names of the files that these profiles use as `cost.prices`. The profiles need not be valid. */

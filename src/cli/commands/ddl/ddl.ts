@@ -7,8 +7,8 @@ import { listDesignProblems } from '../../../report/plan/design-problems.ts';
 import { fillRounded } from '../../../report/template.ts';
 import { command } from '../../command.ts';
 import { outputFlags, profileFlags, profilePositional, serviceFlags } from '../../flags.ts';
-import { profileOf } from '../../profile/profile-arguments.ts';
-import { pronounced, report } from '../../skeleton.ts';
+import { loadProfileFromArguments } from '../../profile/profile-arguments.ts';
+import { printVerdict, runReport } from '../../report-steps.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
 /** `dedup-planner ddl`: the schema and statements of a design. */
@@ -74,7 +74,7 @@ export const ddl = command({
   run: async (args, io) => {
     const { directory, for: target, schema, upgrade, short } = args;
     const options = { schema, upgrade, short, delimiter: args['no-delimiter'] !== true };
-    const read = async (): Promise<Plan> => requirePossible(plan(await profileOf(args, io)));
+    const read = async (): Promise<Plan> => requirePossible(plan(await loadProfileFromArguments(args, io)));
     // Nobody sees the comments of a script that is piped into a client.
     const judge = (planned: Plan): Verdict => {
       const { printed, judged } = adaptPlan(planned, target, options);
@@ -83,10 +83,10 @@ export const ddl = command({
         ...explainSteps(printed, target),
         ...remarkOnInterval(printed, target),
       ];
-      return { code: exitCodes.fine, says: [...listDesignProblems(judged), ...remarks] };
+      return { code: exitCodes.fine, messages: [...listDesignProblems(judged), ...remarks] };
     };
     if (directory === undefined) {
-      return report(
+      return runReport(
         {
           document: 'ddl',
           read,
@@ -118,7 +118,7 @@ export const ddl = command({
       import('./directory.ts'),
     ]);
     writeDirectory(directory, planned, (each) => renderDdlFiles(each, target, options), io, args.force);
-    return pronounced(judge(planned), io);
+    return printVerdict(judge(planned), io);
   },
 });
 

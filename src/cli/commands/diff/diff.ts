@@ -13,7 +13,7 @@ import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Configuration, refuseConflicts, requestSettings } from '../../profile/settings-files.ts';
-import { report } from '../../skeleton.ts';
+import { runReport } from '../../report-steps.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
 const example = 'dedup-planner diff main.json service.yaml';
@@ -51,9 +51,13 @@ export const diff = command({
     if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
       const read = async (): Promise<DirectoryDiff> =>
         diffDirectories(base, head, await createParser(args, io, true), io);
-      return report({ document: 'changes', read, compute: (changes) => changes, verdict: judgeDirectories }, args, io);
+      return runReport(
+        { document: 'changes', read, compute: (changes) => changes, verdict: judgeDirectories },
+        args,
+        io,
+      );
     }
-    return report(
+    return runReport(
       {
         document: 'diff',
         read: () => readPlans(base, head, args, io),
@@ -99,7 +103,7 @@ async function createParser(
     selectSettings: async (request) => {
       const variant = await configuration.selectVariant(request);
       // A directory diff omits unchanged profiles, so queues that `--from` ignored are noted on standard error instead.
-      if (isDirectoryDiff) configuration.noteIgnored(variant);
+      if (isDirectoryDiff) configuration.noteIgnoredQueues(variant);
       return variant;
     },
   };
@@ -140,7 +144,7 @@ function judgeDirectories({ faults }: DirectoryDiff): Verdict {
   const [first] = faults;
   if (first === undefined) return { code: exitCodes.fine };
   const others = faults.length > 1 ? [`and ${faults.length - 1} more in the report`] : [];
-  return { code: exitCodes.inputWrong, says: [`${first.at}: ${first.message}`, ...others] };
+  return { code: exitCodes.inputWrong, messages: [`${first.at}: ${first.message}`, ...others] };
 }
 
 /** Reads BASE and HEAD even if one of them fails, so that the errors of both are reported together. */

@@ -10,10 +10,10 @@ import { InputError } from '../../../errors/input-error.ts';
 import { plan as createPlan, type Plan } from '../../../model/index.ts';
 import { choice, findOwner } from '../../../model/inputs.ts';
 import { fillTemplate } from '../../../report/template.ts';
-import { notOneOf } from '../../parsing/faults.ts';
+import { describeUnknownValue } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
-import { type ProfileArguments, profileOf } from '../../profile/profile-arguments.ts';
+import { type ProfileArguments, loadProfileFromArguments } from '../../profile/profile-arguments.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 
 /** The build puts the consumer's entry point in the same folder as the chunks of the CLI. */
@@ -33,7 +33,7 @@ export interface DrillArguments extends ProfileArguments {
 export async function readDrillRequest(args: DrillArguments, servers: Servers, io: Io): Promise<DrillRequest> {
   // In other commands, --database names a system of the profile. Here it is a URL.
   const { database: _url, ...profileArguments } = args;
-  const profile = await profileOf(profileArguments, io);
+  const profile = await loadProfileFromArguments(profileArguments, io);
   const library = findOwner(profile);
   if (library !== undefined) {
     const message = `a drill runs the SQL that ddl prints, so it cannot test ${library.name}. Remove library to drill that SQL`;
@@ -67,7 +67,7 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
 
 function readCause(word: string, isLog: boolean): CauseName {
   const name = causeNames.find((known) => known === word);
-  if (name === undefined) throw new InputError([notOneOf('--cause', word, causeNames)]);
+  if (name === undefined) throw new InputError([describeUnknownValue('--cause', word, causeNames)]);
   if (isLog || !causes[name].needsLog) return name;
   throw new InputError([
     { place: '--cause', given: name, message: `${name} needs a log, but the profile reads a queue` },

@@ -14,9 +14,9 @@ import { type DrillArguments, readDrillRequest } from './drill-arguments.ts';
 import { writeRepeatCommand } from './drill-repeat.ts';
 import { profileFlags, profilePositional, reportFlags, workloadFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
-import { openOutput, layoutOf } from '../../output/output.ts';
-import { Activity, cancelSignal } from '../../output/progress.ts';
-import { pronounced, report, type Steps } from '../../skeleton.ts';
+import { openOutput, readLayout } from '../../output/output.ts';
+import { StatusLine, createCancelSignal } from '../../output/progress.ts';
+import { printVerdict, runReport, type ReportSteps } from '../../report-steps.ts';
 import { type ExitCode, exitCodes, type Verdict } from '../../verdict.ts';
 
 export const drill = command({
@@ -109,22 +109,22 @@ export const drill = command({
     warnAboutPlaintext(servers, io);
     if (args.clean === true) return clean(servers, io);
     if (args.output !== undefined || (args.format ?? 'text') !== 'text') {
-      const steps: Steps<'drill', DrillRequest> = {
+      const steps: ReportSteps<'drill', DrillRequest> = {
         document: 'drill',
         read: () => readDrillRequest(args, servers, io),
         compute: (request) => runWithProgress(args, request, io),
         verdict: drillVerdict,
       };
-      return report(steps, args, io);
+      return runReport(steps, args, io);
     }
     // A drill takes minutes, so text output is printed as it is counted.
-    const layout = layoutOf(args, io, openOutput(undefined, io));
+    const layout = readLayout(args, io, openOutput(undefined, io));
     const document = await runWithProgress(args, await readDrillRequest(args, servers, io), io, {
       onConnected: (versions) => io.stdout.write(renderDrillHeader(versions, layout)),
       onCrash: (crash) => io.stdout.write(renderCrash(crash, layout)),
     });
     io.stdout.write(renderDrillSummary(document, layout));
-    return pronounced(drillVerdict(document), io);
+    return printVerdict(drillVerdict(document), io);
   },
 });
 
@@ -137,7 +137,7 @@ export function drillVerdict({ design, repeat }: Pick<DrillDocument, 'design' | 
       ? `${appliedTwice} applied twice, ${lost} lost`
       : `${appliedTwice - claims.interrupted} applied twice without an interruption, ${lost} lost, ${claims.unfenced} changed by a stalled worker`;
   const says = [`The drill failed: ${harm}.`, `To repeat it: ${repeat}`];
-  return { code: exitCodes.limitBroken, says };
+  return { code: exitCodes.limitBroken, messages: says };
 }
 
 function warnAboutPlaintext({ broker: { kind, password, tls, mechanism = 'PLAIN' } }: Servers, io: Io): void {
@@ -155,20 +155,20 @@ async function runWithProgress(
   printer?: Omit<DrillObserver, 'onStep'>,
 ): Promise<DrillDocument> {
   const repeat = writeRepeatCommand(args, request);
-  const activity = new Activity(io);
-  const cancel = cancelSignal(io, interrupted);
+  const activity = new StatusLine(io);
+  const cancel = createCancelSignal(io, interrupted);
   const observer: DrillObserver = {
-    onStep: (step) => activity.says(step),
-    onConnected: (versions) => activity.around(() => printer?.onConnected(versions)),
-    onCrash: (crash) => activity.around(() => printer?.onCrash(crash)),
+    onStep: (step) => activity.show(step),
+    onConnected: (versions) => activity.printAbove(() => printer?.onConnected(versions)),
+    onCrash: (crash) => activity.printAbove(() => printer?.onCrash(crash)),
   };
   try {
     return { schema: 'dedup-planner/drill/v1', version, ...(await runDrill(request, observer, cancel.signal)), repeat };
   } catch (error) {
-    if (!cancel.signal.aborted) activity.around(() => io.stderr.write(`To repeat it: ${repeat}\n`));
+    if (!cancel.signal.aborted) activity.printAbove(() => io.stderr.write(`To repeat it: ${repeat}\n`));
     throw error;
   } finally {
-    activity.says('');
+    activity.show('');
     cancel.release();
   }
 }

@@ -17,7 +17,7 @@ const derived: readonly WrittenInput[] = [
 export function writeFirstProfile(
   name: string,
   preset: string | undefined,
-  { given, comments, profile }: Answers,
+  { enteredValues: given, comments, profile }: Answers,
 ): string {
   const answered = [...given].map(([path, value]) =>
     describeInput(path, comments.get(path) ?? describeAnswer(path, value), value),

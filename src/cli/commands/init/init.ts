@@ -8,14 +8,14 @@ import { profileSources } from '../../../files/profile-files.ts';
 import { writeFirstProfile } from './first-profile.ts';
 import { renderWithoutRate } from './missing-rate.ts';
 import { forceFlag, profileFlags } from '../../flags.ts';
-import { layoutOf, openOutput } from '../../output/output.ts';
-import { usualProfile } from '../../profile/profile-arguments.ts';
+import { readLayout, openOutput } from '../../output/output.ts';
+import { defaultProfileFile } from '../../profile/profile-arguments.ts';
 import { exitCodes } from '../../verdict.ts';
 import { plan } from '../plan.ts';
 
 /** `dedup-planner init`: asks questions on the terminal, writes a commented profile and prints its plan. */
 export const init = command({
-  positionals: { FILE: { type: 'string', describe: `The profile to write (default: ${usualProfile})` } },
+  positionals: { FILE: { type: 'string', describe: `The profile to write (default: ${defaultProfileFile})` } },
   flags: { preset: profileFlags.preset, ...forceFlag },
   examples: [
     ['init', 'Answer about eight questions and get a plan'],
@@ -23,7 +23,7 @@ export const init = command({
   ],
   epilogue:
     'Leave an answer empty if you do not know it; the plan says what it assumes. `plan` reads dedup-planner.yaml by default.',
-  run: async ({ FILE: file = usualProfile, preset, force = false }, io) => {
+  run: async ({ FILE: file = defaultProfileFile, preset, force = false }, io) => {
     const { conversation } = io;
     if (conversation === undefined) throw new InputError([noTerminalError]);
     if (!force && existsSync(resolve(io.cwd, file))) throw new InputError([describeExistingFile(file)]);
@@ -49,7 +49,7 @@ export const init = command({
     const planIo = isStandardOutput ? { ...io, stdin: Readable.from([text]), stdout: io.stderr } : io;
     if (hasRate) return plan.run({ PROFILE: file }, planIo);
     const profile = loadProfile({ profile: { name: file, text } }, sources);
-    planIo.stdout.write(renderWithoutRate(profile, planCommand, layoutOf({}, planIo, openOutput(undefined, planIo))));
+    planIo.stdout.write(renderWithoutRate(profile, planCommand, readLayout({}, planIo, openOutput(undefined, planIo))));
     return exitCodes.fine;
   },
 });
@@ -58,7 +58,7 @@ const noTerminalError: Fault = {
   place: 'init',
   message: 'requires an interactive terminal',
   expected: 'a terminal; in a script, pass flags to plan or copy a preset',
-  example: `dedup-planner presets show payments-ledger > ${usualProfile}`,
+  example: `dedup-planner presets show payments-ledger > ${defaultProfileFile}`,
 };
 
 const describeExistingFile = (file: string): Fault => ({

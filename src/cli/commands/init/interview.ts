@@ -1,7 +1,7 @@
 import { input, search, select } from '@inquirer/prompts';
 import { InputError, loadProfile, type ProfileSources } from '../../../profile/index.ts';
 import { listMeanings, type Profile, type Role, simplifyName } from '../../../model/inputs.ts';
-import type { Conversation } from '../../io.ts';
+import type { PromptStreams } from '../../io.ts';
 import { PacedInput } from './paced-input.ts';
 import { type Choices, type Question, questions, unanswered } from './questions.ts';
 import { findQuestion, listSystemsNamed } from '../../../profile/system-names.ts';
@@ -9,7 +9,7 @@ import { nearest } from '../../../units/index.ts';
 
 /** The values that the user entered, keyed by input path, and the resulting profile. */
 export interface Answers {
-  readonly given: ReadonlyMap<string, string>;
+  readonly enteredValues: ReadonlyMap<string, string>;
   /** By input path, a YAML comment that explains a value which was derived from an answer instead of entered. */
   readonly comments: ReadonlyMap<string, string>;
   readonly profile: Profile;
@@ -17,7 +17,7 @@ export interface Answers {
 
 /** Asks the questions of `init`. The values of the preset are offered as default answers. */
 export async function interview(
-  { input: terminal, output }: Conversation,
+  { input: terminal, output }: PromptStreams,
   preset: string | undefined,
   sources: ProfileSources,
 ): Promise<Answers | 'cancelled'> {
@@ -36,7 +36,7 @@ export async function interview(
 const isExit = (error: unknown): error is Error => error instanceof Error && error.name === 'ExitPromptError';
 
 async function askAll(
-  conversation: Conversation,
+  conversation: PromptStreams,
   preset: string | undefined,
   sources: ProfileSources,
 ): Promise<Answers> {
@@ -63,7 +63,7 @@ async function askAll(
     const choices = question.choices?.(previousProfile);
     // If the preset names no system, preselect "no answer", so that pressing Enter leaves the preset unchanged.
     const defaultChoice =
-      presetValue ?? (preset !== undefined && question.searches !== undefined ? unanswered : undefined);
+      presetValue ?? (preset !== undefined && question.searchRole !== undefined ? unanswered : undefined);
     const answer = await (
       choices === undefined
         ? askQuantity(question, presetValue, validate, conversation)
@@ -73,23 +73,23 @@ async function askAll(
       throw error;
     });
     // Skipping a follow-up question also discards the earlier answer that depends on it.
-    if (answer === unanswered && enteredValues.delete(question.completes ?? '')) profile = load();
+    if (answer === unanswered && enteredValues.delete(question.followsUp ?? '')) profile = load();
     if (!isNew(answer)) continue;
     for (const [key, text] of Object.entries(toInputs(answer, previousProfile))) enteredValues.set(key, text);
     if (question.explain !== undefined) comments.set(path, question.explain(answer, previousProfile));
     profile = load();
   }
-  return { given: enteredValues, comments, profile: profile ?? load() };
+  return { enteredValues, comments, profile: profile ?? load() };
 }
 
 type Validate = (text: string) => true | string;
 
 /** Prompts for a number with a unit. An empty answer is valid; the plan then reports the value that it assumes. */
 async function askQuantity(
-  { asks, addUnit = (text) => text }: Question,
+  { prompt: asks, addUnit = (text) => text }: Question,
   presetValue: string | undefined,
   validate: Validate,
-  conversation: Conversation,
+  conversation: PromptStreams,
 ): Promise<string> {
   const withUnit = (text: string): string =>
     text === presetValue || text.trim() === '' ? text.trim() : addUnit(text.trim());
@@ -118,10 +118,10 @@ function listValid(choices: Choices, presetValue: string | undefined, validate: 
 }
 
 function askChoice(
-  { asks, searches }: Question,
+  { prompt: asks, searchRole: searches }: Question,
   choices: Choices,
   defaultChoice: string | undefined,
-  conversation: Conversation,
+  conversation: PromptStreams,
 ): Promise<string> {
   const describe = (value: string): { value: string; name: string } => ({ value, name: choices[value] ?? value });
   const options = { pageSize: 8, ...(defaultChoice !== undefined && { default: defaultChoice }) };

@@ -18,11 +18,11 @@ export interface Question {
   /** The profile input that the answer sets. */
   readonly path: InputPath;
   /** The text of the prompt. */
-  readonly asks: string;
+  readonly prompt: string;
   /** A question without choices takes a number with a unit as free text. */
   readonly choices?: (profile: Profile | undefined) => Choices;
   /** Makes the list searchable. The choices are then systems in this role: message source or effect target. */
-  readonly searches?: Role;
+  readonly searchRole?: Role;
   /** Appends the implied unit to a number that was entered without one. */
   readonly addUnit?: (text: string) => string;
   /** The inputs that an answer sets, if it is not simply the value of `path`. */
@@ -32,7 +32,7 @@ export interface Question {
   /** If standard input ends at this question, the profile is still written, so that a script need not answer it. */
   readonly isOptional?: true;
   /** The input of an earlier question that this one follows up on. That answer is discarded if this one is empty. */
-  readonly completes?: InputPath;
+  readonly followsUp?: InputPath;
   /** Whether to ask the question, given the answers so far. Default: always. */
   readonly when?: (profile: Profile | undefined) => boolean;
 }
@@ -150,7 +150,7 @@ const findDeployInput = (profile: Profile): string =>
  */
 const createDeployQuestion = (path: 'consumer.rebalanceRate' | 'consumer.crashRate', event: string): Question => ({
   path,
-  asks: `How often is the service deployed? (a ${event} can repeat messages)`,
+  prompt: `How often is the service deployed? (a ${event} can repeat messages)`,
   choices: () => deployRates,
   toInputs: (rate, profile) => ({
     [path]: rate.replace(/^[\d.]+/, (count) => String(Number(count) * countInstances(profile))),
@@ -171,8 +171,8 @@ const createDeployQuestion = (path: 'consumer.rebalanceRate' | 'consumer.crashRa
  */
 const createWindowQuestion = (path: InputPath, designs: readonly string[], examples: string): Question => ({
   path,
-  asks: `How long are its keys kept? (such as ${examples}; empty skips the review)`,
-  completes: 'design',
+  prompt: `How long are its keys kept? (such as ${examples}; empty skips the review)`,
+  followsUp: 'design',
   isOptional: true,
   when: (profile) => {
     const design = profile?.inputs.get('design');
@@ -185,42 +185,42 @@ const createWindowQuestion = (path: InputPath, designs: readonly string[], examp
 export const questions: readonly Question[] = [
   {
     path: 'source.system',
-    asks: 'Where do the messages come from?',
+    prompt: 'Where do the messages come from?',
     choices: () => ({ ...listSystems('source'), [unanswered]: 'something else' }),
-    searches: 'source',
+    searchRole: 'source',
   },
   {
     path: 'source.kind',
-    asks: 'Is it a log or a queue?',
+    prompt: 'Is it a log or a queue?',
     // `queue` comes first and is the default, because an unlisted broker is more often a queue.
     choices: () => ({ queue: inputs['source.kind'].meanings.queue, log: inputs['source.kind'].meanings.log }),
     when: (profile) => profile?.inputs.has('source.system') !== true,
   },
-  { path: 'source.partitions', asks: 'How many partitions? (empty if unknown)', when: isLog },
+  { path: 'source.partitions', prompt: 'How many partitions? (empty if unknown)', when: isLog },
   {
     path: 'effect.kind',
-    asks: 'What does the handler do with a message?',
+    prompt: 'What does the handler do with a message?',
     // `none` (a producer without a consumer) is not offered, because the other questions assume a consumer.
     choices: () =>
       Object.fromEntries(Object.entries(inputs['effect.kind'].meanings).filter(([kind]) => kind !== 'none')),
   },
   {
     path: 'effect.system',
-    asks: 'Which database does it write to?',
+    prompt: 'Which database does it write to?',
     choices: (profile) => ({ ...listTargets(profile), [unanswered]: 'something else' }),
-    searches: 'effect',
+    searchRole: 'effect',
     when: (profile) => findTarget(profile) === 'store',
   },
   {
     path: 'effect.system',
-    asks: 'Which service does it call?',
+    prompt: 'Which service does it call?',
     choices: (profile) => ({ [unanswered]: 'one without idempotency keys, or not sure', ...listTargets(profile) }),
-    searches: 'effect',
+    searchRole: 'effect',
     when: (profile) => findTarget(profile) === 'service',
   },
   {
     path: 'effect.idempotencyKeyWindow',
-    asks: 'How long does it retain an idempotency key? (such as 24 h)',
+    prompt: 'How long does it retain an idempotency key? (such as 24 h)',
     when: (profile) =>
       findTarget(profile) === 'service' &&
       hasNamedProvider(profile) &&
@@ -228,27 +228,27 @@ export const questions: readonly Question[] = [
   },
   {
     path: 'inbox.store',
-    asks: 'Which database can store the keys of calls?',
+    prompt: 'Which database can store the keys of calls?',
     choices: () => ({
       ...Object.fromEntries(modelledStores.map(({ id, name }) => [id, name])),
       [unanswered]: 'something else',
     }),
-    searches: 'effect',
+    searchRole: 'effect',
     when: (profile) => findTarget(profile) === 'service',
   },
   {
     path: 'effect.harm',
-    asks: 'What is the impact of processing a message twice?',
+    prompt: 'What is the impact of processing a message twice?',
     choices: () => inputs['effect.harm'].meanings,
   },
   {
     path: 'workload.throughput',
-    asks: 'What is the mean message rate? (such as 2000/s or 3M/day)',
+    prompt: 'What is the mean message rate? (such as 2000/s or 3M/day)',
     addUnit: (text) => (!isQuantity(text, 'msg/s') && isQuantity(`${text}/s`, 'msg/s') ? `${text}/s` : text),
   },
   {
     path: 'workload.peakFactor',
-    asks: 'And at peak? (such as 3x or 6000/s; empty if steady)',
+    prompt: 'And at peak? (such as 3x or 6000/s; empty if steady)',
     addUnit: (text) => (isLikelyRate(text) ? `${text}/s` : text.replace(/^[\d.]+$/, '$&x')),
     toInputs: (text, profile) => {
       const mean = profile?.inputs.get('workload.throughput');
@@ -261,7 +261,7 @@ export const questions: readonly Question[] = [
   },
   {
     path: 'design',
-    asks: 'How do you handle duplicates today?',
+    prompt: 'How do you handle duplicates today?',
     choices: listDesigns,
     toInputs: toDesignInputs,
   },
@@ -279,7 +279,7 @@ export const questions: readonly Question[] = [
   },
   {
     path: 'effect.idempotencyKeyWindow',
-    asks: 'How long does the provider retain that key? (such as 24 h)',
+    prompt: 'How long does the provider retain that key? (such as 24 h)',
     // If the user named a provider, the retention of its keys was already asked for above.
     when: (profile) =>
       profile?.inputs.get('design')?.value === 'provider-key' &&

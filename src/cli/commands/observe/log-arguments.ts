@@ -24,14 +24,14 @@ export interface LogArguments {
 }
 
 /** Whether an argument is a PostgreSQL URL rather than a file. */
-export const isServer = (operand: string): boolean => /^postgres(?:ql)?:/i.test(operand);
+export const isPostgresUrl = (operand: string): boolean => /^postgres(?:ql)?:/i.test(operand);
 
 /**
  * Validates the choice of source and returns the LOG arguments, which are empty with `--sql` or `--summary`. A run
  * reads exactly one source: files, one PostgreSQL table, or the saved result of the `--sql` query.
  * @throws InputError if there is no source, if LOG is combined with another, or if a flag does not apply to it.
  */
-export function logsOf({
+export function readLogOperands({
   LOG = [],
   table,
   sql,
@@ -39,7 +39,7 @@ export function logsOf({
   where,
   'date-order': dateOrder,
 }: LogArguments): readonly string[] {
-  const urls = LOG.filter(isServer);
+  const urls = LOG.filter(isPostgresUrl);
   const sourceFlag = sql === undefined ? (summary === undefined ? undefined : '--summary') : '--sql';
   if (sourceFlag === undefined && LOG.length === 0) throw createSourceError('no event log given');
   if (sourceFlag !== undefined && LOG.length > 0)
@@ -90,7 +90,7 @@ const createSourceError = (message: string): InputError =>
   ]);
 
 /** Returns the value of a flag that the selected source requires, or throws InputError if the flag is missing. */
-export function needed(flag: string, value: string | undefined, expected: string, example: string): string {
+export function requireFlag(flag: string, value: string | undefined, expected: string, example: string): string {
   if (value !== undefined) return value;
   throw new InputError([describeMissingFlag(flag, expected, example)]);
 }
@@ -107,7 +107,7 @@ const describeMissingFlag = (flag: string, expected: string, example: string): F
  * @param canListColumns If true, a missing `--key` or `--time` is not rejected here. The code that opens the log
  * rejects it later, with an error that lists the available columns.
  */
-export function columnsOf(
+export function readColumnFlags(
   { key, time, partition, offset, where, 'date-order': dateOrder }: LogArguments,
   canListColumns: boolean,
 ): Columns {
@@ -124,22 +124,22 @@ export function columnsOf(
     ...(where && { where: where.map(parseCondition) }),
     ...(position && {
       position: {
-        partition: needed('partition', partition, 'the partition column, because --offset is set', 'partition'),
-        offset: needed('offset', offset, 'the offset column, because --partition is set', 'offset'),
+        partition: requireFlag('partition', partition, 'the partition column, because --offset is set', 'partition'),
+        offset: requireFlag('offset', offset, 'the offset column, because --partition is set', 'offset'),
       },
     }),
   };
 }
 
 /** Parses `--sample` and returns N, where one key in N is sampled. Accepts `1/64`, `1 in 64` and `64`. */
-export function sampleOf(text: string | undefined): number {
+export function parseSampleFlag(text: string | undefined): number {
   if (text === undefined) return 1;
   const [, count = text] = /^1\s*(?:\/|in)\s*(.+)$/.exec(text.trim()) ?? [];
   return readWholeNumber(count, { name: 'sample', least: 1, most: 100_000, example: '1/64' });
 }
 
 /** Validates `--zone` and returns the canonical name of the time zone. */
-export function zoneOf(zone: string | undefined): string | undefined {
+export function resolveTimeZone(zone: string | undefined): string | undefined {
   if (zone === undefined) return undefined;
   try {
     return new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions().timeZone;

@@ -22,20 +22,20 @@ import { boundedText, noteRead, readProfile, reasonOf } from '../../../files/pro
 import { failOnFlag, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import {
-  columnsOf,
-  isServer,
+  readColumnFlags,
+  isPostgresUrl,
   type LogArguments,
-  logsOf,
-  needed,
+  readLogOperands,
+  requireFlag,
   rejectReportFlags,
-  sampleOf,
-  zoneOf,
+  parseSampleFlag,
+  resolveTimeZone,
 } from './log-arguments.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
 import { openOutput } from '../../output/output.ts';
-import { cancelSignal, ProgressBar } from '../../output/progress.ts';
-import { report } from '../../skeleton.ts';
-import { planVerdict } from '../../gate/plan-verdict.ts';
+import { createCancelSignal, ProgressBar } from '../../output/progress.ts';
+import { runReport } from '../../report-steps.ts';
+import { decidePlanVerdict } from '../../gate/plan-verdict.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
 const logFlag = (describe: string, example: string) =>
@@ -136,12 +136,12 @@ export const observe = command({
     '--summary needs every row of the result (about 15,000 per week of events): psql --csv, duckdb -csv, clickhouse-client --format CSVWithNames, ' +
     'trino --output-format CSV_HEADER, bq query --format=csv --max_rows=1000000.',
   run: (args, io) => {
-    const logs = logsOf(args);
+    const logs = readLogOperands(args);
     const window =
       args.window === undefined
         ? undefined
         : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: maxWindowSeconds });
-    const sample = sampleOf(args.sample);
+    const sample = parseSampleFlag(args.sample);
     // The dedup windows, in seconds, for which missed duplicates are counted.
     const windows = [...new Set([...usualWindows, ...(window === undefined ? [] : [window])])].toSorted(
       (one, other) => one - other,
@@ -151,16 +151,16 @@ export const observe = command({
       rejectReportFlags(args);
       const dialect = dialectNamed(args.sql);
       if (dialect === undefined) throw new Error(`unknown SQL engine ${args.sql}`);
-      const table = needed('table', args.table, 'the table that holds the log', 'events');
+      const table = requireFlag('table', args.table, 'the table that holds the log', 'events');
       if (args.zone !== undefined)
         io.stderr.write('--zone has no effect with --sql. Convert local timestamps in a view.\n');
       const output = openOutput(args.output, io, args);
-      output.write(`${summaryQuery(table, splitColumnLists(columnsOf(args, false)), options, dialect)}\n`);
+      output.write(`${summaryQuery(table, splitColumnLists(readColumnFlags(args, false)), options, dialect)}\n`);
       return exitCodes.fine;
     }
     const { 'count-repeats': countsRepeats, 'fail-on': failOn } = args;
     if (args.summary === undefined) requireWindow(window, failOn);
-    return report(
+    return runReport(
       {
         document: 'observe',
         read: async () => {
@@ -195,8 +195,8 @@ const outdatedSummaryError: Fault = {
 };
 
 function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, writeMessages: readonly string[]): Verdict {
-  const { code, says = [] } = planVerdict(findings, undefined, failOn);
-  return { code, says: [...writeMessages, ...says] };
+  const { code, messages: says = [] } = decidePlanVerdict(findings, undefined, failOn);
+  return { code, messages: [...writeMessages, ...says] };
 }
 
 /**
@@ -244,20 +244,20 @@ async function readLog(
     return { summary: readSummary(args.summary, await readSummaryText(args.summary, io)), notes: [] };
   }
   const [first = ''] = logs;
-  const columns = columnsOf(args, true);
-  const cancel = cancelSignal(io, 'Stopped immediately. The next run removes any temporary files.\n');
+  const columns = readColumnFlags(args, true);
+  const cancel = createCancelSignal(io, 'Stopped immediately. The next run removes any temporary files.\n');
   const bar = new ProgressBar(io, 'events');
   try {
-    if (isServer(first)) {
+    if (isPostgresUrl(first)) {
       const { readTable } = await import('../../../tools/observe/postgres.ts');
-      const table = needed('table', args.table, 'the table that holds the log', 'inbox_log');
+      const table = requireFlag('table', args.table, 'the table that holds the log', 'inbox_log');
       const timeout = readQuantity(args.timeout ?? '10 min', {
         name: 'timeout',
         unit: 's',
         least: 0.1,
         most: 7 * 86_400,
       });
-      const request = { address: first, env: io.env, table, columns, options, zone: zoneOf(args.zone) };
+      const request = { address: first, env: io.env, table, columns, options, zone: resolveTimeZone(args.zone) };
       return await readTable({ ...request, timeoutMilliseconds: 1000 * timeout, signal: cancel.signal });
     }
     const { readFiles } = await import('../../../tools/observe/read-files.ts');
@@ -274,7 +274,7 @@ async function readLog(
       filesRead: io.filesRead,
       columns,
       options,
-      zone: zoneOf(args.zone),
+      zone: resolveTimeZone(args.zone),
       memory,
       signal: cancel.signal,
       onProgress: (fraction, events) => bar.at(fraction, events),

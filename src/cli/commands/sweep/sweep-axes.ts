@@ -30,14 +30,17 @@ interface AxisArguments {
 
 export interface VariedInput extends FlagValue {
   /** The values in base units, if they were given as a list. `text` is then the range that they span. */
-  readonly listed?: readonly number[];
+  readonly listValues?: readonly number[];
 }
 
 /**
  * Parses the `--vary` arguments into flag values, so that the profile loader validates them like any other range.
  * @throws InputError if there are none or more than two, or if an input cannot be varied.
  */
-export function variedInputs(varyArguments: readonly string[], deprecations: DeprecationLog): readonly VariedInput[] {
+export function readVariedInputs(
+  varyArguments: readonly string[],
+  deprecations: DeprecationLog,
+): readonly VariedInput[] {
   if (varyArguments.length === 0) throw createError({ place: 'sweep', message: '--vary is required' });
   if (varyArguments.length > 2)
     throw createError({ place: flag, message: `given ${varyArguments.length} times; at most two inputs can vary` });
@@ -78,7 +81,7 @@ function readList(input: FlagValue): VariedInput {
   if (listed.some((value, index) => value <= (listed[index - 1] ?? -Infinity)))
     throw reject({ message: `the values ${parts.join(', ')} do not increase`, expected: 'a list in ascending order' });
   const bounds = [Math.min(...listed), Math.max(...listed)].map((value) => printExact(value, declaration.unit));
-  return { ...input, text: bounds.join('..'), listed };
+  return { ...input, text: bounds.join('..'), listValues: listed };
 }
 
 /**
@@ -107,13 +110,13 @@ function findVaryError({ path, text }: FlagValue): Fault | undefined {
  * Builds the axis of each varied input, which has the values at which the plan is evaluated.
  * @throws InputError if an input does not apply to the profile, or if there are too many combinations of values.
  */
-export function axesOf(
+export function buildAxes(
   { scale, steps: requestedSteps }: AxisArguments,
   inputs: readonly VariedInput[],
   profile: Profile,
   defaultSteps: readonly number[],
 ) {
-  const ranges = inputs.filter(({ listed }) => listed === undefined);
+  const ranges = inputs.filter(({ listValues: listed }) => listed === undefined);
   if (ranges.length === 0 && (requestedSteps ?? scale) !== undefined) {
     const place = requestedSteps === undefined ? '--scale' : '--steps';
     throw createError({
@@ -166,7 +169,7 @@ function parseSteps(text: string | undefined, count: number): readonly number[] 
 
 function buildAxis(
   profile: Profile,
-  { path: key, text, listed }: VariedInput,
+  { path: key, text, listValues: listed }: VariedInput,
   steps: number,
   requestedScale: SweepScale | undefined,
 ): SweepAxis {

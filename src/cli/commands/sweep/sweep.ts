@@ -9,10 +9,10 @@ import {
 import { InputError, loadProfile } from '../../../profile/index.ts';
 import { command } from '../../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../../flags.ts';
-import { figureList } from '../../parsing/numbers.ts';
-import { profileOf } from '../../profile/profile-arguments.ts';
-import { report } from '../../skeleton.ts';
-import { axesOf, roundAxes, type VariedInput, variedInputs } from './sweep-axes.ts';
+import { readMetricList } from '../../parsing/numbers.ts';
+import { loadProfileFromArguments } from '../../profile/profile-arguments.ts';
+import { runReport } from '../../report-steps.ts';
+import { buildAxes, roundAxes, type VariedInput, readVariedInputs } from './sweep-axes.ts';
 import { isHeadlineId, plan, type Plan, unprinted } from '../../../model/index.ts';
 import type { Profile, Values } from '../../../model/inputs.ts';
 import { remembering } from '../../../files/profile-files.ts';
@@ -83,17 +83,17 @@ export const sweep = command({
     ['sweep service.yaml --vary throughput=100/s..10k/s --format chart', 'Draw a chart in the terminal'],
   ],
   run: (args, io) =>
-    report(
+    runReport(
       {
         document: 'sweep',
         read: async (formats) => {
           const isChart = formats.includes('chart');
-          const inputs = variedInputs(args.vary ?? [], io.deprecations);
-          const profile = await profileOf(args, io, { flags: inputs });
-          const axes = axesOf(args, inputs, profile, isChart ? defaultSteps.chart : defaultSteps.table);
+          const inputs = readVariedInputs(args.vary ?? [], io.deprecations);
+          const profile = await loadProfileFromArguments(args, io, { flags: inputs });
+          const axes = buildAxes(args, inputs, profile, isChart ? defaultSteps.chart : defaultSteps.table);
           const charts = axes[1]?.values.length ?? 1;
           if (isChart && charts > maxCharts) throw createChartLimitError(charts, inputs);
-          const metricIds = figureList('--show', args.show, profile);
+          const metricIds = readMetricList('--show', args.show, profile);
           // Headline metrics are those of the plan summary, such as size and cost. By default, a sweep shows them at
           // round values. JSON and CSV keep their own default metrics and steps, because programs rely on those.
           const isHeadline =
@@ -104,11 +104,11 @@ export const sweep = command({
             // design that ignores the window, an inbox is selected instead.
             profile: showsHeadlineMetric ? selectWindowSubject(profile, listCorners(axes)) : profile,
             axes: isHeadline && !isChart ? roundAxes(axes, args) : axes,
-            shown: metricIds,
+            metricIds,
             isHeadline,
           };
         },
-        compute: ({ profile, axes, shown: metricIds, isHeadline }) =>
+        compute: ({ profile, axes, metricIds, isHeadline }) =>
           isHeadline
             ? sweepHeadlines(profile, axes, preparePlans(profile, axes, io), metricIds?.filter(isHeadlineId))
             : sweepProfile(profile, axes, metricIds),
@@ -146,7 +146,7 @@ function createChartLimitError(count: number, inputs: readonly VariedInput[]): I
       place: '--format chart',
       message: `would draw ${count} charts, one for each value of the second input`,
       expected: `at most ${maxCharts} steps of the second input`,
-      ...(inputs.every(({ listed }) => listed === undefined) && { example: "--steps '60,3'" }),
+      ...(inputs.every(({ listValues: listed }) => listed === undefined) && { example: "--steps '60,3'" }),
     },
   ]);
 }

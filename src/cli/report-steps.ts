@@ -3,14 +3,14 @@ import { version } from '../version.ts';
 import {
   type DocumentKind,
   type Documents,
-  formatNames,
+  listFormatNames,
   formatOfFile,
   formats,
-  namesFormat,
-  rendererOf,
+  hasFormatPrefix,
+  loadRenderer,
 } from './output/formats.ts';
-import { inert, type Io } from './io.ts';
-import { openOutput, type Output, type LayoutArguments, layoutOf } from './output/output.ts';
+import { escapeCiCommands, type Io } from './io.ts';
+import { openOutput, type Output, type LayoutArguments, readLayout } from './output/output.ts';
 import { type ExitCode, exitCodes, type Verdict } from './verdict.ts';
 
 /** The flags shared by every command that prints a report. */
@@ -25,7 +25,7 @@ export interface ReportArguments extends LayoutArguments {
  * The command-specific steps of producing a report. They run in the order read, compute, render, verdict. A document is
  * the data that a command computes, before it is rendered in an output format.
  */
-export interface Steps<Kind extends DocumentKind, Input> {
+export interface ReportSteps<Kind extends DocumentKind, Input> {
   readonly document: Kind;
   /** Reads and validates all input. Receives the names of the output formats. Throws InputError for invalid input. */
   readonly read: (outputFormats: readonly string[]) => Input | Promise<Input>;
@@ -40,13 +40,13 @@ export interface Steps<Kind extends DocumentKind, Input> {
  * Runs the steps of a command, writes the document to each output and returns the exit code. The outputs are opened
  * first, so that an unwritable file is reported before any work is done. An input file is never overwritten.
  */
-export async function report<Kind extends DocumentKind, Input>(
-  { document: kind, read, compute, checkReplacement, verdict }: Steps<Kind, Input>,
+export async function runReport<Kind extends DocumentKind, Input>(
+  { document: kind, read, compute, checkReplacement, verdict }: ReportSteps<Kind, Input>,
   args: ReportArguments,
   io: Io,
 ): Promise<ExitCode> {
   const targets = await openTargets(kind, args, io);
-  const layouts = targets.map(({ output }) => ({ ...layoutOf(args, io, output), version }));
+  const layouts = targets.map(({ output }) => ({ ...readLayout(args, io, output), version }));
   const input = await read(targets.map(({ format }) => format));
   // The input files are known at this point, so an output that would overwrite one is rejected before computing.
   for (const { output } of targets) output.check();
@@ -55,18 +55,18 @@ export async function report<Kind extends DocumentKind, Input>(
     const layout = layouts[index];
     if (layout === undefined) continue;
     if (output.replacedText !== undefined) await checkReplacement?.(document, output.replacedText);
-    const text = await (await rendererOf(kind, format))(document, layout);
+    const text = await (await loadRenderer(kind, format))(document, layout);
     // A file gets a signature line, if its format has one, so that a later run can recognize and replace the file.
     output.write(output.isStandardOutput ? escapeForLog(text, format) : (formats[format]?.sign?.(text) ?? text));
   }
-  return pronounced((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
+  return printVerdict((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
 }
 
 /**
  * Prints the messages of a verdict to standard error and returns its exit code. Line breaks and control characters are
  * removed from each message, because it may contain an untrusted file name.
  */
-export function pronounced({ code, says = [] }: Verdict, { stderr }: Io): ExitCode {
+export function printVerdict({ code, messages: says = [] }: Verdict, { stderr }: Io): ExitCode {
   for (const line of says) stderr.write(`${onOneLine(line)}\n`);
   return code;
 }
@@ -76,7 +76,7 @@ export function pronounced({ code, says = [] }: Verdict, { stderr }: Io): ExitCo
  * exempt, because it consists of such commands.
  */
 const escapeForLog = (text: string, format: string): string =>
-  format === 'github' ? text : inert(text, format === 'json');
+  format === 'github' ? text : escapeCiCommands(text, format === 'json');
 
 interface ReportTarget {
   readonly format: string;
@@ -89,11 +89,11 @@ async function openTargets(
   { format, output, force }: ReportArguments,
   io: Io,
 ): Promise<readonly ReportTarget[]> {
-  const defaultFormat = format ?? formatNames(kind)[0] ?? 'text';
+  const defaultFormat = format ?? listFormatNames(kind)[0] ?? 'text';
   const open = (file: string | undefined, explicitFormat = format) =>
     openOutput(file, io, { force, format: explicitFormat, kind });
   if (output === undefined) return [{ format: defaultFormat, output: open(undefined) }];
-  if (typeof output === 'string' && !namesFormat(kind, output)) {
+  if (typeof output === 'string' && !hasFormatPrefix(kind, output)) {
     return [{ format: format ?? formatOfFile(kind, output) ?? defaultFormat, output: open(output) }];
   }
   const targets = (await import('./output/targets.ts')).readTargets(kind, [output].flat(), io);
