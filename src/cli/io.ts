@@ -1,5 +1,5 @@
 import { fstatSync, writeSync } from 'node:fs';
-import { hasCode, systemReason } from '../files/system-error.ts';
+import { hasCode, describeSystemError } from '../files/system-error.ts';
 import { exitCodes } from './verdict.ts';
 import { decodeStream } from '../files/unicode.ts';
 import { DeprecationLog } from './profile/deprecations.ts';
@@ -128,5 +128,5 @@ function createSink(name: 'stdout' | 'stderr', transform = (text: string) => tex
 function reportFailure(name: 'stdout' | 'stderr', error: unknown): void {
   // The command continues and sets its own exit code, so override that code when the process exits.
   process.once('exit', () => (process.exitCode = exitCodes.storeFailed));
-  if (name === 'stdout') process.stderr.write(`standard output cannot be written: ${systemReason(error)}\n`);
+  if (name === 'stdout') process.stderr.write(`standard output cannot be written: ${describeSystemError(error)}\n`);
 }

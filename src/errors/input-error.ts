@@ -47,14 +47,14 @@ function printFault({ place, given, message, details = [], expected, example, su
     ...(suggestion === undefined ? [] : [`  did you mean ${suggestion}?`]),
   ];
   // Omit an overlong hint instead of truncating it, because a truncated command could end inside its quotes.
-  return [...lines, ...hints.filter(({ length }) => length <= MAX_LINE_LENGTH)].map(printable).join('\n');
+  return [...lines, ...hints.filter(({ length }) => length <= MAX_LINE_LENGTH)].map(sanitizeLine).join('\n');
 }
 
 /**
  * Makes untrusted text, such as a file name, key or value, safe for a terminal. Truncates a long line, and escapes the
  * control and format characters that could move the cursor or reorder the line.
  */
-export function printable(line: string): string {
+export function sanitizeLine(line: string): string {
   const truncated = line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}…` : line;
   return truncated.replace(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu,

@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'n
 import { hasCode } from './system-error.ts';
 
 /** A file that this tool declines to read, although the operating system permits it. The message is the reason. */
-export class Unreadable extends Error {
+export class UnreadableFileError extends Error {
   override readonly name = 'Unreadable';
 }
 
@@ -11,16 +11,16 @@ export class Unreadable extends Error {
  * caller can detect input that exceeds the limit.
  * @throws Unreadable for a directory, a device or a pipe that times out. Operating system errors pass through.
  */
-export function boundedBytes(path: string, maxBytes: number): Buffer {
+export function readBoundedBytes(path: string, maxBytes: number): Buffer {
   // Keep `bigint`: after a non-bigint stat of a pipe, Node.js stops resolving symbolic links in later imports.
   const isPipe = statSync(path, { bigint: true }).isFIFO();
   // Without O_NONBLOCK, opening a pipe blocks until a writer opens it.
   const descriptor = openSync(path, isPipe ? constants.O_RDONLY | constants.O_NONBLOCK : constants.O_RDONLY);
   try {
     const stats = fstatSync(descriptor, { bigint: true });
-    if (stats.isDirectory()) throw new Unreadable('it is a directory');
+    if (stats.isDirectory()) throw new UnreadableFileError('it is a directory');
     // Reject devices, because a terminal or /dev/zero never ends. A pipe, such as the shell's `<(…)`, does end.
-    if (stats.isCharacterDevice() || stats.isBlockDevice()) throw new Unreadable('it is a device');
+    if (stats.isCharacterDevice() || stats.isBlockDevice()) throw new UnreadableFileError('it is a device');
     // Size the buffer to the file, so that reading many small files does not allocate `maxBytes` for each.
     // A pipe has no size and needs the full buffer.
     const size = stats.isFile() && stats.size > 0 ? Math.min(Number(stats.size), maxBytes) : maxBytes;
@@ -51,7 +51,7 @@ function createPipeReader(): Read {
       // A read of 0 bytes means end of file only after some data. Before that, it means that there is no writer yet.
       if (bytesRead !== undefined && (bytesRead > 0 || hasReceivedData)) return bytesRead;
       if (waitedSeconds > (bytesRead === 0 ? timeoutSeconds.unopened : timeoutSeconds.silent)) {
-        throw new Unreadable('it is a pipe with no data');
+        throw new UnreadableFileError('it is a pipe with no data');
       }
       // A synchronous sleep: nothing ever notifies this cell.
       Atomics.wait(sleepCell, 0, 0, 20);

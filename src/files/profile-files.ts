@@ -4,10 +4,10 @@ import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { presetTrees } from '../generated/preset-trees.ts';
 import { InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { TOO_LONG } from '../profile/yaml-tree.ts';
-import { nearest } from '../units/index.ts';
-import { boundedBytes, Unreadable } from './bounded-bytes.ts';
-import { systemReason } from './system-error.ts';
-import { encodingOf, unicodeText } from './unicode.ts';
+import { findClosestMatch } from '../units/index.ts';
+import { readBoundedBytes, UnreadableFileError } from './bounded-bytes.ts';
+import { describeSystemError } from './system-error.ts';
+import { detectBomEncoding, decodeUnicode } from './unicode.ts';
 
 /**
  * The size limit of a file. It is higher than the YAML parser's limit, because saved JSON plans are read here too. The
@@ -18,7 +18,8 @@ const tooLongReason = `it ${TOO_LONG}`;
 const notUtf8Reason = 'it is not valid UTF-8';
 
 /** The reason why a file cannot be read, for an error message. Rethrows any error that is not about file access. */
-export const reasonOf = (error: unknown): string => (error instanceof Unreadable ? error.message : systemReason(error));
+export const describeReadError = (error: unknown): string =>
+  error instanceof UnreadableFileError ? error.message : describeSystemError(error);
 
 /** Builds the error for an unreadable profile. The error names the file but never quotes its contents. */
 function createReadError(name: string, reason: string, line?: number, suggestion?: string): InputError {
@@ -41,9 +42,10 @@ function createReadError(name: string, reason: string, line?: number, suggestion
  */
 function readText(path: string, name: string): string {
   // Allow twice the limit, because UTF-16 needs two bytes for each ASCII character.
-  const bytes = boundedBytes(path, 2 * maxBytes);
-  if (bytes.length > (encodingOf(bytes) === 'utf-8' ? 1 : 2) * maxBytes) throw createReadError(name, tooLongReason);
-  const text = unicodeText(bytes);
+  const bytes = readBoundedBytes(path, 2 * maxBytes);
+  if (bytes.length > (detectBomEncoding(bytes) === 'utf-8' ? 1 : 2) * maxBytes)
+    throw createReadError(name, tooLongReason);
+  const text = decodeUnicode(bytes);
   if (text !== undefined) return text;
   // Find the first line that is not valid UTF-8, to report its number. Byte 10 is the line feed.
   let start = 0;
@@ -96,19 +98,19 @@ export function readProfile(
     return { name: displayName(realPath, realpathSync(cwd)), text: readText(absolutePath, requestedName) };
   } catch (error) {
     if (error instanceof InputError) throw error;
-    const preset = existsSync(absolutePath) ? undefined : nearest(path, presetNames());
-    throw createReadError(requestedName, reasonOf(error), undefined, preset && presetPrefix + preset);
+    const preset = existsSync(absolutePath) ? undefined : findClosestMatch(path, presetNames());
+    throw createReadError(requestedName, describeReadError(error), undefined, preset && presetPrefix + preset);
   }
 }
 
 /** Adds the real path of a file to `filesRead`, if the file exists. The CLI never overwrites a file in that set. */
-export function noteRead(path: string, cwd: string, filesRead: Set<string>): void {
+export function recordFileRead(path: string, cwd: string, filesRead: Set<string>): void {
   const absolutePath = resolve(cwd, path);
   if (existsSync(absolutePath)) filesRead.add(realpathSync(absolutePath));
 }
 
 /** Concatenates a text stream, and stops after the chunk that takes it beyond `maxLength` characters. */
-export async function boundedText(chunks: AsyncIterable<string>, maxLength: number): Promise<string> {
+export async function readBoundedText(chunks: AsyncIterable<string>, maxLength: number): Promise<string> {
   let text = '';
   for await (const chunk of chunks) {
     text += chunk;
@@ -122,7 +124,7 @@ export async function boundedText(chunks: AsyncIterable<string>, maxLength: numb
  * @throws InputError if it is too long or is not valid UTF-8.
  */
 export async function readStandardInput(chunks: AsyncIterable<string>): Promise<ProfileText> {
-  const text = await boundedText(chunks, maxBytes);
+  const text = await readBoundedText(chunks, maxBytes);
   if (text.length > maxBytes) throw createReadError(standardInput, tooLongReason);
   // The stream's decoder replaces invalid bytes with U+FFFD, a character that a real profile does not contain.
   if (text.includes('\uFFFD')) throw createReadError(standardInput, notUtf8Reason);
@@ -144,7 +146,7 @@ const maxCachedFiles = 200;
  * Like `profileSources`, but caches the files that profiles refer to. When a command reads thousands of profiles, most
  * of them extend the same few base files.
  */
-export function remembering(cwd: string, filesRead?: Set<string>): ProfileSources {
+export function createCachedSources(cwd: string, filesRead?: Set<string>): ProfileSources {
   const sources = profileSources(cwd, filesRead);
   const texts = new Map<string, ProfileText>();
   return {

@@ -20,7 +20,7 @@ const reasons: Readonly<Record<string, string>> = {
  * Describes an operating system error for a message: `permission denied`. An unlisted code is returned as it is.
  * @throws the error itself if it is not an operating system error.
  */
-export function systemReason(error: unknown): string {
+export function describeSystemError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : undefined;
   if (code === undefined || !(code in reasons || /^E[A-Z0-9]+$/.test(code))) throw error;
   return reasons[code] ?? code;

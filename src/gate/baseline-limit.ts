@@ -2,7 +2,7 @@
 // "Base units" are the metric's own units, except that rates per day are converted to rates per second.
 import { parseQuantity, type Unit } from '../units/index.ts';
 import { toBase } from './dimension.ts';
-import { refuse } from './problem.ts';
+import { rejectExpression } from './problem.ts';
 
 /** How far a metric may move from its value in the baseline plan. */
 export interface BaselineLimit {
@@ -33,7 +33,7 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
   const amount = written.slice(1).trim();
   const expected = 'the allowed change with its sign: +10%, -10%, ±10%, or a quantity such as +5 GB';
   if (direction === undefined || amount === '') {
-    return refuse(`baseline "${text}" needs a sign and an amount`, {
+    return rejectExpression(`baseline "${text}" needs a sign and an amount`, {
       expected,
       example: '+10%',
       ...(/^\d/.test(written) ? { suggestion: `+${written}` } : {}),
@@ -41,10 +41,10 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
   }
   const percentText = /^(.*?)\s*%$/u.exec(amount)?.[1];
   const result = percentText === undefined ? parseQuantity(amount, unit ?? '1') : parseQuantity(percentText, '1');
-  if (!result.ok) return refuse(`invalid baseline: ${result.problem.reason}`, { expected, example: '+10%' });
+  if (!result.ok) return rejectExpression(`invalid baseline: ${result.problem.reason}`, { expected, example: '+10%' });
   if (percentText !== undefined) return { written, direction, kind: 'relative', amount: result.value / 100 };
   if (unit === undefined)
-    return refuse('this expression has no standard unit, so its baseline limit must be relative', {
+    return rejectExpression('this expression has no standard unit, so its baseline limit must be relative', {
       expected: 'a percentage',
       example: '+10%',
     });
@@ -57,13 +57,14 @@ export function readBaselineLimit(text: string, unit: Unit | undefined): Baselin
  */
 export function readFloor(text: string, unit: Unit | undefined): number {
   const hints = { expected: 'the change that always passes, in the unit of the metric', example: 'floor: 1 GB' };
-  if (unit === undefined) return refuse('this expression has no standard unit, so it cannot have a floor', hints);
+  if (unit === undefined)
+    return rejectExpression('this expression has no standard unit, so it cannot have a floor', hints);
   const result = parseQuantity(text.replace(/^\s*[+±]/, ''), unit);
-  return result.ok ? toBase(result.value, unit) : refuse(`invalid floor: ${result.problem.reason}`, hints);
+  return result.ok ? toBase(result.value, unit) : rejectExpression(`invalid floor: ${result.problem.reason}`, hints);
 }
 
 /** The lowest and highest value that the limit allows, given the baseline value. All are in base units. */
-export function boundsOf(
+export function computeAllowedRange(
   limit: BaselineLimit,
   baseline: number,
 ): { readonly lowest: number; readonly highest: number } {

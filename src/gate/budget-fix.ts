@@ -17,7 +17,7 @@ import { nameKey } from '../profile/input-names.ts';
 import { printEstimate, SECONDS } from '../units/index.ts';
 import type { Budget } from './budget.ts';
 import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
-import { holds, judgeBudgets } from './judge.ts';
+import { isPassingOutcome, judgeBudgets } from './judge.ts';
 
 /** An input that a team chooses. The traffic and the delays are facts, so no fix changes them. */
 interface Lever {
@@ -83,7 +83,7 @@ function nameInput({ profile }: Plan, path: QuantityPath): string {
 
 const listObjections = ({ plan: { findings }, gate }: GateResult): readonly string[] => [
   ...findings.flatMap(({ rule, level }) => (level === 'info' ? [] : `${level} ${rule}`)),
-  ...gate.budgets.flatMap(({ expression, outcome }) => (holds(outcome) ? [] : expression)),
+  ...gate.budgets.flatMap(({ expression, outcome }) => (isPassingOutcome(outcome) ? [] : expression)),
 ];
 
 /**

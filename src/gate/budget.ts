@@ -4,18 +4,18 @@
 import { isOperatorNode, type MathNode } from 'mathjs/number';
 import type { BudgetLevel } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
-import { nearest, type Unit } from '../units/index.ts';
+import { findClosestMatch, type Unit } from '../units/index.ts';
 import {
   compileWithFormerUnits,
   isComparison,
   type Operand,
   type ParsedExpression,
   parseExpression,
-  textOf,
+  printSubexpression,
 } from './expression.ts';
-import { type Typed, Typing } from './typed-expression.ts';
+import { type ExpressionType, DimensionChecker } from './typed-expression.ts';
 import { type BaselineLimit, readBaselineLimit, readFloor } from './baseline-limit.ts';
-import { type BudgetProblem, BudgetRefusal, refuse } from './problem.ts';
+import { type BudgetProblem, BudgetParseError, rejectExpression } from './problem.ts';
 import { rejectNegativeLimit } from './sign.ts';
 
 /** A budget as the user wrote it, before parsing. */
@@ -32,7 +32,7 @@ export interface BudgetStatement {
 }
 
 /** The left or right side of a comparison, compiled for evaluation. */
-export interface Side {
+export interface ComparisonSide {
   readonly text: string;
   /** The unit for printing the value. Undefined if no supported unit has its dimension. */
   readonly unit: Unit | undefined;
@@ -60,20 +60,20 @@ export interface Budget {
   /** The literal quantities in the expression, such as `50 GB`, in base units and by symbol. */
   readonly quantities: ReadonlyMap<string, number>;
   /** The value that is limited: the left side of a comparison, or the whole expression if it has no comparison. */
-  readonly measured: Side;
+  readonly measured: ComparisonSide;
   readonly rule:
     | {
         readonly kind: 'comparison';
-        readonly limit: Side;
+        readonly limit: ComparisonSide;
         /** Evaluates the whole comparison to a boolean. */
-        readonly holds: Side['evaluate'];
+        readonly holds: ComparisonSide['evaluate'];
         readonly bound: FixedBound | undefined;
       }
     | { readonly kind: 'baseline'; readonly limit: BaselineLimit };
 }
 
 /** The result of parsing one statement: its budgets, or an error. */
-export type BudgetReading =
+export type BudgetParseResult =
   { readonly ok: true; readonly budgets: readonly Budget[] } | { readonly ok: false; readonly problem: BudgetProblem };
 
 /** The severities that a budget can have. */
@@ -84,7 +84,7 @@ const budgetLevels: readonly BudgetLevel[] = ['warning', 'failure'];
  * dimensions are checked here, before any plan is computed. A statement with both a comparison and a `baseline` limit
  * yields two budgets. Never throws, and takes bounded time on any input.
  */
-export function readBudget(statement: BudgetStatement): BudgetReading {
+export function readBudget(statement: BudgetStatement): BudgetParseResult {
   try {
     const expression = statement.expression.trim().replaceAll(/\s+/gu, ' ');
     const budgets = compileWithFormerUnits(parseExpression(expression), (parsed) =>
@@ -92,14 +92,14 @@ export function readBudget(statement: BudgetStatement): BudgetReading {
     );
     return { ok: true, budgets };
   } catch (error) {
-    if (error instanceof BudgetRefusal) return { ok: false, problem: error.problem };
+    if (error instanceof BudgetParseError) return { ok: false, problem: error.problem };
     throw error;
   }
 }
 
 /** Returns a caching version of `readBudget`, because many profiles often have the same budgets. */
-export function budgetReader(): (statement: BudgetStatement) => BudgetReading {
-  const cache = new Map<string, BudgetReading>();
+export function createBudgetReader(): (statement: BudgetStatement) => BudgetParseResult {
+  const cache = new Map<string, BudgetParseResult>();
   return (statement) => {
     const { expression, level, baseline, floor, message, origin } = statement;
     const key = JSON.stringify([expression, level, baseline, floor]);
@@ -119,7 +119,7 @@ function compileBudgets(
   { expression: expressionText, level, message, baseline, floor, origin }: BudgetStatement,
   parsed: ParsedExpression,
 ): Budget[] {
-  const checker = new Typing(parsed.operands);
+  const checker = new DimensionChecker(parsed.operands);
   const commonFields = {
     level: parseLevel(level),
     ...(message === undefined ? {} : { message }),
@@ -127,27 +127,30 @@ function compileBudgets(
     quantities: checker.quantities,
   };
   const { tree, operands } = parsed;
-  if (figuresIn(tree, operands).size === 0) refuse('the expression contains no metric');
+  if (collectMetrics(tree, operands).size === 0) rejectExpression('the expression contains no metric');
   if (floor !== undefined && baseline === undefined) {
-    refuse('a floor needs a baseline limit', { expected: 'baseline next to floor', example: 'baseline: +10%' });
+    rejectExpression('a floor needs a baseline limit', {
+      expected: 'baseline next to floor',
+      example: 'baseline: +10%',
+    });
   }
   if (isOperatorNode(tree) && isComparison(tree)) {
     const [left, right] = tree.args;
-    if (left === undefined || right === undefined) return refuse('the comparison is missing an operand');
+    if (left === undefined || right === undefined) return rejectExpression('the comparison is missing an operand');
     const type = checker.typeOf(tree);
     rejectNegativeLimit({ tree, operands }, checker.quantities);
-    const measured = sideOf(left, type, operands);
+    const measured = compileSide(left, type, operands);
     const bound = findBound(tree, operands, checker.quantities);
     const rule = {
       kind: 'comparison',
-      limit: sideOf(right, type, operands),
+      limit: compileSide(right, type, operands),
       holds: compileEvaluator(tree),
       bound,
     } as const;
     const comparison = {
       ...commonFields,
       expression: expressionText,
-      figures: figuresIn(tree, operands),
+      figures: collectMetrics(tree, operands),
       measured,
       rule,
     };
@@ -155,8 +158,8 @@ function compileBudgets(
     return [comparison, buildBaselineBudget(left, { baseline, floor }, measured, commonFields, operands)];
   }
   if (baseline === undefined)
-    refuse('the expression has no comparison', { expected: 'a comparison, or a limit against a baseline' });
-  const measured = sideOf(tree, checker.typeOf(tree), operands);
+    rejectExpression('the expression has no comparison', { expected: 'a comparison, or a limit against a baseline' });
+  const measured = compileSide(tree, checker.typeOf(tree), operands);
   return [buildBaselineBudget(tree, { baseline: baseline ?? '', floor }, measured, commonFields, operands)];
 }
 
@@ -166,20 +169,20 @@ function findBound(
   operands: ParsedExpression['operands'],
   quantities: Budget['quantities'],
 ): FixedBound | undefined {
-  const constant = args.find((side) => figuresIn(side, operands).size === 0);
+  const constant = args.find((side) => collectMetrics(side, operands).size === 0);
   const subject = args.find((side) => side !== constant);
   if (constant === undefined || subject === undefined || !/^[<>]/.test(op)) return undefined;
   const value = Number(compileEvaluator(constant)(quantities));
   const isUpper = op.startsWith('<') === (subject === args[0]);
   return Number.isFinite(value)
-    ? { subject: textOf(subject, operands), value, isUpper, isInclusive: op.endsWith('=') }
+    ? { subject: printSubexpression(subject, operands), value, isUpper, isInclusive: op.endsWith('=') }
     : undefined;
 }
 
 function buildBaselineBudget(
   node: MathNode,
   { baseline, floor }: { readonly baseline: string; readonly floor: string | undefined },
-  measured: Side,
+  measured: ComparisonSide,
   commonFields: Pick<Budget, 'level' | 'message' | 'origin' | 'quantities'>,
   operands: ParsedExpression['operands'],
 ): Budget {
@@ -191,7 +194,7 @@ function buildBaselineBudget(
   return {
     ...commonFields,
     expression,
-    figures: figuresIn(node, operands),
+    figures: collectMetrics(node, operands),
     measured,
     rule: { kind: 'baseline', limit },
   };
@@ -201,8 +204,8 @@ function parseLevel(text: string | undefined): BudgetLevel {
   if (text === undefined) return 'failure';
   const level = budgetLevels.find((candidate) => candidate === text.trim());
   if (level !== undefined) return level;
-  const suggestion = nearest(text, budgetLevels);
-  return refuse(`unknown level "${text}"`, {
+  const suggestion = findClosestMatch(text, budgetLevels);
+  return rejectExpression(`unknown level "${text}"`, {
     expected: `one of ${budgetLevels.join(', ')}`,
     example: 'level: warning',
     ...(suggestion === undefined ? {} : { suggestion }),
@@ -210,11 +213,15 @@ function parseLevel(text: string | undefined): BudgetLevel {
 }
 
 /** Compiles one side of a comparison. */
-export function sideOf(node: MathNode, { unit }: Typed, operands: ParsedExpression['operands']): Side {
-  return { text: textOf(node, operands), unit, evaluate: compileEvaluator(node) };
+export function compileSide(
+  node: MathNode,
+  { unit }: ExpressionType,
+  operands: ParsedExpression['operands'],
+): ComparisonSide {
+  return { text: printSubexpression(node, operands), unit, evaluate: compileEvaluator(node) };
 }
 
-function compileEvaluator(node: MathNode): Side['evaluate'] {
+function compileEvaluator(node: MathNode): ComparisonSide['evaluate'] {
   const compiled = node.compile();
   // mathjs needs a mutable Map as its scope, although it writes to it only for assignments, which budgets cannot have.
   return (scope) => {
@@ -224,7 +231,7 @@ function compileEvaluator(node: MathNode): Side['evaluate'] {
 }
 
 /** Collects the metrics in a subexpression, by symbol. */
-export function figuresIn(node: MathNode, operands: ParsedExpression['operands']): Budget['figures'] {
+export function collectMetrics(node: MathNode, operands: ParsedExpression['operands']): Budget['figures'] {
   const figures = new Map<string, { id: string; unit: Unit }>();
   node.traverse((part) => {
     if (!('name' in part) || typeof part.name !== 'string') return;

@@ -12,7 +12,7 @@ import type { Budget } from './budget.ts';
 import type { FleetRowOptions } from './fleet.ts';
 import { listCandidates, listReverts } from './fix-candidates.ts';
 import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
-import { holds } from './judge.ts';
+import { isPassingOutcome } from './judge.ts';
 import { compareProtection } from './regressions.ts';
 import type { Candidate } from './setting-reverts.ts';
 
@@ -33,7 +33,9 @@ interface Trial {
 const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Terms): readonly string[] => [
   ...findings.filter(({ level }) => level === 'failure' || policy.findings.includes(level)).map(({ rule }) => rule),
   ...gate.budgets
-    .filter(({ outcome, level }) => !holds(outcome) && (level === 'failure' || policy.budgets.includes(level)))
+    .filter(
+      ({ outcome, level }) => !isPassingOutcome(outcome) && (level === 'failure' || policy.budgets.includes(level)),
+    )
     .map(({ expression }) => expression),
 ];
 

@@ -3,7 +3,7 @@ import { isDuration, withValues } from '../model/inputs.ts';
 import { listChoices, type Pin } from '../profile/pins.ts';
 import { printEstimate } from '../units/index.ts';
 import { dependsOnDesign } from './figure-scope.ts';
-import { type Figures, readFigures } from './results.ts';
+import { type Figures, readFigures } from './metric-lookup.ts';
 import { nameKey, writeValues } from '../profile/input-names.ts';
 
 const readChosen = ({ decisions }: Plan, path: string): number =>

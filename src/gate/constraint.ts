@@ -1,16 +1,16 @@
 import { isOperatorNode } from 'mathjs/number';
 import type { FigureReader } from '../model/index.ts';
 import type { Constraint } from '../model/explore.ts';
-import { figuresIn, sideOf } from './budget.ts';
+import { collectMetrics, compileSide } from './budget.ts';
 import { fromBase, toBase } from './dimension.ts';
 import { compileWithFormerUnits, isComparison, type ParsedExpression, parseExpression } from './expression.ts';
-import { type BudgetProblem, BudgetRefusal, refuse } from './problem.ts';
-import { Typing } from './typed-expression.ts';
+import { type BudgetProblem, BudgetParseError, rejectExpression } from './problem.ts';
+import { DimensionChecker } from './typed-expression.ts';
 import { rejectNegativeLimit } from './sign.ts';
 import { resolveKey, type SourceKind } from '../profile/short-names.ts';
 
 /** A parsed constraint, or the error in its text. */
-export type ConstraintReading =
+export type ConstraintParseResult =
   { readonly ok: true; readonly constraint: Constraint } | { readonly ok: false; readonly problem: BudgetProblem };
 
 const relations = ['<=', '>=', '<', '>', '==', '!='] as const;
@@ -23,7 +23,7 @@ const mirroredRelations = { '<=': '>=', '>=': '<=', '<': '>', '>': '<', '==': '=
  * throws, and takes bounded time on any input.
  * @param kind Whether the source is a log or a queue, which decides what some short input names refer to.
  */
-export function readConstraint(text: string, kind?: SourceKind): ConstraintReading {
+export function readConstraint(text: string, kind?: SourceKind): ConstraintParseResult {
   try {
     const normalizedText = text.trim().replaceAll(/\s+/gu, ' ');
     const expression = parseExpression(normalizedText, (key) => resolveKey(key, kind));
@@ -32,29 +32,29 @@ export function readConstraint(text: string, kind?: SourceKind): ConstraintReadi
       constraint: compileWithFormerUnits(expression, (parsed) => compileConstraint(normalizedText, parsed)),
     };
   } catch (error) {
-    if (error instanceof BudgetRefusal) return { ok: false, problem: error.problem };
+    if (error instanceof BudgetParseError) return { ok: false, problem: error.problem };
     throw error;
   }
 }
 
 function compileConstraint(text: string, { tree, operands }: ParsedExpression): Constraint {
   if (!isOperatorNode(tree) || !isComparison(tree))
-    return refuse('the expression has no comparison', { expected: expectedFormat });
+    return rejectExpression('the expression has no comparison', { expected: expectedFormat });
   const [first, second] = tree.args;
   const operator = relations.find((sign) => sign === tree.op);
   if (operator === undefined || first === undefined || second === undefined) {
-    return refuse('the expression has no comparison', { expected: expectedFormat });
+    return rejectExpression('the expression has no comparison', { expected: expectedFormat });
   }
-  const checker = new Typing(operands);
+  const checker = new DimensionChecker(operands);
   const type = checker.typeOf(tree);
   rejectNegativeLimit({ tree, operands }, checker.quantities);
   // If the left side is constant, swap the sides: `50 GB >= size` becomes `size <= 50 GB`.
-  const isLeftConstant = figuresIn(first, operands).size === 0;
+  const isLeftConstant = collectMetrics(first, operands).size === 0;
   const [left, right] = isLeftConstant ? [second, first] : [first, second];
   const relation = isLeftConstant ? mirroredRelations[operator] : operator;
-  const [measured, limit] = [sideOf(left, type, operands), sideOf(right, type, operands)];
-  const metrics = figuresIn(tree, operands);
-  if (metrics.size === 0) return refuse('the expression contains no metric', { expected: expectedFormat });
+  const [measured, limit] = [compileSide(left, type, operands), compileSide(right, type, operands)];
+  const metrics = collectMetrics(tree, operands);
+  if (metrics.size === 0) return rejectExpression('the expression contains no metric', { expected: expectedFormat });
   // Evaluates one side in base units, in which rates are per second. `read` returns a metric or input by id.
   const evaluateSide = (side: typeof measured, read: FigureReader): number => {
     const scope = new Map(checker.quantities);

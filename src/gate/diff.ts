@@ -9,7 +9,7 @@ import type {
   SnapshotRecommendation,
 } from '../model/index.ts';
 import { applies, type Profile } from '../model/inputs.ts';
-import { inputChanges, swapped } from './input-changes.ts';
+import { listInputChanges, copyInputs } from './input-changes.ts';
 import { judgeSnapshot } from './judge-change.ts';
 
 /** Plans a profile and returns the `designKey` of its recommended design. */
@@ -31,14 +31,14 @@ function findRecommendationCause(
 ): RecommendationCause {
   const headDesign = recommend(head);
   if (recommend(base) === headDesign) return { kind: 'tool', inputs: [] };
-  const sufficientPaths = changedPaths.filter((path) => recommend(swapped(base, head, [path])) === headDesign);
+  const sufficientPaths = changedPaths.filter((path) => recommend(copyInputs(base, head, [path])) === headDesign);
   if (sufficientPaths.length > 0) return { kind: 'alone', inputs: sufficientPaths };
-  const necessaryPaths = changedPaths.filter((path) => recommend(swapped(head, base, [path])) !== headDesign);
+  const necessaryPaths = changedPaths.filter((path) => recommend(copyInputs(head, base, [path])) !== headDesign);
   if (necessaryPaths.length > 0) return { kind: 'needed', inputs: necessaryPaths };
   let minimalPaths = [...changedPaths];
   for (const path of changedPaths) {
     const remainingPaths = minimalPaths.filter((other) => other !== path);
-    if (recommend(swapped(base, head, remainingPaths)) === headDesign) minimalPaths = remainingPaths;
+    if (recommend(copyInputs(base, head, remainingPaths)) === headDesign) minimalPaths = remainingPaths;
   }
   return { kind: 'together', inputs: minimalPaths };
 }
@@ -58,14 +58,14 @@ function borrowPrices(profile: Profile, { pricing, inputs }: Profile): Profile {
  */
 export function diffPlans(base: PlanSnapshot, headPlan: PlanSnapshot, recommend: Recommend): PlanDiff {
   const head = judgeSnapshot(base, headPlan);
-  const inputs = inputChanges(base.profile, head.profile);
+  const inputs = listInputChanges(base.profile, head.profile);
   const hasNewRecommendation = designKey(base.recommendation) !== designKey(head.recommendation);
   return {
     base,
     head,
     inputs,
     figures: listFigureChanges(base, head),
-    findings: findingChanges(base, head),
+    findings: compareFindings(base, head),
     ...(hasNewRecommendation
       ? {
           cause: findRecommendationCause(
@@ -119,7 +119,7 @@ type FindingLists = Pick<PlanSnapshot, 'findings' | 'accepted'>;
  * Lists the findings that are new (`came`) or resolved (`went`), and counts the unchanged ones (`stayed`). A finding
  * whose severity changed is both resolved and new. A finding that the profile accepts is not counted as resolved.
  */
-export function findingChanges(
+export function compareFindings(
   { findings: base }: FindingLists,
   { findings: head, accepted = [] }: FindingLists,
 ): PlanDiff['findings'] {

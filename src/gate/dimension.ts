@@ -20,7 +20,7 @@ export const unitsByLikelihood: readonly Unit[] = [
 /** The dimension of a unit. `msg/day` and `msg/s` have the same one. */
 export function dimensionOf(unit: Unit): Dimension {
   const [numerator = '1', denominator = '1'] = unit.split('/');
-  return product(powersOf(numerator), powersOf(denominator), -1);
+  return combineDimensions(powersOf(numerator), powersOf(denominator), -1);
 }
 
 function powersOf(word: string): Dimension {
@@ -37,12 +37,12 @@ export const toBase = (value: number, unit: Unit): number => value / divisorOf(u
 export const fromBase = (value: number, unit: Unit): number => value * divisorOf(unit);
 
 /** Whether two quantities can be compared or added. */
-export function sameDimension(one: Dimension, other: Dimension): boolean {
-  return product(one, other, -1).size === 0;
+export function isSameDimension(one: Dimension, other: Dimension): boolean {
+  return combineDimensions(one, other, -1).size === 0;
 }
 
 /** The dimension of a product (`power` 1) or a quotient (`power` -1). */
-export function product(one: Dimension, other: Dimension, power: 1 | -1): Dimension {
+export function combineDimensions(one: Dimension, other: Dimension, power: 1 | -1): Dimension {
   const powers = new Map(one);
   for (const [base, exponent] of other) powers.set(base, (powers.get(base) ?? 0) + power * exponent);
   return new Map([...powers].filter(([, exponent]) => exponent !== 0));
@@ -50,8 +50,8 @@ export function product(one: Dimension, other: Dimension, power: 1 | -1): Dimens
 
 /** Chooses the unit for printing a value of this dimension: `preferred` if it matches, or else the likeliest match. */
 export function unitOf(dimension: Dimension, preferred: Unit | undefined): Unit | undefined {
-  if (preferred !== undefined && sameDimension(dimension, dimensionOf(preferred))) return preferred;
-  return unitsByLikelihood.find((unit) => sameDimension(dimension, dimensionOf(unit)));
+  if (preferred !== undefined && isSameDimension(dimension, dimensionOf(preferred))) return preferred;
+  return unitsByLikelihood.find((unit) => isSameDimension(dimension, dimensionOf(unit)));
 }
 
 /** Describes a dimension for an error message: `a size, B`. If no unit has it, lists its base units: `B · row`. */

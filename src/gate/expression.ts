@@ -3,8 +3,8 @@ import { inputAt } from '../model/inputs.ts';
 import { headlineDeclarations, isHeadlineId, listKnownFigures, listPublicIds } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
 import { formerUnits } from '../profile/migration.ts';
-import { BudgetRefusal, refuse } from './problem.ts';
-import { type ExpressionPiece, piecesOf } from './tokens.ts';
+import { BudgetParseError, rejectExpression } from './problem.ts';
+import { type ExpressionToken, tokenizeExpression } from './tokens.ts';
 import { expectedMetric, suggestMetric } from '../profile/metric-suggestions.ts';
 import { resolveKey } from '../profile/short-names.ts';
 
@@ -35,7 +35,7 @@ export interface ParsedExpression {
  */
 export function parseExpression(expression: string, resolve?: InputResolver): ParsedExpression {
   const operands = new Map<string, Operand>();
-  const source = piecesOf(expression).map((token, index, tokens) => {
+  const source = tokenizeExpression(expression).map((token, index, tokens) => {
     if (token.kind === 'operator') return token.text;
     const symbol = `operand${index}`;
     operands.set(symbol, resolveOperand(token, tokens[index + 1], resolve));
@@ -43,11 +43,11 @@ export function parseExpression(expression: string, resolve?: InputResolver): Pa
   });
   const tree = stripParentheses(parseWithMathjs(source.join(' ')));
   tree.traverse((node) => {
-    if (isOperatorNode(node) && node.implicit) refuse(`missing operator between two values`);
+    if (isOperatorNode(node) && node.implicit) rejectExpression(`missing operator between two values`);
     if (isRelationalNode(node) || (isComparison(node) && node !== tree))
-      refuse('chained comparisons are not supported', { expected: 'one comparison per expression' });
+      rejectExpression('chained comparisons are not supported', { expected: 'one comparison per expression' });
     if (!isOperatorNode(node) && !isParenthesisNode(node) && !isSymbolNode(node)) {
-      refuse('only arithmetic and one comparison are allowed');
+      rejectExpression('only arithmetic and one comparison are allowed');
     }
   });
   return { tree, operands };
@@ -65,7 +65,7 @@ export function compileWithFormerUnits<Result>(
   try {
     return compile(expression);
   } catch (error) {
-    if (!(error instanceof BudgetRefusal)) throw error;
+    if (!(error instanceof BudgetParseError)) throw error;
     const operands = new Map(expression.operands);
     for (const [symbol, { text }] of expression.operands) {
       const unit = formerUnits.get(text);
@@ -89,7 +89,7 @@ const stripParentheses = (node: MathNode): MathNode =>
   isParenthesisNode(node) ? stripParentheses(node.content) : node;
 
 /** Prints a subexpression with the original operands in place of the generated symbols. */
-export function textOf(node: MathNode, operands: ParsedExpression['operands']): string {
+export function printSubexpression(node: MathNode, operands: ParsedExpression['operands']): string {
   return node.toString().replaceAll(/operand\d+/g, (symbol) => operands.get(symbol)?.text ?? symbol);
 }
 
@@ -98,24 +98,24 @@ function parseWithMathjs(source: string): MathNode {
     return parse(source);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return refuse(
+    return rejectExpression(
       /end of expression/i.test(error.message) ? 'unexpected end of expression' : 'syntax error in the expression',
     );
   }
 }
 
 function resolveOperand(
-  { kind, text }: ExpressionPiece,
-  next: ExpressionPiece | undefined,
+  { kind, text }: ExpressionToken,
+  next: ExpressionToken | undefined,
   resolve?: InputResolver,
 ): Operand {
   if (kind === 'quantity') return { kind, text };
   if (/^(?:and|or|xor|not)$/i.test(text)) {
-    refuse(`the operator "${text}" is not supported`, {
+    rejectExpression(`the operator "${text}" is not supported`, {
       expected: 'one comparison per expression; use two budgets to require both',
     });
   }
-  if (next?.text === '(') refuse(`function calls are not supported ("${text}")`);
+  if (next?.text === '(') rejectExpression(`function calls are not supported ("${text}")`);
   // A headline id is the short name of a metric in the plan's summary, such as `size` or `cost`.
   if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
   const declaration = listKnownFigures().get(text);
@@ -124,7 +124,7 @@ function resolveOperand(
   if (input?.kind === 'quantity') return { kind: 'figure', text: path, unit: input.unit };
   if (declaration === undefined) return rejectUnknownMetric(text);
   if (declaration.isIntermediate === true) {
-    refuse(`"${text}" is an intermediate formula, which can change in any release`, {
+    rejectExpression(`"${text}" is an intermediate formula, which can change in any release`, {
       expected: 'a metric that is computed from it',
     });
   }
@@ -133,14 +133,14 @@ function resolveOperand(
 
 function rejectUnknownMetric(text: string): never {
   if (/^baseline\b/.test(text)) {
-    refuse('an expression cannot refer to the baseline', {
+    rejectExpression('an expression cannot refer to the baseline', {
       expected: 'the field baseline, under budgets in a profile or in the file of --budgets',
       example: '- { expression: size, baseline: +10% }',
     });
   }
   const suggestion = suggestMetric(text, listPublicIds());
   const isInput = inputAt(resolveKey(text)) !== undefined;
-  return refuse(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
+  return rejectExpression(isInput ? `"${text}" is an input, not a metric` : `unknown metric "${text}"`, {
     expected: expectedMetric,
     ...(suggestion === undefined ? {} : { suggestion }),
   });

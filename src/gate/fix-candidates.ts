@@ -2,7 +2,7 @@ import { type Correction, type FixStep, type InputChange, type Plan, restate, to
 import { inputAt, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printQuantity } from '../units/index.ts';
-import { findLeadingEdit, inputChanges, isConfigured, swapped } from './input-changes.ts';
+import { findCausingEdit, listInputChanges, isFromConfigFiles, copyInputs } from './input-changes.ts';
 import { findSettingEdit, printPlace } from './setting-edits.ts';
 import { type Candidate, listSettingReverts, type Reverts } from './setting-reverts.ts';
 
@@ -57,18 +57,21 @@ function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
 
 /** The edits of the profile, each as a candidate, and all of them as one. Accepted findings and budgets stay as they are. */
 function listProfileReverts(base: Profile, head: Profile): Reverts {
-  const changes = inputChanges(base, head).filter(
-    (change) => change.path !== 'accept' && change.path !== 'budgets' && !isConfigured(change),
+  const changes = listInputChanges(base, head).filter(
+    (change) => change.path !== 'accept' && change.path !== 'budgets' && !isFromConfigFiles(change),
   );
   const written = changes.filter(({ isEdit }) => isEdit);
-  const edits = written.filter((edit) => findLeadingEdit(edit, written) === undefined);
+  const edits = written.filter((edit) => findCausingEdit(edit, written) === undefined);
   const implied = changes.filter(({ isEdit }) => !isEdit);
   const revert = (undone: readonly InputChange[]): Candidate => {
     // A choice, such as a system, brings its own defaults.
     const hasChoice = undone.some((edit) => typeof (edit.head ?? edit.base)?.value === 'string');
-    const led = written.filter((edit) => findLeadingEdit(edit, undone) !== undefined);
+    const led = written.filter((edit) => findCausingEdit(edit, undone) !== undefined);
     const paths = [...undone, ...led, ...(hasChoice || undone === edits ? implied : [])].map(({ path }) => path);
-    return { steps: undone.map((edit) => undo(edit, base, head)), apply: (current) => swapped(current, base, paths) };
+    return {
+      steps: undone.map((edit) => undo(edit, base, head)),
+      apply: (current) => copyInputs(current, base, paths),
+    };
   };
   return { singles: edits.map((edit) => revert([edit])), all: revert(edits) };
 }

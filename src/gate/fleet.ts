@@ -30,9 +30,9 @@ import {
 } from '../model/index.ts';
 import { fleetFigures, isDefault, levels, summedFigures } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
-import { holds } from './judge.ts';
+import { isPassingOutcome } from './judge.ts';
 import { listRefusals } from './refusals.ts';
-import { placeOfFigures, placeOfBudget } from './source-lines.ts';
+import { findMetricPosition, findBudgetPosition } from './source-lines.ts';
 
 export interface FleetRowOptions {
   /** Which findings and budgets fail the run, according to `--fail-on`. */
@@ -42,7 +42,7 @@ export interface FleetRowOptions {
 }
 
 /** Builds the row of a valid profile. `profile` is its file name, and `gate` has the results of its budgets. */
-export function fleetRow(
+export function buildFleetRow(
   profile: string,
   plan: Plan,
   gate: Gate,
@@ -52,7 +52,7 @@ export function fleetRow(
   const { policy } = options;
   const blockingFindings = listRefusals(listObjections(plan.verdict), policy);
   const findings = plan.findings.map(({ rule, level, message, advice, figures, inputs = [] }): FleetFinding => {
-    const place = placeOfFigures(plan, [...inputs, ...figures]);
+    const place = findMetricPosition(plan, [...inputs, ...figures]);
     return {
       rule,
       level,
@@ -63,17 +63,17 @@ export function fleetRow(
     };
   });
   const budgets = gate.budgets.map((verdict): FleetBudget => {
-    const place = placeOfBudget(plan, profile, verdict);
+    const place = findBudgetPosition(plan, profile, verdict);
     return {
       ...verdict,
       ...(place === undefined ? {} : { place }),
-      refused: !holds(verdict.outcome) && policy.budgets.includes(verdict.level),
+      refused: !isPassingOutcome(verdict.outcome) && policy.budgets.includes(verdict.level),
     };
   });
   // The highest severity, as an index into `levels`, among the findings and the budgets that do not pass.
   const highestSeverity = Math.max(
     ...findings.map(({ level }) => levels.indexOf(level)),
-    ...budgets.map(({ outcome, level }) => (holds(outcome) ? 0 : levels.indexOf(level))),
+    ...budgets.map(({ outcome, level }) => (isPassingOutcome(outcome) ? 0 : levels.indexOf(level))),
     0,
   );
   const { name, ignoredQueues } = plan.profile;
@@ -128,7 +128,7 @@ function listPlannerChoices({ profile, decisions, review, assessment, windowDesi
 
 /** Converts an entry of the profile's `accept` list, which exempts a finding, and adds the list's position. */
 function toFleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill }: FleetRowOptions): FleetAcceptance {
-  const place = placeOfFigures(plan, ['accept']);
+  const place = findMetricPosition(plan, ['accept']);
   return {
     ...entry,
     ...(finding && { finding: { rule: finding.rule, level: finding.level, message: fill(finding.message, plan) } }),
@@ -140,7 +140,7 @@ function toFleetAcceptance({ finding, ...entry }: Acceptance, plan: Plan, { fill
  * Builds the row of a service whose configuration files were read, but which cannot be planned because no throughput is
  * set. The row has only the findings about its settings.
  */
-export function findingsRow(profile: string, findings: readonly FleetFinding[]): FleetRow {
+export function buildFindingsRow(profile: string, findings: readonly FleetFinding[]): FleetRow {
   return {
     profile,
     summary: summarizeFindings(findings),
@@ -196,7 +196,7 @@ interface ProfileFault {
 }
 
 /** Builds the row of an invalid profile. */
-export function faultyRow(profile: string, faults: readonly ProfileFault[]): FleetRow {
+export function buildErrorRow(profile: string, faults: readonly ProfileFault[]): FleetRow {
   return {
     profile,
     summary: summarizeFindings([]),
@@ -220,7 +220,7 @@ function toFleetFault(
 }
 
 /** Combines the rows and computes their totals. */
-export function fleetOf(rows: readonly FleetRow[]): Fleet {
+export function summarizeFleet(rows: readonly FleetRow[]): Fleet {
   const figures: Partial<Record<FleetFigure, number>> = {};
   for (const id of summedFigures) figures[id] = sum(rows, (row) => row.figures[id]);
   const rowsWithCost = rows.filter((row) => row.figures['cost.monthly'] !== undefined);

@@ -16,7 +16,7 @@ import {
  * Lists the inputs whose effective value differs. `isEdit` is true if someone edited the input, and false if it changed
  * only as a consequence of another edit, as a default does.
  */
-export function inputChanges(base: Profile, head: Profile): InputChange[] {
+export function listInputChanges(base: Profile, head: Profile): InputChange[] {
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
   return [...paths].flatMap((path): InputChange[] => {
     const [before, after] = [readEffectiveInput(base, path), readEffectiveInput(head, path)];
@@ -72,7 +72,7 @@ function isSetExplicitly(input: ResolvedInput | undefined): boolean {
  * Returns `profile` with the inputs at `paths` copied from `source`. An input that `source` lacks is removed. Data that
  * derives from those inputs, such as the system descriptions and the prices, is copied with them.
  */
-export function swapped(profile: Profile, source: Profile, paths: readonly string[]): Profile {
+export function copyInputs(profile: Profile, source: Profile, paths: readonly string[]): Profile {
   const inputs = new Map(profile.inputs);
   for (const path of paths) {
     const input = source.inputs.get(path);
@@ -98,25 +98,25 @@ export function swapped(profile: Profile, source: Profile, paths: readonly strin
 }
 
 /** Whether a profile file or a flag sets the input, before or after the change. */
-export const isByAuthor = ({ base, head }: InputChange): boolean =>
+export const isFromProfileOrFlag = ({ base, head }: InputChange): boolean =>
   [base, head].some((input) => input?.origin.kind === 'file' || input?.origin.kind === 'flag');
 
 /** Whether the change comes from the service's configuration files, and not from a profile file or a flag. */
-export const isConfigured = (change: InputChange): boolean =>
-  !isByAuthor(change) && [change.base, change.head].some((input) => input?.origin.kind === 'setting');
+export const isFromConfigFiles = (change: InputChange): boolean =>
+  !isFromProfileOrFlag(change) && [change.base, change.head].some((input) => input?.origin.kind === 'setting');
 
 /**
  * Finds the edit that caused `edit` as a side effect, if there is one. Setting `window` also sets the dedup table's
  * window (`inbox.shortWindow.length`), and choosing a design or a system overrides related values of a preset.
  */
-export function findLeadingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
+export function findCausingEdit(edit: InputChange, edits: readonly InputChange[]): InputChange | undefined {
   const [window, design] = ['inbox.window', 'design'].map((path) => edits.find((each) => each.path === path));
   // The cleanup method and `practices.reliesOn` also say which design is used, so an edit to `design` can change them.
   if (edit.path === 'inbox.retention.kind' || edit.path === 'practices.reliesOn')
-    return isByAuthor(edit) ? undefined : design;
+    return isFromProfileOrFlag(edit) ? undefined : design;
   // A system's default follows from the `system` input of the same section, such as `source.system`.
-  if (edit.head?.origin.kind === 'system' && !isByAuthor(edit))
-    return edits.find((each) => each.path === edit.path.replace(/\..*/, '.system') && isByAuthor(each));
+  if (edit.head?.origin.kind === 'system' && !isFromProfileOrFlag(edit))
+    return edits.find((each) => each.path === edit.path.replace(/\..*/, '.system') && isFromProfileOrFlag(each));
   if (edit.path !== 'inbox.shortWindow.length') return undefined;
   if (window !== undefined && isSame(window.head, edit.head)) return window;
   return edit.head === undefined ? design : undefined;

@@ -14,8 +14,8 @@ import { isAsStrict } from './budget-changes.ts';
 import type { Budget } from './budget.ts';
 import { isListed, judgeAgainst, spentAdvice } from './judge-change.ts';
 import { judgePlan } from './judge-plan.ts';
-import { type Baseline, holds, judgeBudgets, summarizeBudgets } from './judge.ts';
-import { readFigures } from './results.ts';
+import { type Baseline, isPassingOutcome, judgeBudgets, summarizeBudgets } from './judge.ts';
+import { readFigures } from './metric-lookup.ts';
 
 /** The plan that a profile is compared with, or why there is none. */
 export type Counterpart =
@@ -32,7 +32,8 @@ export interface GateResult {
 
 const growthRule = 'baseline.growth';
 
-const exceedsBaseline = ({ outcome, baseline }: BudgetVerdict): boolean => !holds(outcome) && baseline !== undefined;
+const exceedsBaseline = ({ outcome, baseline }: BudgetVerdict): boolean =>
+  !isPassingOutcome(outcome) && baseline !== undefined;
 
 /** The message of a finding is a template, in which braces would be placeholders. */
 const toFinding = (rule: RuleId, level: Finding['level'], message: string, advice: string): Finding => ({

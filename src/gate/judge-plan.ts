@@ -10,9 +10,9 @@ import {
 import { printSignificant } from '../units/index.ts';
 import type { Budget } from './budget.ts';
 import { prepareChoiceNote } from './choice-note.ts';
-import { type Baseline, holds, judgeBudgets, noBaseline } from './judge.ts';
+import { type Baseline, isPassingOutcome, judgeBudgets, noBaseline } from './judge.ts';
 import { dependsOnDesign, describeScope } from './figure-scope.ts';
-import { type Figures, readFigures } from './results.ts';
+import { type Figures, readFigures } from './metric-lookup.ts';
 import { nameFlagOrKey } from '../profile/input-names.ts';
 
 /** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
@@ -75,7 +75,7 @@ function describeRange(
 ): string | undefined {
   if (budget?.rule.kind !== 'comparison' || reason !== undefined) return undefined;
   const failed = sampled.filter((figures) => judgeBudgets([budget], figures, noBaseline).worst !== undefined).length;
-  if (failed === (holds(outcome) ? 0 : sampled.length)) return undefined;
+  if (failed === (isPassingOutcome(outcome) ? 0 : sampled.length)) return undefined;
   const share = printSignificant(failed / sampled.length, 'share', 2);
   return `${expression} is judged at the likely value of each range, and fails in ${share} of the samples`;
 }

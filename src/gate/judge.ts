@@ -10,11 +10,11 @@ import {
   isHeadlineId,
   type Measured,
 } from '../model/index.ts';
-import { boundsOf } from './baseline-limit.ts';
-import type { Budget, Side } from './budget.ts';
+import { computeAllowedRange } from './baseline-limit.ts';
+import type { Budget, ComparisonSide } from './budget.ts';
 import type { Unit } from '../units/index.ts';
 import { fromBase, toBase } from './dimension.ts';
-import { type Figures, requirements, withResults } from './results.ts';
+import { type Figures, missingFigureReasons, withHeadlineFigures } from './metric-lookup.ts';
 import { nameFlagOrKey } from '../profile/input-names.ts';
 
 /**
@@ -40,13 +40,13 @@ export function judgeBudgets(budgets: readonly Budget[], figures: Figures, basel
 
 /** Adds `worst`, the highest severity among the budgets that do not pass. */
 export function summarizeBudgets(verdicts: readonly BudgetVerdict[]): Gate {
-  const levels = verdicts.flatMap(({ outcome, level }) => (holds(outcome) ? [] : [level]));
+  const levels = verdicts.flatMap(({ outcome, level }) => (isPassingOutcome(outcome) ? [] : [level]));
   const worst = levels.includes('failure') ? 'failure' : levels[0];
   return { budgets: verdicts, ...(worst === undefined ? {} : { worst }) };
 }
 
 /** Whether a budget with this outcome passes. `new` means that the baseline has no value to compare with yet. */
-export const holds = (outcome: BudgetOutcome): boolean => outcome === 'met' || outcome === 'new';
+export const isPassingOutcome = (outcome: BudgetOutcome): boolean => outcome === 'met' || outcome === 'new';
 
 /** In USD. A cost change below one cent passes any percentage limit, because it would not show on a bill. */
 const cent = 0.01;
@@ -98,7 +98,7 @@ function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): Budg
     return buildVerdict(isMet ? 'met' : 'broken', parts);
   }
   if (baseline.kind === 'missing') return buildVerdict(baseline.outcome, { ...measuredField, reason: baseline.reason });
-  const baselineFigures = withResults(baseline.figures, baseline.results);
+  const baselineFigures = withHeadlineFigures(baseline.figures, baseline.results);
   // A cost or headline figure that the baseline lacks passes as `new`. Otherwise, the change that first enables pricing
   // or adds a table could never pass.
   const newFigure = [...budget.figures.values()].find(
@@ -109,7 +109,7 @@ function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): Budg
   }
   const before = evaluateSide(budget, baselineFigures, measured, 'the baseline plan');
   if ('reason' in before) return buildVerdict('unknown', { ...measuredField, ...before });
-  const { lowest, highest } = boundsOf(budget.rule.limit, before.value);
+  const { lowest, highest } = computeAllowedRange(budget.rule.limit, before.value);
   // Ignore floating-point rounding, with the same relative tolerance that mathjs uses for comparisons.
   const tolerance = 1e-12 * Math.max(Math.abs(current.value), Math.abs(before.value));
   const isBelowCent =
@@ -175,13 +175,13 @@ function explainUndecidable(boundedFigures: readonly BoundedFigure[]): string {
 type Evaluation = { readonly value: number; readonly scope: ReadonlyMap<string, number> } | { readonly reason: string };
 
 /** Evaluates one side of a budget, or explains why it has no value. `planName` names the plan in that explanation. */
-function evaluateSide(budget: Budget, figures: Figures, side: Side, planName: string): Evaluation {
+function evaluateSide(budget: Budget, figures: Figures, side: ComparisonSide, planName: string): Evaluation {
   const scope = new Map(budget.quantities);
   for (const [symbol, { id, unit }] of budget.figures) {
     const figure = figures.get(id);
     const headlineId = id.startsWith('cost.') ? 'cost' : id;
     if (figure === undefined && isHeadlineId(headlineId))
-      return { reason: `${id} is unknown in ${planName}: ${requirements[headlineId]}` };
+      return { reason: `${id} is unknown in ${planName}: ${missingFigureReasons[headlineId]}` };
     if (figure === undefined && /^provision\.\w+Bytes$/.test(id)) {
       return { reason: `${id} is unknown in ${planName}: run explain ${id} for the missing inputs` };
     }
@@ -194,6 +194,6 @@ function evaluateSide(budget: Budget, figures: Figures, side: Side, planName: st
 }
 
 /** Converts a value from base units to the unit in which reports show it. */
-function toDisplayUnit(baseValue: number, { unit }: Side): Measured {
+function toDisplayUnit(baseValue: number, { unit }: ComparisonSide): Measured {
   return unit === undefined ? { value: baseValue } : { value: fromBase(baseValue, unit), unit };
 }

@@ -8,7 +8,7 @@ export interface BudgetProblem {
 }
 
 /** Aborts the parsing of an expression. `readBudget` and `readConstraint` catch it and return its `problem`. */
-export class BudgetRefusal extends Error {
+export class BudgetParseError extends Error {
   override readonly name = 'BudgetRefusal';
   readonly problem: BudgetProblem;
 
@@ -22,6 +22,6 @@ const expectedFormat = 'a comparison of metrics and quantities';
 const example = 'size <= 50 GB';
 
 /** Rejects an expression by throwing. `expected` and `example` default to a general description of a budget. */
-export function refuse(message: string, parts: Partial<Omit<BudgetProblem, 'message'>> = {}): never {
-  throw new BudgetRefusal({ message, expected: expectedFormat, example, ...parts });
+export function rejectExpression(message: string, parts: Partial<Omit<BudgetProblem, 'message'>> = {}): never {
+  throw new BudgetParseError({ message, expected: expectedFormat, example, ...parts });
 }

@@ -7,9 +7,9 @@ import {
   type ProfileChange,
   summarizeProtection,
 } from '../model/index.ts';
-import { findingChanges } from './diff.ts';
+import { compareFindings } from './diff.ts';
 import { isBookkeeping, type Profile } from '../model/inputs.ts';
-import { inputChanges, isConfigured } from './input-changes.ts';
+import { listInputChanges, isFromConfigFiles } from './input-changes.ts';
 import { listNewlyAccepted } from './judge-change.ts';
 import { findSettingEdit, listUnseenEdits } from './setting-edits.ts';
 
@@ -29,7 +29,7 @@ export function compareVersions(
 ): ProfileChange | undefined {
   if (base === undefined && head === undefined) return undefined;
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
-  const { came, went } = findingChanges(base ?? { findings: [] }, head ?? { findings: [] });
+  const { came, went } = compareFindings(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
   const sides = [before, after].filter((side) => side !== undefined);
   const unseen = before && after ? listUnseenEdits(before.profile, after.profile) : [];
@@ -49,8 +49,8 @@ export function compareVersions(
 }
 
 const locateChanges = (base: Profile, head: Profile): readonly InputChange[] =>
-  inputChanges(base, head).map((change) => {
-    const edit = isConfigured(change) ? findSettingEdit(base, head, change.path) : undefined;
+  listInputChanges(base, head).map((change) => {
+    const edit = isFromConfigFiles(change) ? findSettingEdit(base, head, change.path) : undefined;
     return { ...change, ...(edit && { edit }) };
   });
 
@@ -66,7 +66,7 @@ const sortEntries = (input: InputChange['base']): string =>
 function isPlanInput(change: InputChange): boolean {
   const { path, base, head } = change;
   if (path === 'accept') return sortEntries(base) !== sortEntries(head);
-  return path !== 'budgets' && !(isBookkeeping(path) && isConfigured(change));
+  return path !== 'budgets' && !(isBookkeeping(path) && isFromConfigFiles(change));
 }
 
 /** Whether anything but the budgets of a profile changed. */

@@ -13,8 +13,13 @@ import {
   type UncoveredDelay,
 } from '../model/index.ts';
 import { printEstimate } from '../units/index.ts';
-import { assessAsBaseline, holdParts, listDeletedDelays, listWaivers } from './baseline-terms.ts';
-import { inputChanges, swapped } from './input-changes.ts';
+import {
+  assessWithBaselineAssumptions,
+  assessWithBaselineDesign,
+  listDeletedDelays,
+  listWaivers,
+} from './baseline-assumptions.ts';
+import { listInputChanges, copyInputs } from './input-changes.ts';
 import {
   adviseStating,
   compareDeadLetters,
@@ -42,7 +47,7 @@ interface Comparison {
  * The change is then compared twice: with the parts that it would now get, and with those that the baseline has.
  */
 export function compareProtection(base: Protection, stated: Protection): Comparison {
-  const [asPlanned, held] = [compareAsGiven(base, stated), holdParts(base, stated)];
+  const [asPlanned, held] = [compareAsGiven(base, stated), assessWithBaselineDesign(base, stated)];
   if (held === undefined) return asPlanned;
   const asBuilt = compareAsGiven(base, held);
   // If the change needs fewer parts than the baseline has, the spare ones keep running, so they still count.
@@ -60,7 +65,7 @@ export function compareProtection(base: Protection, stated: Protection): Compari
 
 function compareAsGiven(base: Protection, stated: Protection): Comparison {
   const deleted = listDeletedDelays(base, stated);
-  const protection = assessAsBaseline(base, stated, deleted);
+  const protection = assessWithBaselineAssumptions(base, stated, deleted);
   return {
     protection,
     regressions: findRegressions(base, stated, protection, deleted),
@@ -141,10 +146,10 @@ function findRegressions(
 
 /** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {
-  const paths = inputChanges(base.profile, head.profile)
+  const paths = listInputChanges(base.profile, head.profile)
     .map(({ path }) => path)
     .filter((path) => path.startsWith('workload.'));
-  return paths.length === 0 ? [] : [assessDesignIn(swapped(base.profile, head.profile, paths), base.key)];
+  return paths.length === 0 ? [] : [assessDesignIn(copyInputs(base.profile, head.profile, paths), base.key)];
 }
 
 function compareRisk({ id, text, messages, unit, partOf }: Risk, earlier: readonly Protection[]): readonly string[] {
@@ -195,7 +200,7 @@ const decisive = /^(?:design|inbox\.(?:store|window|shortWindow)|effect\.|horizo
 
 /** The edited inputs, which give a finding its line. Those that usually decide the guarantee come first. */
 const listSuspects = (base: Protection, head: Protection): readonly string[] =>
-  inputChanges(base.profile, head.profile)
+  listInputChanges(base.profile, head.profile)
     .filter((change) => change.isEdit)
     .map(({ path }) => path)
     .toSorted((one, other) => Number(decisive.test(other)) - Number(decisive.test(one)));

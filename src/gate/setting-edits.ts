@@ -9,7 +9,7 @@ import {
   type ResolvedInput,
   type UnreadTrace,
 } from '../model/inputs.ts';
-import { inputChanges } from './input-changes.ts';
+import { listInputChanges } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 
 /** One version of a setting, whether or not it was read. */
@@ -96,7 +96,7 @@ function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
 /** One setting can give several inputs. Its edit is listed once, and only if it changes none of them in the plan. */
 function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   const listed = new Set(
-    inputChanges(base, head)
+    listInputChanges(base, head)
       .filter(({ isEdit }) => isEdit)
       .map((change) => JSON.stringify((change.head ?? change.base)?.origin)),
   );

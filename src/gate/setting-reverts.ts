@@ -1,7 +1,7 @@
 // Undoes the edits of configuration files. Stating the old value in the profile would only hide them.
 import type { FixStep, SettingEdit } from '../model/index.ts';
 import { findConfigured, isBookkeeping, isTyped, joinWords, type Profile } from '../model/inputs.ts';
-import { inputChanges, swapped } from './input-changes.ts';
+import { listInputChanges, copyInputs } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 import { findSettingEdit, listUnseenEdits, printPlace } from './setting-edits.ts';
 
@@ -58,7 +58,7 @@ function restoreSettings(current: Profile, base: Profile, paths: readonly string
     else if (configured !== undefined) inputs.set(path, configured);
     else if (isTyped(inputs.get(path))) inputs.delete(path);
   }
-  return swapped(current, { ...base, inputs }, paths);
+  return copyInputs(current, { ...base, inputs }, paths);
 }
 
 /** A setting that is deleted can leave the same value, and still change the plan because that value is now assumed. */
@@ -98,7 +98,7 @@ export function listSettingReverts(base: Profile, head: Profile): Reverts {
   const wasRead = base.evidence !== undefined || paths.some((path) => findConfigured(base, path));
   const steps = wasRead ? (isRedirected ? [describeKey(before)] : describeUndo(edits)) : [];
   // The defaults of a system follow the settings that name it.
-  const implied = inputChanges(base, head).flatMap(({ path, isEdit }) => (isEdit ? [] : path));
+  const implied = listInputChanges(base, head).flatMap(({ path, isEdit }) => (isEdit ? [] : path));
   const all = [...paths, ...implied, 'practices.unread'];
   const byPlace = new Map<string, readonly string[]>();
   for (const path of written.filter(

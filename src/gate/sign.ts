@@ -1,6 +1,6 @@
 import { isOperatorNode, isSymbolNode, type MathNode } from 'mathjs/number';
-import { type ParsedExpression, textOf } from './expression.ts';
-import { refuse } from './problem.ts';
+import { type ParsedExpression, printSubexpression } from './expression.ts';
+import { rejectExpression } from './problem.ts';
 import { canBeNegative } from './signed-figures.ts';
 
 /** Rejects a comparison of a negative constant with something that is never negative: no plan could change its result. */
@@ -20,8 +20,11 @@ export function rejectNegativeLimit(
   const subtracts = measured.filter((node) => isOperatorNode(node) && node.op === '-').length > 0;
   if (subtracts || findFigures(measured).some(canBeNegative)) return;
   if (Number(limit.evaluate(new Map(quantities))) < 0) {
-    refuse(`the limit ${textOf(limit, operands)} is negative, but ${textOf(measured, operands)} is never below zero`, {
-      expected: 'a limit of zero or more',
-    });
+    rejectExpression(
+      `the limit ${printSubexpression(limit, operands)} is negative, but ${printSubexpression(measured, operands)} is never below zero`,
+      {
+        expected: 'a limit of zero or more',
+      },
+    );
   }
 }

@@ -13,7 +13,7 @@ import { type Profile, withValues } from '../model/inputs.ts';
 import { shortenPaths } from '../profile/input-names.ts';
 import { listPathsSet } from '../profile/short-values.ts';
 import { SECONDS } from '../units/index.ts';
-import { readFigures, requirements } from './results.ts';
+import { readFigures, missingFigureReasons } from './metric-lookup.ts';
 
 const extremeWindows = [60, 365 * SECONDS.day];
 
@@ -50,7 +50,7 @@ function explainResults(
   const ends = solution.intervals.flatMap(({ from, to }) => [from ?? [], to ?? []].flat());
   const plans = planEnds(ends, profile, paths);
   const unknown = ids.find((id) => plans.every((each) => readResults(each)[id] === undefined));
-  if (unknown !== undefined) return `${unknown} is unknown in this plan: ${requirements[unknown]}.`;
+  if (unknown !== undefined) return `${unknown} is unknown in this plan: ${missingFigureReasons[unknown]}.`;
   const names = [...new Set(plans.map(({ assessment }) => assessment.name))];
   const isIdle = paths.join() === 'inbox.window' && !plans.some(({ assessment }) => usesWindow(designOf(assessment)));
   const isChosen = plans.some(({ review, decisions }) => !review || decisions.some(({ kind }) => kind === 'chosen'));

@@ -1,7 +1,7 @@
 // Finds the file and line at which to report a finding or a budget, for example in a CI annotation.
 import type { BudgetVerdict, FilePlace, Plan } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
-import { listMetrics } from './results.ts';
+import { listMetrics } from './metric-lookup.ts';
 
 /** The file position of a value that came from a YAML file (`file`) or a service's configuration file (`setting`). */
 function placeOf(origin: Origin | undefined): FilePlace | undefined {
@@ -15,7 +15,7 @@ function placeOf(origin: Origin | undefined): FilePlace | undefined {
  * Returns the position of the input that most directly determines the given metrics ("figures") or inputs. Searches
  * breadth-first through the values that their formulas read, and stops at the first input that a file sets.
  */
-export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[]): FilePlace | undefined {
+export function findMetricPosition({ figures, profile }: Plan, ids: readonly string[]): FilePlace | undefined {
   const visited = new Set<string>();
   let frontier = ids;
   while (frontier.length > 0) {
@@ -33,9 +33,13 @@ export function placeOfFigures({ figures, profile }: Plan, ids: readonly string[
  * Returns the budget's own position if it is in the file `profile`. For a budget from elsewhere, such as a shared file,
  * prefers the position of the input that determines its metrics.
  */
-export function placeOfBudget(plan: Plan, profile: string, { origin, figures }: BudgetVerdict): FilePlace | undefined {
+export function findBudgetPosition(
+  plan: Plan,
+  profile: string,
+  { origin, figures }: BudgetVerdict,
+): FilePlace | undefined {
   const budgetPlace = placeOf(origin);
   return budgetPlace?.file === profile
     ? budgetPlace
-    : (placeOfFigures(plan, listMetrics(plan, figures)) ?? budgetPlace);
+    : (findMetricPosition(plan, listMetrics(plan, figures)) ?? budgetPlace);
 }

@@ -1,10 +1,10 @@
 // The tokenizer for budget expressions, such as `inbox.bytes * 2 <= 50 GB`.
-import { refuse } from './problem.ts';
+import { rejectExpression } from './problem.ts';
 import { headlineIds, spellFigure } from '../model/index.ts';
 import { listSpellings, shortNames } from '../profile/short-names.ts';
 
 /** A token. A `name` refers to a metric or an input, and a `quantity` is a literal with its unit, such as `50 GB`. */
-export interface ExpressionPiece {
+export interface ExpressionToken {
   readonly kind: 'name' | 'quantity' | 'operator';
   readonly text: string;
 }
@@ -41,12 +41,12 @@ const asciiOperators: Readonly<Record<string, string>> = { '≤': '<=', '≥': '
  * Splits an expression into names, quantities (`50 GB`, `10k rows/s`, `1 in 2000`, `1h30m`) and operators. Rejects
  * everything else, so that no other untrusted text reaches the mathjs parser.
  */
-export function piecesOf(expression: string): readonly ExpressionPiece[] {
+export function tokenizeExpression(expression: string): readonly ExpressionToken[] {
   if (expression.length > maxLength) {
-    refuse(`is ${expression.length} characters long; the limit is ${maxLength}`);
+    rejectExpression(`is ${expression.length} characters long; the limit is ${maxLength}`);
   }
   const text = expression.replaceAll(/[≤≥≠−]/gu, (sign) => asciiOperators[sign] ?? sign);
-  const tokens: ExpressionPiece[] = [];
+  const tokens: ExpressionToken[] = [];
   let position = 0;
   let depth = 0;
   while (position < text.length) {
@@ -58,16 +58,16 @@ export function piecesOf(expression: string): readonly ExpressionPiece[] {
     const token = readToken(text, position);
     if (token === undefined) return rejectCharacter(text, position);
     depth += token.text === '(' ? 1 : token.text === ')' ? -1 : 0;
-    if (depth > maxDepth) refuse(`parentheses are nested more than ${maxDepth} deep`);
+    if (depth > maxDepth) rejectExpression(`parentheses are nested more than ${maxDepth} deep`);
     tokens.push(token);
     position += token.text.length;
   }
-  if (tokens.length === 0) refuse('is empty');
+  if (tokens.length === 0) rejectExpression('is empty');
   return tokens;
 }
 
-function readToken(text: string, position: number): ExpressionPiece | undefined {
-  const kinds: readonly (readonly [ExpressionPiece['kind'], RegExp])[] = [
+function readToken(text: string, position: number): ExpressionToken | undefined {
+  const kinds: readonly (readonly [ExpressionToken['kind'], RegExp])[] = [
     ['quantity', quantityPattern],
     ['quantity', isoDuration],
     ['name', hyphenatedName],
@@ -89,9 +89,9 @@ function match(pattern: RegExp, text: string, position: number): string | undefi
 
 function rejectCharacter(text: string, position: number): never {
   const sign = String.fromCodePoint(text.codePointAt(position) ?? 0);
-  if (sign === '=') refuse('a single = is not a comparison; use ==', { expected: 'one of < <= > >= == !=' });
-  if (sign === '%') refuse('has "%" without a number before it');
-  return refuse(`unexpected character "${sign}"`, {
+  if (sign === '=') rejectExpression('a single = is not a comparison; use ==', { expected: 'one of < <= > >= == !=' });
+  if (sign === '%') rejectExpression('has "%" without a number before it');
+  return rejectExpression(`unexpected character "${sign}"`, {
     expected: 'metrics, quantities, + - * / ( ) and one of < <= > >= == !=',
   });
 }

@@ -1,7 +1,7 @@
 // Run-time checks for JavaScript callers, whom the types do not protect.
 import { InputError } from '../errors/input-error.ts';
 import { inputAt, inputPaths, type QuantityInput } from '../model/inputs.ts';
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 
 export function requireOneOf(
   place: string,
@@ -21,7 +21,7 @@ export function requireQuantityInput(place: string, path: string): QuantityInput
 
 function unknownValue(place: string, value: unknown, known: readonly string[], expected: string): InputError {
   const given = String(value);
-  const suggestion = nearest(given, known);
+  const suggestion = findClosestMatch(given, known);
   return new InputError([
     { place, given, message: `"${given}" is not ${expected}`, ...(suggestion !== undefined && { suggestion }) },
   ]);

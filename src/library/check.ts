@@ -36,9 +36,9 @@ export type CheckResult = FleetRow;
  */
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
-  const { BudgetBook, fleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
-  const book = new BudgetBook();
-  const given = book.ofStatements(
+  const { BudgetParser, buildFleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
+  const book = new BudgetParser();
+  const given = book.parseStatements(
     budgets.map((budget, index) => ({
       ...(typeof budget === 'string' ? { expression: budget } : budget),
       origin: { kind: 'program' },
@@ -46,7 +46,7 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
     })),
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
-  const all = [...given, ...book.ofProfile(plan.profile, undefined)];
+  const all = [...given, ...book.parseProfile(plan.profile, undefined)];
   const judged = judgeWithFixes(
     plan,
     all,
@@ -54,5 +54,5 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
     book.listReplaced(plan.profile),
   );
   const options = { policy: choosePolicy(failOn), fill: fillRounded };
-  return fleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);
+  return buildFleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);
 }

@@ -1,4 +1,4 @@
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
@@ -235,7 +235,7 @@ function resolveBase(heading: ProfileHeading, from: Link, sources: ProfileSource
 }
 
 function describeUnknownPreset(name: string, names: readonly string[], where: Where, example: string): Fault {
-  const suggestion = nearest(name, names);
+  const suggestion = findClosestMatch(name, names);
   return {
     ...where,
     given: name,

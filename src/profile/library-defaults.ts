@@ -2,7 +2,7 @@ import type { Fault } from '../errors/input-error.ts';
 import { findEngine, listDesignsNamed, showsCleanup } from '../model/index.ts';
 import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
 import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 import { FaultList } from './fault-list.ts';
 import { flagTree } from './given-tree.ts';
 import { type Layer, merge } from './merge.ts';
@@ -109,7 +109,7 @@ function readDefaults(library: Library, said: Layer): Layer {
 
 function rejectUnknown(statement: Statement): Fault {
   const [given, ids] = [statement.written, libraries.map(({ id }) => id)];
-  const suggestion = nearest(given, ids);
+  const suggestion = findClosestMatch(given, ids);
   return {
     ...whereOf(statement),
     given,

@@ -8,7 +8,7 @@ import {
   type RecordListInput,
 } from '../model/inputs.ts';
 import { ruleCatalogue, type SqlType } from '../model/index.ts';
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 import { suggestPaths } from './suggestions.ts';
 import {
   accepted,
@@ -97,7 +97,7 @@ function readRuleId(node: Scalar): ValueReading<string> {
     given: result.value,
     message: `unknown rule "${result.value}"`,
     expected: 'a rule id, as listed by dedup-planner rules',
-    ...suggest(nearest(result.value, ids)),
+    ...suggest(findClosestMatch(result.value, ids)),
   });
 }
 
@@ -122,7 +122,7 @@ function readColumn(tree: Tree): ValueReading<Column> {
       given: word,
       message,
       expected: EXPECTED_COLUMN,
-      ...suggest(nearest(word, columnTypes)),
+      ...suggest(findClosestMatch(word, columnTypes)),
     });
   });
   if (!typeResult.ok) return refused(...problems, ...prefixLocation('.type', typeResult.problems));
@@ -175,7 +175,7 @@ function findUnknownKeys(mapping: Mapping, known: readonly string[]): ValueProbl
       given: key,
       message: `unknown key "${key}"`,
       expected: `one of ${known.join(', ')}`,
-      ...suggest(nearest(key, known)),
+      ...suggest(findClosestMatch(key, known)),
     }));
 }
 

@@ -1,5 +1,5 @@
 import { type HeadlineId, headlineIds } from '../model/index.ts';
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 import { suggestId } from './suggestions.ts';
 
 /** Other words for the figures of the summary. */
@@ -16,6 +16,6 @@ export const expectedMetric = `one of ${headlineIds.join(', ')}, or a metric id;
 
 /** Suggests a figure of the summary, or else one of `ids`. */
 export function suggestMetric(word: string, ids: readonly string[]): string | undefined {
-  const meant = nearest(word.toLowerCase(), [...headlineIds, ...Object.values(synonyms).flat()]) ?? '';
+  const meant = findClosestMatch(word.toLowerCase(), [...headlineIds, ...Object.values(synonyms).flat()]) ?? '';
   return headlineIds.find((id) => id === meant || synonyms[id]?.includes(meant)) ?? suggestId(word, ids);
 }

@@ -2,8 +2,8 @@ import type { ChoiceInput, InputPath, InputValue, QuantityInput, TextInput } fro
 import { EXPECTATIONS } from '../units/expectation.ts';
 import {
   isRangeText,
-  meantAsRange,
-  nearest,
+  suggestRange,
+  findClosestMatch,
   parseQuantity,
   parseRange,
   printExact,
@@ -131,7 +131,7 @@ function checkNumber(value: number, { unit, positive, whole }: NumberRules, node
 export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueReading<string> {
   const word = String(node.value).trim();
   if (choices.includes(word)) return accepted(word, word);
-  const intended = nearest(word, [...choices, ...Object.keys(synonyms)]);
+  const intended = findClosestMatch(word, [...choices, ...Object.keys(synonyms)]);
   return refused({
     ...at(node),
     given: word,
@@ -153,7 +153,7 @@ export function readSwitch(node: Scalar): ValueReading<boolean> {
     given: word,
     message: `"${word}" is not a boolean`,
     expected: 'true or false',
-    ...suggest(nearest(word, [...YES, ...NO])),
+    ...suggest(findClosestMatch(word, [...YES, ...NO])),
   });
 }
 
@@ -204,7 +204,7 @@ export function readRangeOrQuantity(
   if (typeof node.value !== 'string') return readQuantity(declaration, node, impliedUnit);
   if (isRangeText(node.value)) return readRange(declaration, node, node.value, impliedUnit);
   const result = readQuantity(declaration, node, impliedUnit);
-  const intended = result.ok ? undefined : meantAsRange(node.value, declaration.unit);
+  const intended = result.ok ? undefined : suggestRange(node.value, declaration.unit);
   if (result.ok || intended === undefined) return result;
   return refused({
     ...at(node),

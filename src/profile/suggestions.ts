@@ -1,5 +1,5 @@
 import { inputPaths } from '../model/inputs.ts';
-import { nearest } from '../units/index.ts';
+import { findClosestMatch } from '../units/index.ts';
 import { firstWord, HEADINGS, keysOf, lastWord, sections, splitAtKnownSection } from './keys.ts';
 import { findInputsNamed, searchNames, suggestByMeaning } from './search.ts';
 import { findShortName, listSpellings, shortNames } from './short-names.ts';
@@ -30,7 +30,7 @@ const findSide = (path: string): readonly string[] | undefined => sides.find((si
 export function suggestPaths(path: string): string[] {
   const { section, rest } = splitAtKnownSection(path);
   if (path === 'retention') return ['inbox.window', 'source.retention'];
-  const short = section === '' ? findShortName(nearest(path, spellings) ?? '') : undefined;
+  const short = section === '' ? findShortName(findClosestMatch(path, spellings) ?? '') : undefined;
   if (short !== undefined && !sections.has(short.name)) return [short.onLog === undefined ? short.path : short.name];
   const isInSection = (id: string): boolean => id.startsWith(`${section}.`);
   const side = findSide(section);
@@ -50,7 +50,7 @@ export function suggestPaths(path: string): string[] {
     // `consumer.replicas` may mean `consumer.instances`, or be a misplaced `source.replicas`: offer both.
     [...new Set([...findInputsNamed(rest).exact.filter(isInSection), ...findByLastWord(rest, firstWord(path))])],
     findByMeaning(rest),
-    findByLastWord(nearest(lastWord(path), knownPaths.map(lastWord)), firstWord(path)),
+    findByLastWord(findClosestMatch(lastWord(path), knownPaths.map(lastWord)), firstWord(path)),
     findByMeaning(lastWord(path)),
   ];
   const found = candidates.map((paths) => paths.filter(isOnSide)).find((paths) => paths.length > 0);
@@ -61,7 +61,7 @@ export function suggestPaths(path: string): string[] {
 export function resemblesKey(key: string, isSection: boolean): boolean {
   // The `services` section of a Compose file is not a misspelling of the input `cost.service`.
   const paths = isSection ? [...sections] : knownPaths;
-  return nearest(lastWord(key), [...HEADINGS, ...paths.map(lastWord)]) !== undefined;
+  return findClosestMatch(lastWord(key), [...HEADINGS, ...paths.map(lastWord)]) !== undefined;
 }
 
 /** Corrects each part on its own. Comparing whole paths would let a shared prefix make unrelated keys look alike. */
@@ -71,7 +71,8 @@ function correctPath(path: string): string | undefined {
     const keys = keysOf(corrected);
     const isKeyElsewhere = !keys.includes(word) && inputPaths.some((known) => lastWord(known) === word);
     const key =
-      keys.find((known) => known === sectionAliases.get(word)) ?? (isKeyElsewhere ? undefined : nearest(word, keys));
+      keys.find((known) => known === sectionAliases.get(word)) ??
+      (isKeyElsewhere ? undefined : findClosestMatch(word, keys));
     if (key === undefined) return undefined;
     corrected = corrected === '' ? key : `${corrected}.${key}`;
   }
@@ -87,8 +88,8 @@ function findByLastWord(word: string | undefined, preferredSection?: string): st
 /** Suggests one of `ids` (metrics or inputs) for an unknown id: a typo first, then the closest meaning. */
 export function suggestId(id: string, ids: readonly string[]): string | undefined {
   const section = firstWord(id);
-  const similar = ids.filter((known) => nearest(lastWord(id), [lastWord(known)]) !== undefined);
+  const similar = ids.filter((known) => findClosestMatch(lastWord(id), [lastWord(known)]) !== undefined);
   const findByMeaning = (query: string): string | undefined =>
     searchNames(query, { section }).find((match) => ids.includes(match.id))?.id;
-  return nearest(id, similar) ?? findByMeaning(id) ?? findByMeaning(lastWord(id)) ?? similar[0];
+  return findClosestMatch(id, similar) ?? findByMeaning(id) ?? findByMeaning(lastWord(id)) ?? similar[0];
 }

@@ -1,5 +1,5 @@
 import { printPartsTogether, type Quantity } from './print-exact.ts';
-import { largestFilled, type PrintedQuantity, printInParts, printSignificant, wholeUnits } from './print.ts';
+import { chooseTimeUnit, type PrintedQuantity, printInParts, printSignificant, printWholeUnits } from './print.ts';
 import { rescaleSlowRates } from './slow-rate.ts';
 import { SECONDS, type Unit } from './unit.ts';
 
@@ -66,8 +66,8 @@ export function printExtreme(estimate: Estimate): PrintedQuantity | undefined {
 function roundEstimate(estimate: Estimate, digits: number): number {
   const { value, unit, round } = estimate;
   if (!Number.isFinite(value) || value === 0) return value;
-  if (isWholeCount(estimate) || (unit === 's' && value > 0 && wholeUnits(value))) return Math.round(value);
-  const scale = unit === 's' ? largestFilled(Math.abs(value)).seconds : 1;
+  if (isWholeCount(estimate) || (unit === 's' && value > 0 && printWholeUnits(value))) return Math.round(value);
+  const scale = unit === 's' ? chooseTimeUnit(Math.abs(value)).seconds : 1;
   const scaled = withoutNoise(value / scale);
   // Less than one message is a mean over many events, and keeps its fraction.
   const isCount = digits === estimateDigits && value > 0 && (indivisible.has(unit) || (unit === 'msg' && value > 1));

@@ -185,7 +185,7 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
  * If none is similar, returns the first candidate that ends in `.text` or starts with `text-`: `inbox.bytes` for
  * `bytes`, or `rabbitmq-to-postgres` for `rabbitmq`.
  */
-export function nearest(text: string, candidates: Iterable<string>): string | undefined {
+export function findClosestMatch(text: string, candidates: Iterable<string>): string | undefined {
   let affixMatch: string | undefined;
   let best: { candidate: string; distance: number; lengthGap: number } | undefined;
   for (const candidate of candidates) {

@@ -7,11 +7,11 @@ export {
   printEstimates,
   printExtreme,
 } from './estimate.ts';
-export { nearest } from './expectation.ts';
+export { findClosestMatch } from './expectation.ts';
 export { parseQuantity } from './parse.ts';
 export { printExact, printTogether } from './print-exact.ts';
 export { type PrintedQuantity, printInParts, printQuantity, printSignificant, unitOfColumn } from './print.ts';
 export type { QuantityProblem } from './unit.ts';
-export { isRangeText, meantAsRange, parseRange, type QuantityRange } from './range.ts';
+export { isRangeText, suggestRange, parseRange, type QuantityRange } from './range.ts';
 export { isSlowRate, rescaleSlowRates, toDaily } from './slow-rate.ts';
 export { SECONDS, type Unit } from './unit.ts';

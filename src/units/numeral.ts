@@ -11,7 +11,7 @@ export interface Numeral {
 }
 
 /** The two interpretations of a number with ambiguous separators, such as `1234,567`. */
-export interface TwoReadings {
+export interface AmbiguousNumeral {
   /** The number if every separator groups digits: `1234567`. */
   readonly grouped: string;
   /** The number if the last separator is the decimal mark: `1234.567`. */
@@ -23,7 +23,7 @@ export interface TwoReadings {
 /**
  * Matches one number, including its separators: dots, commas, underscores, apostrophes, and spaces before three digits.
  */
-export const NUMBER_RUN = /(?:\d|\.(?=\d))(?:\d|[.,_'’](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?/y;
+export const NUMBER_PATTERN = /(?:\d|\.(?=\d))(?:\d|[.,_'’](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?/y;
 
 /** Digits with an optional decimal point, as in `1,234.5`. Captures the integer part and the fraction. */
 const DOT_FRACTION =
@@ -40,7 +40,7 @@ const MAX_EXPONENT = 9999;
  * - Spaces and apostrophes separate groups of three digits. Underscores separate groups of any size.
  * - A dot is the decimal point, unless a decimal comma or another dot shows that it separates thousands.
  */
-export function readNumeral(text: string): Numeral | TwoReadings {
+export function readNumeral(text: string): Numeral | AmbiguousNumeral {
   const [digitText = '', power = '0'] = text.split(/[eE]/);
   // Clamp the exponent, because a huge one would print as `1e+30` in the string that `amountOf` builds. Beyond the
   // limit, the number is infinite or zero anyway.
@@ -63,7 +63,7 @@ function buildMantissa(integerPart = '', fraction = ''): string {
  * Builds both interpretations. The last separator probably groups digits if it cannot be a decimal mark, or if it is
  * the only kind of separator and occurs repeatedly. A dot or comma that occurs once is probably the decimal mark.
  */
-function interpretBothWays(digitText: string, power: string): TwoReadings {
+function interpretBothWays(digitText: string, power: string): AmbiguousNumeral {
   const separators = digitText.replace(/\d/g, '');
   const lastSeparator = separators.slice(-1);
   const lastIndex = digitText.lastIndexOf(lastSeparator);
@@ -79,7 +79,7 @@ function interpretBothWays(digitText: string, power: string): TwoReadings {
  * Multiplies the numerals with each other and by 10^powerOfTen. Returns Infinity on overflow, and an error if a
  * non-zero product underflows to zero.
  */
-export function amountOf(numerals: readonly Numeral[], powerOfTen: number): number | QuantityFault {
+export function multiplyNumerals(numerals: readonly Numeral[], powerOfTen: number): number | QuantityFault {
   let product = 1;
   let shift = powerOfTen;
   for (const { mantissa, exponent } of numerals) {

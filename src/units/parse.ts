@@ -4,7 +4,14 @@
 import { type Expectation, EXPECTATIONS } from './expectation.ts';
 import { readPhrase } from './phrase.ts';
 import { printQuantity } from './print.ts';
-import { describe, durationReading, readClock, type QuantityReading, readIsoDuration, valueOf } from './reading.ts';
+import {
+  describeQuantity,
+  createDuration,
+  readClock,
+  type ParsedQuantity,
+  readIsoDuration,
+  computeValue,
+} from './parsed-quantity.ts';
 import { normalize } from './token.ts';
 import {
   type QuantityFault,
@@ -16,7 +23,7 @@ import {
   type Unit,
 } from './unit.ts';
 
-export const LONGEST_TEXT = 200;
+export const MAX_QUANTITY_LENGTH = 200;
 
 /**
  * Matches a number such as `1.000` or `2.500`, which is rejected as ambiguous: many locales separate thousands with a
@@ -42,8 +49,8 @@ export function parseQuantity(text: string, unit: Unit): QuantityResult {
 }
 
 function tryParse(text: string, unit: Unit): number | QuantityFault {
-  if (text.length > LONGEST_TEXT) {
-    return { fault: `is ${text.length} characters long; the limit is ${LONGEST_TEXT}` };
+  if (text.length > MAX_QUANTITY_LENGTH) {
+    return { fault: `is ${text.length} characters long; the limit is ${MAX_QUANTITY_LENGTH}` };
   }
   const normalizedText = stripImpliedPeriod(normalize(text), unit);
   if (normalizedText === '') return { fault: text === '' ? 'is empty' : 'is blank' };
@@ -51,7 +58,7 @@ function tryParse(text: string, unit: Unit): number | QuantityFault {
   const duration = readIsoDuration(normalizedText) ?? readClock(normalizedText, unit);
   const quantity =
     typeof duration === 'number'
-      ? durationReading(duration, normalizedText.length)
+      ? createDuration(duration, normalizedText.length)
       : (duration ?? readPhrase(normalizedText, expectation));
   return 'fault' in quantity ? quantity : convertToUnit(unit, expectation, normalizedText, quantity);
 }
@@ -72,7 +79,7 @@ function convertToUnit(
   unit: Unit,
   expectation: Expectation,
   text: string,
-  quantity: QuantityReading,
+  quantity: ParsedQuantity,
 ): number | QuantityFault {
   const hasNoUnit = quantity.top.includes('none') && quantity.bottom.includes('none');
   if (hasNoUnit && quantity.amount === 0) return 0;
@@ -84,7 +91,7 @@ function convertToUnit(
     isPlainFraction ||
     (haveCommonKind(quantity.top, expectation.tops) && haveCommonKind(quantity.bottom, expectation.bottoms));
   if (!fits) return explainMismatch(expectation, text, quantity);
-  const value = valueOf(quantity, expectation.seconds);
+  const value = computeValue(quantity, expectation.seconds);
   // `1.000` is ambiguous only if the larger interpretation is within the limit too.
   const ambiguousParts = value * 1000 <= expectation.limit ? THOUSANDS_OR_FRACTION.exec(text)?.groups : undefined;
   if (ambiguousParts !== undefined) {
@@ -103,7 +110,7 @@ function haveCommonKind(actualKinds: readonly Kind[], expectedKinds: readonly Ki
 /**
  * Explains why a quantity does not match the expected unit: part of its unit is missing, or it has another dimension.
  */
-function explainMismatch(expectation: Expectation, text: string, quantity: QuantityReading): QuantityFault {
+function explainMismatch(expectation: Expectation, text: string, quantity: ParsedQuantity): QuantityFault {
   const topFits = haveCommonKind(quantity.top, expectation.tops);
   const bottomFits = haveCommonKind(quantity.bottom, expectation.bottoms);
   const isTopMissing = !topFits && quantity.top.includes('none');
@@ -122,7 +129,7 @@ function explainMismatch(expectation: Expectation, text: string, quantity: Quant
       suggestion: suggestion + (isBottomMissing ? expectation.bottomSuffix : ''),
     };
   }
-  const fault = `is ${describe(quantity)}, not ${expectation.expected}`;
+  const fault = `is ${describeQuantity(quantity)}, not ${expectation.expected}`;
   const magnitude = suggestMagnitude(quantity.topWord?.text);
   if (magnitude === undefined || quantity.topWord === undefined) return { fault };
   return { fault, suggestion: splice(text, quantity.topWord.start, quantity.topWord.end, magnitude) };
@@ -135,7 +142,7 @@ function explainMismatch(expectation: Expectation, text: string, quantity: Quant
 function findPrefixFault(
   expectation: Expectation,
   text: string,
-  { magnitude, top }: QuantityReading,
+  { magnitude, top }: ParsedQuantity,
   suffix: string,
 ): QuantityFault | undefined {
   if (magnitude?.text.length !== 1 || !top.includes('none')) return undefined;

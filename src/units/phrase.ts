@@ -2,27 +2,27 @@
 // unit's numerator (messages) and "bottom" its denominator (day). A unit word equals `times` × 10^`tens` base units:
 // `min` has `times` 60, and `ms` has `tens` -3. A result with a `fault` is a parse error, whose text continues a
 // sentence that starts with the quoted input.
-import { type Expectation, nearest } from './expectation.ts';
-import { durationReading, monthFault, type QuantityReading, valueOf } from './reading.ts';
+import { type Expectation, findClosestMatch } from './expectation.ts';
+import { createDuration, createMonthFault, type ParsedQuantity, computeValue } from './parsed-quantity.ts';
 import { readAmount, type WrittenAmount } from './amount.ts';
 import { type Token, TokenCursor, tokenize } from './token.ts';
-import { amountOf } from './numeral.ts';
+import { multiplyNumerals } from './numeral.ts';
 import {
   isMonth,
-  measureOf,
+  findUnitWord,
   type QuantityFault,
   quote,
   RATE_WORDS,
   SECONDS,
-  sizeWord,
+  findSizeUnit,
   spellAsBytes,
   splice,
   type UnitWord,
-  wordsOf,
+  listUnitWords,
 } from './unit.ts';
 
 /** The numerator's unit and its token. `bottom` is set if the same word also gives the denominator, as `rps` does. */
-export interface Top extends UnitWord {
+export interface TopUnit extends UnitWord {
   readonly word: Token | undefined;
   readonly bottom: UnitWord | undefined;
 }
@@ -37,7 +37,7 @@ function readTop(
   cursor: TokenCursor,
   writtenAmount: WrittenAmount,
   expectation: Expectation,
-): Top | QuantityFault {
+): TopUnit | QuantityFault {
   const word = cursor.peek();
   if (word?.text === '×') return { kinds: ['times'], tens: 0, times: 1, word: cursor.take(), bottom: undefined };
   if (word?.kind !== 'word' || isConnective(word, cursor.peek(1))) {
@@ -49,15 +49,15 @@ function readTop(
     return { kinds: ['msg'], tens: 0, times: 1, word, bottom: { kinds: ['second'], tens: 0, times: seconds } };
   }
   if (isMonth(word.text)) {
-    const months = amountOf(writtenAmount.numerals, 0);
-    return monthFault(
+    const months = multiplyNumerals(writtenAmount.numerals, 0);
+    return createMonthFault(
       typeof months === 'number' ? splice(text, writtenAmount.start, word.end, `${months * 30} d`) : undefined,
     );
   }
   // Only data rates are given in bits, so in a size, `Gb` and `gb` can safely be read as gigabytes.
   const isSize = expectation.tops.includes('byte') && !expectation.bottoms.includes('second');
   const unitWord =
-    measureOf(isSize ? spellAsBytes(word.text) : word.text) ??
+    findUnitWord(isSize ? spellAsBytes(word.text) : word.text) ??
     explainUnknownUnit(text, word, listTopWords(expectation));
   return 'fault' in unitWord
     ? addSizeSuggestion(text, word, unitWord, writtenAmount)
@@ -84,12 +84,12 @@ function readBottom(text: string, cursor: TokenCursor, expectation: Expectation)
     };
   }
   if (isMonth(word.text)) return { kinds: ['second'], tens: 0, times: SECONDS.year / 12 };
-  const unitWord = measureOf(word.text) ?? explainUnknownUnit(text, word, wordsOf(expectation.bottoms));
+  const unitWord = findUnitWord(word.text) ?? explainUnknownUnit(text, word, listUnitWords(expectation.bottoms));
   return 'fault' in unitWord ? addSizeSuggestion(text, word, unitWord, undefined) : unitWord;
 }
 
 function isTimeUnit(word: Token | undefined): boolean {
-  const unitWord = word?.kind === 'word' ? measureOf(word.text) : undefined;
+  const unitWord = word?.kind === 'word' ? findUnitWord(word.text) : undefined;
   return unitWord !== undefined && !('fault' in unitWord) && unitWord.kinds.includes('second');
 }
 
@@ -98,8 +98,8 @@ function readPeriod(text: string, cursor: TokenCursor): UnitWord | QuantityFault
   cursor.take();
   const writtenAmount = readAmount(text, cursor);
   if ('fault' in writtenAmount) return writtenAmount;
-  const amount = amountOf(writtenAmount.numerals, 0);
-  const unitWord = measureOf(cursor.take()?.text ?? '');
+  const amount = multiplyNumerals(writtenAmount.numerals, 0);
+  const unitWord = findUnitWord(cursor.take()?.text ?? '');
   if (typeof amount !== 'number') return amount;
   if (unitWord === undefined || 'fault' in unitWord) return { fault: 'is missing the unit of its time period' };
   const times = amount * unitWord.times;
@@ -110,7 +110,7 @@ function readPeriod(text: string, cursor: TokenCursor): UnitWord | QuantityFault
 }
 
 function listTopWords({ tops, bottoms }: Expectation): string[] {
-  return [...wordsOf(tops), ...(tops.includes('msg') && bottoms.includes('second') ? RATE_WORDS.keys() : [])];
+  return [...listUnitWords(tops), ...(tops.includes('msg') && bottoms.includes('second') ? RATE_WORDS.keys() : [])];
 }
 
 function explainUnknownUnit(text: string, word: Token, candidates: readonly string[]): QuantityFault {
@@ -119,7 +119,7 @@ function explainUnknownUnit(text: string, word: Token, candidates: readonly stri
   // For `Mmsg`, suggest `M msg`. The nearest unit word is `msg`, which would drop the factor of a million.
   const separatedUnit =
     /^[kKMGT]$/.test(prefix) && candidates.includes(remainder) ? `${prefix} ${remainder}` : undefined;
-  const suggestedUnit = separatedUnit ?? nearest(word.text, candidates);
+  const suggestedUnit = separatedUnit ?? findClosestMatch(word.text, candidates);
   return suggestedUnit === undefined
     ? { fault }
     : { fault, suggestion: splice(text, word.start, word.end, suggestedUnit) };
@@ -135,11 +135,11 @@ function addSizeSuggestion(
   fault: QuantityFault,
   writtenAmount: WrittenAmount | undefined,
 ): QuantityFault {
-  const size = sizeWord(word.text);
+  const size = findSizeUnit(word.text);
   if (size === undefined || !('fault' in size) || size.suggestion === undefined) return fault;
   const { suggestion, bits } = size;
   if (bits !== true) return { fault: size.fault, suggestion: splice(text, word.start, word.end, suggestion) };
-  const amount = writtenAmount === undefined ? undefined : amountOf(writtenAmount.numerals, 0);
+  const amount = writtenAmount === undefined ? undefined : multiplyNumerals(writtenAmount.numerals, 0);
   if (writtenAmount === undefined || typeof amount !== 'number') return { fault: size.fault };
   const perSecond = /bps$/i.test(word.text) ? '/s' : '';
   const bytes = `${amount / 8} ${suggestion}${perSecond}`;
@@ -150,11 +150,11 @@ function addSizeSuggestion(
  * Parses normalised, non-empty text: one quantity, or a sum of durations such as `1 h 30 min`. `expectation` only
  * guides suggestions and the interpretation of `gb` as bytes. The caller checks that the dimension is right.
  */
-export function readPhrase(text: string, expectation: Expectation): QuantityReading | QuantityFault {
+export function readPhrase(text: string, expectation: Expectation): ParsedQuantity | QuantityFault {
   const cursor = new TokenCursor(tokenize(text));
   const startFault = checkFirstToken(text, cursor);
   if (startFault !== undefined) return startFault;
-  const parts: QuantityReading[] = [];
+  const parts: ParsedQuantity[] = [];
   do {
     const part = readPart(text, cursor, expectation);
     if ('fault' in part) return part;
@@ -195,7 +195,7 @@ function checkTrailingText(cursor: TokenCursor): QuantityFault | undefined {
   return { fault: `has unexpected trailing text ${quote(token.text)}` };
 }
 
-function readPart(text: string, cursor: TokenCursor, expectation: Expectation): QuantityReading | QuantityFault {
+function readPart(text: string, cursor: TokenCursor, expectation: Expectation): ParsedQuantity | QuantityFault {
   const writtenAmount = readAmount(text, cursor);
   if ('fault' in writtenAmount) return writtenAmount;
   const ratio = readRatio(text, cursor, writtenAmount);
@@ -204,7 +204,7 @@ function readPart(text: string, cursor: TokenCursor, expectation: Expectation): 
   if ('fault' in top) return top;
   const bottom = top.bottom ?? readBottom(text, cursor, expectation);
   if ('fault' in bottom) return bottom;
-  const amount = amountOf(writtenAmount.numerals, top.tens - bottom.tens);
+  const amount = multiplyNumerals(writtenAmount.numerals, top.tens - bottom.tens);
   if (typeof amount !== 'number') return amount;
   return {
     amount,
@@ -226,7 +226,7 @@ function readRatio(
   text: string,
   cursor: TokenCursor,
   first: WrittenAmount,
-): QuantityReading | QuantityFault | undefined {
+): ParsedQuantity | QuantityFault | undefined {
   const [connective, secondToken, thirdToken] = [cursor.peek()?.text.toLowerCase(), cursor.peek(1), cursor.peek(2)];
   if (connective === 'out' && secondToken?.text === 'of' && thirdToken?.kind === 'number') cursor.take(2);
   else if (connective === 'in' && isTimeUnit(thirdToken)) return undefined;
@@ -235,16 +235,16 @@ function readRatio(
   else return undefined;
   const second = readAmount(text, cursor);
   if ('fault' in second) return second;
-  const [part, whole] = [amountOf(first.numerals, 0), amountOf(second.numerals, 0)];
+  const [part, whole] = [multiplyNumerals(first.numerals, 0), multiplyNumerals(second.numerals, 0)];
   if (typeof part !== 'number') return part;
   if (typeof whole !== 'number') return whole;
   if (!Number.isFinite(part) || !Number.isFinite(whole)) return { fault: 'contains a number that is too large' };
   if (whole === 0) return { fault: 'divides by zero' };
   // A ratio has the same fields as a duration, except for its kind.
-  return { ...durationReading(part / whole, second.end), top: ['share'] };
+  return { ...createDuration(part / whole, second.end), top: ['share'] };
 }
 
-function sumDurations(text: string, parts: readonly QuantityReading[]): QuantityReading | QuantityFault {
+function sumDurations(text: string, parts: readonly ParsedQuantity[]): ParsedQuantity | QuantityFault {
   let [sum, previousUnitSeconds] = [0, Infinity];
   for (const part of parts) {
     if (part.top.includes('none')) {
@@ -260,12 +260,12 @@ function sumDurations(text: string, parts: readonly QuantityReading[]): Quantity
     const unitSeconds = secondsOf(part.topWord);
     if (unitSeconds >= previousUnitSeconds) return { fault: 'must list time units from longest to shortest' };
     previousUnitSeconds = unitSeconds;
-    sum += valueOf(part, 1);
+    sum += computeValue(part, 1);
   }
-  return durationReading(sum, text.length);
+  return createDuration(sum, text.length);
 }
 
 function secondsOf(word: Token | undefined): number {
-  const unitWord = word === undefined ? undefined : measureOf(word.text);
+  const unitWord = word === undefined ? undefined : findUnitWord(word.text);
   return unitWord === undefined || 'fault' in unitWord ? 0 : unitWord.times * 10 ** unitWord.tens;
 }

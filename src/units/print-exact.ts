@@ -1,5 +1,5 @@
 import { parseQuantity } from './parse.ts';
-import { joined, type PrintedQuantity, printInParts, printShortest } from './print.ts';
+import { joinQuantityParts, type PrintedQuantity, printInParts, printShortest } from './print.ts';
 import type { Unit } from './unit.ts';
 
 const MIN_DIGITS = 6;
@@ -10,16 +10,16 @@ const MAX_DIGITS = 17;
  * format of `printQuantity`, with more digits if needed. Falls back to the unscaled unit, such as seconds or bytes, if
  * extra digits make the text longer than that or never make it exact.
  */
-export const printExact = (value: number, unit: Unit): string => joined(printExactParts(value, unit));
+export const printExact = (value: number, unit: Unit): string => joinQuantityParts(printExactParts(value, unit));
 
 function printExactParts(value: number, unit: Unit): PrintedQuantity {
   const unscaledParts = printShortest(value, unit);
   for (let digits = MIN_DIGITS; digits <= MAX_DIGITS; digits++) {
     const parts = printInParts(value, unit, digits);
-    const text = joined(parts);
+    const text = joinQuantityParts(parts);
     const parsed = parseQuantity(text, unit);
     if (parsed.ok && parsed.value === value) {
-      return digits === MIN_DIGITS || text.length <= joined(unscaledParts).length ? parts : unscaledParts;
+      return digits === MIN_DIGITS || text.length <= joinQuantityParts(unscaledParts).length ? parts : unscaledParts;
     }
   }
   return unscaledParts;
@@ -35,7 +35,8 @@ export interface Quantity {
  * Prints quantities that appear side by side, in the given order. Uses the format of `printQuantity`, but adds digits
  * if two different values of the same unit would otherwise look equal.
  */
-export const printTogether = (quantities: readonly Quantity[]): string[] => printPartsTogether(quantities).map(joined);
+export const printTogether = (quantities: readonly Quantity[]): string[] =>
+  printPartsTogether(quantities).map(joinQuantityParts);
 
 /** Like `printTogether`, but returns the number and the unit of each quantity separately. */
 export function printPartsTogether(quantities: readonly Quantity[]): PrintedQuantity[] {
@@ -75,5 +76,5 @@ function findAmbiguousTexts(entries: readonly PrintedEntry[]): Set<string> {
 }
 
 function keyOf({ unit, parts }: PrintedEntry): string {
-  return `${unit} ${joined(parts)}`;
+  return `${unit} ${joinQuantityParts(parts)}`;
 }

@@ -27,7 +27,7 @@ const TWO_UNIT_LIMIT_SECONDS = 1e6;
  */
 function printDuration(seconds: number, significant: number): PrintedQuantity {
   const rounded = roundInUnit(seconds, significant);
-  return wholeUnits(seconds) ?? wholeUnits(rounded) ?? asSinglePart(printInOneUnit(rounded, significant));
+  return printWholeUnits(seconds) ?? printWholeUnits(rounded) ?? asSinglePart(printInOneUnit(rounded, significant));
 }
 
 /** Prints a duration as a decimal number in the largest unit that does not exceed it. */
@@ -38,7 +38,7 @@ function printInOneUnit(seconds: number, significant: number): string {
     const decimal = shiftDecimal(toDecimal(rounded, significant), isMicroseconds ? 6 : 3);
     return `${printDecimal(decimal)} ${isMicroseconds ? 'µs' : 'ms'}`;
   }
-  const unit = largestFilled(rounded);
+  const unit = chooseTimeUnit(rounded);
   return `${printDecimal(toDecimal(rounded / unit.seconds, significant))} ${unit.name}`;
 }
 
@@ -46,12 +46,12 @@ function printInOneUnit(seconds: number, significant: number): string {
  * Rounds a duration, and returns seconds. Callers choose the unit afterwards, so 59.9999999 s is `1 min`, not `60 s`.
  */
 function roundInUnit(seconds: number, significant: number): number {
-  const unit = largestFilled(seconds);
+  const unit = chooseTimeUnit(seconds);
   return Number((seconds / unit.seconds).toPrecision(significant)) * unit.seconds;
 }
 
 /** The largest of day, hour, minute and second that does not exceed the duration. Defaults to the second. */
-export function largestFilled(seconds: number): TimeUnit {
+export function chooseTimeUnit(seconds: number): TimeUnit {
   return TIME_UNITS.find((unit) => unit.seconds <= seconds) ?? SECOND;
 }
 
@@ -59,7 +59,7 @@ export function largestFilled(seconds: number): TimeUnit {
  * Prints a duration in one whole unit (`7 d`), two adjacent units (`1 h 30 min`), or one unit and less than a minute
  * (`2 h 5 s`). Returns undefined if none of these is exact, or if the duration is zero or too long.
  */
-export function wholeUnits(seconds: number): PrintedQuantity | undefined {
+export function printWholeUnits(seconds: number): PrintedQuantity | undefined {
   if (!Number.isInteger(seconds) || seconds === 0 || seconds >= TWO_UNIT_LIMIT_SECONDS) return undefined;
   const index = TIME_UNITS.findIndex((unit) => unit.seconds <= seconds);
   const [large = SECOND, next = SECOND] = TIME_UNITS.slice(index);
@@ -115,7 +115,7 @@ export interface PrintedQuantity {
   readonly isSum?: true;
 }
 
-export const joined = ({ number, unit }: PrintedQuantity): string => number + unit;
+export const joinQuantityParts = ({ number, unit }: PrintedQuantity): string => number + unit;
 
 /**
  * The unit to print once in a column header instead of in every cell. Returns undefined if each cell needs its own:
@@ -138,7 +138,7 @@ export function printQuantity(value: number, unit: Unit): string {
 
 /** Like `printQuantity`, with a given number of significant digits (1 to 17). */
 export const printSignificant = (value: number, unit: Unit, significant: number): string =>
-  joined(printInParts(value, unit, significant));
+  joinQuantityParts(printInParts(value, unit, significant));
 
 /** Like `printSignificant`, but returns the number and the unit separately. */
 export function printInParts(value: number, unit: Unit, significant: number): PrintedQuantity {

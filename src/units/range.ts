@@ -1,7 +1,7 @@
 import { EXPECTATIONS } from './expectation.ts';
 import { printQuantity } from './print.ts';
 import { magnitudeOf, type QuantityProblem, quote, type Unit } from './unit.ts';
-import { LONGEST_TEXT, parseQuantity } from './parse.ts';
+import { MAX_QUANTITY_LENGTH, parseQuantity } from './parse.ts';
 
 /** The bounds of an uncertain value, and its most likely value if the user gave one. */
 export interface QuantityRange {
@@ -33,7 +33,7 @@ export function parseRange(text: string, unit: Unit): RangeResult {
     const isSuggestionValid = suggestion !== undefined && parseRange(suggestion, unit).ok;
     return { ok: false, problem: isSuggestionValid ? { ...problem, suggestion } : problem };
   };
-  if (rangeText.length > LONGEST_TEXT) return reject(`is ${rangeText.length} characters long`);
+  if (rangeText.length > MAX_QUANTITY_LENGTH) return reject(`is ${rangeText.length} characters long`);
   if (/\.{3}/.test(rangeText)) return reject('has three dots; a range uses two', rangeText.replaceAll(/\.{3,}/g, DOTS));
   const parts = rangeText.split(DOTS).map((part) => part.trim());
   const upperBoundText = parts.at(-1) ?? '';
@@ -68,7 +68,7 @@ export function parseRange(text: string, unit: Unit): RangeResult {
  * Suggests `5..10 s` for a range with the wrong separator, such as `5-10 s` or `5 to 10 s`. Returns undefined if the
  * result would not be a valid range.
  */
-export function meantAsRange(text: string, unit: Unit): string | undefined {
+export function suggestRange(text: string, unit: Unit): string | undefined {
   const [, low, high] = /^(.+?)\s*(?:[-–—…~]|\bto\b)\s*(.+)$/iu.exec(text.trim()) ?? [];
   if (low === undefined || high === undefined) return undefined;
   const suggestion = `${low}${DOTS}${high}`;

@@ -1,4 +1,4 @@
-import { NUMBER_RUN } from './numeral.ts';
+import { NUMBER_PATTERN } from './numeral.ts';
 
 /**
  * A token of a quantity such as `2k msg/s`, with its character offsets (`end` is exclusive). A `mark` is any single
@@ -36,7 +36,7 @@ export function tokenize(text: string): Token[] {
   let position = 0;
   while (position < text.length) {
     const token =
-      match('number', NUMBER_RUN, text, position) ??
+      match('number', NUMBER_PATTERN, text, position) ??
       match('word', word, text, position) ??
       match('mark', MARK, text, position);
     if (token !== undefined) tokens.push(token);

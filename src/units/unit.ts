@@ -105,7 +105,7 @@ function listSizeSpellings(symbol: string, name: string, unitWord: UnitWord): [s
  * prefix alone (`Gi`) and for a unit of bits, which also sets `bits`. The error's suggestion is the byte symbol alone.
  * Returns undefined if the word is not a size unit.
  */
-export function sizeWord(word: string): UnitWord | (QuantityFault & { readonly bits?: boolean }) | undefined {
+export function findSizeUnit(word: string): UnitWord | (QuantityFault & { readonly bits?: boolean }) | undefined {
   const unitWord = SIZES.get(word) ?? (/bytes?$/i.test(word) ? SIZES.get(word.toLowerCase()) : undefined);
   if (unitWord !== undefined) return unitWord;
   const bits = /^([kmgtpe]?)(i?)(?:bits?|bps)$/i.exec(word);
@@ -225,9 +225,9 @@ export function magnitudeOf(word: string): number | undefined {
 }
 
 /** Looks up a unit word. Returns an error if it is ambiguous or unsupported, and undefined if it is unknown. */
-export function measureOf(word: string): UnitWord | QuantityFault | undefined {
+export function findUnitWord(word: string): UnitWord | QuantityFault | undefined {
   if (word === 'M') return { fault: 'has an ambiguous "M": million, minute or month' };
-  return sizeWord(word) ?? UNIT_WORDS.get(word.toLowerCase());
+  return findSizeUnit(word) ?? UNIT_WORDS.get(word.toLowerCase());
 }
 
 export function isMonth(word: string): boolean {
@@ -235,7 +235,7 @@ export function isMonth(word: string): boolean {
 }
 
 /** Lists the unit words of the given kinds, as candidates for spelling suggestions. */
-export function wordsOf(kinds: readonly Kind[]): string[] {
+export function listUnitWords(kinds: readonly Kind[]): string[] {
   const words = [...UNIT_WORDS].filter(([, unitWord]) => unitWord.kinds.some((kind) => kinds.includes(kind)));
   return [...words.map(([word]) => word), ...(kinds.includes('byte') ? SIZE_WORDS : [])];
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { InputError, printable } from '../../src/errors/input-error.ts';
+import { InputError, sanitizeLine } from '../../src/errors/input-error.ts';
 import { quoteForShell } from '../../src/errors/shell-word.ts';
 import { markdownBlock, markdownText } from '../../src/report/markdown/blocks.ts';
 import { onOneLine, wrap } from '../../src/report/text/wrap.ts';
@@ -28,7 +28,7 @@ describe.each(['sh', 'bash'])('%s', (shell) => {
   });
 
   test.each<[string, (text: string) => string]>([
-    ['an error', printable],
+    ['an error', sanitizeLine],
     ['one line', onOneLine],
     ['wrapped prose', (text) => wrap(`The consumer's fix: ${text} or none.`, 10, 2).at(-2) ?? ''],
     ['Markdown', (text) => /^Use (`+)(.*)\1\.$/.exec(markdownText(`Use ${text}.`))?.[2] ?? ''],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { budgetReader } from '../../src/gate/index.ts';
+import { createBudgetReader } from '../../src/gate/index.ts';
 import { budgetsOf, problemOf } from './reading.ts';
 
 describe('the expression of a budget', () => {
@@ -110,7 +110,7 @@ describe('the expression of a budget', () => {
 
 describe('the caching budget parser', () => {
   it('parses equal expressions once, but keeps the message and origin of each', () => {
-    const read = budgetReader();
+    const read = createBudgetReader();
     const one = read({ expression: 'inbox.bytes < 5 GB', message: 'one', origin: { kind: 'program' } });
     const two = read({ expression: 'inbox.bytes < 5 GB', origin: { kind: 'flag', flag: '--budget' } });
     if (!one.ok || !two.ok) throw new Error('both read');

@@ -1,4 +1,4 @@
-import { faultyRow, fleetOf } from '../../src/gate/index.ts';
+import { buildErrorRow, summarizeFleet } from '../../src/gate/index.ts';
 import type { Fleet, FleetBudget, FleetRow } from '../../src/model/results/check.ts';
 import { summarizeFindings } from '../../src/model/index.ts';
 
@@ -54,7 +54,7 @@ export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
 
 /** A fleet with one profile of every kind. */
 export const fleet = (): Fleet =>
-  fleetOf([
+  summarizeFleet([
     row('services/fine.yaml', { name: 'fine' }),
     row('services/warned.yaml', {
       status: 'warning',
@@ -71,7 +71,7 @@ export const fleet = (): Fleet =>
         brokenBudget({ expression: 'inbox.rows < 5', outcome: 'met', refused: false }),
       ],
     }),
-    faultyRow('services/wrong.yaml', [
+    buildErrorRow('services/wrong.yaml', [
       {
         place: 'services/wrong.yaml:4:15 workload.througput',
         position: { file: 'services/wrong.yaml', line: 4, column: 15 },

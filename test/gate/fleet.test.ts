@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Fault, InputError, loadProfile } from '../../src/profile/index.ts';
-import { faultyRow, fleetOf } from '../../src/gate/index.ts';
+import { buildErrorRow, summarizeFleet } from '../../src/gate/index.ts';
 import { fleet, row } from './fleet-fixture.ts';
 
 describe('the totals over several profiles', () => {
@@ -25,8 +25,8 @@ describe('the totals over several profiles', () => {
   });
 
   it('count a missing size as zero, but omit an unknown duplicate rate', () => {
-    expect(fleetOf([row('a', { figures: {} })]).totals.figures['inbox.bytes']).toBe(0);
-    expect(fleetOf([row('a', { figures: {} })]).totals.figures).not.toHaveProperty(['duplicates.total']);
+    expect(summarizeFleet([row('a', { figures: {} })]).totals.figures['inbox.bytes']).toBe(0);
+    expect(summarizeFleet([row('a', { figures: {} })]).totals.figures).not.toHaveProperty(['duplicates.total']);
   });
 });
 
@@ -58,6 +58,6 @@ describe('the check result of an invalid profile', () => {
     } catch (error) {
       if (error instanceof InputError) ({ faults } = error);
     }
-    expect(faultyRow(name, faults)).toMatchObject({ status: 'error', passes: false, faults: [{ at, place }] });
+    expect(buildErrorRow(name, faults)).toMatchObject({ status: 'error', passes: false, faults: [{ at, place }] });
   });
 });

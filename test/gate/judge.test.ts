@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Baseline, holds, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
+import { type Baseline, isPassingOutcome, judgeBudgets, noBaseline } from '../../src/gate/index.ts';
 import type { BudgetVerdict } from '../../src/model/results/check.ts';
 import { printExact } from '../../src/units/index.ts';
 import { figures } from './figures.ts';
@@ -165,8 +165,8 @@ describe('a budget against a baseline', () => {
       outcome: 'new',
       reason: 'main does not have it',
     });
-    expect(holds('new')).toBe(true);
-    expect(holds('unknown')).toBe(false);
+    expect(isPassingOutcome('new')).toBe(true);
+    expect(isPassingOutcome('unknown')).toBe(false);
   });
 
   it('does not pass if the metric does not apply to the baseline', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { placeOfBudget, placeOfFigures } from '../../src/gate/source-lines.ts';
+import { findBudgetPosition, findMetricPosition } from '../../src/gate/source-lines.ts';
 import type { BudgetVerdict } from '../../src/model/results/check.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { load } from '../profile/sources.ts';
@@ -16,7 +16,7 @@ const budgetIn = (file: string): BudgetVerdict => ({
 
 describe('the source position of a failed budget or a finding', () => {
   it('is the line of the budget, if the budget is in the profile', () => {
-    expect(placeOfBudget(planned, 'service.yaml', budgetIn('service.yaml'))).toEqual({
+    expect(findBudgetPosition(planned, 'service.yaml', budgetIn('service.yaml'))).toEqual({
       file: 'service.yaml',
       line: 9,
       column: 3,
@@ -24,13 +24,13 @@ describe('the source position of a failed budget or a finding', () => {
   });
 
   it('is the line of an input of the metric, if the budget is in a separate file', () => {
-    const place = placeOfBudget(planned, 'service.yaml', budgetIn('budgets.yaml'));
+    const place = findBudgetPosition(planned, 'service.yaml', budgetIn('budgets.yaml'));
     expect(place).toMatchObject({ file: 'service.yaml' });
     expect([2, 4, 5]).toContain(place?.line);
   });
 
   it('is that of the most direct input of the metric, or undefined if no file sets one', () => {
-    expect(placeOfFigures(planned, ['window.requested'])).toEqual({ file: 'service.yaml', line: 5, column: 11 });
-    expect(placeOfFigures(planned, ['position.rows'])).toBeUndefined();
+    expect(findMetricPosition(planned, ['window.requested'])).toEqual({ file: 'service.yaml', line: 5, column: 11 });
+    expect(findMetricPosition(planned, ['position.rows'])).toBeUndefined();
   });
 });

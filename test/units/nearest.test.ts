@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nearest } from '../../src/units/index.ts';
+import { findClosestMatch } from '../../src/units/index.ts';
 import { editDistance } from '../../src/units/expectation.ts';
 
 test.each([
@@ -20,38 +20,38 @@ test.each([
   ['retenton', 'retention'],
   ['troughput', 'throughput'],
 ])('%j gets the suggestion %j', (text, meant) => {
-  expect(nearest(text, ['window', 'retention', 'throughput', 'rows'])).toBe(meant);
+  expect(findClosestMatch(text, ['window', 'retention', 'throughput', 'rows'])).toBe(meant);
 });
 
 test('a text that resembles no candidate gets no suggestion', () => {
-  expect(nearest('florins', ['window', 'rows'])).toBeUndefined();
-  expect(nearest('xy', ['xz', 'h'])).toBeUndefined();
-  expect(nearest('', ['a', 'ab'])).toBeUndefined();
-  expect(nearest('window', [])).toBeUndefined();
+  expect(findClosestMatch('florins', ['window', 'rows'])).toBeUndefined();
+  expect(findClosestMatch('xy', ['xz', 'h'])).toBeUndefined();
+  expect(findClosestMatch('', ['a', 'ab'])).toBeUndefined();
+  expect(findClosestMatch('window', [])).toBeUndefined();
 });
 
 test('of two equally near candidates the one of the same length wins, then the first', () => {
-  expect(nearest('dayz', ['day', 'days'])).toBe('days');
-  expect(nearest('rowx', ['rowa', 'rowb'])).toBe('rowa');
+  expect(findClosestMatch('dayz', ['day', 'days'])).toBe('days');
+  expect(findClosestMatch('rowx', ['rowa', 'rowb'])).toBe('rowa');
 });
 
 test('the last segment of a path suggests the first path that ends in it', () => {
-  expect(nearest('bytes', ['inbox.rows', 'inbox.bytes', 'position.bytes'])).toBe('inbox.bytes');
-  expect(nearest('ytes', ['inbox.bytes'])).toBeUndefined();
+  expect(findClosestMatch('bytes', ['inbox.rows', 'inbox.bytes', 'position.bytes'])).toBe('inbox.bytes');
+  expect(findClosestMatch('ytes', ['inbox.bytes'])).toBeUndefined();
 });
 
 test('the first word of a hyphenated name suggests the first name that begins with it', () => {
-  expect(nearest('rabbitmq', ['kafka-to-postgres', 'rabbitmq-to-postgres'])).toBe('rabbitmq-to-postgres');
-  expect(nearest('rabbit', ['rabbitmq-to-postgres'])).toBeUndefined();
+  expect(findClosestMatch('rabbitmq', ['kafka-to-postgres', 'rabbitmq-to-postgres'])).toBe('rabbitmq-to-postgres');
+  expect(findClosestMatch('rabbit', ['rabbitmq-to-postgres'])).toBeUndefined();
 });
 
 test('a very long text is not compared with short candidates', () => {
-  expect(nearest('x'.repeat(10_000_000), ['window'])).toBeUndefined();
+  expect(findClosestMatch('x'.repeat(10_000_000), ['window'])).toBeUndefined();
 });
 
 test('a long text is not compared with a long candidate', () => {
   const text = 'x'.repeat(2000);
-  expect(nearest(text, [`${text}y`])).toBeUndefined();
+  expect(findClosestMatch(text, [`${text}y`])).toBeUndefined();
 });
 
 test('distance is symmetric, zero only for equal texts, and at most the longer length', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { amountOf, readNumeral } from '../../src/units/numeral.ts';
+import { multiplyNumerals, readNumeral } from '../../src/units/numeral.ts';
 
 test.each([
   ['1,234', '1234'],
@@ -33,14 +33,14 @@ test.each(['1,20,000', '12,345,67', '1234,567', '0,500', '1.2.3', '1,234 567', '
 );
 
 test('a power of ten moves the point and does not round', () => {
-  expect(amountOf([{ mantissa: '24.8', exponent: 0 }], 9)).toBe(24_800_000_000);
-  expect(amountOf([{ mantissa: '0.07', exponent: 0 }], -2)).toBe(0.0007);
+  expect(multiplyNumerals([{ mantissa: '24.8', exponent: 0 }], 9)).toBe(24_800_000_000);
+  expect(multiplyNumerals([{ mantissa: '0.07', exponent: 0 }], -2)).toBe(0.0007);
 });
 
 test('underflow to zero, and zero times infinity, are errors', () => {
-  expect(amountOf([{ mantissa: '1', exponent: -9999 }], 0)).toHaveProperty('fault');
+  expect(multiplyNumerals([{ mantissa: '1', exponent: -9999 }], 0)).toHaveProperty('fault');
   expect(
-    amountOf(
+    multiplyNumerals(
       [
         { mantissa: '0', exponent: 0 },
         { mantissa: '1', exponent: 9999 },

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isRangeText, meantAsRange, parseRange, printExact, type Unit } from '../../src/units/index.ts';
+import { isRangeText, suggestRange, parseRange, printExact, type Unit } from '../../src/units/index.ts';
 
 const range = (text: string, unit: Unit) => {
   const result = parseRange(text, unit);
@@ -55,7 +55,7 @@ describe('a range', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (a, b) => {
         expect(() => parseRange(`${a}..${b}`, 's')).not.toThrow();
-        expect(() => meantAsRange(`${a}-${b}`, 's')).not.toThrow();
+        expect(() => suggestRange(`${a}-${b}`, 's')).not.toThrow();
       }),
     );
   });
@@ -88,10 +88,10 @@ describe('an invalid range', () => {
   });
 
   it('with another separator gets a corrected suggestion', () => {
-    expect(meantAsRange('5-10 s', 's')).toBe('5..10 s');
-    expect(meantAsRange('0.02% to 0.2%', 'share')).toBe('0.02%..0.2%');
-    expect(meantAsRange('5–10 min', 's')).toBe('5..10 min');
-    expect(meantAsRange('2026-06-01', 's')).toBeUndefined();
-    expect(meantAsRange('-5 s', 's')).toBeUndefined();
+    expect(suggestRange('5-10 s', 's')).toBe('5..10 s');
+    expect(suggestRange('0.02% to 0.2%', 'share')).toBe('0.02%..0.2%');
+    expect(suggestRange('5–10 min', 's')).toBe('5..10 min');
+    expect(suggestRange('2026-06-01', 's')).toBeUndefined();
+    expect(suggestRange('-5 s', 's')).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import { InputError } from '../../errors/input-error.ts';
 import { renderPresets } from '../../report/reference/catalogue.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import { command } from '../command.ts';
 import { describeUnknownValue } from '../parsing/faults.ts';
 import { presetNames } from '../../files/profile-files.ts';
@@ -37,7 +37,7 @@ function renderPresetList(io: Io): string {
 /** Validates the arguments of `presets NAME`, the short form of `presets show NAME`, and returns the name. */
 function readBareName(name: string, extraArgument: string | undefined): string {
   if (!presetTexts.has(name)) {
-    const suggestedText = name === 'list' ? 'dedup-planner presets' : nearest(name, ['show']);
+    const suggestedText = name === 'list' ? 'dedup-planner presets' : findClosestMatch(name, ['show']);
     throw new InputError([
       {
         ...(suggestedText !== undefined && { suggestion: suggestedText }),

@@ -7,7 +7,7 @@ import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../f
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { runReport } from '../report-steps.ts';
 import { exitCodes } from '../verdict.ts';
-import { piecesOf } from '../../gate/tokens.ts';
+import { tokenizeExpression } from '../../gate/tokens.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -52,7 +52,7 @@ export const solve = command({
           if (!parseResult.ok)
             throw new InputError([{ place: '--such-that', given: condition, ...parseResult.problem, example }]);
           // Called for its side effect, which records a warning for each deprecated name in the condition.
-          for (const { text } of piecesOf(parseResult.constraint.text)) io.deprecations.resolvePath(text);
+          for (const { text } of tokenizeExpression(parseResult.constraint.text)) io.deprecations.resolvePath(text);
           return { profile, input, constraint: parseResult.constraint };
         },
         compute: ({ profile, input, constraint }) => {

@@ -1,4 +1,4 @@
-import { type Budget, BudgetBook, fileStatements, judgeWithFixes } from '../../gate/index.ts';
+import { type Budget, BudgetParser, extractBudgetStatements, judgeWithFixes } from '../../gate/index.ts';
 import type { Gate, Plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
@@ -20,14 +20,14 @@ export interface BudgetArguments {
  * @throws InputError listing every invalid budget.
  */
 export function readBudgetArguments(
-  book: BudgetBook,
+  book: BudgetParser,
   { budget = [], budgets: file }: BudgetArguments,
   io: Io,
 ): readonly Budget[] {
   const origin = { kind: 'flag', flag: '--budget' } as const;
-  return book.ofStatements([
+  return book.parseStatements([
     ...budget.map((expression) => ({ expression, origin, place: '--budget' })),
-    ...(file === undefined ? [] : fileStatements(readBudgetFile(file, io))),
+    ...(file === undefined ? [] : extractBudgetStatements(readBudgetFile(file, io))),
   ]);
 }
 
@@ -54,8 +54,8 @@ export async function prepareBudgetCheck(
 ): Promise<(plan: Plan) => { readonly plan: Plan; readonly gate: Gate }> {
   const { PROFILE: file, baseline: operand } = args;
   const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
-  const book = new BudgetBook();
-  const budgets = [...readBudgetArguments(book, args, io), ...book.ofProfileByLine(profile, text)];
+  const book = new BudgetParser();
+  const budgets = [...readBudgetArguments(book, args, io), ...book.parseProfileWithLines(profile, text)];
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
   const baseline = renewCounterpart(await find(text?.name), profile);

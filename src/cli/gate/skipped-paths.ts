@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { printable } from '../../errors/input-error.ts';
+import { sanitizeLine } from '../../errors/input-error.ts';
 import { findMatches } from '../../files/operands.ts';
 import { hasCode } from '../../files/system-error.ts';
 
@@ -14,7 +14,7 @@ export function describeSkipped(operands: readonly string[], cwd: string): reado
     existsSync(link) &&
     (/\.(?:ya?ml|json)$/.test(link) || isDirectory(link)) &&
     !named.some((path) => (realpathSync(link) + sep).startsWith(path));
-  const note = (path: string, reason: string): string => printable(`Not checked: ${relative(cwd, path)} ${reason}.`);
+  const note = (path: string, reason: string): string => sanitizeLine(`Not checked: ${relative(cwd, path)} ${reason}.`);
   return paths
     .filter(isDirectory)
     .flatMap(listDirectories)

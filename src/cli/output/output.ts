@@ -15,7 +15,7 @@ import { Chalk } from 'chalk';
 import { InputError } from '../../errors/input-error.ts';
 import { type Layout, onOneLine } from '../../report/text/wrap.ts';
 import type { ColorChoice } from '../flags.ts';
-import { systemReason } from '../../files/system-error.ts';
+import { describeSystemError } from '../../files/system-error.ts';
 import type { Io } from '../io.ts';
 import { readWholeNumber } from '../parsing/whole-numbers.ts';
 import { EnvironmentError } from '../../errors/environment-error.ts';
@@ -105,7 +105,7 @@ export function openOutput(
         }
         writer.write(path, text);
       } catch (error) {
-        throw new EnvironmentError(`${flag} ${file}: cannot be written: ${systemReason(error)}`);
+        throw new EnvironmentError(`${flag} ${file}: cannot be written: ${describeSystemError(error)}`);
       }
     },
     check,
@@ -180,7 +180,7 @@ function tryFileOperation<Result>(outputFile: OutputFile, action: () => Result):
   try {
     return action();
   } catch (error) {
-    throw createWriteError(outputFile, systemReason(error), 'a writable file');
+    throw createWriteError(outputFile, describeSystemError(error), 'a writable file');
   }
 }
 

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
-import { fileStatements } from '../../gate/index.ts';
+import { extractBudgetStatements } from '../../gate/index.ts';
 import { intervalInput, plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { compareCopy, repairCopy } from '../../profile/copies.ts';
@@ -70,7 +70,7 @@ function startDraft(profile: Profile, name: string, { budget = [], budgets }: Bu
     prices: prices?.replaceAll(sep, '/'),
     budgets: [
       ...budget.map((expression) => ({ expression })),
-      ...(budgets === undefined ? [] : fileStatements(readProfile(budgets, cwd))),
+      ...(budgets === undefined ? [] : extractBudgetStatements(readProfile(budgets, cwd))),
     ],
   };
 }

@@ -1,4 +1,4 @@
-import { boundedBytes } from '../../files/bounded-bytes.ts';
+import { readBoundedBytes } from '../../files/bounded-bytes.ts';
 import { version } from '../../version.ts';
 
 /** Git may convert the line endings, and an editor may add a byte order mark. */
@@ -65,4 +65,4 @@ export function readSignature(content: string): Signed {
 /** Only JSON and CSV get larger, and they have their marks at the start. */
 const mostBytes = 64 * 2 ** 20;
 
-export const readSignedFile = (path: string): Signed => readSignature(boundedBytes(path, mostBytes).toString());
+export const readSignedFile = (path: string): Signed => readSignature(readBoundedBytes(path, mostBytes).toString());

@@ -1,4 +1,4 @@
-import { printable } from '../../errors/input-error.ts';
+import { sanitizeLine } from '../../errors/input-error.ts';
 import { inputAt } from '../../model/inputs.ts';
 import { isRangeText, parseQuantity, printExact, type Unit } from '../../units/index.ts';
 import type { Flags } from '../command.ts';
@@ -18,7 +18,7 @@ export function describeBareNumbers(args: Readonly<Record<string, unknown>>, fla
         (key ?? name) === 'peak' && !isList
           ? describePeak(text)
           : describeFraction(text, input?.kind === 'quantity' ? input.unit : flag.unit, isList);
-      return reading === undefined ? [] : [printable(`--${name} ${argument} ${reading}`)];
+      return reading === undefined ? [] : [sanitizeLine(`--${name} ${argument} ${reading}`)];
     }),
   );
 }

@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Fault } from '../../errors/input-error.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import type { Flag } from '../command.ts';
 
 /** The error for a flag whose value is missing or empty. */
@@ -15,7 +15,7 @@ export function describeMissingValue(name: string, { example }: Flag): Fault {
 
 /** The error for a value that is not among the allowed ones. It suggests the closest match, if there is one. */
 export function describeUnknownValue(place: string, value: string, allowedValues: readonly string[]): Fault {
-  const closestMatch = nearest(value, allowedValues);
+  const closestMatch = findClosestMatch(value, allowedValues);
   return {
     place,
     message: `unknown value "${value}"`,

@@ -1,4 +1,4 @@
-import { printable } from '../../errors/input-error.ts';
+import { sanitizeLine } from '../../errors/input-error.ts';
 import type { FlagValue } from '../../profile/index.ts';
 import { findShortName, resolveKey, type SourceKind } from '../../profile/short-names.ts';
 import { resolveAssignment } from '../../profile/short-values.ts';
@@ -22,7 +22,7 @@ export function keepLast(
   for (const last of kept) {
     const dropped = flags.filter((flag) => kept.findLast((other) => conflicts(flag, other)) === last);
     if (dropped.length > 0)
-      onNote(printable(`${printFlag(last)} overrides ${[...new Set(dropped.map(printFlag))].join(' and ')}`));
+      onNote(sanitizeLine(`${printFlag(last)} overrides ${[...new Set(dropped.map(printFlag))].join(' and ')}`));
   }
   return kept;
 }

@@ -2,7 +2,7 @@ import type { Fault } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { presetNames } from '../../files/profile-files.ts';
 import { listSystemsNamed } from '../../profile/system-names.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import { commands } from '../commands/index.ts';
 
 const names: readonly string[] = Object.keys(commands);
@@ -47,7 +47,7 @@ export function describeUnknownCommand(word: string): Fault {
 }
 
 function suggestCommand(word: string): string | undefined {
-  const meant = nearest(word, [...names, ...Object.values(tasks).flat()]);
+  const meant = findClosestMatch(word, [...names, ...Object.values(tasks).flat()]);
   if (meant !== undefined && names.includes(meant)) return meant;
   const line = Object.keys(tasks).find((task) => tasks[task]?.includes(meant ?? '')) ?? suggestByOperand(word);
   return line === undefined || names.includes(line) ? line : `dedup-planner ${line}`;
@@ -58,6 +58,6 @@ function suggestByOperand(word: string): string | undefined {
   if (/\.(ya?ml|json)$/.test(word)) return `plan ${quoteForShell(word)}`;
   const [system] = listSystemsNamed(word);
   if (system !== undefined) return `systems show ${system}`;
-  const preset = nearest(word, presetNames());
+  const preset = findClosestMatch(word, presetNames());
   return preset && `plan --preset ${preset}`;
 }

@@ -5,7 +5,7 @@ import { migratePath } from '../../profile/migration.ts';
 import { findInputsNamed } from '../../profile/search.ts';
 import { scalar } from '../../profile/tree.ts';
 import { acceptsValue, knownWords } from '../../profile/value.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
 import { listShorthands } from './shorthands.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -62,7 +62,7 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
   const writeSetting = (each: string | undefined): string[] =>
     each !== undefined && 'set' in flags ? [`--set ${nameKey(each)}=${printValue(value)}`] : [];
   const shorthands = listShorthands(flags).map(({ spelling }) => spelling.replace(/^-+/, ''));
-  const similar = nearest(typed, [...names, ...shorthands, 'help', 'version']);
+  const similar = findClosestMatch(typed, [...names, ...shorthands, 'help', 'version']);
   const relatedFlag = findFlag(partial.filter(fitsValue));
   const candidates: readonly (readonly string[])[] = [
     names.filter((name) => otherNames[name]?.includes(typed)).map(spell),
@@ -72,7 +72,7 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
     // `--html` and `--kafka` are values that lack their flag.
     names.filter((name) => listValues(flags[name]).includes(typed)).map((name) => `--${name} ${typed}`),
     relatedFlag,
-    writeSetting(nearest(path, inputPaths)),
+    writeSetting(findClosestMatch(path, inputPaths)),
   ];
   return candidates.find((suggestions) => suggestions.length > 0) ?? [];
 }

@@ -1,7 +1,7 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { inputAt } from '../../model/inputs.ts';
-import { nearest, parseQuantity } from '../../units/index.ts';
+import { findClosestMatch, parseQuantity } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
 import { describeUnknownValue, describeMissingValue } from './faults.ts';
 import { describeUnknownFlag } from './unknown-flag.ts';
@@ -89,7 +89,7 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
   }
   const input = inputAt(path ?? '');
   const meanings = Object.entries((input?.kind === 'choice' ? input.meanings : undefined) ?? {});
-  const suggestion = nearest(value, [...choices.map(String), ...Object.keys(synonyms)]);
+  const suggestion = findClosestMatch(value, [...choices.map(String), ...Object.keys(synonyms)]);
   return {
     ...describeUnknownValue(`--${name}`, value, choices.map(String)),
     ...(meanings.length > 0 && { expected: meanings.map(([word, meaning]) => `${word}: ${meaning}`).join('; ') }),

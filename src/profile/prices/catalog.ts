@@ -2,7 +2,7 @@ import { InputError } from '../../errors/input-error.ts';
 import { listPriceFiles } from '../../generated/prices.ts';
 import { findStore } from '../../model/index.ts';
 import { type BillingModel, GiB, type Instance, type Price, type Service } from '../../model/inputs.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import type { PriceSource } from './read.ts';
 import type { PriceEntry, ServiceEntry } from './schema.ts';
 
@@ -64,7 +64,7 @@ function mergeService(first: Layer, stack: readonly Layer[], own: PriceSource | 
   const { billing, stores, baseInstance, note, rules = {}, discount = own?.content.discount ?? 0 } = merged;
   const last = stack.at(-1) ?? first;
   if (billing === undefined || stores === undefined) {
-    const meant = nearest(first.id, known);
+    const meant = findClosestMatch(first.id, known);
     const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
     return reject(first, [], `unknown service. A new service needs "billing" and "stores", or "extends".${hint}`);
   }

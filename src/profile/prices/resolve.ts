@@ -1,7 +1,7 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { findInstance, findServiceFor, findStore } from '../../model/index.ts';
 import { isDatabaseServer, listMeanings, type Profile, type Service } from '../../model/inputs.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';
 import { byDefault, whereOf } from '../provenance.ts';
@@ -118,7 +118,7 @@ function checkInstance(instance: Statement | undefined, service: Service): void 
 
 function unknownName(statement: Statement, kind: string, names: readonly string[]): Fault {
   const { written } = statement;
-  const meant = names.find((name) => name.endsWith(`-${written}`)) ?? nearest(written, names);
+  const meant = names.find((name) => name.endsWith(`-${written}`)) ?? findClosestMatch(written, names);
   return {
     ...whereOf(statement),
     given: written,

@@ -11,7 +11,7 @@ import {
   type ProfileChange,
   type SnapshotFinding,
 } from '../../model/index.ts';
-import { isByAuthor } from '../../gate/input-changes.ts';
+import { isFromProfileOrFlag } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
@@ -80,7 +80,7 @@ export function compareSides(
 ): Cell[][] {
   // Extending another preset changes many inputs, which must not push out what the author wrote.
   const shownInputs = inputs
-    .toSorted((one, other) => Number(isByAuthor(other)) - Number(isByAuthor(one)))
+    .toSorted((one, other) => Number(isFromProfileOrFlag(other)) - Number(isFromProfileOrFlag(one)))
     .slice(0, most);
   const edits = shownInputs.map(compareInput);
   const repeatsEdit = ([label, ...sides]: readonly Cell[]): boolean =>

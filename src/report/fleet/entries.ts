@@ -8,7 +8,7 @@ import {
   type SnapshotFinding,
   type UnseenEdit,
 } from '../../model/index.ts';
-import { findLeadingEdit } from '../../gate/input-changes.ts';
+import { findCausingEdit } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
 import type { RuleId } from '../../generated/ids.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -47,7 +47,7 @@ export function listChanged({ changes = [] }: Fleet): readonly Changed[] {
 
 /** Budgets have their own section. */
 const listPlanEdits = (change: CheckedChange): readonly InputChange[] =>
-  listEdits(change).filter((edit, _, edits) => edit.path !== 'budgets' && findLeadingEdit(edit, edits) === undefined);
+  listEdits(change).filter((edit, _, edits) => edit.path !== 'budgets' && findCausingEdit(edit, edits) === undefined);
 
 /** One variable can give each service another value. */
 function identifyInput({ path, head, edit }: InputChange): string {

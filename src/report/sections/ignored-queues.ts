@@ -1,10 +1,10 @@
-import { printable } from '../../errors/input-error.ts';
+import { sanitizeLine } from '../../errors/input-error.ts';
 import type { IgnoredQueue } from '../../model/inputs.ts';
 
 const mostNamed = 5;
 
 export const nameQueue = ({ kind, name, file, line }: IgnoredQueue): string =>
-  printable(`${kind}${name === undefined ? '' : ` ${name}`} (${file}:${line})`);
+  sanitizeLine(`${kind}${name === undefined ? '' : ` ${name}`} (${file}:${line})`);
 
 /** One sentence, or none if no queue was ignored. JSON lists those that it only counts. */
 export function describeIgnoredQueues(queues: readonly IgnoredQueue[] = []): readonly string[] {

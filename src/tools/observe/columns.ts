@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Fault } from '../../errors/input-error.ts';
-import { nearest } from '../../units/index.ts';
+import { findClosestMatch } from '../../units/index.ts';
 import type { Condition } from './row-filter.ts';
 
 export const dateOrders = ['dmy', 'mdy'] as const;
@@ -57,7 +57,7 @@ export function describeMissingField({ flag, path }: RequestedField, known: read
   // The parent of a path is never suggested: a whole payload used as the key hides duplicates.
   const candidates = others.filter((name) => !path.startsWith(`${name}.`));
   const meant =
-    path === '' ? undefined : (others.find((name) => name.endsWith(`.${path}`)) ?? nearest(path, candidates));
+    path === '' ? undefined : (others.find((name) => name.endsWith(`.${path}`)) ?? findClosestMatch(path, candidates));
   const more = others.length > maxListed ? ` and ${others.length - maxListed} more` : '';
   const message = `there is no column "${path}" in ${source}`;
   return {

@@ -2,7 +2,7 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { settingsKinds } from '../../systems/settings-registry.ts';
 import { mostBytes, type Node, refuse } from './tree.ts';
-import { unicodeText } from '../../files/unicode.ts';
+import { decodeUnicode } from '../../files/unicode.ts';
 
 /** A configuration file. `name` is its path as messages print it. */
 export interface SettingsFile {
@@ -30,7 +30,7 @@ export function textOfFile({ name, bytes }: SettingsFile): string {
       `is larger than ${mostBytes / 1024 / 1024} MiB, the limit for a configuration file`,
     );
   }
-  const text = unicodeText(bytes);
+  const text = decodeUnicode(bytes);
   if (text !== undefined) return normalizeNewlines(text);
   if (latin1Files.test(name)) return normalizeNewlines(new TextDecoder('latin1').decode(bytes));
   const validPrefix = new TextDecoder().decode(bytes).split('\uFFFD', 1).join('');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listDeletedDelays } from '../../../src/gate/baseline-terms.ts';
+import { listDeletedDelays } from '../../../src/gate/baseline-assumptions.ts';
 import { allDelays, inputDelays, listDelayInputs } from '../../../src/model/delivery/delays.ts';
 import { listInputsBehind } from '../../../src/model/evaluation/input-values.ts';
 import { assessProtection, commonFigures, sheetFor } from '../../../src/model/index.ts';

@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
-import { fleetOf } from '../../../src/gate/index.ts';
+import { summarizeFleet } from '../../../src/gate/index.ts';
 import { renderFleetCsv, renderFleetJson } from '../../../src/report/fleet/csv.ts';
 import { renderFleetGithub } from '../../../src/report/fleet/github.ts';
 import { renderFleetJunit } from '../../../src/report/ci/junit.ts';
@@ -19,7 +19,7 @@ const anyText = fc.string({ unit: 'binary', maxLength: 40 });
 
 /** A fleet in which a text stands wherever a stranger's text can. */
 const fleetSaying = (text: string) =>
-  fleetOf([
+  summarizeFleet([
     row(text, {
       name: text,
       status: 'failure',
@@ -35,7 +35,7 @@ describe('the JSON output of check', () => {
     const validate = new Ajv2020({ strict: true, allErrors: true, strictTypes: false }).compile(
       jsonSchemaOf(checkSchema),
     );
-    for (const each of [fleet(), fleetOf([])]) {
+    for (const each of [fleet(), summarizeFleet([])]) {
       const document: unknown = JSON.parse(renderFleetJson(each, layout));
       expect(validate(document), JSON.stringify(validate.errors)).toBe(true);
       expect(document).toMatchObject({ schema: 'dedup-planner/check/v1', version: '1.2.3' });

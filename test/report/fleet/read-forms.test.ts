@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { faultyRow, fleetOf } from '../../../src/gate/index.ts';
+import { buildErrorRow, summarizeFleet } from '../../../src/gate/index.ts';
 import { renderFleetMarkdown, renderFleetText } from '../../../src/report/fleet/review.ts';
 import { brokenBudget, fleet, row } from '../../gate/fleet-fixture.ts';
 
@@ -25,7 +25,7 @@ describe('the text of a fleet', () => {
     const rows = Array.from({ length: 5000 }, (_, index) => row(`services/${index}.yaml`));
     const printed = text(
       80,
-      fleetOf([...rows, faultyRow('services/wrong.yaml', [{ place: 'x', message: 'is wrong' }])]),
+      summarizeFleet([...rows, buildErrorRow('services/wrong.yaml', [{ place: 'x', message: 'is wrong' }])]),
     );
     expect(printed).toContain('✗ services/wrong.yaml');
     expect(printed).toContain('4,901 more profiles are not shown');
@@ -50,7 +50,7 @@ describe('the Markdown of a fleet', () => {
       }),
     );
     for (const few of [rows, rows.slice(0, 30), rows.slice(0, 1)]) {
-      const printed = renderFleetMarkdown(fleetOf(few));
+      const printed = renderFleetMarkdown(summarizeFleet(few));
       expect(printed.length).toBeLessThan(65_536);
       expect(printed).toContain(few.length === 1 ? '1 failed' : `total (${few.length.toLocaleString('en')})`);
       if (few.length > 1) expect(printed).toMatch(/more profiles are not shown/);
@@ -59,7 +59,7 @@ describe('the Markdown of a fleet', () => {
 
   it('escapes HTML and Markdown in user text', () => {
     const hostile = '<img src=x> | [a](http://b) `c` \n# d';
-    const printed = renderFleetMarkdown(fleetOf([row(hostile)]));
+    const printed = renderFleetMarkdown(summarizeFleet([row(hostile)]));
     expect(printed).not.toContain('<img');
     expect(printed).not.toMatch(/^# d/m);
   });

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { displayName } from '../../../files/profile-files.ts';
 import { isInside } from '../../../files/repository.ts';
-import { type Budget, type BudgetBook, compareBudgets } from '../../../gate/index.ts';
+import { type Budget, type BudgetParser, compareBudgets } from '../../../gate/index.ts';
 import type { BudgetChange } from '../../../model/index.ts';
 import { InputError } from '../../../profile/index.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
@@ -31,7 +31,7 @@ function findEarlierFile(path: string, { base, head }: DirectoryPair, cwd: strin
 export function compareBudgetFile(
   file: string | undefined,
   directories: DirectoryPair | undefined,
-  { book, budgets, io }: { readonly book: BudgetBook; readonly budgets: readonly Budget[]; readonly io: Io },
+  { book, budgets, io }: { readonly book: BudgetParser; readonly budgets: readonly Budget[]; readonly io: Io },
 ): readonly BudgetChange[] {
   if (file === undefined || directories === undefined) return [];
   const path = resolve(io.cwd, file);

@@ -3,14 +3,14 @@ import { readProfile, readStandardInput } from '../../../files/profile-files.ts'
 import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
 import {
   type Budget,
-  type BudgetBook,
+  type BudgetParser,
   compareBudgets,
   compareVersions,
   type Counterpart,
-  faultyRow,
+  buildErrorRow,
   findCauses,
-  findingsRow,
-  fleetRow,
+  buildFindingsRow,
+  buildFleetRow,
   type FleetRowOptions,
   judgeGate,
   judgeWithFixes,
@@ -41,7 +41,7 @@ import { resolveKey } from '../../../profile/short-names.ts';
 export interface Checker {
   readonly io: Io;
   readonly sources: ProfileSources;
-  readonly book: BudgetBook;
+  readonly book: BudgetParser;
   readonly budgets: readonly Budget[];
   readonly flags: readonly FlagValue[];
   /** How native settings were read; most profiles repeat the same lines. */
@@ -90,7 +90,7 @@ function reportError(error: unknown, { name, member }: Subject, { cwd }: Io): Fl
   const outside = files.find((file) => !isInside(resolveLinks(resolve(cwd, file)), root));
   const message =
     'is invalid, and is not quoted because it is outside the repository. The plan command shows the error';
-  return faultyRow(name, outside === undefined ? error.faults : [{ place: outside, message }]);
+  return buildErrorRow(name, outside === undefined ? error.faults : [{ place: outside, message }]);
 }
 
 /** Neither plan outlives the call. */
@@ -100,26 +100,26 @@ async function checkVariant(
   checker: Checker,
 ): Promise<Omit<SubjectResult, 'subject'>> {
   const { name, member, variant, faults = [] } = subject;
-  if (faults.length > 0) return { row: faultyRow(name, faults) };
+  if (faults.length > 0) return { row: buildErrorRow(name, faults) };
   if (member === undefined && !checker.flags.some(({ path }) => resolveKey(path) === 'workload.throughput')) {
     const findings = (variant?.findings ?? []).map((finding) => judgeFinding(finding, checker.row));
     const before = checker.baseline.services?.get(name)?.variant;
-    return { row: findingsRow(name, findings), change: compareVersions(name, before, { findings }) };
+    return { row: buildFindingsRow(name, findings), change: compareVersions(name, before, { findings }) };
   }
   try {
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
       how(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
-    const budgets = checker.book.ofProfile(planned.profile, text);
+    const budgets = checker.book.parseProfile(planned.profile, text);
     const first = judge(budgets);
     // Only a broken budget is worth the search for its line and its fix.
     const judged =
       first.gate.worst === undefined
         ? first
-        : judge(checker.book.ofProfileByLine(planned.profile, text), judgeWithFixes);
+        : judge(checker.book.parseProfileWithLines(planned.profile, text), judgeWithFixes);
     const row = {
-      ...fleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
+      ...buildFleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
       ...(text && name !== member?.name && { subject: name }),
     };
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
@@ -141,7 +141,7 @@ async function checkVariant(
 }
 
 const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { book }: Checker): readonly Budget[] | undefined =>
-  readEarlierBudgets(() => book.ofProfile(profile, undefined));
+  readEarlierBudgets(() => book.parseProfile(profile, undefined));
 
 /** Whether the baseline has this subject too, and it is invalid there. */
 export async function wasInvalid({ name, member, variant }: Subject, checker: Checker): Promise<boolean> {

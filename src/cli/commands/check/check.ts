@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
-import { readProfile, remembering } from '../../../files/profile-files.ts';
+import { readProfile, createCachedSources } from '../../../files/profile-files.ts';
 import { choosePolicy } from '../../../gate/fail-on.ts';
 import {
   affectsPlan,
-  BudgetBook,
+  BudgetParser,
   compareVersions,
-  faultyRow,
-  fleetOf,
+  buildErrorRow,
+  summarizeFleet,
   listUnselectedEdits,
 } from '../../../gate/index.ts';
 import type { Fleet, FleetRow } from '../../../model/index.ts';
@@ -64,7 +64,7 @@ export const check = command({
       {
         document: 'check',
         read: async () => {
-          const sources = remembering(io.cwd, io.filesRead);
+          const sources = createCachedSources(io.cwd, io.filesRead);
           const flags = readInputFlags(args);
           // Output, budget and price files are not profiles, even if a directory or glob matches them.
           const nonProfileFiles = present([
@@ -80,7 +80,7 @@ export const check = command({
             nonProfileFiles,
             io,
           );
-          const book = new BudgetBook();
+          const book = new BudgetParser();
           const budgets = readBudgetArguments(book, args, io);
           const baseline = await openBaseline(
             {
@@ -126,7 +126,7 @@ export const check = command({
             subjects,
             checker,
           );
-          const fleet = fleetOf([...faults.map((fault) => faultyRow(fault.place, [fault])), ...rows]);
+          const fleet = summarizeFleet([...faults.map((fault) => buildErrorRow(fault.place, [fault])), ...rows]);
           if (args.baseline === undefined) return fleet;
           const invalidProfiles = new Set(
             rows.filter(({ status }) => status === 'error').map(({ profile }) => profile),

@@ -1,4 +1,4 @@
-import { noteRead } from '../../../files/profile-files.ts';
+import { recordFileRead } from '../../../files/profile-files.ts';
 import type { Fault } from '../../../profile/index.ts';
 import { findMembers, findServices, type FleetMember, type Service, type Services } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
@@ -27,7 +27,7 @@ export async function findSubjects(
   if (profiles.length === 0 && services.length > 0) return { subjects: services, faults: [] };
   const { members, faults } = findMembers(profiles, skippedFiles, io);
   // Register each profile as an input file, so that no report overwrites it.
-  for (const { kind, name } of members) if (kind === 'file') noteRead(name, io.cwd, io.filesRead);
+  for (const { kind, name } of members) if (kind === 'file') recordFileRead(name, io.cwd, io.filesRead);
   const profileSubjects = members.map((member): Subject => ({ name: member.name, member }));
   return { subjects: [...profileSubjects, ...services], faults };
 }

@@ -2,7 +2,7 @@ import { existsSync, lstatSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { DdlFile } from '../../../ddl/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
-import { systemReason } from '../../../files/system-error.ts';
+import { describeSystemError } from '../../../files/system-error.ts';
 import type { Plan } from '../../../model/index.ts';
 import { onOneLine } from '../../../report/text/wrap.ts';
 import type { Io } from '../../io.ts';
@@ -53,7 +53,7 @@ export function writeDirectory(
     try {
       return action();
     } catch (error) {
-      const message = `cannot be written: ${systemReason(error)}`;
+      const message = `cannot be written: ${describeSystemError(error)}`;
       throw new InputError([{ place: `--directory ${directory}`, message, expected: 'a writable directory' }]);
     }
   };

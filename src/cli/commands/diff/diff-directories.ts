@@ -1,6 +1,12 @@
 import { relative, resolve } from 'node:path';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
-import { compareVersions, faultyRow, judgeSnapshot, pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
+import {
+  compareVersions,
+  buildErrorRow,
+  judgeSnapshot,
+  pairRenames,
+  type UnpairedProfile,
+} from '../../../gate/index.ts';
 import type { DirectoryDiff, FleetFault, PlanSnapshot, ProfileChange } from '../../../model/index.ts';
 import { FaultList } from '../../../profile/fault-list.ts';
 import { InputError, isProfile, type ProfileText } from '../../../profile/index.ts';
@@ -40,7 +46,7 @@ export async function diffDirectories(base: string, head: string, parse: Parse, 
       await readSide(after.get(path), parse, io),
     ];
     if (now.error !== undefined) {
-      if (isBrokenByChange(old, now)) faults.push(...faultyRow(name, now.error.faults).faults);
+      if (isBrokenByChange(old, now)) faults.push(...buildErrorRow(name, now.error.faults).faults);
       continue;
     }
     const change = compareVersions(

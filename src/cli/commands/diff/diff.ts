@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { remembering } from '../../../files/profile-files.ts';
+import { createCachedSources } from '../../../files/profile-files.ts';
 import { designKey, diffPlans } from '../../../gate/index.ts';
 import { type DirectoryDiff, plan, type PlanSnapshot } from '../../../model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
@@ -91,7 +91,7 @@ async function createParser(
   io: Io,
   isDirectoryDiff = false,
 ): Promise<(text: OperandText) => Promise<PlanSnapshot>> {
-  const sources = remembering(io.cwd, io.filesRead);
+  const sources = createCachedSources(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
   // Read `--from` up front, so that an error in it is reported once instead of once per profile.
   if (args.from !== undefined) await configuration.read(args.from);
@@ -129,7 +129,7 @@ async function readPlans(
   const parse = await createParser({ ...args, from: undefined, table: undefined }, io);
   const text = await readOperandText(base, io);
   const basePlan = await parse(text);
-  const sources = remembering(io.cwd, io.filesRead);
+  const sources = createCachedSources(io.cwd, io.filesRead);
   // The systems that BASE names determine which settings apply. Only a saved JSON plan has `savedBy`.
   const baseRequest =
     'preset' in text ? {} : basePlan.savedBy === undefined ? { profile: text } : { base: basePlan.profile };

@@ -5,7 +5,7 @@ import type { PromptStreams } from '../../io.ts';
 import { PacedInput } from './paced-input.ts';
 import { type Choices, type Question, questions, unanswered } from './questions.ts';
 import { findQuestion, listSystemsNamed } from '../../../profile/system-names.ts';
-import { nearest } from '../../../units/index.ts';
+import { findClosestMatch } from '../../../units/index.ts';
 
 /** The values that the user entered, keyed by input path, and the resulting profile. */
 export interface Answers {
@@ -166,6 +166,6 @@ export function searchSystems(term: string, choices: Choices, role: Role): reado
     ...systems.filter((id) => simplifyName(id).startsWith(normalizedTerm)),
     ...systems.filter(hasWord),
   ];
-  const matches = candidates.length > 0 ? new Set(candidates) : [nearest(term, systems) ?? []].flat();
+  const matches = candidates.length > 0 ? new Set(candidates) : [findClosestMatch(term, systems) ?? []].flat();
   return [...matches, ...ids.filter((id) => id === unanswered)];
 }

@@ -13,12 +13,12 @@ import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
 import { writeValue } from '../../../profile/written-value.ts';
-import { unicodeText } from '../../../files/unicode.ts';
+import { decodeUnicode } from '../../../files/unicode.ts';
 import { version } from '../../../version.ts';
 import { command, type Flag } from '../../command.ts';
-import { boundedBytes } from '../../../files/bounded-bytes.ts';
+import { readBoundedBytes } from '../../../files/bounded-bytes.ts';
 import { nameKey } from '../../../profile/input-names.ts';
-import { boundedText, noteRead, readProfile, reasonOf } from '../../../files/profile-files.ts';
+import { readBoundedText, recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
 import { failOnFlag, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import {
@@ -301,14 +301,14 @@ async function readSummaryText(file: string, io: Io): Promise<string> {
   try {
     text =
       file === '-'
-        ? await boundedText(io.stdin, maxSummaryBytes)
-        : unicodeText(boundedBytes(resolve(io.cwd, file), maxSummaryBytes));
+        ? await readBoundedText(io.stdin, maxSummaryBytes)
+        : decodeUnicode(readBoundedBytes(resolve(io.cwd, file), maxSummaryBytes));
   } catch (error) {
-    throw createReadError(reasonOf(error));
+    throw createReadError(describeReadError(error));
   }
   if (text === undefined) throw createReadError('it is not text in UTF-8, or in UTF-16 with a byte order mark');
   if (text.length > maxSummaryBytes) throw createReadError('it is larger than 64 MiB');
-  if (file !== '-') noteRead(file, io.cwd, io.filesRead);
+  if (file !== '-') recordFileRead(file, io.cwd, io.filesRead);
   return text;
 }
 

@@ -15,7 +15,7 @@ import { runReport } from '../../report-steps.ts';
 import { buildAxes, roundAxes, type VariedInput, readVariedInputs } from './sweep-axes.ts';
 import { isHeadlineId, plan, type Plan, unprinted } from '../../../model/index.ts';
 import type { Profile, Values } from '../../../model/inputs.ts';
-import { remembering } from '../../../files/profile-files.ts';
+import { createCachedSources } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
 import { printExact } from '../../../units/index.ts';
 
@@ -131,7 +131,7 @@ const listCorners = (axes: readonly SweepAxis[]): readonly Values[] =>
  * defaults can depend on the varied inputs.
  */
 function preparePlans(base: Profile, axes: readonly SweepAxis[], io: Io): (axisValues: readonly number[]) => Plan {
-  const sources = remembering(io.cwd, io.filesRead);
+  const sources = createCachedSources(io.cwd, io.filesRead);
   return (axisValues) => {
     const flags = axes.flatMap((axis, index) =>
       listVaried(axis).map((path) => ({ flag: '--vary', path, text: printExact(axisValues[index] ?? 0, axis.unit) })),

@@ -1,12 +1,12 @@
 import { InputError } from '../../../errors/input-error.ts';
-import { encodingOf } from '../../../files/unicode.ts';
+import { detectBomEncoding } from '../../../files/unicode.ts';
 import { maxRecordBytes, readBytes, type StoredFile } from './file-content.ts';
 
 export const lineBreak = /\r\n?|\n/;
 
 /** Text without a byte order mark that is not valid UTF-8 is assumed to be Windows-1252, as Excel saves it. */
 export function detectEncoding(head: Buffer): string {
-  const encoding = encodingOf(head);
+  const encoding = detectBomEncoding(head);
   if (encoding !== 'utf-8') return encoding;
   try {
     new TextDecoder(encoding, { fatal: true }).decode(head, { stream: true });

@@ -4,7 +4,7 @@ import { settingNamed } from '../section.ts';
 import { anySeparator, type SettingsFile } from '../syntax.ts';
 import { mostBytes } from '../tree.ts';
 import { removeComments } from '../variables/assignments.ts';
-import { unicodeText } from '../../../files/unicode.ts';
+import { decodeUnicode } from '../../../files/unicode.ts';
 
 /** They can set variables or select a profile for other files, without naming a setting. */
 const configurationNames =
@@ -40,6 +40,6 @@ const brokers = /kafka|rabbit|amqp|service.?bus|mass.?transit|pub.?sub|pulsar|bi
 export function couldAffectPlan({ name, bytes }: SettingsFile): boolean {
   // Of a file that is too large only the start is known, which is enough to tell JSON data.
   if (configurationNames.test(name) || (bytes.length > mostBytes && !name.endsWith('.json'))) return true;
-  const text = removeComments(unicodeText(bytes) ?? new TextDecoder().decode(bytes));
+  const text = removeComments(decodeUnicode(bytes) ?? new TextDecoder().decode(bytes));
   return declarations.test(text) || (commonKeys.test(text) && brokers.test(text));
 }

@@ -23,9 +23,9 @@ import {
   reportProgram,
 } from './left-out.ts';
 import { couldAffectPlan } from './relevance.ts';
-import { nearest } from '../../../units/index.ts';
-import { boundedBytes } from '../../../files/bounded-bytes.ts';
-import { boundedText, displayName, noteRead, reasonOf } from '../../../files/profile-files.ts';
+import { findClosestMatch } from '../../../units/index.ts';
+import { readBoundedBytes } from '../../../files/bounded-bytes.ts';
+import { readBoundedText, displayName, recordFileRead, describeReadError } from '../../../files/profile-files.ts';
 import { filesOf, type Found, noSettings, partsOf } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
 import { hashFiles } from '../excerpts.ts';
@@ -138,8 +138,8 @@ async function openFiles(
   const codeMigrations: string[] = [];
   const open = async (path: string, name: string, isNamed = false): Promise<SettingsFile | undefined> => {
     try {
-      const bytes = await cache.contents.get(path, () => Promise.resolve(boundedBytes(path, mostBytes)));
-      noteRead(path, io.cwd, io.filesRead);
+      const bytes = await cache.contents.get(path, () => Promise.resolve(readBoundedBytes(path, mostBytes)));
+      recordFileRead(path, io.cwd, io.filesRead);
       return { name, bytes, isNamed };
     } catch (error) {
       (isNamed ? faults : unread).push(reportUnreadable(name, error));
@@ -149,7 +149,7 @@ async function openFiles(
   for (const path of paths) {
     if (path === '-' && openStdin !== undefined) {
       const bytes = await cache.contents.get(path, async () =>
-        new TextEncoder().encode(await boundedText(openStdin(), mostBytes)),
+        new TextEncoder().encode(await readBoundedText(openStdin(), mostBytes)),
       );
       loadedFiles.push({ name: 'standard input', bytes });
       continue;
@@ -260,7 +260,7 @@ const example = 'dedup-planner settings src/main/resources infra/';
 
 const reportUnreadable = (name: string, error: unknown): Fault => ({
   place: name,
-  message: `cannot be read: ${reasonOf(error)}`,
+  message: `cannot be read: ${describeReadError(error)}`,
   expected: 'a configuration file',
   example,
 });
@@ -273,7 +273,7 @@ const reportNoMatch = (operand: string): Fault => ({
 });
 
 function reportUnknownName(operand: string, name: string, names: readonly string[]): Fault {
-  const suggestion = nearest(name, names);
+  const suggestion = findClosestMatch(name, names);
   return {
     place: operand,
     message: `no queue, client or environment is named "${name}"`,

@@ -9,7 +9,7 @@ import { type History, readMigrations } from '../table/migrations.ts';
 import { findPrintedDesign, reportNoInbox, selectTables } from '../table/select-tables.ts';
 import { listInputs } from '../table/table-inputs.ts';
 import { mostBytes } from '../tree.ts';
-import { unicodeText } from '../../../files/unicode.ts';
+import { decodeUnicode } from '../../../files/unicode.ts';
 
 interface SqlRequest {
   /** The values of `--table`. */
@@ -40,7 +40,7 @@ type Candidate = TableDefinition & {
 /** Dumps may contain binary or Latin-1 data between the definitions. */
 const decode = ({ name, bytes }: SettingsFile): SqlFile => ({
   name: name.replaceAll('\\', '/'),
-  text: unicodeText(bytes) ?? new TextDecoder().decode(bytes),
+  text: decodeUnicode(bytes) ?? new TextDecoder().decode(bytes),
 });
 
 /** What a plan takes from a table, without the places and the order of its indexes. */

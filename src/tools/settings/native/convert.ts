@@ -1,4 +1,4 @@
-import { printable } from '../../../errors/input-error.ts';
+import { sanitizeLine } from '../../../errors/input-error.ts';
 import { listRecords } from '../../../model/inputs.ts';
 import { type Fault, type FlagValue, InputError } from '../../../profile/index.ts';
 import type { Layer } from '../../../profile/merge.ts';
@@ -64,7 +64,7 @@ export function convertSettings(settings: readonly FlagValue[], stated: Layer): 
     values: [...values, ...unknown],
     context: [...systems, ...markOpen(readings, stated, isSet), ...markUnread(readings, stated, isSet)],
     unset: unset.filter((path) => !isSet(path)),
-    notes: readings.map((reading) => printable(writeNote(reading, isSet))),
+    notes: readings.map((reading) => sanitizeLine(writeNote(reading, isSet))),
   };
 }
 

@@ -6,7 +6,7 @@ import { inFlag } from '../../../profile/provenance.ts';
 import { exampleOf } from '../../../profile/value.ts';
 import { findSystem, systemIds } from '../../../systems/index.ts';
 import { settingsKinds } from '../../../systems/settings-registry.ts';
-import { nearest } from '../../../units/index.ts';
+import { findClosestMatch } from '../../../units/index.ts';
 import type { OpenQuestion } from '../evaluate.ts';
 import { findNearestSetting } from '../misspelled.ts';
 import { plain } from '../tree.ts';
@@ -88,7 +88,8 @@ export function describeUnknown(typed: FlagValue): Fault | undefined {
   const near = settingsKinds.flatMap((kind) => findNearestSetting(kind, typed.path) ?? []);
   const [key] = suggestPaths(typed.path);
   const names = settingsKinds.flatMap(({ settings }) => settings.flatMap((setting) => setting.names));
-  const meant = nearest(typed.path, near) ?? (key === undefined ? nearest(typed.path, names) : undefined);
+  const meant =
+    findClosestMatch(typed.path, near) ?? (key === undefined ? findClosestMatch(typed.path, names) : undefined);
   if (meant === undefined || plain(meant) === plain(typed.path) || key?.endsWith(`.${meant}`) === true)
     return undefined;
   return {

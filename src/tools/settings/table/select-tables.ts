@@ -2,7 +2,7 @@ import { quoteForShell } from '../../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { type TableSection, toSnakeCase } from '../../../model/inputs.ts';
 import { libraries, recognizeTable } from '../../../systems/libraries.ts';
-import { nearest } from '../../../units/index.ts';
+import { findClosestMatch } from '../../../units/index.ts';
 import type { Place } from '../tree.ts';
 import { qualifyName, type TableName, type TableReading } from './definition.ts';
 
@@ -82,7 +82,7 @@ function findRequested<Table extends Candidate>(tables: readonly Table[], reques
   const exact = match(String);
   const [table, ...others] = exact.length > 0 ? exact : match((text) => text.toLowerCase());
   if (table === undefined) {
-    const suggestion = nearest(
+    const suggestion = findClosestMatch(
       name,
       tables.map((each) => each.name),
     );

@@ -17,7 +17,7 @@ import { measuresOwnKeys } from './figure-scope.ts';
 export type Figures = Pick<ReadonlyMap<string, Pick<Figure, 'value' | 'bound' | 'without' | 'grows'>>, 'get'>;
 
 /** Extends a lookup with the headline figures in `results`. */
-export function withResults(figures: Figures, results: HeadlineFigures = {}): Figures {
+export function withHeadlineFigures(figures: Figures, results: HeadlineFigures = {}): Figures {
   return {
     get: (id) => {
       const result = isHeadlineId(id) ? results[id] : undefined;
@@ -34,7 +34,7 @@ export function withResults(figures: Figures, results: HeadlineFigures = {}): Fi
  * plain value instead of failing because the value grows.
  */
 export function readFigures(plan: Plan): Figures {
-  const figures = withResults(plan.figures, readResults(plan));
+  const figures = withHeadlineFigures(plan.figures, readResults(plan));
   return {
     get: (id) => {
       const figure = figures.get(id);
@@ -51,7 +51,7 @@ const tableRequirement = 'it needs a throughput and a design with a dedup table'
 const loadRequirement = `${tableRequirement}, in a database whose load is estimated`;
 
 /** For each headline figure, the explanation to print if a plan has no value for it. */
-export const requirements: Readonly<Record<HeadlineId, string>> = {
+export const missingFigureReasons: Readonly<Record<HeadlineId, string>> = {
   duplicates: 'no cause has a known rate',
   window: 'it needs a design that keeps keys for a known time',
   rows: tableRequirement,

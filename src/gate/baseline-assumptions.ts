@@ -13,7 +13,7 @@ import {
   type Risk,
 } from '../model/index.ts';
 import { isStated, type Profile } from '../model/inputs.ts';
-import { inputChanges, swapped } from './input-changes.ts';
+import { listInputChanges, copyInputs } from './input-changes.ts';
 
 /** From the lowest impact to the highest. */
 const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
@@ -71,10 +71,10 @@ const implementationInputs = [
  * both profiles state the same design name, the planner resolves it to different variants, and no edit says that the
  * implementation changed. Otherwise returns undefined.
  */
-export function holdParts(base: Protection, head: Protection): Protection | undefined {
+export function assessWithBaselineDesign(base: Protection, head: Protection): Protection | undefined {
   if (base.key === head.key || readDesignName(head) === undefined || readDesignName(head) !== readDesignName(base))
     return undefined;
-  const hasNewImplementation = inputChanges(base.profile, head.profile).some(
+  const hasNewImplementation = listInputChanges(base.profile, head.profile).some(
     ({ path, isEdit }) => isEdit && implementationInputs.some((each) => each === path),
   );
   const statesDedupTable = hasDedupTable(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
@@ -99,7 +99,7 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
     const isRestated = [input, ...alternatives].some((path) => isStated(head, path) && !isStated(base, path));
     if (deletedInputs.length === 0 || isRestated) return [];
     const computeDelay = (profile: Profile): number => evaluateProfile(profile).read(`horizon.${id}`) || 0;
-    return computeDelay(swapped(head, base, deletedInputs)) > computeDelay(head) ? deletedInputs : [];
+    return computeDelay(copyInputs(head, base, deletedInputs)) > computeDelay(head) ? deletedInputs : [];
   });
   return [...new Set(deletedPaths)];
 }
@@ -108,17 +108,17 @@ export function listDeletedDelays({ profile: base }: Protection, { profile: head
  * Assesses the changed design with the baseline's impact, if that was higher, and with the deleted delay inputs
  * restored. Lowering the impact or deleting a delay therefore cannot hide a regression.
  */
-export function assessAsBaseline(
+export function assessWithBaselineAssumptions(
   base: Protection,
   actualHead: Protection,
   deletedPaths: readonly string[],
 ): Protection {
   const head =
     rankImpact(actualHead) < rankImpact(base)
-      ? assessDesignIn(swapped(actualHead.profile, base.profile, ['effect.harm']), actualHead.key)
+      ? assessDesignIn(copyInputs(actualHead.profile, base.profile, ['effect.harm']), actualHead.key)
       : actualHead;
   if (deletedPaths.length === 0) return head;
-  const restoredAssessment = assessDesignIn(swapped(pinWindows(head.profile), base.profile, deletedPaths), head.key);
+  const restoredAssessment = assessDesignIn(copyInputs(pinWindows(head.profile), base.profile, deletedPaths), head.key);
   // Keep the risks of both assessments. A deleted timeout or retention falls back to a default that can have its own
   // risks, and restoring the old value must not hide them.
   return { ...restoredAssessment, risks: keepLargestRisks([...restoredAssessment.risks, ...head.risks]) };

@@ -5,36 +5,36 @@ import type { SourcePosition, Tree } from '../profile/tree.ts';
 import { inFile, inPreset, type Where, whereOf } from '../profile/provenance.ts';
 import { readStatements } from '../profile/statements.ts';
 import { type Expectation, readYaml } from '../profile/yaml-tree.ts';
-import { type Budget, budgetReader, type BudgetStatement } from './budget.ts';
+import { type Budget, createBudgetReader, type BudgetStatement } from './budget.ts';
 import type { BudgetProblem } from './problem.ts';
 
 /** An unparsed budget, with the location to show in an error message. */
 interface LocatedStatement extends BudgetStatement, Where {}
 
 /** Parses the budgets from flags, budget files and profiles. Caches the results, so equal budgets are parsed once. */
-export class BudgetBook {
-  readonly #parse = budgetReader();
+export class BudgetParser {
+  readonly #parse = createBudgetReader();
 
   /**
    * Parses a profile's budgets. Each gets the position of the whole `budgets` list as its origin.
    * @param text The profile's source, which is parsed again only to find the line of an invalid budget.
    * @throws InputError listing every invalid budget.
    */
-  ofProfile(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
+  parseProfile(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     try {
-      return this.ofStatements(listProfileStatements(profile.inputs.get('budgets'), []));
+      return this.parseStatements(listProfileStatements(profile.inputs.get('budgets'), []));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      return this.ofProfileByLine(profile, text);
+      return this.parseProfileWithLines(profile, text);
     }
   }
 
   /** Like `ofProfile`, but gives each budget its own line as its origin, at the cost of parsing the YAML again. */
-  ofProfileByLine(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
+  parseProfileWithLines(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     const input = profile.inputs.get('budgets');
     const origin = input?.origin;
     const isInProfileText = origin?.kind === 'file' && origin.file === text?.name;
-    return this.ofStatements(
+    return this.parseStatements(
       listProfileStatements(input, isInProfileText && text !== undefined ? findBudgetPositions(text) : []),
     );
   }
@@ -51,7 +51,7 @@ export class BudgetBook {
   }
 
   /** @throws InputError listing every invalid budget. */
-  ofStatements(statements: readonly LocatedStatement[]): readonly Budget[] {
+  parseStatements(statements: readonly LocatedStatement[]): readonly Budget[] {
     const faults: Fault[] = [];
     const budgets = statements.flatMap((budget) => {
       const result = this.#parse(budget);
@@ -101,7 +101,7 @@ function toStatement(record: object, origin: Origin): BudgetStatement {
  * Extracts the unparsed budgets from a budget file. The file is either a YAML list of budgets or a mapping with the key
  * `budgets`, so a profile is valid too.
  */
-export function fileStatements(text: ProfileText): LocatedStatement[] {
+export function extractBudgetStatements(text: ProfileText): LocatedStatement[] {
   const provenance = inFile(text.name);
   const faults = new FaultList();
   const tree = readYaml(text.text, provenance, faults, budgetFileFormat);

@@ -5,7 +5,7 @@ import { type QuantityFault, type Kind, SECONDS, type Unit } from './unit.ts';
  * A parsed quantity, before it is checked against the expected unit. Its value is `amount * times / over` in base
  * units: items, bytes, seconds or fractions of 1, and per second for a rate.
  */
-export interface QuantityReading {
+export interface ParsedQuantity {
   /** The written number, with powers of ten (`k`, `GB`, `%`) already applied. */
   readonly amount: number;
   /**
@@ -51,7 +51,7 @@ const BOTTOM_NAMES: Readonly<Partial<Record<Kind, string>>> = {
 };
 
 /** Wraps a number of seconds as a parsed quantity, for a duration without a single unit word: `1h30m`, `PT10M`. */
-export function durationReading(seconds: number, amountEnd: number): QuantityReading {
+export function createDuration(seconds: number, amountEnd: number): ParsedQuantity {
   return {
     amount: seconds,
     times: 1,
@@ -67,7 +67,7 @@ export function durationReading(seconds: number, amountEnd: number): QuantityRea
 /**
  * Computes the value in base units. A rate is converted to a period of `periodSeconds`; pass 1 for other quantities.
  */
-export function valueOf({ amount, times, over }: QuantityReading, periodSeconds: number): number {
+export function computeValue({ amount, times, over }: ParsedQuantity, periodSeconds: number): number {
   const divisor = greatestCommonDivisor(times * periodSeconds, over);
   return (amount * ((times * periodSeconds) / divisor)) / (over / divisor);
 }
@@ -77,7 +77,7 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /** Describes the dimension for an error message: `a size`, `a number of messages per time`, `a size per row`. */
-export function describe({ top, bottom }: QuantityReading): string {
+export function describeQuantity({ top, bottom }: ParsedQuantity): string {
   const [topKind = 'none'] = top;
   const [bottomKind = 'none'] = bottom;
   if (bottomKind === 'none') return TOP_NAMES[topKind];
@@ -103,13 +103,13 @@ export function readIsoDuration(text: string): number | QuantityFault | undefine
   const days = amount('years') * 365 + amount('weeks') * 7 + amount('days');
   const time = amount('hours') * SECONDS.hour + amount('minutes') * SECONDS.minute + amount('seconds');
   if (parts['months'] !== undefined) {
-    return monthFault(time === 0 ? `${days + amount('months') * 30} d` : undefined);
+    return createMonthFault(time === 0 ? `${days + amount('months') * 30} d` : undefined);
   }
   return days * SECONDS.day + time;
 }
 
 /** The error for a duration in months. Callers suggest the equivalent in days, at 30 days per month. */
-export function monthFault(suggestion: string | undefined): QuantityFault {
+export function createMonthFault(suggestion: string | undefined): QuantityFault {
   const fault = 'uses months, which vary in length; use days';
   return suggestion === undefined ? { fault } : { fault, suggestion };
 }
