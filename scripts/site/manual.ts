@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFile
 import { dirname, join, posix } from 'node:path';
 import { Marked } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
-import { Html, html, pageFile } from '../../src/report/html/markup.ts';
+import { Html, html, renderHtmlFile } from '../../src/report/html/markup.ts';
 import { version } from '../../src/version.ts';
 
 const styles = ['src/page/styles/colors.css', 'src/page/styles/text.css', 'scripts/site/manual.css']
@@ -39,7 +39,7 @@ function renderManualPage(file: string, files: Set<string>): string {
   }).parse(markdown, { async: false });
   const root = posix.relative(folder, '.') || '.';
   const title = `${/^# (.*)/m.exec(markdown)?.[1] ?? file} · dedup-planner manual`;
-  return pageFile(
+  return renderHtmlFile(
     { title, version, styles, sources: "img-src 'self'; style-src 'unsafe-inline'" },
     html`<nav>
         <a href="${root}/../index.html">Calculator</a> · <a href="${root}/docs/tutorial.html">Tutorial</a> ·

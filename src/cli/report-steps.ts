@@ -1,4 +1,4 @@
-import { onOneLine } from '../report/text/wrap.ts';
+import { toSingleLine } from '../report/text/wrap.ts';
 import { version } from '../version.ts';
 import {
   type DocumentKind,
@@ -67,7 +67,7 @@ export async function runReport<Kind extends DocumentKind, Input>(
  * removed from each message, because it may contain an untrusted file name.
  */
 export function printVerdict({ code, messages: says = [] }: Verdict, { stderr }: Io): ExitCode {
-  for (const line of says) stderr.write(`${onOneLine(line)}\n`);
+  for (const line of says) stderr.write(`${toSingleLine(line)}\n`);
   return code;
 }
 

@@ -1,6 +1,6 @@
 import { adviseInterval, type Plan, planAdvised } from '../model/index.ts';
 import { qualifyTitle } from '../report/answer/after-fix.ts';
-import { explanation } from '../report/html/explanation.ts';
+import { buildExplanation } from '../report/html/explanation.ts';
 import { byId, element } from './element.ts';
 
 /**
@@ -22,7 +22,7 @@ function applyAdvice(statedPlan: Plan): Plan {
 }
 
 /** Installs the dialog that explains a metric or an input when the user clicks it. `plan` returns the current plan. */
-export function openExplanations(plan: () => Plan): void {
+export function installExplanationDialog(plan: () => Plan): void {
   const title = element('h2', { id: 'explanation-title', tabindex: '-1' });
   const body = element('div', { class: 'body' });
   const back = element('button', { type: 'button', class: 'quiet' }, '← Back');
@@ -43,7 +43,7 @@ export function openExplanations(plan: () => Plan): void {
   const show = (): void => {
     const id = openedIds.at(-1);
     const explainedPlan = showsAdvisedPlan ? applyAdvice(plan()) : plan();
-    const content = id === undefined ? undefined : explanation(explainedPlan, id);
+    const content = id === undefined ? undefined : buildExplanation(explainedPlan, id);
     if (content === undefined) return;
     title.textContent = qualifyTitle(content.title, plan(), explainedPlan);
     body.innerHTML = content.body.text;

@@ -3,7 +3,7 @@ import { applies, inputAt, inputPaths } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import type { FullAnswer } from '../report/answer/index.ts';
 import { plainText } from '../report/content.ts';
-import { present } from '../report/template.ts';
+import { omitUndefined } from '../report/template.ts';
 import { listCoreInputs } from './core-inputs.ts';
 import { element } from './element.ts';
 import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
@@ -105,7 +105,7 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
       answer.assumptions.flatMap(({ inputs, text }) => inputs.map((path) => [path, plainText(text)])),
     );
     const requiredPaths = new Set([
-      ...present(corePaths),
+      ...omitUndefined(corePaths),
       ...mentionedPaths,
       ...assumptions.keys(),
       ...changes.keys(),

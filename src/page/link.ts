@@ -3,7 +3,7 @@ import { migratePath, migrateValue } from '../profile/migration.ts';
 import type { Edits } from './replan.ts';
 
 /** The edits in a link. `samePage` is false if the link was created on a page with other original inputs. */
-export interface Linked extends Edits {
+export interface LinkEdits extends Edits {
   readonly samePage: boolean;
 }
 
@@ -21,7 +21,7 @@ export function toFragment({ preset, changes }: Edits, base: Profile): string {
 }
 
 /** Decodes the result of `toFragment`; undefined for a fragment without edits, such as the id of a section. */
-export function fromFragment(fragment: string, base: Profile): Linked | undefined {
+export function fromFragment(fragment: string, base: Profile): LinkEdits | undefined {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   const settings = parameters.getAll('set').flatMap((setting) => {
     const separatorIndex = setting.indexOf('=');

@@ -1,5 +1,5 @@
 import type { InputPath } from '../model/inputs.ts';
-import { decades } from './stops.ts';
+import { listLogSteps } from './stops.ts';
 
 /** An input that has a form field whenever it applies to the profile. */
 export interface MainInput {
@@ -20,8 +20,8 @@ const keepIntegers = (stops: readonly number[]): number[] => stops.filter(Number
 /** 0 to 100% in steps of 5%. */
 const fractions = Array.from({ length: 21 }, (_, index) => index / 20);
 /** The fraction of messages that are retried: 0, then 0.001% to 10%. */
-const retryFractions = [0, ...decades(-5, -1)];
-const perDay = [0, ...keepIntegers(decades(0, 3))];
+const retryFractions = [0, ...listLogSteps(-5, -1)];
+const perDay = [0, ...keepIntegers(listLogSteps(0, 3))];
 
 /**
  * The inputs that a design review most often needs, grouped as in the form's collapsible sections. The form moves the
@@ -34,7 +34,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'source.system' },
       { path: 'effect.system' },
       { path: 'cost.service' },
-      { path: 'workload.throughput', stops: keepIntegers(decades(0, 6)) },
+      { path: 'workload.throughput', stops: keepIntegers(listLogSteps(0, 6)) },
       { path: 'workload.peakFactor', stops: [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.kind' },
       { path: 'effect.harm' },
@@ -48,7 +48,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
       { path: 'inbox.shortWindow.length', stops: [...minutes, ...hours, ...days.slice(0, 7)] },
       { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
-      { path: 'inbox.messagesPerTransaction', stops: keepIntegers(decades(0, 3)) },
+      { path: 'inbox.messagesPerTransaction', stops: keepIntegers(listLogSteps(0, 3)) },
       { path: 'inbox.store' },
       { path: 'inbox.retention.kind' },
       { path: 'effect.transactional' },
@@ -72,13 +72,13 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'workload.handlers', stops: [1, 2, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.transactionTime', stops: [0.001, 0.002, 0.005, ...seconds.slice(0, 7)] },
       { path: 'consumer.commitInterval', stops: [...seconds, ...minutes.slice(0, 4)] },
-      { path: 'consumer.commitEvery', stops: keepIntegers(decades(0, 5)) },
+      { path: 'consumer.commitEvery', stops: keepIntegers(listLogSteps(0, 5)) },
       { path: 'consumer.rebalanceRate', stops: perDay },
       { path: 'consumer.movedShare', stops: fractions },
       { path: 'consumer.gracefulShare', stops: fractions },
       { path: 'consumer.crashRate', stops: perDay },
-      { path: 'consumer.unacked', stops: [0, ...keepIntegers(decades(0, 4))] },
-      { path: 'consumer.drainRate', stops: keepIntegers(decades(1, 6)) },
+      { path: 'consumer.unacked', stops: [0, ...keepIntegers(listLogSteps(0, 4))] },
+      { path: 'consumer.drainRate', stops: keepIntegers(listLogSteps(1, 6)) },
     ],
   },
   {

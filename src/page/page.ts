@@ -3,24 +3,24 @@ import { isExplicit } from '../model/inputs.ts';
 import { answerOf } from '../report/answer/index.ts';
 import { renderMarkdown } from '../report/note/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
-import { regions } from '../report/html/regions.ts';
+import { renderRegions } from '../report/html/regions.ts';
 import { takeAnswers } from './answers.ts';
 import { byId, element } from './element.ts';
-import { openExplanations } from './explanations.ts';
+import { installExplanationDialog } from './explanations.ts';
 import { describeFault } from './field.ts';
 import { buildForm } from './form.ts';
 import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
 import { presetSources } from '../profile/embedded-presets.ts';
 import { listProfileFiles } from '../report/plan/profile-files.ts';
-import { type Changes, type Edits, embeddedIn, findBase, replan } from './replan.ts';
+import { type Changes, type Edits, parseEmbeddedData, findBase, replan } from './replan.ts';
 import { buildTools } from './tools.ts';
 
 const noEdits: Edits = { changes: new Map() };
 
 /** Starts the calculator. Each edit, from a form field or from the URL, causes a replan that updates the whole page. */
 function start(): void {
-  const embedded = embeddedIn(byId('profile').textContent);
+  const embedded = parseEmbeddedData(byId('profile').textContent);
   const initial = replan(embedded, noEdits);
   if (!initial.ok) throw new Error('the profile of this page cannot be planned');
   // The summary that the CLI rendered includes budget and baseline checks, which the browser cannot repeat. Keep its
@@ -79,7 +79,7 @@ function start(): void {
   }
 
   function showPlan(): void {
-    for (const [id, content] of Object.entries(regions(plan, answer)))
+    for (const [id, content] of Object.entries(renderRegions(plan, answer)))
       byId(id).innerHTML = (isOriginal ? originalHtml.get(id) : undefined) ?? content.text;
     for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = isOriginal;
     document.title = titlePage(plan);
@@ -94,7 +94,7 @@ function start(): void {
       warn('This link comes from a report with other inputs or defaults. Its changes were applied to this report.');
   }
 
-  openExplanations(() => plan);
+  installExplanationDialog(() => plan);
   buildTools(
     {
       markdown: () => (isOriginal ? embedded.markdown : undefined) ?? renderMarkdown(plan),

@@ -29,7 +29,7 @@ const embeddedSchema = v.object({
 });
 
 /** The data that the CLI embedded in the HTML page. */
-export interface Embedded {
+export interface EmbeddedData {
   readonly profile: Profile;
   /** The sample count and seed, if the profile has inputs that are ranges. */
   readonly sampling: Sampling | undefined;
@@ -38,7 +38,7 @@ export interface Embedded {
 }
 
 /** Parses and validates the JSON that is embedded in the page. */
-export function embeddedIn(text: string): Embedded {
+export function parseEmbeddedData(text: string): EmbeddedData {
   const { inputs, sampling, markdown, ...headings } = v.parse(embeddedSchema, JSON.parse(text));
   return { profile: { ...headings, inputs: new Map(inputs.map((one) => [one.path, one])) }, sampling, markdown };
 }
@@ -54,15 +54,15 @@ export interface Edits {
 }
 
 /** The profile that the changes apply to. */
-export const findBase = ({ profile }: Embedded, { preset }: Edits): Profile =>
+export const findBase = ({ profile }: EmbeddedData, { preset }: Edits): Profile =>
   preset === undefined ? profile : loadPreset(preset);
 
 /** The plan for the changed inputs, or their validation errors. */
-export type Replanned =
+export type ReplanResult =
   { readonly ok: true; readonly plan: Plan } | { readonly ok: false; readonly faults: readonly Fault[] };
 
 /** Plans again as the command line would with the same `--preset` and `--set` flags. */
-export function replan(page: Embedded, edits: Edits): Replanned {
+export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
   try {
     return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
   } catch (error) {

@@ -7,7 +7,7 @@ export interface Stop {
 }
 
 /** Values from 10^from to 10^to, spaced about evenly on a logarithmic scale. */
-export function decades(from: number, to: number): number[] {
+export function listLogSteps(from: number, to: number): number[] {
   const stops = Array.from({ length: to - from }, (_, index) => from + index).flatMap((exponent) =>
     [1, 1.5, 2, 3, 4, 5, 7].map((mantissa) => Number(`${mantissa}e${exponent}`)),
   );
@@ -23,7 +23,7 @@ export function listStops(values: readonly number[], unit: Unit, currentText: st
   const onePerPeriod = parseQuantity(`1/${period ?? 's'}`, 'msg/s');
   const texts =
     onePerPeriod.ok && onePerPeriod.value < 1
-      ? decades(1, 9).map((count) => `${count < 1e6 ? count.toLocaleString('en') : `${count / 1e6}M`}/${period}`)
+      ? listLogSteps(1, 9).map((count) => `${count < 1e6 ? count.toLocaleString('en') : `${count / 1e6}M`}/${period}`)
       : values.map((value) => printExact(value, unit));
   const stops = [...texts, currentText].flatMap((text) => {
     const parsed = parseQuantity(text, unit);

@@ -28,7 +28,7 @@ export interface Strong {
 export type Tone = 'good' | Level;
 
 /** The value of the input at `path`, already formatted as text. */
-export interface Stated {
+export interface InputValueText {
   readonly stated: string;
   readonly path: string;
 }
@@ -46,7 +46,7 @@ export interface Amount extends Estimate {
 }
 
 /** One unformatted part of a `Text`. */
-export type Inline = string | Code | Strong | Stated | Amount;
+export type Inline = string | Code | Strong | InputValueText | Amount;
 
 /** Rich text, such as a sentence or a table cell. Each output format decides how to print its parts. */
 export type Text = Inline | readonly Inline[];
@@ -86,7 +86,7 @@ const boundPrefixes = {
 export type PrintedAmounts = ReadonlyMap<Amount, PrintedQuantity>;
 
 /** Whether the amount is a lower bound of about 0. Such a bound has no information, and prints as "unknown". */
-export const isVacuous = (amount: Amount): boolean => amount.bound === 'at-least' && isNegligible(amount);
+export const isTrivialBound = (amount: Amount): boolean => amount.bound === 'at-least' && isNegligible(amount);
 
 /**
  * Formats amounts that appear together, as in one sentence. They are rounded as estimates, with more digits where
@@ -104,7 +104,7 @@ export function printAmounts(amounts: readonly Amount[], style: keyof typeof bou
       digits === undefined
         ? (estimates.next().value ?? emptyQuantity)
         : (printExtreme(amount) ?? printInParts(roundInBaseUnit(value, unit, digits), unit, digits));
-    if (isVacuous(amount)) return { number: 'unknown', unit: '' };
+    if (isTrivialBound(amount)) return { number: 'unknown', unit: '' };
     const prefix = bound === undefined || /^[<>]/.test(printed.number) ? '' : boundPrefixes[style][bound];
     return { ...printed, number: `${prefix}${printed.number}`, unit: bare ? '' : printed.unit };
   };
@@ -147,7 +147,7 @@ export function piecesOf(text: Text, printed: PrintedAmounts = printAmounts(list
   });
 }
 
-export const joinedByCommas = (clauses: readonly Text[]): readonly Inline[] =>
+export const joinWithCommas = (clauses: readonly Text[]): readonly Inline[] =>
   clauses.flatMap((clause, index) => [...(index === 0 ? [] : [', ']), ...partsOf(clause)]);
 
 export const joinSentences = (sentences: readonly Text[]): readonly Inline[] =>
@@ -164,7 +164,7 @@ export const withExactAmounts = (text: Text): Text =>
   partsOf(text).map((part): Inline => (isAmount(part) ? { ...part, exact: true } : part));
 
 /** The significant digits for an approximate value, such as a sampled percentile. */
-export const fewDigits: number = estimateDigits;
+export const approximateDigits: number = estimateDigits;
 /** The minimum significant digits for the input values that `sweep` tries. 1,024 partitions must print as 1,024. */
 const minSeriesDigits = 4;
 /** Enough significant digits to distinguish any two doubles. */
@@ -178,7 +178,7 @@ const roundInBaseUnit = (value: number, unit: Unit, digits: number): number =>
   unit === 's' || (unit.endsWith('/s') && isSlowRate(value)) ? value : Number(value.toPrecision(digits));
 
 /** Formats a number with `digits` significant digits. Unlike `printAmounts` by default, it also rounds counts. */
-export const printRounded = (value: number, unit: Unit, digits: number = fewDigits): string =>
+export const printRounded = (value: number, unit: Unit, digits: number = approximateDigits): string =>
   amountText({ value, unit, digits });
 
 /** Formats a series of numbers, and adds digits until different values print differently. */

@@ -8,7 +8,7 @@ import {
   type HeadlineId,
 } from '../model/index.ts';
 import { toDaily } from '../units/index.ts';
-import { type Amount, type Cell, fewDigits, isVacuous, type TableColumn } from './content.ts';
+import { type Amount, type Cell, approximateDigits, isTrivialBound, type TableColumn } from './content.ts';
 import { printCost } from './sections/cost.ts';
 
 function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
@@ -29,7 +29,7 @@ export function printPercentile({ label, unit }: HeadlineFigure, value: number):
     label,
     unit,
     metrics: [],
-    value: unit === 's' ? value : Number(value.toPrecision(fewDigits)),
+    value: unit === 's' ? value : Number(value.toPrecision(approximateDigits)),
   });
 }
 
@@ -39,7 +39,7 @@ export function printHeadline(figure: HeadlineFigure | undefined, scale = (amoun
   const { bound: _bound, ...reached } = figure;
   if (figure.unit === 'USD') return printCost(figure.value, figure.bound === 'at-least');
   if (figure.grows) return figure.unit === 's' ? 'unlimited' : [scale(toAmount(reached)), ' in a year'];
-  if (isVacuous(figure)) return 'unknown';
+  if (isTrivialBound(figure)) return 'unknown';
   return [scale(toAmount(figure)), figure.basis === undefined ? '' : ` ${figure.basis}`];
 }
 

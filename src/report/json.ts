@@ -5,7 +5,7 @@ export const printJson = (document: object): string => `${JSON.stringify(documen
  * Prints the fields of `head`, followed by `items` as an array under `key`. Each item takes one line, so that two
  * documents can be compared with a line-based diff.
  */
-export function jsonWithLines(head: object, key: string, items: readonly unknown[]): string {
+export function printJsonWithItemLines(head: object, key: string, items: readonly unknown[]): string {
   const keys = Object.entries(head).map(([name, value]) => {
     const json = JSON.stringify(value, undefined, 2).replaceAll('\n', '\n  ');
     return `  ${JSON.stringify(name)}: ${json}`;

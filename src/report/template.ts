@@ -15,12 +15,12 @@ import {
   amountOf,
   type Block,
   type Cell,
-  isVacuous,
+  isTrivialBound,
   type ListItem,
   type Paragraph,
   plainText,
   type Section,
-  type Stated,
+  type InputValueText,
   type Table,
   type TableColumn,
   type Text,
@@ -97,7 +97,7 @@ export function originText(origin: Origin): string {
 }
 
 /** The inputs that apply to this profile, in its order. Outbox inputs are omitted unless it uses an outbox. */
-export function applicableInputs(profile: Profile): ResolvedInput[] {
+export function listApplicableInputs(profile: Profile): ResolvedInput[] {
   const hiddenPrefix = usesOutbox(profile) ? undefined : 'outbox.';
   return [...profile.inputs.values()].filter(
     ({ path }) => applies(profile, path) && (hiddenPrefix === undefined || !path.startsWith(hiddenPrefix)),
@@ -174,14 +174,14 @@ export const fillRounded = (template: string, plan: Plan): string => plainText(t
 
 function findAmount(id: string, plan: Plan): Amount | undefined {
   const figure = amountOf(plan, id);
-  if (figure !== undefined) return isVacuous(figure) ? undefined : figure;
+  if (figure !== undefined) return isTrivialBound(figure) ? undefined : figure;
   const value = plan.profile.inputs.get(id)?.value;
   const unit = inputUnit(id);
   if (typeof value !== 'number' || unit === undefined || !applies(plan.profile, id)) return undefined;
   return { value, unit, figure: id };
 }
 
-function findInputText(path: string, plan: Plan): Stated | undefined {
+function findInputText(path: string, plan: Plan): InputValueText | undefined {
   const input = plan.profile.inputs.get(path);
   return input !== undefined && applies(plan.profile, path) ? { stated: inputText(input), path } : undefined;
 }
@@ -190,7 +190,7 @@ function findInputText(path: string, plan: Plan): Stated | undefined {
  * Joins clauses, each a template, into one sentence. A clause is omitted if it refers to a metric that the plan does
  * not have. Returns undefined if no clause remains.
  */
-export function sentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
+export function composeSentence(plan: Plan, clauses: readonly string[]): Paragraph | undefined {
   const completeClauses = clauses.filter((clause) =>
     listPlaceholders(clause).every((id) => plan.figures.has(id) && isKnown(id, plan)),
   );
@@ -204,7 +204,7 @@ export const toItem = (text: Text): ListItem => ({ mark: '•', text });
 /** A list with an optional heading; no blocks if there are no items. */
 export function listOf(heading: string | undefined, items: readonly ListItem[]): Block[] {
   if (items.length === 0) return [];
-  return present<Block>([
+  return omitUndefined<Block>([
     heading === undefined ? undefined : { kind: 'heading', text: heading },
     { kind: 'list', items },
   ]);
@@ -212,7 +212,7 @@ export function listOf(heading: string | undefined, items: readonly ListItem[]):
 
 /** A section without its undefined blocks; undefined if no block remains. */
 export function sectionOf(title: string, blocks: readonly (Block | undefined)[]): Section | undefined {
-  return present(blocks).length === 0 ? undefined : { title, blocks: present(blocks) };
+  return omitUndefined(blocks).length === 0 ? undefined : { title, blocks: omitUndefined(blocks) };
 }
 
 /** A table without its undefined rows; undefined if no row remains. */
@@ -220,7 +220,7 @@ export function tableOf(
   columns: readonly TableColumn[],
   rows: readonly (readonly Cell[] | undefined)[],
 ): Table | undefined {
-  const existing = present(rows);
+  const existing = omitUndefined(rows);
   return existing.length === 0 ? undefined : { kind: 'table', columns, rows: existing };
 }
 
@@ -231,6 +231,6 @@ export const labelColumns: readonly TableColumn[] = [
 ];
 
 /** Removes the undefined values from a list. */
-export function present<Value>(values: readonly (Value | undefined)[]): Value[] {
+export function omitUndefined<Value>(values: readonly (Value | undefined)[]): Value[] {
   return values.filter((value) => value !== undefined);
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { InputError, sanitizeLine } from '../../src/errors/input-error.ts';
 import { quoteForShell } from '../../src/errors/shell-word.ts';
 import { markdownBlock, markdownText } from '../../src/report/markdown/blocks.ts';
-import { onOneLine, wrap } from '../../src/report/text/wrap.ts';
+import { toSingleLine, wrap } from '../../src/report/text/wrap.ts';
 import { folderWith } from '../cli/folder.ts';
 import { splitAsShell } from '../cli/paste.ts';
 
@@ -29,7 +29,7 @@ describe.each(['sh', 'bash'])('%s', (shell) => {
 
   test.each<[string, (text: string) => string]>([
     ['an error', sanitizeLine],
-    ['one line', onOneLine],
+    ['one line', toSingleLine],
     ['wrapped prose', (text) => wrap(`The consumer's fix: ${text} or none.`, 10, 2).at(-2) ?? ''],
     ['Markdown', (text) => /^Use (`+)(.*)\1\.$/.exec(markdownText(`Use ${text}.`))?.[2] ?? ''],
   ])('parses a quoted argument correctly after it is printed in %s', (_name, print) => {

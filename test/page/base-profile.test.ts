@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { presetNames, profileSources } from '../../src/files/profile-files.ts';
-import { embeddedIn } from '../../src/page/replan.ts';
+import { parseEmbeddedData } from '../../src/page/replan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 
 const sources = profileSources(process.cwd());
@@ -34,7 +34,7 @@ describe.each(presetNames())('a profile loaded from %s', (preset) => {
       sources,
     );
     const { name, description, inputs } = base;
-    const { profile } = embeddedIn(JSON.stringify({ name, description, inputs: [...inputs.values()] }));
+    const { profile } = parseEmbeddedData(JSON.stringify({ name, description, inputs: [...inputs.values()] }));
     expect(profile.inputs).toEqual(inputs);
   });
 });

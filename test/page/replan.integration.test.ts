@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { plan as planProfile } from '../../src/model/index.ts';
 import { loadPreset } from '../../src/profile/embedded-presets.ts';
-import { regions } from '../../src/report/html/regions.ts';
+import { renderRegions } from '../../src/report/html/regions.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
 import { openForm } from './opened-page.ts';
@@ -132,7 +132,7 @@ describe('a changed input', () => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
     const changed = await openForm(browser, preset, { fragment: `#${setting}` });
     const made = await openForm(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
-    for (const id of Object.keys(regions(planProfile(loadPreset('payments-ledger'))))) {
+    for (const id of Object.keys(renderRegions(planProfile(loadPreset('payments-ledger'))))) {
       expect(await wordsOf(changed.page, id), id).toBe(await wordsOf(made.page, id));
     }
     await changed.close();

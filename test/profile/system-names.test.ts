@@ -8,7 +8,7 @@ import { systemNames } from '../../src/model/inputs.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { knownWords } from '../../src/profile/value.ts';
 import { listProfileFiles } from '../../src/report/plan/profile-files.ts';
-import { embeddedIn, replan } from '../../src/page/replan.ts';
+import { parseEmbeddedData, replan } from '../../src/page/replan.ts';
 import { faultsOf } from './sources.ts';
 import { folderWith } from '../cli/folder.ts';
 
@@ -108,7 +108,7 @@ test.each(systemNames.flatMap(({ keys, words: [id] }) => (keys || findEngine(id)
 
 test('a product keeps its name and its meaning in a saved profile and on the page', () => {
   const { inputs } = loadProfile({ values: { source: 'Pub/Sub push', database: 'Neon' } });
-  const page = embeddedIn(JSON.stringify({ inputs: [...inputs.values()] }));
+  const page = parseEmbeddedData(JSON.stringify({ inputs: [...inputs.values()] }));
   const result = replan(page, { changes: new Map([['workload.throughput', '5/s']]) });
   const profile = result.ok ? result.plan.profile : expect.unreachable();
   expect(profile.inputs.get('source.pushes')?.value).toBe(true);

@@ -1,4 +1,4 @@
-import { wrap, wrapBeside } from '../../report/text/wrap.ts';
+import { wrap, wrapAfterBullet } from '../../report/text/wrap.ts';
 import type { Command, Flag, Flags, Positional } from '../command.ts';
 import { commandGroups, commands, type CommandEntry } from '../commands/index.ts';
 import type { OutputStream } from '../io.ts';
@@ -135,7 +135,10 @@ function describeFlag(name: string, { describe, choices, synonyms = {}, defaultD
 export function renderList(heading: string, rows: readonly Row[], width: number): string[] {
   if (rows.length === 0) return [];
   const termWidth = Math.max(...rows.map(([term]) => term.length));
-  return [`${heading}:`, ...rows.flatMap(([term, text]) => wrapBeside(`${term.padEnd(termWidth)} `, text, width, 2))];
+  return [
+    `${heading}:`,
+    ...rows.flatMap(([term, text]) => wrapAfterBullet(`${term.padEnd(termWidth)} `, text, width, 2)),
+  ];
 }
 
 /** Command lines are never wrapped, so that they can be copied. */

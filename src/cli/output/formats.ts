@@ -12,8 +12,8 @@ import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { System } from '../../systems/index.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import type { PrintedDiff } from '../../report/diff/review.ts';
-import type { Question } from '../../report/explain/explain.ts';
-import type { Solved } from '../../report/explore/solution.ts';
+import type { ExplainRequest } from '../../report/explain/explain.ts';
+import type { SolveResult } from '../../report/explore/solution.ts';
 import type { DatedComparison } from '../../tools/measure/report.ts';
 import { signMarkdown, signScript, signText } from './signature.ts';
 
@@ -33,10 +33,10 @@ export interface Documents {
   readonly diff: PrintedDiff;
   /** The result of `diff` for two directories. */
   readonly changes: DirectoryDiff;
-  readonly explain: Question;
+  readonly explain: ExplainRequest;
   /** The result of `explain` for a search keyword. */
   readonly search: SearchResult;
-  readonly solve: Solved;
+  readonly solve: SolveResult;
   readonly sweep: Sweep | HeadlineSweep;
   readonly sensitivity: Sensitivity;
   readonly ddl: { readonly plan: Plan; readonly target: DdlTarget | undefined } & DdlOptions;
@@ -102,7 +102,7 @@ export const formats: Readonly<Record<string, Format>> = {
     extensions: ['json'],
     renderers: {
       plan: async () => renderPlanJson,
-      check: async () => (await import('../../report/fleet/csv.ts')).renderFleetJson,
+      check: async () => (await import('../../report/fleet/csv-json.ts')).renderFleetJson,
       diff: async () => (await import('../../report/diff/json.ts')).renderDiffJson,
       changes: async () => (await import('../../report/diff/json.ts')).renderChangesJson,
       explain: async () => (await import('../../report/explain/explain.ts')).renderExplanationJson,
@@ -149,7 +149,7 @@ export const formats: Readonly<Record<string, Format>> = {
     purpose: 'for a spreadsheet',
     extensions: ['csv'],
     renderers: {
-      check: async () => (await import('../../report/fleet/csv.ts')).renderFleetCsv,
+      check: async () => (await import('../../report/fleet/csv-json.ts')).renderFleetCsv,
       sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.csv,
     },
   },

@@ -13,7 +13,7 @@ import {
 import { dirname, join, relative, resolve } from 'node:path';
 import { Chalk } from 'chalk';
 import { InputError } from '../../errors/input-error.ts';
-import { type Layout, onOneLine } from '../../report/text/wrap.ts';
+import { type Layout, toSingleLine } from '../../report/text/wrap.ts';
 import type { ColorChoice } from '../flags.ts';
 import { describeSystemError } from '../../files/system-error.ts';
 import type { Io } from '../io.ts';
@@ -101,7 +101,7 @@ export function openOutput(
       try {
         if (mayLoseEdits(text)) {
           const note = `${file} had no checksum to show whether it was edited, so a copy is in ${relative(io.cwd, backUp(path))}.`;
-          io.stderr.write(`${onOneLine(note)}\n`);
+          io.stderr.write(`${toSingleLine(note)}\n`);
         }
         writer.write(path, text);
       } catch (error) {

@@ -2,7 +2,7 @@ import type { BudgetStatement } from '../../gate/budget.ts';
 import { listRecords, type Profile, type ResolvedInput } from '../../model/inputs.ts';
 import { createDocument, listStatedLines } from '../../report/plan/profile-files.ts';
 import type { Pin } from '../../profile/pins.ts';
-import { onOneLine } from '../../report/text/wrap.ts';
+import { toSingleLine } from '../../report/text/wrap.ts';
 import { describeAnswer } from '../commands/init/first-profile.ts';
 
 /** What a saved profile consists of. */
@@ -26,7 +26,7 @@ export function printDraft({ profile, pins, budgets, prices }: Draft, notes: rea
         : { expression, level, message, baseline, floor },
   );
   const document = createDocument(profile, [
-    ...listStatedLines(profile, prices, (input) => onOneLine(describeInput(input))).filter(
+    ...listStatedLines(profile, prices, (input) => toSingleLine(describeInput(input))).filter(
       ({ path }) => path !== 'budgets',
     ),
     ...pins.map((pin) => ({ ...pin, comment: 'chosen by the planner; keep it equal to what you run' })),

@@ -1,6 +1,6 @@
 import { adviseInterval, type Plan, planCorrected } from '../../model/index.ts';
 import { joinSentences, plainText } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import type { LabelledLine } from './parts.ts';
 
 const printLine = (line: LabelledLine | undefined): string | undefined => line?.sentences.map(plainText).join();
@@ -22,7 +22,7 @@ export function markFixed(
 
 /** What the advised plan adds to the stated one. */
 export const nameChanges = (stated: Plan): string =>
-  present([stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions']).join(' and ');
+  omitUndefined([stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions']).join(' and ');
 
 /** A title that says how the plan below it differs from the stated one. */
 export const qualifyTitle = (title: string, stated: Plan, plan: Plan): string =>

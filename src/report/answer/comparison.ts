@@ -20,7 +20,7 @@ import { printEstimate } from '../../units/index.ts';
 import { type Cell, plainText, printTable, type Table } from '../content.ts';
 import { listHeadlineColumns, printExpense } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { type Depth, form, formWidth } from './form.ts';
 import { isHourly } from './interval.ts';
 import type { Comparison } from './parts.ts';
@@ -55,7 +55,7 @@ function selectRows(
 ): readonly ComparedDesign[] {
   const { rows, advised } = comparison;
   const ranked = new Set([
-    ...present([
+    ...omitUndefined([
       advised,
       ...rows.filter(({ isOwn, isFilter }) => isOwn || isFilter),
       findTypedRow(stated, comparison),
@@ -231,7 +231,7 @@ export function tabulateDesigns(
   const sentences = provisos
     .filter(({ limits }) => rows.some((row) => limits(row) && nameFlaw(row) === undefined))
     .map(({ sentence }) => sentence);
-  const footnote = present([
+  const footnote = omitUndefined([
     sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
     isGrowing ? describeToday(stated) : undefined,
     explainBatches(rows, comparison.advised),

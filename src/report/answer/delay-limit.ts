@@ -12,7 +12,7 @@ import {
 import { hasTrait, isFromPreset, isOpen, isTyped, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { endSentence, hasFlag, withFlags } from './input-hints.ts';
 
 const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefined =>
@@ -133,6 +133,6 @@ export function describeDelays(
     )
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
   const more = tighter === undefined ? [] : ['. ', withFlags(plan, tighter.limit ?? '', tighter.inputs)];
-  const quoted = present([isGeneral || lookup ? undefined : named.id, tighter?.id]);
+  const quoted = omitUndefined([isGeneral || lookup ? undefined : named.id, tighter?.id]);
   return { text: endSentence([opening, ...more].flat()), quoted, saysId };
 }

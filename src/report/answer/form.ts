@@ -1,5 +1,5 @@
 import { joinSentences, piecesOf, type Text } from '../content.ts';
-import { keepCode, linesOf, wordsOf } from '../text/wrap.ts';
+import { keepCodeUnbroken, linesOf, wordsOf } from '../text/wrap.ts';
 
 /**
  * The parts of a summary in reading order, with the most that each may have. A new fact takes the place of a weaker one.
@@ -57,7 +57,7 @@ export const toFacts = (rank: Fact['rank'], ...texts: readonly (Text | undefined
   texts.flatMap((text) => (text === undefined || text === '' ? [] : { text, rank }));
 
 export const countLines = (text: Text, width = formWidth - labelWidth, firstWidth = width): number =>
-  linesOf(wordsOf(keepCode(piecesOf(text), width)), width, firstWidth).length;
+  linesOf(wordsOf(keepCodeUnbroken(piecesOf(text), width)), width, firstWidth).length;
 
 /** The facts of a part, divided by whether it has room for them. */
 export interface Selection {

@@ -17,7 +17,7 @@ import {
 import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { markFixed } from './after-fix.ts';
 import { type ListedAssumption, listAssumptions, printAssumptions, selectAssumptions } from './assumptions.ts';
 import { type LabelledRow, labelRow, tabulateDesigns } from './comparison.ts';
@@ -97,7 +97,7 @@ function listCaveats(
   );
   const others = mainAssumptions.filter((each) => !selected.includes(each) && !displaced.includes(each));
   return {
-    parts: present([
+    parts: omitUndefined([
       labelLine('safe-if', conditions.sentences),
       labelLine('assumed', printAssumptions(selected, depth === 'full')),
     ]),
@@ -149,7 +149,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): Part | undefined =>
     markFixed(stated, fixed, (plan) => labelLine(topic, describe(plan)));
   const caveats = listCaveats(stated, fixed, design, depth, Object.keys(question?.values ?? {}));
-  const parts = present([
+  const parts = omitUndefined([
     ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
     ...listRecommendations(stated, fixed, steps),
@@ -174,7 +174,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     afterFix('growth', (plan) =>
       summarizeGrowth(plan).map((text) => joinSentences([...owner.map((each) => each.text), text])),
     ),
-    labelLine('saving', present([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
+    labelLine('saving', omitUndefined([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
     ...caveats.parts,
     ...listNotes(stated, fixed, gate, depth),

@@ -2,13 +2,13 @@ import type { Plan } from '../../model/index.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { nameFlagOrKey, printArgument, writeArguments } from '../../profile/input-names.ts';
-import { joinedByCommas, type Text } from '../content.ts';
+import { joinWithCommas, type Text } from '../content.ts';
 import { templateText } from '../template.ts';
 
 /** A template, followed by the inputs that settle it. */
 export function withInputs(plan: Plan, template: string, inputs: readonly string[]): Text {
   const names = [...new Set(inputs)].map((input) => ({ code: nameFlagOrKey(input, plan.profile) }));
-  return [templateText(template, plan), names.length === 0 ? [] : [' (', ...joinedByCommas(names), ')']].flat();
+  return [templateText(template, plan), names.length === 0 ? [] : [' (', ...joinWithCommas(names), ')']].flat();
 }
 
 export const hasFlag = ({ profile }: Plan, input: string): boolean => nameFlagOrKey(input, profile) !== input;

@@ -13,7 +13,7 @@ import { findOwner, isExplicit, isStated, lacksCleanup, type Origin, type Profil
 import type { Inline, Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { countLines, form, formWidth } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
@@ -80,7 +80,7 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: 
     return origin?.kind === 'flag' && isExplicit<string>(profile, input) ? origin.flag : undefined;
   });
   const code = option.map(({ input, value }, at) => writeFlag(input, value, profile, typed[at])).join(' ');
-  const replaced = [...new Set(present(typed))];
+  const replaced = [...new Set(omitUndefined(typed))];
   // A setting under the broker's own name would not be recognized as the same input.
   const isSame = typed.every((flag) => flag !== undefined && code.includes(flag));
   const old = isSame

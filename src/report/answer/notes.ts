@@ -13,14 +13,14 @@ import {
 import { isTyped } from '../../model/inputs.ts';
 import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
-import { joinedByCommas, type Text } from '../content.ts';
+import { joinWithCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { describeReplaced, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
-import { applicableInputs, present, templateText } from '../template.ts';
+import { listApplicableInputs, omitUndefined, templateText } from '../template.ts';
 import type { Depth } from './form.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
-import { listSpreads } from '../sections/ranges.ts';
+import { listPercentileRows } from '../sections/ranges.ts';
 import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -63,11 +63,11 @@ function describeRowSize(plan: Plan): Text {
 /** Whether the row size was measured, and how many inputs were measured from event logs. */
 function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
   const { profile } = stated;
-  const logs = applicableInputs(profile).flatMap(({ origin }) =>
+  const logs = listApplicableInputs(profile).flatMap(({ origin }) =>
     origin.kind === 'file' && origin.counted !== undefined ? [origin.counted] : [],
   );
   const count = printCount(logs.length, 'input');
-  return present([
+  return omitUndefined([
     rowSizeBasis(profile) === 'measured' && !keepsKeysForever(profile) ? describeRowSize(fixed) : undefined,
     logs.length === 0 ? undefined : `${count} by ${[...new Set(logs)].join('; ')}.`,
   ]);
@@ -79,14 +79,14 @@ function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
     budgets.length === 0 || budgets.some(isBroken)
       ? []
       : [`✓ ${budgets.length} passed`, ...new Set(budgets.map(({ note }) => note))];
-  const sentences = present([...passed, ...(budgets.length === 0 ? [] : replaced.map(describeReplaced))]);
+  const sentences = omitUndefined([...passed, ...(budgets.length === 0 ? [] : replaced.map(describeReplaced))]);
   return sentences.length === 0 ? [] : [sentences.join('. ')];
 }
 
 /** How sure the recommendation is, and how far the metrics reach that a review asks for first. */
 function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
   const leading = (['cost', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
-  const spreads = listSpreads(plan)
+  const spreads = listPercentileRows(plan)
     .filter(([label]) => leading.includes(label))
     .map(([label, low = '', , high = '']): Text => [`${label} `, low, ' to ', high].flat());
   const { design, parts } = plan.recommendation;
@@ -114,14 +114,14 @@ function describeIgnored({ unused, profile }: Plan): readonly Text[] {
     const inputs = unused
       .filter((each) => each.reason === reason)
       .map(({ input }) => ({ code: nameFlagOrKey(input, profile) }));
-    return [...joinedByCommas(inputs), ` (${shortenPaths(reason, profile)})`];
+    return [...joinWithCommas(inputs), ` (${shortenPaths(reason, profile)})`];
   });
-  return groups.length === 0 ? [] : [[...joinedByCommas(groups), '.']];
+  return groups.length === 0 ? [] : [[...joinWithCommas(groups), '.']];
 }
 
 /** Some locales write 1,024 as 1.024. A measured mean can have such a fraction too. */
 const describeFractions = ({ profile }: Plan): readonly Text[] =>
-  applicableInputs(profile).flatMap(({ path, written, origin }) => {
+  listApplicableInputs(profile).flatMap(({ path, written, origin }) => {
     const [, whole, rest] = /^([1-9]\d{0,2})\.(\d{3}) ?b(?:ytes?)?(?:\/row)?$/i.exec(written.trim()) ?? [];
     if (whole === undefined || (origin.kind !== 'flag' && (origin.kind !== 'file' || origin.measured))) return [];
     const advice = ` has a decimal point, so it is about ${Math.round(Number(`${whole}.${rest}`))} B. If you meant ${whole}${rest} B, remove the point.`;
@@ -135,7 +135,7 @@ const describeAccepted = (plan: Plan): readonly Text[] =>
 export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, depth: Depth): readonly LabelledLine[] {
   const hasTables = fixed.provisioning.designs.some(({ selected }) => selected);
   const detectsDuplicates = stated.profile.inputs.get('source.duplicateDetection')?.value === true;
-  return present([
+  return omitUndefined([
     // The full report has these among its findings.
     labelLine('harmless', depth === 'full' ? [] : describeHarmless(stated)),
     labelLine('note', [

@@ -2,7 +2,7 @@ import { type Correction, type Finding, type Gate, isBaselineRule, isOfRule, typ
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { describeProblem, findProblem } from '../sections/problem.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 import { shortenPaths } from '../../profile/input-names.ts';
 
@@ -13,7 +13,7 @@ function stateWorst(plan: Plan, { level }: Finding): Statement {
 }
 
 function stateOther(plan: Plan, { level, message }: Finding, advice?: string): Statement {
-  const text = templateText(present([message, advice]).join(' '), plan);
+  const text = templateText(omitUndefined([message, advice]).join(' '), plan);
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences: [text] };
 }
 

@@ -21,7 +21,7 @@ import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
 import { printCost } from '../sections/cost.ts';
 import { describeServerLoad, describeSpare, describeStoreLoad } from '../sections/load.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { describeBill } from '../sections/bill.ts';
 import { type Depth, type Fact, toFacts } from './form.ts';
 
@@ -85,7 +85,7 @@ export const findHeadroom = ({ profile }: Plan, medium: ReturnType<typeof storeO
 function describeMargin(plan: Plan, { medium, model }: ReturnType<typeof storeOf>): string {
   if (medium === 'memory') return ' plus room for a rehash';
   const headroom = findHeadroom(plan, medium);
-  const parts = present([
+  const parts = omitUndefined([
     (model?.spaceFactor ?? 1) > 1 ? 'room for compaction' : undefined,
     headroom > 0 ? printQuantity(headroom, 'share') : undefined,
   ]);

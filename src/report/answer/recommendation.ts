@@ -3,7 +3,7 @@ import { findOwner } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
 import type { Step } from './steps.ts';
 
@@ -16,7 +16,7 @@ function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
   const { objection } = review;
-  if (objection === undefined) return `${yours} is ${present(['correct', condition]).join(' ')}.`;
+  if (objection === undefined) return `${yours} is ${omitUndefined(['correct', condition]).join(' ')}.`;
   const problem = findProblem(stated);
   const isReported =
     problem !== undefined &&

@@ -11,7 +11,7 @@ import {
 } from '../../model/index.ts';
 import { chosen } from '../../model/inputs.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 const countPerDay = (opening: string, value: number): readonly Inline[] | undefined =>
   value > 0 ? [opening, { value, unit: 'msg/day' }, '.'] : undefined;
@@ -32,7 +32,7 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   const hasFailover = hasClaims && storeOf(profile).medium === 'memory' && canLoseKeysInFailover(profile);
   const effect = chosen(profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
   const isCertain = lost === 0 && guarantee !== 'separate-store';
-  const sentences = present<Text>([
+  const sentences = omitUndefined<Text>([
     hasClaims
       ? `You accept that a crash${hasFailover ? ', a failover' : ''} or a timeout can repeat the ${effect}.`
       : undefined,

@@ -15,7 +15,7 @@ import {
 import { chosen } from '../../model/inputs.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { listLimitInputs } from '../sections/limits.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { describeDelays } from './delay-limit.ts';
 import { type Depth, form } from './form.ts';
 import { endSentence, hasFlag, withFlags } from './input-hints.ts';
@@ -71,7 +71,7 @@ function describeSettings(settings: readonly string[], remark: Text | undefined)
     const [code = '', ...aside] = setting.split(/(?= \()/);
     return [at === 0 ? 'You set ' : at === settings.length - 1 ? last : ', ', { code }, ...aside];
   });
-  return clauses.length === 0 ? undefined : joinSentences(present([[...clauses, '.'], remark]));
+  return clauses.length === 0 ? undefined : joinSentences(omitUndefined([[...clauses, '.'], remark]));
 }
 
 function describeReset(settings: readonly string[]): Text | undefined {
@@ -182,7 +182,7 @@ export function listConditions(
   return {
     sentences: joinConditions(conditions, most).map(({ text }) => text),
     items: conditions.map(({ text }) => text),
-    omitted: present([
+    omitted: omitUndefined([
       ...others.filter((each) => !printed.includes(each)).map((each) => describe(each).text),
       isSummary ? reset : undefined,
     ]),

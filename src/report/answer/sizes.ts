@@ -18,17 +18,17 @@ import {
 } from '../../model/index.ts';
 import { findOwner } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { joinedByCommas, joinSentences, type Text } from '../content.ts';
+import { joinWithCommas, joinSentences, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { describeProducer } from '../sections/load.ts';
 import { describeExpired } from '../sections/row-details.ts';
 import type { Depth } from './form.ts';
 import { negligible } from './provision.ts';
 
 const describeFootprint = ({ rows, size }: HeadlineFigures): readonly Text[] => {
-  const amounts = present([rows, size]).map((figure) => printHeadline(figure));
-  return amounts.length === 0 ? [] : [[...joinedByCommas(amounts), '.']];
+  const amounts = omitUndefined([rows, size]).map((figure) => printHeadline(figure));
+  return amounts.length === 0 ? [] : [[...joinWithCommas(amounts), '.']];
 };
 
 /** The producer's outbox or a library's table of messages, which no design of the consumer replaces. */
@@ -45,7 +45,7 @@ export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
   const { vcpus = 0, iops = 0, diskBytes = 0 } = provisioning.outbox ?? {};
   const isSlight = vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.disk;
   const library = findOwner(profile, 'outbox');
-  const sentences = present<Text>([
+  const sentences = omitUndefined<Text>([
     library && `${library.name}'s table:`,
     ...(before.size?.grows && !after.size.grows ? describeFootprint(before) : []),
     before.size?.value === after.size.value ? undefined : 'With the fix:',
@@ -106,7 +106,7 @@ function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
 export function describeSizes(plan: Plan, depth: Depth): readonly Text[] {
   const design = designOf(plan.recommendation);
   const tables = listOwnTables(design).map((table) => ({ table, plan }));
-  return present([
+  return omitUndefined([
     ...describeDesignSize(plan, design),
     depth === 'summary' ? undefined : describeExpired(plan, tables),
   ]);

@@ -30,7 +30,7 @@ import { findOwner, flag, isOpen, namePartition, quantity } from '../../model/in
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { classifyCause } from '../diagram/missed.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { describeInterval } from './interval.ts';
 import { boundsMerge } from './sizes.ts';
 import { describeCovered, describeRedrive, describeRetention } from './retention.ts';
@@ -44,7 +44,7 @@ export interface Step {
 type Template = string | undefined;
 
 function writeStep(plan: Plan, templates: readonly Template[], ...removes: Step['removes']): readonly Step[] {
-  const sentences = present(templates).filter((template) => template !== '');
+  const sentences = omitUndefined(templates).filter((template) => template !== '');
   const text = joinSentences(sentences.map((template) => templateText(template, plan)));
   return sentences.length === 0 ? [] : [{ text, removes }];
 }
@@ -156,7 +156,7 @@ function listKeySteps(stated: Plan, fixed: Plan, design: Design): readonly Step[
       ...(retention === '' ? remarks : []),
     ]),
     ...writeStep(fixed, needsKey ? describeKey(fixed) : []),
-    ...window.map((step) => ({ ...step, text: joinSentences(present([step.text, interval])) })),
+    ...window.map((step) => ({ ...step, text: joinSentences(omitUndefined([step.text, interval])) })),
   ];
 }
 

@@ -2,7 +2,7 @@ import { chosen, findOwner, isDefault, isFunction, isOpen, namePartition, quanti
 import { databaseOf, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
 import { printCount, printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 const periods = [
   ['s', 1],
@@ -69,7 +69,7 @@ function listStages({ profile, systems }: Plan): readonly string[] {
   const isStore = kind !== undefined && databaseOf(profile) !== undefined;
   const isInvoked = isFunction(profile) && profile.framework === undefined;
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
-  return present([
+  return omitUndefined([
     usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,
     broker,
     isInvoked ? (isOnAws ? 'Lambda' : 'function') : undefined,

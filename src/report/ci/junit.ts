@@ -1,5 +1,5 @@
 import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../../model/index.ts';
-import { describeEntry } from '../fleet/remarks.ts';
+import { describeAcceptEntry } from '../fleet/remarks.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -99,7 +99,7 @@ function casesOf({ faults, budgets, findings, accepted = [], ignoredQueues }: Fl
       name: `accepted ${entry.rule}`,
       outcome: 'passed',
       type: entry.rule,
-      text: describeEntry(entry),
+      text: describeAcceptEntry(entry),
     })),
   ];
 }

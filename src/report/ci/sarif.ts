@@ -6,7 +6,7 @@ import type { ReportLayout } from '../text/wrap.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 /** A result to report, with its location in a file. */
-export interface Located {
+export interface LocatedResult {
   readonly rule: string;
   readonly level: Level;
   readonly message: string;
@@ -19,7 +19,7 @@ export interface Located {
 const sarifLevels = { failure: 'error', warning: 'warning', info: 'note' } as const satisfies Record<Level, string>;
 
 /** Renders results as SARIF 2.1.0, the format that GitHub code scanning reads. The text ends with a line break. */
-export function renderSarif(results: readonly Located[], version: string): string {
+export function renderSarif(results: readonly LocatedResult[], version: string): string {
   const ids = [...new Set(results.map(({ rule }) => rule))].toSorted();
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
@@ -57,33 +57,37 @@ const escapeMessage = (text: string): string => text.replaceAll('](', '] (').rep
 
 /** Renders the results of `check` as SARIF: errors in profiles, failed budgets and findings. */
 export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): string {
-  const results = rows.flatMap(({ profile, faults, budgets, findings, accepted = [], ignoredQueues }): Located[] => [
-    ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
-    ...budgets.filter(isBroken).map((budget) => ({
-      rule: 'budget',
-      level: gradeResult(budget),
-      message: budgetSentence(budget),
-      file: profile,
-      ...budget.place,
-    })),
-    ...findings.map((finding) => ({
-      rule: finding.rule,
-      level: gradeResult(finding),
-      message: finding.message,
-      file: profile,
-      ...finding.place,
-    })),
-    ...describeIgnoredQueues(ignoredQueues).map((text): Located => ({
-      rule: 'ignored-queues',
-      level: 'info',
-      message: `Ignored: ${text}`,
-      file: profile,
-    })),
-    // Not every SARIF consumer honours suppressions, so accepted findings are also lowered to notes.
-    ...accepted.flatMap(({ rule, reason, finding, place }): Located[] =>
-      finding === undefined ? [] : [{ rule, level: 'info', message: finding.message, reason, file: profile, ...place }],
-    ),
-  ]);
+  const results = rows.flatMap(
+    ({ profile, faults, budgets, findings, accepted = [], ignoredQueues }): LocatedResult[] => [
+      ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
+      ...budgets.filter(isBroken).map((budget) => ({
+        rule: 'budget',
+        level: gradeResult(budget),
+        message: budgetSentence(budget),
+        file: profile,
+        ...budget.place,
+      })),
+      ...findings.map((finding) => ({
+        rule: finding.rule,
+        level: gradeResult(finding),
+        message: finding.message,
+        file: profile,
+        ...finding.place,
+      })),
+      ...describeIgnoredQueues(ignoredQueues).map((text): LocatedResult => ({
+        rule: 'ignored-queues',
+        level: 'info',
+        message: `Ignored: ${text}`,
+        file: profile,
+      })),
+      // Not every SARIF consumer honours suppressions, so accepted findings are also lowered to notes.
+      ...accepted.flatMap(({ rule, reason, finding, place }): LocatedResult[] =>
+        finding === undefined
+          ? []
+          : [{ rule, level: 'info', message: finding.message, reason, file: profile, ...place }],
+      ),
+    ],
+  );
   return renderSarif(results, version);
 }
 

@@ -9,8 +9,8 @@ import {
   storeName,
 } from '../../model/index.ts';
 import { chosen, isDefault, type Role, sentenceCase } from '../../model/inputs.ts';
-import { amountOf, joinedByCommas, type Text, type Tone } from '../content.ts';
-import { fillTemplate, present, templateText } from '../template.ts';
+import { amountOf, joinWithCommas, type Text, type Tone } from '../content.ts';
+import { fillTemplate, omitUndefined, templateText } from '../template.ts';
 import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
 import { listUnmet } from '../sections/limits.ts';
 
@@ -47,7 +47,7 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
     {
       id: 'producer',
       title: 'Producer',
-      details: present([
+      details: omitUndefined([
         amountOf(plan, 'traffic.perSecond'),
         hasTable(designOf(verdict), 'outbox') ? 'outbox' : undefined,
       ]),
@@ -56,7 +56,7 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
     {
       id: 'broker',
       title: 'Broker',
-      details: present([
+      details: omitUndefined([
         system('source') ?? (isLog ? 'partitioned log' : 'queue'),
         isLog ? describeCount(plan, 'source.partitions', 'partition') : undefined,
       ]),
@@ -65,10 +65,10 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
     {
       id: 'consumer',
       title: 'Consumer',
-      details: present([describeCount(plan, 'consumer.instances', 'instance')]),
+      details: omitUndefined([describeCount(plan, 'consumer.instances', 'instance')]),
       hop: describeOutcome(plan, verdict),
     },
-    { id: 'store', title: nameTarget(plan), details: present([system('effect')]) },
+    { id: 'store', title: nameTarget(plan), details: omitUndefined([system('effect')]) },
   ];
   return hasConsumer ? stages : stages.slice(0, 2);
 }
@@ -118,7 +118,7 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
     return { tone: 'warning', text: 'Messages are lost instead of redelivered' };
   }
   if (publishesOnly(plan.profile)) return { tone: 'info', text: 'Left to the consumers' };
-  const removers = present(
+  const removers = omitUndefined(
     (design.components ?? [design]).map(({ name, passes }) => nameRemover(plan, name, passes?.[cause])),
   );
   if (removers.length === 0) return { tone: verdict.guarantee === 'full' ? 'info' : 'failure', text: 'Not removed' };
@@ -127,14 +127,14 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
   const verb = design.hasIdempotentEffect === true ? 'Made harmless by ' : 'Removed by ';
   return {
     tone: mayExpire || isFailing(plan, verdict) ? 'warning' : 'good',
-    text: [verb, ...joinedByCommas(removers)],
+    text: [verb, ...joinWithCommas(removers)],
   };
 }
 
 function nameRemover(plan: Plan, name: string, passage: Passage = 'all'): Text | undefined {
   if (passage === 'all') return undefined;
   if (passage === 'none') return { strong: name };
-  const [window] = present(passage.within.map((id) => amountOf(plan, id))).toSorted((a, b) => b.value - a.value);
+  const [window] = omitUndefined(passage.within.map((id) => amountOf(plan, id))).toSorted((a, b) => b.value - a.value);
   return window && [{ strong: name }, ' (window ', window, ')'];
 }
 
@@ -151,7 +151,7 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
         : isInferred
           ? 'none, if the conditions hold'
           : [missed, ...qualifyMissed(verdict)],
-    notes: present([...unmet, describeRisk(plan, verdict), { text: `Not covered: ${verdict.uncovered}.` }]),
+    notes: omitUndefined([...unmet, describeRisk(plan, verdict), { text: `Not covered: ${verdict.uncovered}.` }]),
   };
 }
 

@@ -7,7 +7,7 @@ import {
   type Plan,
 } from '../../model/index.ts';
 import { type Amount, amountOf } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 const producerCauses = ['producerRetry', 'upstreamResend', 'outboxRelay'] as const;
 
@@ -29,7 +29,7 @@ function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): bool
   const passage = passes[cause];
   if (typeof passage === 'string') return passage === 'none';
   const delays = plan.horizons.filter(({ id }) => listCountedDelays(cause).some((delay) => delay.id === id));
-  return present(passage.within.map((id) => amountOf(plan, id))).some((window) =>
+  return omitUndefined(passage.within.map((id) => amountOf(plan, id))).some((window) =>
     delays.every(({ seconds }) => seconds <= window.value),
   );
 }
@@ -44,7 +44,7 @@ export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefi
   // A design without a rule for the producer side removes nothing there.
   const fallback = passes === undefined ? 'duplicates.hop1' : '';
   const sides = [figures.hop1Left ?? fallback, figures.hop2Left ?? ''].map((id) => amountOf(plan, id));
-  const value = present(sides).reduce((sum, side) => sum + side.value, 0);
+  const value = omitUndefined(sides).reduce((sum, side) => sum + side.value, 0);
   const uncounted = [...plan.unknownCauses.map(({ figure }) => figure), ...plan.unbounded];
   const isComplete =
     sides.every((side) => side !== undefined && side.bound === undefined) ||

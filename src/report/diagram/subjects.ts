@@ -1,5 +1,5 @@
 import { type DesignVerdict, keepsOwnDesign, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 /** A design that the diagrams and the checklist describe. */
 export interface Subject {
@@ -36,7 +36,7 @@ export function listSubjects(stated: Plan): readonly Subject[] {
   const plan = planCorrected(stated) ?? stated;
   const isFixed = plan !== stated && stated.review?.key === stated.recommendation.key;
   const reviewed = isFixed ? findRecommended(stated) : findReviewed(stated);
-  return present([
+  return omitUndefined([
     reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed, plan: stated },
     findAdvised(stated, plan),
   ]);

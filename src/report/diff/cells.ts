@@ -2,24 +2,24 @@ import type { ResolvedInput } from '../../model/inputs.ts';
 import { isNegligible, printEstimate, type Unit } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { type Amount, amountText, printAmounts } from '../content.ts';
-import { inputText, present } from '../template.ts';
+import { inputText, omitUndefined } from '../template.ts';
 
 /** The placeholder for a value that one of the two compared plans, `base` (old) or `head` (new), does not have. */
-export const absent = '–';
+export const missingValue = '–';
 
 /** Formats an input. A range is shown as written, because its most likely value may be the same in both plans. */
 export function describeInput(input: ResolvedInput | undefined): string {
-  if (input === undefined) return absent;
+  if (input === undefined) return missingValue;
   return input.range === undefined ? inputText(input) : input.written;
 }
 
 /** Formats the old and new values together, with enough digits to show that they differ. */
-export function printSides(base: number | undefined, head: number | undefined, unit: Unit | undefined): string[] {
+export function printBaseAndHead(base: number | undefined, head: number | undefined, unit: Unit | undefined): string[] {
   const amounts = [base, head].map((value): Amount | undefined =>
     value === undefined ? undefined : { value, unit: unit ?? '1' },
   );
-  const printed = printAmounts(present(amounts));
-  return amounts.map((amount) => (amount === undefined ? absent : amountText(amount, printed)));
+  const printed = printAmounts(omitUndefined(amounts));
+  return amounts.map((amount) => (amount === undefined ? missingValue : amountText(amount, printed)));
 }
 
 /**
@@ -35,7 +35,7 @@ export function printSigned(value: number, unit: Unit): string {
 }
 
 /** The smallest relative change to report. Estimates have three significant digits, so a smaller one is noise. */
-export const leastChange = 0.005;
+export const minRelativeChange = 0.005;
 
 /**
  * Whether only one plan has the value, or it changes by at least `leastChange`. A size must also change by at least a
@@ -43,7 +43,7 @@ export const leastChange = 0.005;
  */
 export function isNoticeable(base: number | undefined, head: number | undefined, unit: Unit): boolean {
   if (base === undefined || head === undefined) return base !== head;
-  return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : unit === 'USD' ? 0.01 : 0, base * leastChange);
+  return Math.abs(head - base) >= Math.max(unit === 'B' ? 1 : unit === 'USD' ? 0.01 : 0, base * minRelativeChange);
 }
 
 /** `+$6.14 (+50%)` for a size or a price, and otherwise `+50%`; empty if either value is missing. */

@@ -11,11 +11,18 @@ import {
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import type { Cell, TableColumn, ListItem, Section } from '../content.ts';
-import { absent, describeInput, leastChange, printRelative, printSides, printSigned } from './cells.ts';
+import {
+  missingValue,
+  describeInput,
+  minRelativeChange,
+  printRelative,
+  printBaseAndHead,
+  printSigned,
+} from './cells.ts';
 import { describeFinding } from '../fleet/remarks.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { listAccepted } from '../sections/accepted.ts';
-import { inputText, originText, paragraph, present } from '../template.ts';
+import { inputText, originText, paragraph, omitUndefined } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { isNegligible } from '../../units/index.ts';
@@ -75,7 +82,7 @@ export const diffTitle = ({ base, head }: PlanDiff): string => `${nameSnapshot(b
 function headingOf(diff: PlanDiff): string {
   const failures = diff.findings.came.filter(({ level }) => level === 'failure').length;
   const lead = failures === 0 ? describeCostChange(diff) : `${failures} new ${failures === 1 ? 'failure' : 'failures'}`;
-  return present([lead, diffTitle(diff)]).join(': ');
+  return omitUndefined([lead, diffTitle(diff)]).join(': ');
 }
 
 function nameSnapshot({ name, savedBy }: PlanSnapshot): string {
@@ -95,7 +102,7 @@ function summarizeDiff(diff: PrintedDiff, maxItems: number): Section {
   // `came` and `went` are the new and resolved findings. `unseen` has configuration edits that neither plan reflects.
   const differences = [diff.inputs, diff.figures, findings.came, findings.went, change?.unseen ?? []];
   const isSame = differences.every(({ length }) => length === 0);
-  const notes = present([
+  const notes = omitUndefined([
     cause &&
       recommendationText(diff)
         .join(' ')
@@ -131,7 +138,7 @@ function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
   if (diff.full !== true) return [fitSummary(diff)];
   const visible = diff.figures.filter(isVisible);
   const designMetrics = visible.filter(({ id }) => id.startsWith('design.'));
-  return present([
+  return omitUndefined([
     summarizeDiff(diff, Infinity),
     findingsSection(diff),
     listAccepted(diff.head.accepted ?? []),
@@ -149,7 +156,7 @@ function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
 /** Whether a metric changed enough to show in a table. Smaller changes appear only in JSON. */
 function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange): boolean {
   if (relative !== undefined && Math.abs(relative) < 0.001) return false;
-  const [before, after] = printSides(base, head, unit);
+  const [before, after] = printBaseAndHead(base, head, unit);
   return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }
 
@@ -177,13 +184,13 @@ function figuresSection(title: string, changes: readonly FigureChange[]): Sectio
 }
 
 function figureRow({ label, unit, base, head, absolute, relative }: FigureChange): Cell[] {
-  const [before = absent, after = absent] = printSides(base, head, unit);
+  const [before = missingValue, after = missingValue] = printBaseAndHead(base, head, unit);
   return [
     label,
     before,
     after,
-    absolute === undefined ? absent : printSigned(absolute, unit ?? '1'),
-    relative === undefined || Math.abs(relative) < leastChange ? '' : printRelative(relative),
+    absolute === undefined ? missingValue : printSigned(absolute, unit ?? '1'),
+    relative === undefined || Math.abs(relative) < minRelativeChange ? '' : printRelative(relative),
   ];
 }
 
@@ -211,7 +218,9 @@ export function renderDiffText(diff: PrintedDiff, layout: Layout): string {
 
 /** Renders a diff as a Markdown comment, without metrics that barely change. The result ends with a line break. */
 export function renderDiffMarkdown(diff: PrintedDiff): string {
-  const figures = diff.figures.filter(({ relative }) => relative === undefined || Math.abs(relative) >= leastChange);
+  const figures = diff.figures.filter(
+    ({ relative }) => relative === undefined || Math.abs(relative) >= minRelativeChange,
+  );
   return markdownSections(headingOf(diff), reviewDiff({ ...diff, figures }, true));
 }
 

@@ -1,7 +1,7 @@
 import { evaluateTerm, type Operand, type Term } from '../../model/index.ts';
 import { estimateDigits, parseQuantity, printEstimate, printExtreme, printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
-import type { Inline, Stated, Text } from '../content.ts';
+import type { Inline, InputValueText, Text } from '../content.ts';
 
 function printNumber({ value, unit }: Operand, digits: number): string {
   const isUsual = digits === estimateDigits;
@@ -15,7 +15,7 @@ function printNumber({ value, unit }: Operand, digits: number): string {
 }
 
 /** A number that opens its own explanation on the page. */
-export const printOperand = (operand: Operand, digits: number = estimateDigits): Stated => ({
+export const printOperand = (operand: Operand, digits: number = estimateDigits): InputValueText => ({
   stated: printNumber(operand, digits),
   path: operand.name ?? '',
 });

@@ -1,9 +1,9 @@
 import { allTables, listOperands, type Operand, type Plan, type Term } from '../../model/index.ts';
 import { inputAt, isStated, type ResolvedInput, withValues } from '../../model/inputs.ts';
 import type { Block, Cell, Inline } from '../content.ts';
-import { inputText, labelColumns, originText, present, tableOf } from '../template.ts';
+import { inputText, labelColumns, originText, omitUndefined, tableOf } from '../template.ts';
 import { printOperand, printTerm } from './arithmetic.ts';
-import { constantNamed, derivedNamed } from './origins.ts';
+import { findConstant, findDerivedInput } from './origins.ts';
 import { findDecision, isPlain, type Trace } from './trace.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -42,7 +42,7 @@ const worth = { perLevel: 0.9, perOperand: 0.85, perConstant: 0.65, lopsided: 0.
 
 function rate(term: Term): number {
   const operands = listOperands(term);
-  const constants = operands.filter((operand) => !isPlain(operand) && constantNamed(operand.name ?? '') !== undefined);
+  const constants = operands.filter((operand) => !isPlain(operand) && findConstant(operand.name ?? '') !== undefined);
   const isLopsided = weigh(term, 1).some(([, weight]) => weight < 0.001);
   return (
     (isLopsided ? worth.lopsided : worth.perLevel) *
@@ -89,8 +89,8 @@ function describeInput(plan: Plan, operand: Operand): readonly Cell[] | undefine
 
 /** The stated inputs behind a number that the planner derives without a formula, except those that select the design. */
 function listStated({ profile }: Plan, { name = '', value }: Operand): readonly ResolvedInput[] {
-  const derived = derivedNamed(name);
-  return present((derived?.from ?? []).map((path) => profile.inputs.get(path))).filter((input) => {
+  const derived = findDerivedInput(name);
+  return omitUndefined((derived?.from ?? []).map((path) => profile.inputs.get(path))).filter((input) => {
     if (!isStated(profile, input.path)) return false;
     if (typeof input.value !== 'number') return !/^(?:design|source|effect)\b/.test(input.path);
     return derived?.value(withValues(profile, { [input.path]: 2 * input.value + 1 })) !== value;
@@ -107,7 +107,7 @@ export function splitLabel(label: string): readonly [table: string | undefined, 
 function describeFixed(plan: Plan, trace: Trace, operand: Operand): readonly Cell[] {
   const { name = '' } = operand;
   const figure = trace.findFigure(name);
-  const words = constantNamed(name)?.note ?? splitLabel((figure ?? derivedNamed(name))?.label ?? name)[1];
+  const words = findConstant(name)?.note ?? splitLabel((figure ?? findDerivedInput(name))?.label ?? name)[1];
   const stated = listStated(plan, operand).map(
     (input) => `${input.path}${Array.isArray(input.value) ? '' : ` = ${inputText(input)}`}`,
   );
@@ -154,6 +154,9 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
   const prose = { head: '', align: 'left', prose: true } as const;
   return {
     steps,
-    blocks: present([tableOf([...labelColumns, prose], inputs), tableOf([{ head: '', align: 'left' }, prose], fixed)]),
+    blocks: omitUndefined([
+      tableOf([...labelColumns, prose], inputs),
+      tableOf([{ head: '', align: 'left' }, prose], fixed),
+    ]),
   };
 }

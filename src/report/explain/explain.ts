@@ -4,8 +4,8 @@ import { isHeadlineId, type Plan, readResults } from '../../model/index.ts';
 import { searchNames } from '../../profile/search.ts';
 import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
 import type { Step } from './calculation.ts';
-import { explainInput, readersOf } from './input.ts';
-import { behind, constantNamed, declaredFigure, type Origins } from './origins.ts';
+import { explainInput, listMetricsUsing } from './input.ts';
+import { collectDependencies, findConstant, findDeclaredFigure, type Dependencies } from './origins.ts';
 import { renderTree } from './tree.ts';
 import { drawWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
 import { figureDocuments, inputDocument } from '../plan/json.ts';
@@ -23,13 +23,13 @@ const columns: readonly TableColumn[] = [
 ];
 
 /** The arguments of the `explain` command. Without an id, it lists all metrics. */
-export interface Question {
+export interface ExplainRequest {
   readonly plan: Plan;
   readonly id: string | undefined;
   readonly full?: boolean | undefined;
 }
 
-export function renderExplanationText({ plan, id, full }: Question, layout: Layout): string {
+export function renderExplanationText({ plan, id, full }: ExplainRequest, layout: Layout): string {
   if (id === undefined) return renderFigureList(plan, layout);
   const explanation = renderExplanation(plan, id, layout, full);
   if (explanation === undefined) throw new Error(`${id} is known, but has no explanation`);
@@ -64,7 +64,7 @@ const maxLines = { metric: 40, input: 30 };
 /** Explains how a metric or a headline figure is calculated, or what an input means. Undefined for any other name. */
 export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
   const id = resolveName(plan, name);
-  const figure = declaredFigure(plan, id);
+  const figure = findDeclaredFigure(plan, id);
   if (full && figure !== undefined) return joinParts([renderTree(plan, figure, layout)]);
   const board = drawWhiteboard(plan, id);
   if (board === undefined) return renderInput(plan, id, layout, full);
@@ -136,22 +136,22 @@ const joinParts = (parts: readonly (readonly string[])[]): string =>
   parts.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n');
 
 /** Renders an explanation as JSON, or all metrics if there is no id. The result ends with a line break. */
-export const renderExplanationJson = ({ plan, id }: Question, { version }: ReportLayout): string =>
+export const renderExplanationJson = ({ plan, id }: ExplainRequest, { version }: ReportLayout): string =>
   printJson(explainDocument(plan, id, version));
 
 function explainDocument(plan: Plan, id: string | undefined, version: string): ExplainDocument {
   const head = { schema: 'dedup-planner/explanation/v1', version } as const;
   if (id === undefined)
     return { ...head, ...documentDependencies(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
-  const figure = declaredFigure(plan, id);
+  const figure = findDeclaredFigure(plan, id);
   if (figure !== undefined)
-    return { ...head, asked: id, meaning: figure.note, ...documentDependencies(plan, behind(plan, [id])) };
+    return { ...head, asked: id, meaning: figure.note, ...documentDependencies(plan, collectDependencies(plan, [id])) };
   // A headline figure also gets `matches`, the search results for its name, because scripts may rely on that field.
   if (isHeadlineId(id))
     return {
       ...head,
       asked: id,
-      ...documentDependencies(plan, behind(plan, listHeadlineMetrics(plan, id))),
+      ...documentDependencies(plan, collectDependencies(plan, listHeadlineMetrics(plan, id))),
       matches: [...searchNames(id)],
     };
   const path = resolveName(plan, id);
@@ -160,12 +160,12 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
     asked: id,
     meaning: inputAt(path)?.note ?? '',
     ...documentDependencies(plan, { figures: [], inputs: [path], constants: [] }),
-    readBy: readersOf(plan, path).map((reader) => reader.id),
+    readBy: listMetricsUsing(plan, path).map((reader) => reader.id),
     ...(path !== id && { matches: [...searchNames(id)] }),
   };
 }
 
-function documentDependencies(plan: Plan, { figures, inputs, constants }: Origins) {
+function documentDependencies(plan: Plan, { figures, inputs, constants }: Dependencies) {
   return {
     figures: figureDocuments(plan, figures),
     inputs: Object.fromEntries(
@@ -176,7 +176,7 @@ function documentDependencies(plan: Plan, { figures, inputs, constants }: Origin
     ),
     constants: Object.fromEntries(
       constants.flatMap((name) => {
-        const constant = constantNamed(name);
+        const constant = findConstant(name);
         return constant === undefined
           ? []
           : [[name, { value: constant.value, unit: constant.unit, note: constant.note }]];

@@ -11,8 +11,8 @@ import {
 } from '../../model/index.ts';
 import { applies, inputAt, type ResolvedInput, sentenceCase } from '../../model/inputs.ts';
 import { amountText, type Block } from '../content.ts';
-import { fillRounded, inputText, labelColumns, originText, present, tableOf } from '../template.ts';
-import { whyAbsent } from './origins.ts';
+import { fillRounded, inputText, labelColumns, originText, omitUndefined, tableOf } from '../template.ts';
+import { explainMissingInput } from './origins.ts';
 import type { Whiteboard } from './whiteboard.ts';
 
 /**
@@ -29,10 +29,10 @@ export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
   const value = effective === undefined ? 'n/a' : inputText({ path, value: effective.value });
   // The profile has a default for this input, but the plan does not use it.
   const isModelled = usedInput === undefined && plan.profile.inputs.has(path) && applies(plan.profile, path);
-  const absence = isModelled ? "not set, so the store's size model applies" : whyAbsent(plan, path);
+  const absence = isModelled ? "not set, so the store's size model applies" : explainMissingInput(plan, path);
   const source = usedInput === undefined ? `${sentenceCase(absence)}.` : describeOrigin(usedInput);
   const unused = plan.unused.find((each) => each.input === path);
-  const notes = present([
+  const notes = omitUndefined([
     declaration.note,
     decision === undefined
       ? source
@@ -68,7 +68,7 @@ function describeOrigin({ written, origin }: ResolvedInput): string {
 }
 
 /** The metrics whose formulas use an input, either directly or through a value that is derived from it. */
-export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
+export function listMetricsUsing(plan: Plan, path: string): readonly SheetFigure[] {
   const derived = [...derivedInputs].flatMap(([name, { from }]) => (from.some((key) => key === path) ? [name] : []));
   const names = new Set([path, ...derived]);
   return sheetFor(plan.profile).figures.filter(({ reads }) => reads.some((name) => names.has(name)));
@@ -79,7 +79,7 @@ export function readersOf(plan: Plan, path: string): readonly SheetFigure[] {
  * input directly, and then those that apply to the selected design.
  */
 function readerBlocks(plan: Plan, path: string, maxRows: number): Block[] {
-  const readers = readersOf(plan, path);
+  const readers = listMetricsUsing(plan, path);
   const rank = ({ id, reads }: SheetFigure): number =>
     2 * Number(!reads.includes(path)) + Number(!plan.figures.has(id) || findUnselectedTable(plan, id) !== undefined);
   const directCount = readers.filter(({ reads }) => reads.includes(path)).length;

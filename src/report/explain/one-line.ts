@@ -13,7 +13,7 @@ import { nameKey } from '../../profile/input-names.ts';
 import { type Inline, plainText, type Text } from '../content.ts';
 import { printOperand, printTerm } from './arithmetic.ts';
 import { splitLabel } from './calculation.ts';
-import { constantNamed, derivedNamed } from './origins.ts';
+import { findConstant, findDerivedInput } from './origins.ts';
 import { findDecision, isPlain, type Trace, tracePlan } from './trace.ts';
 
 /** More numbers do not read as one line. */
@@ -74,8 +74,8 @@ function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined 
     return stated === printOperand(operand).stated ? undefined : stated;
   }
   return (
-    constantNamed(name)?.note.split(', ')[0] ??
-    splitLabel((trace.findFigure(name) ?? derivedNamed(name))?.label ?? name)[1]
+    findConstant(name)?.note.split(', ')[0] ??
+    splitLabel((trace.findFigure(name) ?? findDerivedInput(name))?.label ?? name)[1]
   );
 }
 

@@ -28,7 +28,7 @@ import { quoteForShell } from '../../errors/shell-word.ts';
  * Finds a metric in the plan, or else its declaration if the plan has no value for it. Returns undefined if `id` is not
  * a metric.
  */
-export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined {
+export function findDeclaredFigure(plan: Plan, id: string): SheetFigure | undefined {
   return (
     plan.figures.get(id) ??
     sheetFor(plan.profile).figures.find((figure) => figure.id === id) ??
@@ -38,17 +38,17 @@ export function declaredFigure(plan: Plan, id: string): SheetFigure | undefined 
 
 const constantsByName: ReadonlyMap<string, Constant> = new Map(Object.entries(constants));
 
-export const constantNamed = (name: string): Constant | undefined => constantsByName.get(name);
+export const findConstant = (name: string): Constant | undefined => constantsByName.get(name);
 
 /** Finds a derived input: a number that is computed from inputs for use in formulas, such as the sum of a list. */
-export const derivedNamed = (name: string): DerivedInput | undefined => derivedInputs.get(name);
+export const findDerivedInput = (name: string): DerivedInput | undefined => derivedInputs.get(name);
 
 /** The value of a metric, constant or input that an expression names; undefined if it has no value in this plan. */
 function findValue(plan: Plan, name: string): Amount | undefined {
-  const known = amountOf(plan, name) ?? constantNamed(name);
+  const known = amountOf(plan, name) ?? findConstant(name);
   if (known !== undefined) return { value: known.value, unit: known.unit };
   const value = inputNumber(plan.profile, name);
-  return Number.isNaN(value) ? undefined : { value, unit: inputUnit(name) ?? derivedNamed(name)?.unit ?? '1' };
+  return Number.isNaN(value) ? undefined : { value, unit: inputUnit(name) ?? findDerivedInput(name)?.unit ?? '1' };
 }
 
 /** Matches the name of a metric, input, constant or function in an expression. */
@@ -69,12 +69,13 @@ export function originBlocks(plan: Plan, paths: readonly string[]): Block[] {
 
 function originRow(plan: Plan, path: string): Cell[] {
   const input = plan.profile.inputs.get(path);
-  if (input === undefined || !applies(plan.profile, path)) return [{ code: path }, '–', '', whyAbsent(plan, path)];
+  if (input === undefined || !applies(plan.profile, path))
+    return [{ code: path }, '–', '', explainMissingInput(plan, path)];
   return [{ code: path }, inputText(input), input.written, originText(input.origin)];
 }
 
 /** Why an input has no value: it is not set, or it applies only for other values of another input. */
-export function whyAbsent(plan: Plan, path: string): string {
+export function explainMissingInput(plan: Plan, path: string): string {
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined || applies(plan.profile, path)) return 'not set';
   return `applies only when ${condition.path} is ${condition.is.join(' or ')}`;
@@ -84,7 +85,7 @@ export function whyAbsent(plan: Plan, path: string): string {
 export function constantBlocks(names: readonly string[]): Block[] {
   const columns = ['constant', 'value', 'meaning'].map((head) => ({ head, align: 'left' }) as const);
   const rows = names.flatMap((name): Cell[][] => {
-    const constant = constantNamed(name);
+    const constant = findConstant(name);
     return constant === undefined
       ? []
       : [[{ code: name }, printQuantity(constant.value, constant.unit), constant.note]];
@@ -95,20 +96,20 @@ export function constantBlocks(names: readonly string[]): Block[] {
 const addHeading = (text: string, table: Table): [Heading, Table] => [{ kind: 'heading', text }, table];
 
 /** The names of everything that a metric depends on, directly or indirectly. */
-export interface Origins {
+export interface Dependencies {
   readonly figures: readonly string[];
   readonly inputs: readonly string[];
   readonly constants: readonly string[];
 }
 
 /** Collects the given metrics or inputs, and all metrics, inputs and constants that they depend on. */
-export function behind(plan: Plan, names: readonly string[]): Origins {
+export function collectDependencies(plan: Plan, names: readonly string[]): Dependencies {
   const figures = new Set<string>();
   const inputs = new Set<string>();
   const usedConstants = new Set<string>();
   const visit = (name: string): void => {
-    const figure = declaredFigure(plan, name);
-    if (figure === undefined) for (const path of derivedNamed(name)?.from ?? [name]) inputs.add(path);
+    const figure = findDeclaredFigure(plan, name);
+    if (figure === undefined) for (const path of findDerivedInput(name)?.from ?? [name]) inputs.add(path);
     if (figure === undefined || figures.has(name)) return;
     figures.add(name);
     for (const constant of constantsIn(figure.expression)) usedConstants.add(constant);
@@ -136,7 +137,7 @@ export function absenceBlocks(plan: Plan, figure: SheetFigure, maxInputs: number
 }
 
 function describeMissingInput(plan: Plan, path: string): ListItem {
-  const [key, reason] = [nameKey(path, plan.profile), whyAbsent(plan, path)];
+  const [key, reason] = [nameKey(path, plan.profile), explainMissingInput(plan, path)];
   const declaration = inputAt(path);
   const example = declaration !== undefined && 'example' in declaration ? declaration.example : undefined;
   const hint = example === undefined || reason !== 'not set' ? '' : ` (example: ${key}=${quoteForShell(example)})`;
@@ -148,10 +149,10 @@ function describeMissingInput(plan: Plan, path: string): ListItem {
  * assumed if none of its inputs is missing, or if it has its direct inputs and uses an unbounded metric.
  */
 function isUnbounded(plan: Plan, name: string): boolean {
-  const figure = plan.figures.has(name) ? undefined : declaredFigure(plan, name);
+  const figure = plan.figures.has(name) ? undefined : findDeclaredFigure(plan, name);
   if (figure === undefined) return false;
   if (listMissingInputs(plan, figure.reads).length === 0) return true;
-  const inputs = figure.reads.filter((read) => declaredFigure(plan, read) === undefined);
+  const inputs = figure.reads.filter((read) => findDeclaredFigure(plan, read) === undefined);
   return listMissingInputs(plan, inputs).length === 0 && figure.reads.some((read) => isUnbounded(plan, read));
 }
 
@@ -160,9 +161,9 @@ function listMissingInputs(plan: Plan, names: readonly string[], visited: Set<st
   return names.flatMap((name): string[] => {
     if (visited.has(name) || findValue(plan, name) !== undefined) return [];
     visited.add(name);
-    const derived = derivedNamed(name);
+    const derived = findDerivedInput(name);
     if (derived !== undefined) return listMissingInputs(plan, derived.from, visited);
-    const figure = declaredFigure(plan, name);
+    const figure = findDeclaredFigure(plan, name);
     return figure === undefined ? [name] : listMissingInputs(plan, figure.reads, visited);
   });
 }
@@ -173,7 +174,7 @@ export function valueText(plan: Plan, name: string): string {
 }
 
 /** Replaces the names in an expression with their values and units. `reads` lists its metrics and inputs. */
-export function withNumbers(plan: Plan, expression: string, reads: readonly string[]): string {
+export function substituteValues(plan: Plan, expression: string, reads: readonly string[]): string {
   const printed = formatValues(plan, [...reads, ...constantsIn(expression)]);
   const isProduct = /[*/]/.test(expression);
   return expression.replaceAll(nameInExpression, (name) => {

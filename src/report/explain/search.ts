@@ -2,7 +2,7 @@ import type { ExplainDocument } from '../../documents/explain.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import type { SearchMatch } from '../../profile/search.ts';
 import { findSystem } from '../../systems/index.ts';
-import { type Layout, onOneLine, type ReportLayout, wrap } from '../text/wrap.ts';
+import { type Layout, toSingleLine, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -20,7 +20,7 @@ export function renderSearchText({ query, matches }: SearchResult, { width, colo
     if (found.length === 0) return [];
     const hidden = found.length - maxShownPerKind;
     return [
-      ...wrap(`${heading} matching "${onOneLine(query)}"`, width, 0).map((line) => color.bold(line)),
+      ...wrap(`${heading} matching "${toSingleLine(query)}"`, width, 0).map((line) => color.bold(line)),
       ...found
         .slice(0, maxShownPerKind)
         .flatMap(({ id, label, note }) => [

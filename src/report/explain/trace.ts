@@ -14,7 +14,7 @@ import {
 import { listPlaceholders } from '../../model/inputs.ts';
 import type { Unit } from '../../units/index.ts';
 import { inputUnit } from '../template.ts';
-import { constantNamed, derivedNamed } from './origins.ts';
+import { findConstant, findDerivedInput } from './origins.ts';
 
 /** Follows the numbers of a plan to where they are computed or stated. */
 export interface Trace {
@@ -52,7 +52,7 @@ export function tracePlan(plan: Plan): Trace {
   }
 
   function resolve(name: string): Operand {
-    const [constant, derived] = [constantNamed(name), derivedNamed(name)];
+    const [constant, derived] = [findConstant(name), findDerivedInput(name)];
     const value = (constant ?? plan.figures.get(name))?.value ?? read(name);
     const unit = (constant ?? derived ?? findFigure(name))?.unit ?? inputUnit(name) ?? '1';
     const isSame = (other: number, otherUnit: Unit | undefined): boolean =>

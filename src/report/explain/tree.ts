@@ -1,16 +1,16 @@
 import { commonFigures, inputNumber, type Plan, type SheetFigure } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { renderBlocks } from '../text/blocks.ts';
-import { type Layout, onOneLine, wrap, wrapBeside } from '../text/wrap.ts';
+import { type Layout, toSingleLine, wrap, wrapAfterBullet } from '../text/wrap.ts';
 import {
   absenceBlocks,
   constantBlocks,
   constantsIn,
-  declaredFigure,
-  derivedNamed,
+  findDeclaredFigure,
+  findDerivedInput,
   originBlocks,
   valueText,
-  withNumbers,
+  substituteValues,
 } from './origins.ts';
 
 /** The names visited so far. Each metric is explained only once, and inputs and constants are listed at the end. */
@@ -27,7 +27,7 @@ interface VisitedNames {
 function listDependencies(plan: Plan, { id, reads }: SheetFigure): readonly string[] {
   const statedBy = commonFigures[id]?.statedBy;
   const isStated = statedBy !== undefined && !Number.isNaN(inputNumber(plan.profile, statedBy));
-  return isStated ? reads.filter((name) => declaredFigure(plan, name) === undefined) : reads;
+  return isStated ? reads.filter((name) => findDeclaredFigure(plan, name) === undefined) : reads;
 }
 
 /** Explains a metric and, indented below it, every metric that its formula uses. */
@@ -35,7 +35,7 @@ function explainFigure(plan: Plan, figure: SheetFigure, layout: Layout, visited:
   visited.figures.add(figure.id);
   for (const name of constantsIn(figure.expression)) visited.constants.add(name);
   const below = listDependencies(plan, figure).flatMap((name): string[] => {
-    const dependency = declaredFigure(plan, name);
+    const dependency = findDeclaredFigure(plan, name);
     if (dependency === undefined) return explainInput(plan, name, layout, visited, depth + 1);
     return visited.figures.has(name) ? [] : ['', ...explainFigure(plan, dependency, layout, visited, depth + 1)];
   });
@@ -47,11 +47,11 @@ function figureLines(plan: Plan, figure: SheetFigure, { width, color }: Layout, 
   const indent = depth * 2;
   const value = valueText(plan, figure.id);
   const title = wrap(`${figure.id} = ${value}`, width, indent).map((line) => color.bold(line));
-  const numbers = withNumbers(plan, figure.expression, figure.reads);
+  const numbers = substituteValues(plan, figure.expression, figure.reads);
   const formula = [
     ...wrap(figure.expression, width, indent + 2),
-    ...(numbers === value ? [] : wrapBeside('=', numbers, width, indent + 2)),
-    ...wrapBeside('=', value, width, indent + 2),
+    ...(numbers === value ? [] : wrapAfterBullet('=', numbers, width, indent + 2)),
+    ...wrapAfterBullet('=', value, width, indent + 2),
   ];
   return [
     ...title,
@@ -69,7 +69,7 @@ const maxListedInputs = 12;
  * those inputs are recorded.
  */
 function explainInput(plan: Plan, name: string, { width }: Layout, visited: VisitedNames, depth: number): string[] {
-  const derived = derivedNamed(name);
+  const derived = findDerivedInput(name);
   if (derived === undefined) {
     visited.inputs.add(name);
     return [];
@@ -82,7 +82,7 @@ function explainInput(plan: Plan, name: string, { width }: Layout, visited: Visi
   return [
     '',
     ...wrap(text, width, depth * 2),
-    ...wrap(onOneLine(`${sentenceCase(derived.label)}. ${derived.note}`), width, depth * 2),
+    ...wrap(toSingleLine(`${sentenceCase(derived.label)}. ${derived.note}`), width, depth * 2),
   ];
 }
 

@@ -15,10 +15,10 @@ import {
 import { writeValues } from '../../profile/input-names.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { amountText, plainText } from '../content.ts';
-import { fillRounded, present } from '../template.ts';
+import { fillRounded, omitUndefined } from '../template.ts';
 import { printOperand } from './arithmetic.ts';
 import { calculate, type Calculation } from './calculation.ts';
-import { absenceBlocks, declaredFigure, valueText } from './origins.ts';
+import { absenceBlocks, findDeclaredFigure, valueText } from './origins.ts';
 import { findDecision, tracePlan } from './trace.ts';
 import { printHeadline } from '../headline.ts';
 
@@ -54,7 +54,7 @@ function explainSum(
   const start = { label: trace.findFigure(name)?.label ?? total.label, result, term };
   const unknown = new Set(names.flatMap((id) => plan.figures.get(id)?.without ?? []));
   return {
-    notes: present([
+    notes: omitUndefined([
       decision && `${sentenceCase(decision.kind)} by the planner. ${fillRounded(decision.reason, plan)}`,
       total.grows && 'Nothing is deleted, so it keeps growing. This is the value after one year.',
       unknown.size === 0 ? undefined : `Unknown, and not counted: ${[...unknown].join(', ')}.`,
@@ -68,7 +68,7 @@ function explainMetric(plan: Plan, declared: SheetFigure): Whiteboard {
   const label = capitalize(declared.label);
   const figure = plan.figures.get(id);
   const unbuilt = findUnselectedTable(plan, id);
-  const notes = present([
+  const notes = omitUndefined([
     note,
     unbuilt && `This table is not built. The design of this plan is: ${readHeadline(plan).design}.`,
   ]);
@@ -136,6 +136,6 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
 export function drawWhiteboard(plan: Plan, id: string): Whiteboard | undefined {
   const headline = isHeadlineId(id) ? id : undefined;
   if (headline !== undefined) return explainHeadline(plan, headline);
-  const figure = declaredFigure(plan, id);
+  const figure = findDeclaredFigure(plan, id);
   return figure && explainMetric(plan, figure);
 }

@@ -5,16 +5,16 @@ import { printPercent, printQuantity } from '../../units/index.ts';
 import {
   type Block,
   type Cell,
-  fewDigits,
-  isVacuous,
-  joinedByCommas,
+  approximateDigits,
+  isTrivialBound,
+  joinWithCommas,
   type ListItem,
   plainText,
   type Section,
   type TableColumn,
   type Text,
 } from '../content.ts';
-import { spreadDocument } from '../plan/json.ts';
+import { percentilesDocument } from '../plan/json.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { ReportLayout } from '../text/wrap.ts';
@@ -51,7 +51,7 @@ function figureDocument({
   return {
     unit,
     label,
-    ...(range && { range: spreadDocument(range) }),
+    ...(range && { range: percentilesDocument(range) }),
     inputs: influences.map(({ inputs, first, total, atLow, atHigh }) => ({
       paths: inputs,
       first,
@@ -99,7 +99,7 @@ function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Bloc
   const [items, unaffected]: [ListItem[], Text[]] = [[], []];
   for (const id of headlineIds) {
     const [figure, result] = [headline[id], figures.find((each) => each.figure === id)];
-    if (figure === undefined || result === undefined || isVacuous(figure)) continue;
+    if (figure === undefined || result === undefined || isTrivialBound(figure)) continue;
     const [low = '', high = ''] = [result.range?.low ?? 0, result.range?.high ?? 0].map((value) =>
       printPercentile(figure, value),
     );
@@ -140,7 +140,7 @@ function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Bloc
       `Design: ${headline.design}${basis}. Each figure is for the likely inputs, followed by its range in 90% of ${printQuantity(samples, '1')} samples${inputs.length === 1 ? ` of ${inputs.flat().join(' with ')}` : ''}.`,
     ),
     ...listOf(undefined, items),
-    ...(unaffected.length === 0 ? [] : [paragraph(['Not affected: ', ...joinedByCommas(unaffected), '.'])]),
+    ...(unaffected.length === 0 ? [] : [paragraph(['Not affected: ', ...joinWithCommas(unaffected), '.'])]),
     ...(changes.length === 0
       ? [paragraph('The recommendation and the findings are the same in every sample.')]
       : listOf(undefined, changes)),
@@ -161,7 +161,7 @@ const columns: readonly TableColumn[] = [
 function figureSection({ figure, label, unit, range, influences, because }: FigureSensitivity): Section {
   const title = isHeadlineId(figure) ? label : `${figure} (${label})`;
   if (because !== undefined) return { title, blocks: [paragraph(reasons[because])] };
-  const toCell = (value: number): Cell => (Number.isNaN(value) ? '–' : { value, unit, digits: fewDigits });
+  const toCell = (value: number): Cell => (Number.isNaN(value) ? '–' : { value, unit, digits: approximateDigits });
   const rows = influences.map((influence): Cell[] => [
     inputsText(influence),
     { value: influence.first, unit: 'share', digits: percentDigits },

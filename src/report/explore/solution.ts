@@ -8,7 +8,7 @@ import { printJson } from '../json.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
 /** The result of `solve`: the values of one input for which a metric meets a constraint, and that metric's unit. */
-export interface Solved {
+export interface SolveResult {
   readonly solution: Solution;
   readonly figureUnit: Unit;
   readonly profile?: Profile;
@@ -18,7 +18,7 @@ export interface Solved {
  * Renders the input values that meet the constraint, the metric at the ends of each interval, and the current values of
  * the input and the metric.
  */
-export function renderSolution({ solution, figureUnit, profile }: Solved, { width, color }: Layout): string {
+export function renderSolution({ solution, figureUnit, profile }: SolveResult, { width, color }: Layout): string {
   const { input, constraint, now, intervals, reason, closest } = solution;
   const name = nameKey(input, profile);
   const metricName = constraint.figure.replaceAll(/[\w.]+/g, (id) =>
@@ -67,7 +67,7 @@ function describeCurrent(
 }
 
 /** Renders a solution as JSON, with numbers in base units. */
-export function renderSolutionJson({ solution, figureUnit }: Solved, { version }: ReportLayout): string {
+export function renderSolutionJson({ solution, figureUnit }: SolveResult, { version }: ReportLayout): string {
   return printJson(solutionDocument(solution, figureUnit, version));
 }
 

@@ -15,12 +15,20 @@ import { isFromProfileOrFlag } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
 import { levels } from '../../model/inputs.ts';
 import { printMoney } from '../../units/money.ts';
-import { type Block, type Cell, isVacuous, noteHidden, plainText, type Section, type TableColumn } from '../content.ts';
+import {
+  type Block,
+  type Cell,
+  isTrivialBound,
+  noteHidden,
+  plainText,
+  type Section,
+  type TableColumn,
+} from '../content.ts';
 import { describeInput, isNoticeable, printChange } from '../diff/cells.ts';
 import { describeRunningWindow, hiddenGrowthNote, hidesGrowth } from '../dedup-table-growth.ts';
-import { paragraph, present } from '../template.ts';
+import { paragraph, omitUndefined } from '../template.ts';
 import { describeAtRisk, describeGuarantee } from './guarantees.ts';
-import { describeEntry, type Extent, listRemarks, shorten } from './remarks.ts';
+import { describeAcceptEntry, type ReportLimits, listRemarks, shorten } from './remarks.ts';
 import { printBesideLabel } from '../headline.ts';
 import { negligible } from '../answer/provision.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -43,7 +51,7 @@ export function weighChange(change: ProfileChange, row?: FleetRow): number {
 }
 
 /** One section for each changed profile of a `diff`. */
-export function reviewChanges(changes: readonly ProfileChange[], { profiles, remarks }: Extent): Section[] {
+export function reviewChanges(changes: readonly ProfileChange[], { profiles, remarks }: ReportLimits): Section[] {
   const shown = changes.toSorted((one, other) => weighChange(other) - weighChange(one)).slice(0, profiles);
   const hidden = noteHidden(changes.length - shown.length, 'changed profiles are not shown');
   return [
@@ -94,7 +102,7 @@ export const listNotes = (
   hasTable: boolean,
 ): string[] => [
   ...(inputs.some(({ path, isEdit }) => isEdit && path === 'inbox.window')
-    ? present([describeRunningWindow(base?.headline, head?.headline)])
+    ? omitUndefined([describeRunningWindow(base?.headline, head?.headline)])
     : []),
   ...(hidesGrowth(base?.headline, head?.headline) ? [hiddenGrowthNote] : []),
   ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
@@ -120,7 +128,7 @@ export function reviewChange(change: ProfileChange, most: number): Section {
     ...failures.slice(0, most).flatMap(showFinding),
     ...noteHidden(failures.length - most, 'new failures are not shown'),
     ...listRemarks(
-      accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeEntry(entry) })),
+      accepted.map((entry) => ({ about: `Accepted ${entry.rule}`, text: describeAcceptEntry(entry) })),
       most,
     ),
     ...listRemarks((change.unseen ?? []).map(describeUnseen), most),
@@ -170,7 +178,7 @@ const leastShown: Partial<Record<HeadlineId, number>> = negligible;
 function compareFigure(base: HeadlineFigure | undefined, head: HeadlineFigure | undefined): Cell[][] {
   const { label, unit } = head ?? base ?? {};
   const [before = '', after = ''] = [base, head].map((side) =>
-    side && isVacuous(side) ? '–' : printBesideLabel(side),
+    side && isTrivialBound(side) ? '–' : printBesideLabel(side),
   );
   if (label === undefined || unit === undefined || plainText(before) === plainText(after)) return [];
   const isComparable = base?.basis === head?.basis && base?.grows === head?.grows;

@@ -1,15 +1,15 @@
 import type { Fleet, FleetBudget, FleetFinding, FleetRow, SnapshotFinding } from '../../model/index.ts';
 import type { Section } from '../content.ts';
 import { describeReplaced, isBroken } from '../sections/budgets.ts';
-import { paragraph, present } from '../template.ts';
+import { paragraph, omitUndefined } from '../template.ts';
 import { reviewBudgets } from './budget-changes.ts';
 import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
 import { mergeRemarks, type ProfileRemark } from './groups.ts';
-import { describeEntry, describeFault, describeFinding, type Extent, remarksSection } from './remarks.ts';
+import { describeAcceptEntry, describeFault, describeFinding, type ReportLimits, remarksSection } from './remarks.ts';
 
 export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
 
-export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: Extent): Section | undefined =>
+export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: ReportLimits): Section | undefined =>
   remarksSection(
     'Not checked',
     unselected.map((about) => ({ about, text: 'It was edited, but no profile selects its environment.' })),
@@ -19,7 +19,7 @@ export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: Extent):
 /** A check with a baseline: what changed or fails the run, and the remaining results. Nothing is in both. */
 export function reviewComparison(
   fleet: Fleet,
-  extent: Extent,
+  extent: ReportLimits,
 ): { readonly main: readonly Section[]; readonly rest: readonly Section[] } {
   const { rows, budgetChanges = [] } = fleet;
   const changed = listChanged(fleet);
@@ -41,13 +41,18 @@ export function reviewComparison(
       .filter(
         ({ rule }) => ![...(changes.get(row)?.accepted ?? []), ...row.findings].some((each) => each.rule === rule),
       )
-      .map((entry) => ({ profile: row.profile, key: entry.reason, about: entry.rule, text: describeEntry(entry) }));
+      .map((entry) => ({
+        profile: row.profile,
+        key: entry.reason,
+        about: entry.rule,
+        text: describeAcceptEntry(entry),
+      }));
   // An edited budget can fail a profile that did not change.
   const edited = new Set(budgetChanges.map(({ head }) => head?.expression));
   const failsNewBudget = rows.some(
     (row) => !changes.has(row) && row.budgets.some(({ refused, expression }) => refused && edited.has(expression)),
   );
-  const news = present([
+  const news = omitUndefined([
     remarksSection(
       'Invalid profiles',
       rows.flatMap(({ faults }) => faults.map(describeFault)),
@@ -57,14 +62,14 @@ export function reviewComparison(
     ...reviewEdits(changed, extent),
   ]);
   return {
-    main: present([
+    main: omitUndefined([
       ...(news.length === 0 ? [noChanges] : news),
       noteUnselected(fleet, extent),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
       list('Replaced budgets', (row) => (changes.has(row) ? listReplaced(row) : [])),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),
     ]),
-    rest: present([
+    rest: omitUndefined([
       list('Other warnings', (row) => [
         ...listOthers(row, false),
         ...(changes.has(row) ? [] : listAccepted(row, false)),

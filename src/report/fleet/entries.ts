@@ -13,15 +13,15 @@ import { printPlace } from '../../gate/setting-edits.ts';
 import type { RuleId } from '../../generated/ids.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { type Block, type Cell, joinSentences, noteHidden, plainText, type Section, type Text } from '../content.ts';
-import { describeInput, isNoticeable, printChange, printSides } from '../diff/cells.ts';
+import { describeInput, isNoticeable, printChange, printBaseAndHead } from '../diff/cells.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
-import { paragraph, present } from '../template.ts';
+import { paragraph, omitUndefined } from '../template.ts';
 import { compareSides, describeStatus, listEdits, listNotes, tabulate, weighChange } from './changes.ts';
 import { type Group, groupBy } from '../group-by.ts';
 import { listNames, mergeRemarks, type ProfileRemark } from './groups.ts';
 import { describeUnpinned } from './guarantees.ts';
 import { isLate, listProblems, type Problem } from './problems.ts';
-import { describeEntry, describeFinding, type Extent, listRemarks, shorten } from './remarks.ts';
+import { describeAcceptEntry, describeFinding, type ReportLimits, listRemarks, shorten } from './remarks.ts';
 import { markVerdict } from './verdict.ts';
 import { describeUnseen } from './unseen.ts';
 
@@ -66,7 +66,7 @@ function identifyEdit({ change }: Changed): unknown {
 }
 
 /** One entry for each edit, the most severe first. */
-export function reviewEdits(changed: readonly Changed[], { profiles, remarks }: Extent): readonly Section[] {
+export function reviewEdits(changed: readonly Changed[], { profiles, remarks }: ReportLimits): readonly Section[] {
   const weigh = ({ change, row }: Changed): number => weighChange(change, row);
   const entries = groupBy(
     changed.toSorted((one, other) => weigh(other) - weigh(one)),
@@ -102,7 +102,7 @@ function reviewEdit(group: Group<Changed>, most: number): Section {
   ];
   if (body.length === 0) return { title: '', blocks: [] };
   if (group.length === 1) {
-    const unpinned = present([first.row && describeUnpinned(first.row)]).map(paragraph);
+    const unpinned = omitUndefined([first.row && describeUnpinned(first.row)]).map(paragraph);
     return { title: mark(first) + name(first), blocks: [...body, ...unpinned] };
   }
   const names = groupBy(group, mark).map((same) =>
@@ -178,7 +178,7 @@ function listOtherResults({ change, row, problems, warnings }: Changed): readonl
       profile,
       key: entry.reason,
       about: `Accepted ${entry.rule}`,
-      text: describeEntry(entry),
+      text: describeAcceptEntry(entry),
     })),
     ...unseen
       // The failure of a setting that became unreadable already names it.
@@ -209,7 +209,7 @@ function compareGroup(group: Group<Changed>, most: number): readonly Cell[][] {
       group.reduce((sum, each) => sum + (read(each.change[side] ?? {}) ?? NaN), 0);
     const [base, head] = [add('base'), add('head')];
     return isNoticeable(base, head, unit)
-      ? [[label, ...printSides(base, head, unit), printChange(base, head, unit)]]
+      ? [[label, ...printBaseAndHead(base, head, unit), printChange(base, head, unit)]]
       : [];
   });
   return [...lines, ...sums];

@@ -4,7 +4,7 @@ import { stripControlCharacters } from '../text/wrap.ts';
 import { joinSentences, plainText } from '../content.ts';
 import { listChanged } from './entries.ts';
 import type { Problem } from './problems.ts';
-import { describeEntry } from './remarks.ts';
+import { describeAcceptEntry } from './remarks.ts';
 import { describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -27,7 +27,7 @@ export function renderFleetGithub(fleet: Fleet): string {
   const warnings = annotations.filter(({ command }) => command === 'warning');
   const notices = annotations.filter(({ command }) => command === 'notice');
   const summary = `${describeVerdict(fleet)}.`;
-  return `${[...[...errors, ...warnings, ...notices].map(commandLine), summary].join('\n')}\n`;
+  return `${[...[...errors, ...warnings, ...notices].map(printWorkflowCommand), summary].join('\n')}\n`;
 }
 
 /**
@@ -85,13 +85,13 @@ function annotationsOf(
       command: 'notice',
       title: `dedup-planner: accept ${entry.rule}`,
       place: entry.place ?? wholeFile,
-      text: describeEntry(entry),
+      text: describeAcceptEntry(entry),
     })),
   ];
 }
 
 /** Formats an annotation as a workflow command. */
-export function commandLine({ command, title, place: { file, line, column }, text }: Annotation): string {
+export function printWorkflowCommand({ command, title, place: { file, line, column }, text }: Annotation): string {
   const properties = [
     `file=${escapeProperty(file)}`,
     ...(line === undefined ? [] : [`line=${line}`]),

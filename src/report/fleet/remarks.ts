@@ -21,7 +21,7 @@ export const describeFinding = ({ message, advice = '' }: SnapshotFinding): stri
   advice === '' ? message : `${message} → ${advice}`;
 
 /** Describes an entry of a profile's `accept` list, which lets the findings of one rule pass. */
-export const describeEntry = (entry: SnapshotAcceptance): string => plainText(describeAcceptance(entry));
+export const describeAcceptEntry = (entry: SnapshotAcceptance): string => plainText(describeAcceptance(entry));
 
 export function listRemarks(remarks: readonly Remark[], maxItems: number): Block[] {
   const items = remarks
@@ -39,19 +39,19 @@ export function remarksSection(title: string, remarks: readonly Remark[], maxIte
 }
 
 /** The maximum numbers of profiles, and of remarks per list, that a report shows. It notes how many it omits. */
-export interface Extent {
+export interface ReportLimits {
   readonly profiles: number;
   readonly remarks: number;
 }
 
 /** The limits for a terminal, where a longer report would be hard to read. */
-export const terminalExtent: Extent = { profiles: 100, remarks: 50 };
+export const terminalLimits: ReportLimits = { profiles: 100, remarks: 50 };
 
 /** GitHub rejects a comment of over 65,536 characters. This leaves room for a heading or marker that CI adds. */
 const maxCommentLength = 60_000;
 
 /** Renders a report on `count` profiles as Markdown, and halves the number shown until it fits in one comment. */
-export function fitComment(title: string, count: number, review: (extent: Extent) => readonly Section[]): string {
+export function fitComment(title: string, count: number, review: (extent: ReportLimits) => readonly Section[]): string {
   for (let profiles = Math.min(count, 1000); ; profiles = Math.floor(profiles / 2)) {
     const remarks = profiles === 0 ? 2 : Math.min(Math.max(profiles * 5, profiles === count ? 30 : 0), 100);
     const text = markdownSections(title, review({ profiles, remarks }));

@@ -2,7 +2,7 @@ import type { Fleet, FleetBudget, FleetRow } from '../../model/index.ts';
 import { fleetStatuses } from '../../model/inputs.ts';
 import { type Block, type Section, noteHidden } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
@@ -19,14 +19,14 @@ import { groupBy } from '../group-by.ts';
 import { mergeRemarks, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
-  describeEntry,
+  describeAcceptEntry,
   describeFault,
   describeFinding,
-  type Extent,
+  type ReportLimits,
   fitComment,
   type Remark,
   remarksSection,
-  terminalExtent,
+  terminalLimits,
 } from './remarks.ts';
 import { tabulateFleet } from './table.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
@@ -37,11 +37,11 @@ import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
  * of results for each. If they were compared with a baseline (an earlier version), all results that the change did not
  * cause go into one collapsed section.
  */
-function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
+function reviewFleet(fleet: Fleet, extent: ReportLimits): Section[] {
   const { rows, changes } = fleet;
   const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
     remarksSection(title, remarks, extent.remarks);
-  const overview = present([
+  const overview = omitUndefined([
     profilesSection(fleet, extent),
     list('Limited guarantees', mergeRemarks(rows.flatMap(remarkOnGuarantee))),
   ]);
@@ -67,19 +67,19 @@ function reviewFleet(fleet: Fleet, extent: Extent): Section[] {
     list('Warnings', mergeRemarks(rows.flatMap(listWarnings), Number(rows.length === 1))),
   ];
   const unmatched = list('Unused entries under accept', listAcceptances(rows, false));
-  return present([...overview, invalid, ...details, ...ignoredSection(rows, extent), unmatched]);
+  return omitUndefined([...overview, invalid, ...details, ...ignoredSection(rows, extent), unmatched]);
 }
 
-function ignoredSection(rows: readonly FleetRow[], { remarks: maxItems }: Extent): readonly Section[] {
+function ignoredSection(rows: readonly FleetRow[], { remarks: maxItems }: ReportLimits): readonly Section[] {
   const remarks = rows.flatMap(({ profile, ignoredQueues }) =>
     describeIgnoredQueues(ignoredQueues).map((text) => ({ profile, key: text, about: 'Not applied', text })),
   );
   // A profile has one row for each of its consumers. Those rows ignore the same queues, so remove the repeats.
   const distinct = groupBy(remarks, ({ profile, text }) => [profile, text]).map(([first]) => first);
-  return present([remarksSection('Ignored queues', mergeRemarks(distinct), maxItems)]);
+  return omitUndefined([remarksSection('Ignored queues', mergeRemarks(distinct), maxItems)]);
 }
 
-function profilesSection({ rows }: Fleet, { profiles: maxItems }: Extent): Section {
+function profilesSection({ rows }: Fleet, { profiles: maxItems }: ReportLimits): Section {
   // Keep the user's order if all profiles fit. Otherwise show those with the worst status, and then the largest.
   const shown = rows.length <= maxItems ? rows : sortWorstFirst(rows).slice(0, maxItems);
   const note = noteHidden(rows.length - shown.length, 'profiles are not shown; none has a worse status');
@@ -125,13 +125,13 @@ function listAcceptances(rows: readonly FleetRow[], isMatched: boolean): Remark[
   return rows.flatMap(({ profile, accepted = [] }) =>
     accepted
       .filter(({ finding }) => (finding !== undefined) === isMatched)
-      .map((entry) => ({ about: `${profile} ${entry.rule}`, text: describeEntry(entry) })),
+      .map((entry) => ({ about: `${profile} ${entry.rule}`, text: describeAcceptEntry(entry) })),
   );
 }
 
 /** Renders the results of `check` for a terminal or a CI log. The text ends with a line break. */
 export function renderFleetText(fleet: Fleet, layout: Layout): string {
-  return renderSections(describeVerdict(fleet), reviewFleet(fleet, terminalExtent), layout);
+  return renderSections(describeVerdict(fleet), reviewFleet(fleet, terminalLimits), layout);
 }
 
 /** Renders the results of `check` as Markdown that fits in one GitHub comment, with a note on what was omitted. */
@@ -141,7 +141,7 @@ export function renderFleetMarkdown(fleet: Fleet): string {
   const isQuiet = fleet.differs === false && fleet.rows.every(({ passes }) => passes);
   return fitComment(`Deduplication check: ${countVerdicts(fleet)}${note}`, count, (extent) =>
     isQuiet
-      ? present([noChanges, noteUnselected(fleet, extent), ...ignoredSection(fleet.rows, extent)])
+      ? omitUndefined([noChanges, noteUnselected(fleet, extent), ...ignoredSection(fleet.rows, extent)])
       : reviewFleet(fleet, extent),
   );
 }

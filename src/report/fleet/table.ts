@@ -6,7 +6,7 @@ import {
   isPerShard,
   toFigure,
 } from '../../model/index.ts';
-import { type Block, type Cell, isVacuous, type TableColumn, type Text } from '../content.ts';
+import { type Block, type Cell, isTrivialBound, type TableColumn, type Text } from '../content.ts';
 import { listHeadlineColumns, printHeadline } from '../headline.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
@@ -55,7 +55,7 @@ function addFigures(rows: readonly FleetRow[], id: HeadlineId): HeadlineFigure |
 const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
   rows.some(
     ({ results: { [id]: figure } = {} }) =>
-      figure !== undefined && !isVacuous(figure) && (figure.value > 0 || id === 'size' || id === 'cost'),
+      figure !== undefined && !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost'),
   );
 
 function printAddedCost(rows: readonly FleetRow[]): Cell {

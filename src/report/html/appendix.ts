@@ -8,7 +8,7 @@ import { describeBasis, labelResources, listUtilized, printUtilization, resource
 import { labelColumns } from '../template.ts';
 import { renderBar } from './bar.ts';
 import { sectionHtml } from './blocks.ts';
-import { type Html, html, scopeTo } from './markup.ts';
+import { type Html, html, markIfAdvised } from './markup.ts';
 import { type FullAnswer } from '../answer/index.ts';
 
 /** Each number opens its calculation. */
@@ -32,7 +32,7 @@ export function renderAppendix(
   const render = (topic: PlanSection['topic']): readonly Html[] =>
     sections
       .filter((section) => section.topic === topic)
-      .map((section) => scopeTo(section.plan, stated, sectionHtml(section.plan, section, 3)));
+      .map((section) => markIfAdvised(section.plan, stated, sectionHtml(section.plan, section, 3)));
   return {
     rationale: html`${render('reasons')}`,
     capacity: html`${renderUtilization(answer.plan, qualifyTitle('Utilization', stated, answer.plan))}${render('capacity')}`,

@@ -7,7 +7,7 @@ import { findingCounts } from '../sections/findings.ts';
 import { blockHtml } from './blocks.ts';
 import { linkFields } from './field-links.ts';
 import { renderKeyFigures } from './key-figures.ts';
-import { type Html, html, scopeTo, textHtml } from './markup.ts';
+import { type Html, html, markIfAdvised, textHtml } from './markup.ts';
 import { renderOffer } from './offer.ts';
 
 /** These parts describe the inputs as stated. The others describe them after the fixes. */
@@ -82,5 +82,5 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
       <span>${textHtml(plan, answer.workload)}</span>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
-    ${scopeTo(answer.plan, plan, renderKeyFigures(plan, answer))}
+    ${markIfAdvised(answer.plan, plan, renderKeyFigures(plan, answer))}
     ${answer.parts.map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;

@@ -15,7 +15,7 @@ export interface Explanation {
  * Explains how a metric is calculated, or what an input means and which metrics use it. Returns undefined for any other
  * id.
  */
-export function explanation(plan: Plan, id: string): Explanation | undefined {
+export function buildExplanation(plan: Plan, id: string): Explanation | undefined {
   const explanationData = drawWhiteboard(plan, id) ?? explainInput(plan, id);
   if (explanationData === undefined) return undefined;
   const { steps, blocks } = explanationData.calculate(mostSteps);

@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 import { inputAt, isDuration, lowerFirst } from '../../model/inputs.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { describeValue, labelInput } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
@@ -32,7 +32,7 @@ function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {
     const comma: Piece = { kind: 'words', text: ', ' };
     return links.includes(undefined)
       ? [piece]
-      : present(links).flatMap((link, at) => (at === 0 ? [link] : [comma, link]));
+      : omitUndefined(links).flatMap((link, at) => (at === 0 ? [link] : [comma, link]));
   }
   if (piece.kind !== 'words') return [piece];
   // Splitting at a pattern with a group puts the names between the words.

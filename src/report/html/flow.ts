@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 import { type Hop, type Stage, traceFlow } from '../diagram/flow.ts';
 import { listSubjects } from '../diagram/subjects.ts';
-import { type Html, html, scopeTo, textHtml } from './markup.ts';
+import { type Html, html, markIfAdvised, textHtml } from './markup.ts';
 
 /** The message flow diagrams. They are HTML rather than SVG so that text wraps and the boxes stack on narrow screens. */
 export function renderFlows(stated: Plan): Html {
@@ -10,7 +10,7 @@ export function renderFlows(stated: Plan): Html {
     ({ title, verdict, plan }) =>
       html`<figure>
         <figcaption class="${isCaptioned ? '' : 'unseen'}">${title}</figcaption>
-        ${scopeTo(plan, stated, html`<div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>`)}
+        ${markIfAdvised(plan, stated, html`<div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>`)}
       </figure>`,
   )}`;
 }

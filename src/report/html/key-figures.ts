@@ -3,13 +3,13 @@ import { findOwner, sentenceCase } from '../../model/inputs.ts';
 import { qualifyTitle } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
-import { isVacuous, plainText, type Text } from '../content.ts';
+import { isTrivialBound, plainText, type Text } from '../content.ts';
 import { labelRecommendation } from '../diagram/subjects.ts';
 import { printHeadline } from '../headline.ts';
 import { nameService, printCost } from '../sections/cost.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { findProblem } from '../sections/problem.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { linkField } from './field-links.ts';
 import { type Html, html, textHtml } from './markup.ts';
 
@@ -39,7 +39,7 @@ function showSize({ size, rows }: Headline): Tile {
 
 function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
   if (plan.unbounded.includes('duplicates.total')) return ['unbounded', 'per day'];
-  if (duplicates !== undefined && !isVacuous(duplicates)) {
+  if (duplicates !== undefined && !isTrivialBound(duplicates)) {
     const { bound, ...known } = duplicates;
     return [
       printHeadline(known, (amount) => ({ ...amount, bare: true })),
@@ -83,7 +83,9 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
   };
   // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
   const sums =
-    key === plan.assessment.key ? present([headline.size && 'size', headline.cost?.value ? 'cost' : undefined]) : [];
+    key === plan.assessment.key
+      ? omitUndefined([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
+      : [];
   return html`<div class="design-name">
       <h2>${sentenceCase(design.name)}</h2>
       <span class="badge"
@@ -117,7 +119,7 @@ export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
     <span class="mark">${mark}</span>
     <span class="name">${stated.corrected === undefined ? sentenceCase(design) : `With the fix: ${design}`}</span>
     <span
-      >${present([window, size])
+      >${omitUndefined([window, size])
         .map((figure) => plainText(printHeadline(figure)))
         .join(' · ')}</span
     >

@@ -33,7 +33,7 @@ export interface PageHead {
 }
 
 /** Renders a self-contained HTML file that makes no network requests. */
-export function pageFile({ title, version, styles, sources }: PageHead, body: Html): string {
+export function renderHtmlFile({ title, version, styles, sources }: PageHead, body: Html): string {
   const { text } = html`<!doctype html>
     <html lang="en">
       <head>
@@ -142,5 +142,5 @@ function joinPieces(pieces: readonly (Html | string)[]): Html {
  * Marks `part` with `data-fixed` if it shows a plan with the advised changes rather than the plan for the stated
  * inputs. The page's script then explains the numbers in that part with the same changes applied.
  */
-export const scopeTo = (plan: Plan, statedPlan: Plan, part: Html): Html =>
+export const markIfAdvised = (plan: Plan, statedPlan: Plan, part: Html): Html =>
   plan === statedPlan || part.text === '' ? part : html`<div data-fixed>${part}</div>`;

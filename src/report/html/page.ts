@@ -4,12 +4,12 @@ import type { Section } from '../content.ts';
 import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { renderMarkdown } from '../note/design-note.ts';
 import { sectionHtml } from './blocks.ts';
 import { titlePage } from './heading.ts';
-import { Html, html, pageFile, scriptData } from './markup.ts';
-import { regions } from './regions.ts';
+import { Html, html, renderHtmlFile, scriptData } from './markup.ts';
+import { renderRegions } from './regions.ts';
 import { renderDefinitions } from './terms.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 
@@ -41,8 +41,8 @@ export interface PageOptions {
  * the user changes an input. The page must make no network requests.
  */
 export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
-  const content = regions(plan, answerOf(plan, gate));
-  const staticSections = present([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
+  const content = renderRegions(plan, answerOf(plan, gate));
+  const staticSections = omitUndefined([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
   const usesConfigFiles = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
   const head = { title: titlePage(plan), version, styles: asset.styles, sources };
@@ -131,7 +131,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
       ${scriptData({ ...buildEmbeddedData(plan), markdown: renderMarkdown(plan, gate) })}
     </script>
     ${new Html(`<script>${asset.script}</script>\n${asset.notices}`)}`;
-  return pageFile(head, body);
+  return renderHtmlFile(head, body);
 }
 
 /**

@@ -6,7 +6,7 @@ import { renderCard } from './card.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
 import { renderBrief } from './key-figures.ts';
-import { type Html, html, scopeTo } from './markup.ts';
+import { type Html, html, markIfAdvised } from './markup.ts';
 import { renderPrintedInputs } from './printed-inputs.ts';
 import { printScript, titleScript } from './script.ts';
 import { renderSizeChart } from './size-chart.ts';
@@ -30,8 +30,8 @@ type RegionId =
  * Renders the parts of the page that depend on the plan, keyed by the id of the element that contains each. `answer` is
  * the content of the summary. Its `plan` includes the advised changes, if there are any.
  */
-export function regions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
-  const wrapAdvised = (part: Html): Html => scopeTo(answer.plan, plan, defineTerms(part));
+export function renderRegions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
+  const wrapAdvised = (part: Html): Html => markIfAdvised(answer.plan, plan, defineTerms(part));
   return {
     heading: renderHeading(plan),
     brief: renderBrief(plan, answer),

@@ -18,7 +18,7 @@ import { type Amount, amountOf, type Text, type Tone } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { describeDelayCheck } from '../sections/dedup-table-window.ts';
 import { describeWindow } from '../sections/window-verdict.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { renderBar, scaleLogarithmically, toPercent } from './bar.ts';
 import { linkFields } from './field-links.ts';
 import { type Html, html, textHtml } from './markup.ts';
@@ -48,7 +48,7 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
   const dedupTableWindow = hasDedupTable(design) ? plan.shortWindow : undefined;
   const own = dedupTableWindow !== undefined || usesWindow(design) ? window : undefined;
   const before = own && key === stated.assessment.key ? measureDesign(stated, design).window : undefined;
-  const windows = present<Span>([
+  const windows = omitUndefined<Span>([
     own && {
       label: stated.corrected === undefined ? 'Window' : 'Window, with the fix',
       seconds: own.grows ? Infinity : own.value,

@@ -7,7 +7,7 @@ import { describeInterruption } from '../answer/interruption.ts';
 import { joinSentences, type Section, type Text } from '../content.ts';
 import { calculateInLine } from '../explain/one-line.ts';
 import { listCauses } from '../sections/duplicates.ts';
-import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
+import { listOf, paragraph, omitUndefined, sectionOf, toItem } from '../template.ts';
 import { calculateSpace } from './space.ts';
 
 const writeLine = (label: string, line: Text | undefined, basis?: string): Text | undefined =>
@@ -23,7 +23,7 @@ const unlink = (line: Text): Text =>
 /** A line for each cause with a known rate, and one for a crash if its rate is unknown. */
 function calculateDuplicates(plan: Plan): readonly Text[] {
   const crash = describeInterruption(plan);
-  return present([
+  return omitUndefined([
     ...listCauses(plan).map(({ words, ids }) => {
       const id = ids.find((each) => (plan.figures.get(each)?.value ?? 0) >= leastCount);
       return id && writeLine(id === ids[0] ? words : `${words}, at worst`, calculateInLine(plan, [id]));
@@ -53,7 +53,7 @@ export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | u
   const [figures, isFixed] = [readHeadline(plan), stated.corrected !== undefined];
   const own = { plan, design: designOf(plan.assessment), label: figures.design, figures };
   const sized = parts.some(({ topic }) => topic === 'size') ? (rows.length === 0 ? [own] : rows) : [];
-  const sizes = present(sized.map(calculateSize));
+  const sizes = omitUndefined(sized.map(calculateSize));
   const hasExpired = sized.some((row) => listOwnTables(row.design).some((table) => keepsExpired(row.plan, table)));
   const space = key === plan.assessment.key && sizes.length > 0 ? calculateSpace(plan, isFixed) : [];
   const rest = omitted.provision.length === 0 ? [] : [...(isFixed ? ['With the fix:'] : []), ...omitted.provision];

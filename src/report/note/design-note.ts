@@ -11,7 +11,7 @@ import { markdownBlock, markdownSection, markdownText } from '../markdown/blocks
 import { renderInputs } from './inputs.ts';
 import { listSupplements } from './supplements.ts';
 import { listDetails } from '../plan/review.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 
 export interface MarkdownOptions {
   /** Adds the whole report in folded sections. */
@@ -24,7 +24,7 @@ export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: Markdo
   const subjects = listSubjects(plan);
   const blocks = [
     `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
-    ...present([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
+    ...omitUndefined([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
     ...answer.parts.flatMap((part) => renderPart(part, answer)),
     ...listSupplements(plan, answer).map(markdownSection),
     ...renderSection('Message flow', renderDiagram(subjects)),

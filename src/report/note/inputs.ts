@@ -6,7 +6,7 @@ import { findExtendedPreset, presetSources } from '../../profile/embedded-preset
 import { codeBlock, markdownText } from '../markdown/blocks.ts';
 import { createDocument, listStatedLines } from '../plan/profile-files.ts';
 import { describeGroup } from '../sections/inputs.ts';
-import { applicableInputs, present } from '../template.ts';
+import { listApplicableInputs, omitUndefined } from '../template.ts';
 
 const [profileName, pricesName] = ['service.yaml', 'prices.yaml'];
 
@@ -30,9 +30,9 @@ export function renderInputs(plan: Plan): readonly string[] {
     compareCopy(original, { name: profileName, text: printProfile(each) }, sources),
   );
   const preset = findExtendedPreset(profile);
-  const inherited = applicableInputs(profile).filter(({ origin }) => origin.kind === 'preset');
+  const inherited = listApplicableInputs(profile).filter(({ origin }) => origin.kind === 'preset');
   const sampling = plan.uncertainty ? ` --samples ${plan.uncertainty.samples} --seed ${plan.uncertainty.seed}` : '';
-  return present([
+  return omitUndefined([
     markdownText([
       'To reproduce this plan, save these inputs as ',
       { code: profileName },

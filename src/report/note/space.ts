@@ -19,13 +19,13 @@ import type { Text } from '../content.ts';
 import { printOperand, printTerm } from '../explain/arithmetic.ts';
 import { splitLabel } from '../explain/calculation.ts';
 import { calculateInLine } from '../explain/one-line.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 /** A smaller difference is lost in the three digits of a size. */
 const visible = 0.004;
 
 const join = (operator: '+' | '*' | '/', first: Term, ...others: readonly (Term | undefined)[]): Term =>
-  present(others).reduce((left, right) => {
+  omitUndefined(others).reduce((left, right) => {
     const terms = [left, right];
     return { operator, terms, value: evaluateTerm({ operator, terms, value: 0 }, ({ value }) => value) };
   }, first);
@@ -78,7 +78,7 @@ export function calculateSpace(plan: Plan, isFixed: boolean): readonly Text[] {
   if ('operand' in term) return [];
   const label = `${sentenceCase(nameMedium(plan, space === disk))} to provision${shards > 1 ? ' per shard' : ''}`;
   const result = printOperand({ value: space.value, unit: 'B' });
-  return present([
+  return omitUndefined([
     backlog?.line,
     [`${label}${isFixed ? ', with the fix' : ''}: `, ...printTerm(term, (each) => names.get(each)), ' = ', result],
   ]);

@@ -5,7 +5,7 @@ import type { ListItem, Section, Text } from '../content.ts';
 import { describeInapplicable } from '../sections/inapplicable.ts';
 import { listAlternatives } from '../sections/recommendation.ts';
 import { compareEqualWindows } from '../sections/row-details.ts';
-import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
+import { listOf, paragraph, omitUndefined, sectionOf, toItem } from '../template.ts';
 import { arithmeticSection } from './arithmetic.ts';
 import { listThresholds } from './thresholds.ts';
 
@@ -28,10 +28,10 @@ export function listSupplements(stated: Plan, answer: FullAnswer): readonly Sect
   const { plan, comparison, omitted } = answer;
   const list = (title: string, texts: readonly Text[]): Section | undefined =>
     sectionOf(title, listOf(undefined, texts.map(toItem)));
-  return present([
+  return omitUndefined([
     arithmeticSection(stated, answer),
     sectionOf('Alternatives', [
-      ...present([...omitted.why, compareEqualWindows(stated, comparison)]).map(paragraph),
+      ...omitUndefined([...omitted.why, compareEqualWindows(stated, comparison)]).map(paragraph),
       ...listOf(undefined, listUndiscussed(answer)),
       ...describeInapplicable(plan),
     ]),

@@ -15,7 +15,7 @@ import { inputAt, lowerFirst, quantity, sentenceCase } from '../../model/inputs.
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
-import { inputText, present, templateText } from '../template.ts';
+import { inputText, omitUndefined, templateText } from '../template.ts';
 
 /** These compare the throughput with what is measured today, so any other one fails them. */
 const crossChecks: readonly string[] = [
@@ -60,7 +60,7 @@ function describeTenfold(today: Plan, rate: number): Text {
     cost?.value ? `, and costs ${print(cost)} per month` : '',
   ];
   return joinSentences(
-    present([
+    omitUndefined([
       `At ten times the throughput (${printEstimate(10 * rate, 'msg/s')})${consumers}, the recommendation is ${isSame ? 'the same' : grown.recommendation.name}.`,
       size && `${subject} then takes ${amounts.join('')}.`,
       ...steps.map(({ text }) => templateText(`You would have to ${lowerFirst(text)}`, grown)),

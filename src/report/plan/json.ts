@@ -152,7 +152,7 @@ export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
 }
 
 /** A metric's 5th, 50th and 95th percentiles. An unbounded one is omitted, because JSON cannot represent infinity. */
-export const spreadDocument = ({ low, likely, high }: FigureRange): PercentilesDocument =>
+export const percentilesDocument = ({ low, likely, high }: FigureRange): PercentilesDocument =>
   keepFinite({ low, likely, high });
 
 /** The results of sampling the input ranges. The percentiles are omitted here, because each metric has its own. */
@@ -176,7 +176,7 @@ export function figureDocuments(
   const figures = Array.from(ids).flatMap((id) => plan.figures.get(id) ?? []);
   for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
     const range = plan.uncertainty?.figures.get(id);
-    const rangeField = range && { range: spreadDocument(range) };
+    const rangeField = range && { range: percentilesDocument(range) };
     // If the value is only a bound, `without` lists the causes of duplicates that it excludes. `grows` means that a
     // table is never cleaned up, and that the value is the one after a year.
     const boundFields = bound && without && { bound, without, ...(grows && { grows }) };

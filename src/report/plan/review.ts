@@ -17,7 +17,7 @@ import {
   thresholdsSection,
 } from '../sections/recommendation.ts';
 import { delaysSection } from '../sections/window.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 /** A section with the plan that its numbers come from. */
 export interface PlanSection extends Section {
@@ -36,7 +36,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
     topic: PlanSection['topic'],
     ...sections: readonly (Section | undefined)[]
   ): readonly PlanSection[] =>
-    present(sections).map((section) => ({
+    omitUndefined(sections).map((section) => ({
       ...section,
       title: qualifyTitle(section.title, stated, plan),
       plan,

@@ -5,7 +5,7 @@ import { describeNextStep, type Invocation } from '../answer/next.ts';
 import type { Answer, LabelledLine, Part, Statement } from '../answer/parts.ts';
 import { piecesOf, type Text } from '../content.ts';
 import { renderTable } from '../text/table.ts';
-import { keepCode, type Layout, onOneLine, wordsOf, wrapHanging } from '../text/wrap.ts';
+import { keepCodeUnbroken, type Layout, toSingleLine, wordsOf, wrapHanging } from '../text/wrap.ts';
 
 const widestProse = 100;
 const indent = 2;
@@ -14,7 +14,7 @@ const narrowestLabelled = 60;
 
 function renderProse(text: Text, { width, color }: Layout, first: number, rest: number): string[] {
   const most = Math.min(width, widestProse);
-  return wrapHanging(wordsOf(keepCode(piecesOf(text), most - rest), color), most, first, rest);
+  return wrapHanging(wordsOf(keepCodeUnbroken(piecesOf(text), most - rest), color), most, first, rest);
 }
 
 export const renderNext = (text: Text, layout: Layout): string[] => renderProse(text, layout, 0, indent);
@@ -52,7 +52,7 @@ const continues = ({ kind, topic }: Part, before: Part | undefined): boolean =>
   kind === before?.kind && (kind === 'line' || topic === before.topic);
 
 export function renderAnswer({ name, workload, parts }: Answer, layout: Layout): string[] {
-  const title = [name === undefined ? [] : [{ strong: onOneLine(name) }, ': '], workload].flat();
+  const title = [name === undefined ? [] : [{ strong: toSingleLine(name) }, ': '], workload].flat();
   return [
     ...renderProse(title, layout, 0, indent),
     ...parts.flatMap((part, at) => [...(continues(part, parts[at - 1]) ? [] : ['']), ...renderPart(part, layout)]),

@@ -6,7 +6,7 @@ import type { Fact, System } from '../../systems/index.ts';
 import { settingsOf } from '../../systems/settings-registry.ts';
 import type { Block, Cell, Section, Table } from '../content.ts';
 import { renderSection } from '../text/blocks.ts';
-import { type Layout, onOneLine, type ReportLayout } from '../text/wrap.ts';
+import { type Layout, toSingleLine, type ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
 /** Renders a table of all presets with their descriptions. */
@@ -44,7 +44,7 @@ function renderRules(rules: readonly RuleDescription[], layout: Layout): string 
 function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): string {
   const blocks: Block[] = [
     { kind: 'paragraph', text: `Level: ${level}.` },
-    { kind: 'paragraph', text: `Condition: ${onOneLine(when)}` },
+    { kind: 'paragraph', text: `Condition: ${toSingleLine(when)}` },
     ...(why === undefined ? [] : [{ kind: 'paragraph', text: why } as const]),
   ];
   return `${renderSection({ title: id, blocks }, layout).join('\n')}\n`;

@@ -11,7 +11,7 @@ import {
 import { sentenceCase } from '../../model/inputs.ts';
 import { shortenPaths } from '../../profile/input-names.ts';
 import { printMoney } from '../../units/money.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { nameService, printCost } from './cost.ts';
 
 /** The bill of a table lacks the effect's own writes, so it is not called whole. */
@@ -90,17 +90,17 @@ export function describeBill(plan: Plan, column?: LoadMeasure, withBasis = true)
   const price = chooseHeadline(plan, cost);
   if (unpriced !== undefined && price === null) {
     const { reason, fix } = unpriced;
-    return present([reason.startsWith(cost.service) ? reason : sentenceCase(reason), fix]).map((each) =>
+    return omitUndefined([reason.startsWith(cost.service) ? reason : sentenceCase(reason), fix]).map((each) =>
       shortenPaths(each),
     );
   }
   if (cost.lines.length === 0) return [`This design stores nothing in ${cost.serviceName}.`];
-  const basis = sources.map(({ owner, dates }) => present([`${owner} prices`, dates]).join(', ')).join(' and ');
+  const basis = sources.map(({ owner, dates }) => omitUndefined([`${owner} prices`, dates]).join(', ')).join(' and ');
   return [
     ...(cost.instance
       ? describeInstanceBill(plan, cost, cost.instance.name, column)
       : describeCharges(cost, price, column !== undefined)),
-    ...present([cost.instance && explainSize(plan)]),
+    ...omitUndefined([cost.instance && explainSize(plan)]),
     ...(basis === '' || !withBasis ? [] : [`Basis: ${cost.instance ? `${nameService(cost)}, ` : ''}${basis}.`]),
   ];
 }

@@ -8,7 +8,7 @@ import {
 } from '../../model/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';
-import { listOf, paragraph, present, toItem } from '../template.ts';
+import { listOf, paragraph, omitUndefined, toItem } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
 export function printCost(monthly: number | null, isLowerBound = false): string {
@@ -29,7 +29,7 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
   const { instance } = cost;
   const saving = cost.saving?.input === shown ? undefined : cost.saving;
   const price = chooseHeadline(plan, cost);
-  const remarks = present([
+  const remarks = omitUndefined([
     cost.problem,
     cost.weaker ? "Weaker guarantee: this store cannot join the effect's transaction." : undefined,
     instance && `Instance: ${instance.name}. ${instance.reason}`,

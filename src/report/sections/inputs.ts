@@ -1,14 +1,14 @@
 import { type Plan, withUsedDefaults } from '../../model/index.ts';
 import { hasOneWindow, type ResolvedInput } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { type Cell, joinedByCommas, plainText, type Section, type Table, type Text } from '../content.ts';
+import { type Cell, joinWithCommas, plainText, type Section, type Table, type Text } from '../content.ts';
 import {
-  applicableInputs,
+  listApplicableInputs,
   inputText,
   listOf,
   originText,
   paragraph,
-  present,
+  omitUndefined,
   sectionOf,
   toItem,
   writtenText,
@@ -19,7 +19,7 @@ import { dedupTableWindowPath } from '../../profile/short-values.ts';
 
 /** The stated inputs, the defaults of the named systems, and the assumptions that the summary leaves out. */
 export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): Section | undefined {
-  const given = applicableInputs(withUsedDefaults(plan)).filter(({ origin }) => origin.kind !== 'default');
+  const given = listApplicableInputs(withUsedDefaults(plan)).filter(({ origin }) => origin.kind !== 'default');
   const shown = parts.flatMap((part) => (part.kind === 'line' ? part.sentences.map(plainText) : []));
   const others = assumptions
     .filter(({ inputs, text }) => !shown.includes(plainText(text)) && !given.some(({ path }) => inputs.includes(path)))
@@ -27,7 +27,7 @@ export function inputsSection(plan: Plan, { parts, assumptions }: FullAnswer): S
   const own = given.filter(
     (input) => nameGroup(input) === undefined && !(input.path === dedupTableWindowPath && hasOneWindow(plan.profile)),
   );
-  const groups = [...new Set(present(given.map(nameGroup)))].map((group) => {
+  const groups = [...new Set(omitUndefined(given.map(nameGroup)))].map((group) => {
     const inputs = given.filter((input) => nameGroup(input) === group);
     return toItem(describeGroup(plan, group, inputs));
   });
@@ -48,7 +48,7 @@ export function describeGroup({ profile }: Plan, title: string, inputs: readonly
     ' ',
     { stated: input.range ? input.written : inputText(input), path: input.path },
   ]);
-  return [`${title}: `, ...joinedByCommas(values), '.'];
+  return [`${title}: `, ...joinWithCommas(values), '.'];
 }
 
 /** What the user did not write takes a paragraph for each source. `explain` has the line or the fact. */

@@ -12,7 +12,7 @@ import {
 import type { Library } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Section, Text } from '../content.ts';
-import { paragraph, present, sentence, templateText } from '../template.ts';
+import { paragraph, omitUndefined, composeSentence, templateText } from '../template.ts';
 
 function describeVersion({ profile }: Plan, { name, version, store, section, table }: Library): string {
   const isRead = table !== undefined && !hasLibraryLayout(profile, section);
@@ -36,10 +36,10 @@ export function describeLibrary(plan: Plan): readonly Text[] {
   const { library } = plan.profile;
   if (library === undefined) return [];
   const limit = library.section === 'outbox' ? 'It removes no duplicates.' : undefined;
-  const basis = present([describeVersion(plan, library), limit, describeBody(plan, library)]).join(' ');
-  return present([
+  const basis = omitUndefined([describeVersion(plan, library), limit, describeBody(plan, library)]).join(' ');
+  return omitUndefined([
     templateText(basis, plan),
-    ...(library.notes ?? []).map((note) => sentence(plan, [note.slice(0, -1)])?.text),
+    ...(library.notes ?? []).map((note) => composeSentence(plan, [note.slice(0, -1)])?.text),
   ]);
 }
 

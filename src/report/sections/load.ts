@@ -14,7 +14,7 @@ import {
 import { findOwner } from '../../model/inputs.ts';
 import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
 import { type Amount, amountText, type Inline, type Text } from '../content.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { printCost } from './cost.ts';
 
 export const resourceLabels: Readonly<Record<ResourceName, string>> = {
@@ -99,7 +99,7 @@ export function describeStoreLoad(plan: Plan): Text | undefined {
     if (plan.profile.pricing?.service.billing === 'cache-serverless') return [...count, `/s${perShard}.`];
     return [...count, `/s${perShard}, ${printPercent(commands)} of a typical node's limit.`];
   }
-  const clauses = present([
+  const clauses = omitUndefined([
     quota === undefined ? undefined : `${printPercent(quota)} of the default table quota`,
     item === undefined ? undefined : `${printPercent(item)} of the per-item write limit on each offset`,
   ]);
@@ -115,7 +115,7 @@ const introduceLoad = (plan: Plan): string =>
 /** A design's batch and shards, where they differ from those of the selected design. */
 function listScaleDifferences({ provisioning }: Plan, { batch = 1, shards = 1 }: DesignResources): readonly string[] {
   const selected = provisioning.designs.find((design) => design.selected);
-  return present([
+  return omitUndefined([
     batch === (selected?.batch ?? 1) ? undefined : batch === 1 ? 'no batch' : `batches of ${batch}`,
     shards === (selected?.shards ?? 1) ? undefined : printCount(shards, 'shard'),
   ]);
@@ -168,7 +168,7 @@ export function describeBasis(plan: Plan): string {
   } = plan;
   if (machine === undefined) return 'At peak, relative to the limits of the store.';
   const stated = statesDatabase(profile);
-  const limits = present([
+  const limits = omitUndefined([
     printCount(machine.vcpus, 'vCPU'),
     machine.iops === undefined ? undefined : `${printSignificant(machine.iops, '1', 6)} IOPS`,
     `${printEstimate(machine.cacheBytes, 'B')} of cache`,

@@ -1,6 +1,6 @@
 import type { Cure, Finding, Plan } from '../../model/index.ts';
 import { type Amount, amountText, plainText, type Text } from '../content.ts';
-import { present, templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 
 /** One line about the problem that a report opens with. */
 export interface ProblemLine {
@@ -38,7 +38,7 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
     fix?.rules[0] === rule && fix.cause !== message ? [fix.cause, ...assumptions].join(' ') : message,
     plan,
   );
-  return present<ProblemLine>([
+  return omitUndefined<ProblemLine>([
     { label: level === 'failure' ? 'Failure' : 'Warning', text: cause },
     { label: 'Fix', text: templateText(advice, plan) },
     fix?.duplicates && { label: 'Result', text: describeResult(fix.duplicates, cause) },

@@ -11,7 +11,7 @@ import {
 } from '../../model/index.ts';
 import { printCount, printEstimate, type Unit } from '../../units/index.ts';
 import type { Amount, Cell, Section, Table, TableColumn, Text } from '../content.ts';
-import { listOf, paragraph, present, sectionOf, toItem } from '../template.ts';
+import { listOf, paragraph, omitUndefined, sectionOf, toItem } from '../template.ts';
 import { printCost } from './cost.ts';
 import {
   describeBasis,
@@ -90,7 +90,7 @@ export function loadSection(plan: Plan): Section | undefined {
   const { diskBytes, memoryBytes = 0, replicas } = selected;
   const shards = countShards(profile) > 1 ? ` in each of ${countShards(profile)} shards` : '';
   const watched = listWatched(plan);
-  const notes = present([
+  const notes = omitUndefined([
     describeUtilization(plan, selected),
     describeDrain(plan),
     diskBytes === undefined || memoryBytes === 0
@@ -108,7 +108,7 @@ export function loadSection(plan: Plan): Section | undefined {
   ]);
   return {
     title: 'Load',
-    blocks: [tabulate(plan, '', rows), ...listOf(undefined, present([...notes, producer]).map(toItem))],
+    blocks: [tabulate(plan, '', rows), ...listOf(undefined, omitUndefined([...notes, producer]).map(toItem))],
   };
 }
 

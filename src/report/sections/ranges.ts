@@ -1,7 +1,7 @@
 import { headlineIds, type Plan, readHeadline, type Uncertainty } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Block, type Cell, printRounded, type Section, type TableColumn } from '../content.ts';
-import { listOf, paragraph, present, tableOf } from '../template.ts';
+import { listOf, paragraph, omitUndefined, tableOf } from '../template.ts';
 import { printPercentile } from '../headline.ts';
 
 const columns: readonly TableColumn[] = [
@@ -15,9 +15,9 @@ const columns: readonly TableColumn[] = [
  * A table row for each headline figure that varies with the input ranges: its label, and its 5th, 50th and 95th
  * percentiles. A headline figure is a main number of the summary, such as size, and is a sum of metrics.
  */
-export function listSpreads(plan: Plan): readonly (readonly [label: string, ...Cell[]])[] {
+export function listPercentileRows(plan: Plan): readonly (readonly [label: string, ...Cell[]])[] {
   const headline = readHeadline(plan);
-  return present(headlineIds.map((id) => headline[id])).flatMap((figure) => {
+  return omitUndefined(headlineIds.map((id) => headline[id])).flatMap((figure) => {
     const { label, metrics, value } = figure;
     const read = (id: string): number => plan.figures.get(id)?.value ?? 0;
     const [largest, ...others] = metrics
@@ -51,7 +51,7 @@ export function rangesSection(plan: Plan): Section | undefined {
     'The rest of this plan uses the likely value of each input.';
   const blocks: Block[] = [
     paragraph(text),
-    ...present([tableOf(columns, listSpreads(plan))]),
+    ...omitUndefined([tableOf(columns, listPercentileRows(plan))]),
     ...listOf(
       'Recommended design, by percentage of samples',
       designs.map(({ share, name }) => ({ mark: '•', text: `${printFraction(share)} ${name}` })),

@@ -17,7 +17,7 @@ import { writeValues } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
 import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 /** A table, and the plan that sizes it. */
 interface SizedTable {
@@ -71,7 +71,7 @@ export function listRowDetails(stated: Plan, fixed: Plan, comparison: DesignComp
   );
   const expired = describeExpired(fixed, tables);
   const isMixed = stated.corrected !== undefined && rows.some(({ isFixed }) => !isFixed);
-  return present([
+  return omitUndefined([
     expired && isMixed ? `With the fix, ${lowerFirst(expired)}` : expired,
     compareEqualWindows(stated, comparison),
   ]);

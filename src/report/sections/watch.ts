@@ -11,7 +11,7 @@ import { readMetric } from '../../ddl/schedule.ts';
 import type { Plan } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
-import { present } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 
 const describeLimit = (subject: string, value: number | undefined, unit: Unit, end = ''): string | undefined =>
   value === undefined ? undefined : `${subject} over ${printQuantity(value, unit)}${end}`;
@@ -22,7 +22,7 @@ export function listWatched(plan: Plan): readonly string[] {
   if (table === undefined || readMetric(plan, table, 'insertsPerSecond') === undefined) return [];
   const lag = limitLag(plan);
   const perShard = countDatabases(plan, table) > 1 ? ' per shard' : '';
-  return present([
+  return omitUndefined([
     describeLimit('lag', lag, 's'),
     describeLimit('outbox age', limitOutboxAge(plan), 's'),
     describeLimit('open claims', limitClaimAge(plan, table), 's'),

@@ -3,7 +3,7 @@ import type { Level } from '../../model/index.ts';
 import { type Block, type FindingBlock, type ListItem, piecesOf, type Section, type Text } from '../content.ts';
 import { levelMarks } from '../sections/findings.ts';
 import { renderTable } from './table.ts';
-import { onOneLine, type Layout, type Word, wordsOf, wrap, wrapBeside } from './wrap.ts';
+import { toSingleLine, type Layout, type Word, wordsOf, wrap, wrapAfterBullet } from './wrap.ts';
 
 const indent = 2;
 /** Longer lines of prose are hard to read, however wide the terminal is. */
@@ -28,7 +28,7 @@ function renderBlock(block: Block, layout: Layout): string[] {
         block.strong ? color.bold(line) : line,
       );
     case 'heading':
-      return wrap(onOneLine(block.text), proseWidth, indent).map((line) => color.dim(line));
+      return wrap(toSingleLine(block.text), proseWidth, indent).map((line) => color.dim(line));
     case 'list':
       return block.items.flatMap((item) => renderItem(item, proseWidth, color));
     default:
@@ -39,9 +39,9 @@ function renderBlock(block: Block, layout: Layout): string[] {
 const toWords = (text: Text, color: ChalkInstance): Word[] => wordsOf(piecesOf(text), color);
 
 function renderItem({ mark, about, text }: ListItem, width: number, color: ChalkInstance): string[] {
-  if (about === undefined) return wrapBeside(mark, toWords(text, color), width, indent);
+  if (about === undefined) return wrapAfterBullet(mark, toWords(text, color), width, indent);
   return [
-    ...wrapBeside(mark, toWords(about, color), width, indent),
+    ...wrapAfterBullet(mark, toWords(about, color), width, indent),
     ...wrap(toWords(text, color), width, indent + mark.length + 1),
   ];
 }
@@ -50,7 +50,7 @@ function renderFinding({ level, rule, message, advice }: FindingBlock, width: nu
   return [
     `${' '.repeat(indent)}${levelColor(level, color)(`${levelMarks[level]} ${level}`)}  ${rule}`,
     ...wrap(toWords(message, color), width, indent + 2),
-    ...(advice === '' ? [] : wrapBeside('→', toWords(advice, color), width, indent + 2)),
+    ...(advice === '' ? [] : wrapAfterBullet('→', toWords(advice, color), width, indent + 2)),
   ];
 }
 
@@ -61,12 +61,12 @@ function levelColor(level: Level, color: ChalkInstance): ChalkInstance {
 
 /** Renders a section for a terminal: its title, then its blocks. */
 export function renderSection({ title, blocks }: Section, layout: Layout): string[] {
-  return [...(title === '' ? [] : [layout.color.bold(onOneLine(title))]), ...renderBlocks(blocks, layout)];
+  return [...(title === '' ? [] : [layout.color.bold(toSingleLine(title))]), ...renderBlocks(blocks, layout)];
 }
 
 /** Renders a whole report for a terminal. The result ends with a line break. */
 export function renderSections(title: string, sections: readonly Section[], layout: Layout): string {
-  const head = wrap(onOneLine(title), layout.width, 0).map((line) => layout.color.bold(line));
+  const head = wrap(toSingleLine(title), layout.width, 0).map((line) => layout.color.bold(line));
   const parts = [head, ...sections.map((section) => renderSection(section, layout))];
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

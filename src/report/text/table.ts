@@ -1,7 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import Drawing from 'cli-table3';
 import { type Piece, printTable, type Table } from '../content.ts';
-import { displayWidth, type Layout, lengthOf, linesOf, onOneLine, type Word, wordsOf, wrap } from './wrap.ts';
+import { displayWidth, type Layout, measureWords, linesOf, toSingleLine, type Word, wordsOf, wrap } from './wrap.ts';
 
 /** Spaces between two columns. */
 const gap = 2;
@@ -51,7 +51,7 @@ export function renderTable(table: Table, { width, color }: Layout, indent: numb
   }
   const labelWidth = isLabelled(table) ? (columns[0]?.width ?? 0) : Infinity;
   const body = rows.flatMap(([label = [], ...cells]) => {
-    if (lengthOf(label) <= labelWidth) return [[label, ...cells]];
+    if (measureWords(label) <= labelWidth) return [[label, ...cells]];
     // A long label goes above its row, so that the numbers stay aligned.
     return [[label], [[], ...cells]];
   });
@@ -90,7 +90,7 @@ function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColum
       continue;
     }
     const [words = []] = row;
-    const inset = lengthOf(words) > spanWidth ? hangingIndent : '';
+    const inset = measureWords(words) > spanWidth ? hangingIndent : '';
     const content = linesOf(words, spanWidth - inset.length).join(`\n${inset}`);
     drawing.push([{ content, colSpan: columns.length, hAlign: 'left' }]);
   }
@@ -136,7 +136,7 @@ function listOmitted(
   let spare = width + gap;
   for (const { priority, index } of priorities.toSorted((one, other) => other.priority - one.priority)) {
     const needed =
-      gap + Math.max(measureLongestWord(heads[index] ?? []), ...rows.map((row) => lengthOf(row[index] ?? [])));
+      gap + Math.max(measureLongestWord(heads[index] ?? []), ...rows.map((row) => measureWords(row[index] ?? [])));
     if (needed > spare && priority < Infinity) omitted.push(index);
     else spare -= needed;
   }
@@ -158,12 +158,12 @@ function fitColumns(
   const sizes = table.columns.map(({ align, prose = false }, index) => {
     const cells = rows.map((row) => row[index] ?? []);
     const head = heads[index] ?? [];
-    const natural = Math.max(0, lengthOf(head), ...cells.map(lengthOf));
+    const natural = Math.max(0, measureWords(head), ...cells.map(measureWords));
     const unbreakable = prose
       ? Math.min(natural, minProseWidth)
       : Math.max(measureLongestWord(head), ...cells.map(measureLongestWord));
     const narrowest = index === 0 && isLabelled(table) ? Math.min(minLabelWidth, natural) : unbreakable;
-    return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(lengthOf)) };
+    return { align, prose, narrowest, natural, body: Math.max(0, ...cells.map(measureWords)) };
   });
   let spare = width - gap * (sizes.length - 1) - sum(sizes.map(({ narrowest }) => narrowest));
   if (spare < 0) return undefined;
@@ -204,7 +204,7 @@ function renderStackedRow(
 ) {
   const details = others.flatMap((words, index): Words => {
     if (words.length === 0) return [];
-    const head = onOneLine(heads[index] ?? '');
+    const head = toSingleLine(heads[index] ?? '');
     const label = head === '' ? [] : [{ shown: `${head}:`, width: displayWidth(head) + 1 }];
     return [{ shown: '·', width: 1 }, ...label, ...words];
   });

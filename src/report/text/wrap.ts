@@ -25,7 +25,7 @@ export const displayWidth = (text: string): number => (singleWidthText.test(text
 const allControlCharacters = /[\0-\x1F\x7F-\x9F]/g;
 
 /** Puts user-supplied text on one line. Line breaks and other control characters, such as ESC, become spaces. */
-export function onOneLine(text: string): string {
+export function toSingleLine(text: string): string {
   return text.replaceAll(allControlCharacters, ' ').replaceAll(/\s+/g, ' ').trim();
 }
 
@@ -75,7 +75,7 @@ export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[]
   for (const { kind, text, tone } of pieces) {
     const paint = (tone === undefined ? color?.bold : tones?.[tone]) ?? String;
     if (kind === 'number') {
-      add(onOneLine(text), onOneLine(text));
+      add(toSingleLine(text), toSingleLine(text));
       continue;
     }
     for (const [index, part] of splitAtSpaces(text.replaceAll(allControlCharacters, ' '), breakableSpace).entries()) {
@@ -90,7 +90,7 @@ export function wordsOf(pieces: readonly Piece[], color?: ChalkInstance): Word[]
  * Prevents line breaks in code that fits on one line, because a break would end a pasted command. Such code is
  * relabelled as a number, which `wordsOf` never splits.
  */
-export const keepCode = (pieces: readonly Piece[], width: number): readonly Piece[] =>
+export const keepCodeUnbroken = (pieces: readonly Piece[], width: number): readonly Piece[] =>
   pieces.map((piece) => (piece.kind === 'code' && piece.text.length < width ? { ...piece, kind: 'number' } : piece));
 
 /** Wraps words into lines. A word that is wider than `width` gets a line of its own. */
@@ -115,7 +115,7 @@ export function linesOf(words: readonly Word[], width: number, firstWidth: numbe
 }
 
 /** The width of the words on one line, including the spaces between them. */
-export const lengthOf = (words: readonly Word[]): number =>
+export const measureWords = (words: readonly Word[]): number =>
   Math.max(
     0,
     words.reduce((total, { width }) => total + width + 1, -1),
@@ -143,7 +143,7 @@ export function wrap(text: string | readonly Word[], width: number, indent: numb
 }
 
 /** Wraps text after a bullet such as `→`. Continuation lines align with the start of the text. */
-export function wrapBeside(mark: string, text: string | readonly Word[], width: number, indent: number): string[] {
+export function wrapAfterBullet(mark: string, text: string | readonly Word[], width: number, indent: number): string[] {
   const margin = ' '.repeat(indent);
   const blank = ' '.repeat(mark.length);
   const lines = linesOf(toWords(text), width - indent - mark.length - 1);

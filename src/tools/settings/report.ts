@@ -4,11 +4,11 @@ import type { Level } from '../../model/index.ts';
 import type { SettingsReading } from '../settings/index.ts';
 import { nameKey, shortenPaths } from '../../profile/input-names.ts';
 import type { Block, Cell, Section, Table } from '../../report/content.ts';
-import { commandLine } from '../../report/fleet/github.ts';
+import { printWorkflowCommand } from '../../report/fleet/github.ts';
 import { markdownSections } from '../../report/markdown/blocks.ts';
 import { renderSarif } from '../../report/ci/sarif.ts';
 import { printExact } from '../../units/index.ts';
-import { inputText, present } from '../../report/template.ts';
+import { inputText, omitUndefined } from '../../report/template.ts';
 import { renderSections } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 
@@ -106,7 +106,7 @@ const formatPosition = ({ file, line }: SourcePosition): string => (line === und
 /** The sections of the text and Markdown reports. */
 export function settingsReview(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
-  return present([
+  return omitUndefined([
     findings.length === 0 ? describeChecked(document) : { title: 'Findings', blocks: groupByRule(findings) },
     listSection(
       'Open questions',
@@ -258,7 +258,12 @@ const commands = { failure: 'error', warning: 'warning', info: 'notice' } as con
 /** Renders one GitHub Actions annotation per finding, followed by the one-line summary. */
 export function renderSettingsGithub(document: SettingsDocument): string {
   const annotations = document.findings.map(({ rule, level, message, file, line }) =>
-    commandLine({ command: commands[level], title: `dedup-planner: ${rule}`, place: { file, line }, text: message }),
+    printWorkflowCommand({
+      command: commands[level],
+      title: `dedup-planner: ${rule}`,
+      place: { file, line },
+      text: message,
+    }),
   );
   return `${[...annotations, settingsTitle(document)].join('\n')}\n`;
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan } from '../../../src/index.ts';
-import { embeddedIn, replan } from '../../../src/page/replan.ts';
+import { parseEmbeddedData, replan } from '../../../src/page/replan.ts';
 import { profileJsonSchema } from '../../../src/profile/json-schema.ts';
 import { folderWith } from '../folder.ts';
 import { type Outcome, runInMemory } from '../program.ts';
@@ -56,7 +56,7 @@ describe('an accepted finding', () => {
       accepted: [{ finding: { rule: 'window.not-covered' } }],
     });
     const page = (await run(profile, 'plan a.yaml --format html')).stdout;
-    const embedded = embeddedIn(/id="profile">(.*?)<\/script>/s.exec(page)?.[1] ?? '');
+    const embedded = parseEmbeddedData(/id="profile">(.*?)<\/script>/s.exec(page)?.[1] ?? '');
     expect(replan(embedded, { changes: new Map([['inbox.window', '2d']]) })).toMatchObject({
       plan: { accepted: [{ reason: 'Redrives are reviewed', finding: { level: 'failure' } }] },
     });

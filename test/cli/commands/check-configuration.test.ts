@@ -2,7 +2,7 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { embeddedIn, replan } from '../../../src/page/replan.ts';
+import { parseEmbeddedData, replan } from '../../../src/page/replan.ts';
 import { below, edit, type Files, review, without } from '../../gate/laws/pull-request.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
@@ -268,7 +268,7 @@ describe('a stated value that hides a setting', () => {
     const [page, json] = [await print('html'), await print('json')];
     expect(page + json).not.toMatch(/"(?:digest|excerpts|evidence)":/);
     const [, embedded = ''] = /<script type="application\/json"[^>]*>(.*?)<\/script>/s.exec(page) ?? [];
-    const again = replan(embeddedIn(embedded), { changes: new Map([['workload.throughput', '9/s']]) });
+    const again = replan(parseEmbeddedData(embedded), { changes: new Map([['workload.throughput', '9/s']]) });
     expect(again.ok && again.plan.findings.map(({ rule }) => rule)).toContain('settings.hidden');
   });
 

@@ -8,7 +8,7 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { renderMermaid } from '../../../src/report/diagram/mermaid.ts';
 import { listSubjects } from '../../../src/report/diagram/subjects.ts';
-import { regions } from '../../../src/report/html/regions.ts';
+import { renderRegions } from '../../../src/report/html/regions.ts';
 import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 
@@ -65,7 +65,7 @@ describe('the message flow', () => {
 });
 
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
-  const { text } = regions(ledger({ 'inbox.window': '1 d' })).answer;
+  const { text } = renderRegions(ledger({ 'inbox.window': '1 d' })).answer;
   expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your window of 1 d, an inbox misses replays/);
 });
 
@@ -104,7 +104,7 @@ it('draws the reviewed design, and lists what the recommended one does different
 
 it.each(presetNames())('%s has complete diagrams', (preset) => {
   const planned = planWith({}, preset);
-  const parts = regions(planned);
+  const parts = renderRegions(planned);
   for (const { text } of [parts.answer, parts.flow, parts.timeline, parts['size-chart'], parts.brief]) {
     expect(text).not.toMatch(/NaN|Infinity|undefined|n\/a|[{}]|throughputLow/);
   }

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
 import { summarizeFleet } from '../../../src/gate/index.ts';
-import { renderFleetCsv, renderFleetJson } from '../../../src/report/fleet/csv.ts';
+import { renderFleetCsv, renderFleetJson } from '../../../src/report/fleet/csv-json.ts';
 import { renderFleetGithub } from '../../../src/report/fleet/github.ts';
 import { renderFleetJunit } from '../../../src/report/ci/junit.ts';
 import { renderFleetSarif } from '../../../src/report/ci/sarif.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { loadProfile, plan, renderDdl, renderMarkdown, renderText, summarize } from '../../../src/index.ts';
 import { quantity } from '../../../src/model/inputs.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
-import { regions } from '../../../src/report/html/regions.ts';
+import { renderRegions } from '../../../src/report/html/regions.ts';
 import { renderSizeChart } from '../../../src/report/html/size-chart.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -172,7 +172,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
     const line = `plan ${queue.replace('10000/s', '8000/s..12000/s')} --samples 100`;
     expect((await run(line)).stdout).toMatch(/Ranges [^:]* TB with daily partitions\./);
     const planned = planWith({ source: 'sqs', database: 'postgres', throughput: '10000/s' });
-    const page = [regions(planned).answer.text, regions(planned).scope.text];
+    const page = [renderRegions(planned).answer.text, renderRegions(planned).scope.text];
     const texts = [...page, renderText(planned, { full: true }), renderMarkdown(planned)];
     expect(texts.join(' ')).not.toMatch(/the fix/i);
   });

@@ -11,7 +11,7 @@ import {
 } from '../../../gate/index.ts';
 import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
-import { fillRounded, present } from '../../../report/template.ts';
+import { fillRounded, omitUndefined } from '../../../report/template.ts';
 import { Configuration } from '../../profile/settings-files.ts';
 import { compareBudgetFile } from './baseline-budgets.ts';
 import { listRemovedFiles, wasProfile } from './baseline-directory.ts';
@@ -67,7 +67,7 @@ export const check = command({
           const sources = createCachedSources(io.cwd, io.filesRead);
           const flags = readInputFlags(args);
           // Output, budget and price files are not profiles, even if a directory or glob matches them.
-          const nonProfileFiles = present([
+          const nonProfileFiles = omitUndefined([
             ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
             args.budgets,
             flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
@@ -177,7 +177,7 @@ async function collectChanges(
 ): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected'>> {
   const { directories, find } = checker.baseline;
   const removedFiles = listRemovals(args.PROFILE ?? [], checker);
-  const changes = present([
+  const changes = omitUndefined([
     ...results.map(({ change, row }) => change && { ...change, row }),
     ...(await Promise.all(
       removedFiles.map(async (name) => compareVersions(name, toVersion(await find(name)), undefined)),
@@ -192,7 +192,7 @@ async function collectChanges(
     changes.some(affectsPlan) ||
     (await Promise.all(invalidSubjects.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
     removedFiles.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
-  const unselected = listUnselectedEdits(present(results.map(({ evidence }) => evidence)));
+  const unselected = listUnselectedEdits(omitUndefined(results.map(({ evidence }) => evidence)));
   return { changes, budgetChanges, differs, unselected };
 }
 

@@ -4,7 +4,7 @@ import type { DdlFile } from '../../../ddl/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { describeSystemError } from '../../../files/system-error.ts';
 import type { Plan } from '../../../model/index.ts';
-import { onOneLine } from '../../../report/text/wrap.ts';
+import { toSingleLine } from '../../../report/text/wrap.ts';
 import type { Io } from '../../io.ts';
 import { openOutput } from '../../output/output.ts';
 import { readSignedFile, signScript } from '../../output/signature.ts';
@@ -78,10 +78,10 @@ export function writeDirectory(
   for (const { output } of opened) output.check();
   for (const { path, text, output } of opened) {
     output.write(text);
-    io.stdout.write(`${onOneLine(path)}\n`);
+    io.stdout.write(`${toSingleLine(path)}\n`);
   }
   for (const { name } of generated.filter((file) => !files.map(namePurpose).includes(namePurpose(file))))
     io.stderr.write(
-      `${onOneLine(join(directory, name))} is not part of this output. Delete it if you no longer use it.\n`,
+      `${toSingleLine(join(directory, name))} is not part of this output. Delete it if you no longer use it.\n`,
     );
 }

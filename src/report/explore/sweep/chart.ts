@@ -1,8 +1,8 @@
 import { plot } from 'asciichart';
 import type { Sweep, SweepAxis, SweepCell, SweepFigure } from '../../../model/explore.ts';
 import { printRounded } from '../../content.ts';
-import { displayWidth, type Layout, wrap, wrapBeside } from '../../text/wrap.ts';
-import { changesLegend, changeText, scaleWords, sweepTitle, verdictText } from './review.ts';
+import { displayWidth, type Layout, wrap, wrapAfterBullet } from '../../text/wrap.ts';
+import { changesLegend, changeText, scaleLabels, sweepTitle, verdictText } from './review.ts';
 import { nameKey } from '../../../profile/input-names.ts';
 
 const height = 10;
@@ -93,7 +93,7 @@ function drawChart(
     `${gap}${drawChangeMarks(cells, curve.length)}`.trimEnd(),
     `${gap}${line}`,
     ...wrap(
-      `across: ${nameKey(horizontalAxis.path)}, ${scaleWords[horizontalAxis.scale]}; upwards: ${axis.isLogarithmic ? 'logarithmic' : 'linear'}`,
+      `across: ${nameKey(horizontalAxis.path)}, ${scaleLabels[horizontalAxis.scale]}; upwards: ${axis.isLogarithmic ? 'logarithmic' : 'linear'}`,
       layout.width,
       gap.length,
     ),
@@ -146,7 +146,7 @@ function verdictLines(
   return [
     layout.color.bold(`Recommendation and findings${title}`),
     ...(start === undefined ? [] : wrap(`${opening}: ${verdictText(start)}.`, layout.width, indent)),
-    ...changeLines.flatMap((text) => wrapBeside('▲', text, layout.width, indent)),
+    ...changeLines.flatMap((text) => wrapAfterBullet('▲', text, layout.width, indent)),
     ...(changeLines.length === 0 ? [] : wrap(changesLegend, layout.width, indent)),
   ];
 }

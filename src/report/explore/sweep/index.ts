@@ -6,8 +6,8 @@ import { markdownSections } from '../../markdown/blocks.ts';
 import { renderSections } from '../../text/blocks.ts';
 import type { ReportLayout } from '../../text/wrap.ts';
 import { renderSweepChart } from './chart.ts';
-import { changeWords, sweepReview, sweepTitle } from './review.ts';
-import { jsonWithLines } from '../../json.ts';
+import { describeChangeForCsv, sweepReview, sweepTitle } from './review.ts';
+import { printJsonWithItemLines } from '../../json.ts';
 
 /**
  * Renders a sweep, which replans over a range of one or two inputs, as CSV (RFC 4180). Each line is one cell, that is,
@@ -30,7 +30,7 @@ export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): strin
     ...numbers.map((value) => (Number.isNaN(value) ? '' : String(value))),
     verdicts[verdict]?.answer.name ?? '',
     verdicts[verdict]?.findings.map(({ rule }) => rule).join(' ') ?? '',
-    changes.map(changeWords).join('; '),
+    changes.map(describeChangeForCsv).join('; '),
     verdicts[verdict]?.answer.design ?? '',
   ]);
   return stringify([heads, ...lines], { record_delimiter: 'windows', escape_formulas: true });
@@ -41,7 +41,7 @@ const nameColumn = (id: string, unit: Unit): string => (unit === '1' ? id : `${i
 /** Renders a sweep as JSON, with one cell per line. The result ends with a line break. */
 function renderSweepJson(sweep: Sweep, { version }: ReportLayout): string {
   const { cells, ...head } = sweepDocument(sweep, version);
-  return jsonWithLines(head, 'cells', cells);
+  return printJsonWithItemLines(head, 'cells', cells);
 }
 
 /** The JSON document for a sweep, with numbers in base units. Metrics without a finite value are omitted. */

@@ -27,7 +27,7 @@ export function changeText(change: SweepChange): string {
 }
 
 /** Describes a change for CSV. It uses words, because a spreadsheet would read a leading sign as a formula. */
-export function changeWords(change: SweepChange): string {
+export function describeChangeForCsv(change: SweepChange): string {
   if (change.kind === 'recommendation') return `recommends ${change.to.name}`;
   return `${change.finding.rule} ${change.appears ? 'appears' : 'disappears'}`;
 }
@@ -138,6 +138,6 @@ function figureTable(
 }
 
 const sectionTitle = (axes: readonly SweepAxis[]): string =>
-  axes.map(({ path, values, scale }) => `${nameKey(path)}, ${values.length} steps (${scaleWords[scale]})`).join('; ');
+  axes.map(({ path, values, scale }) => `${nameKey(path)}, ${values.length} steps (${scaleLabels[scale]})`).join('; ');
 
-export const scaleWords = { log: 'logarithmic', linear: 'linear', list: 'listed values' } as const;
+export const scaleLabels = { log: 'logarithmic', linear: 'linear', list: 'listed values' } as const;

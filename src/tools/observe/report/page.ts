@@ -1,6 +1,6 @@
 import type { ObserveDocument } from '../document.ts';
 import type { Block, Section, Table } from '../../../report/content.ts';
-import { type Html, html, pageFile } from '../../../report/html/markup.ts';
+import { type Html, html, renderHtmlFile } from '../../../report/html/markup.ts';
 import { delayChart, hoursChart, windowChartHtml } from './drawings.ts';
 import { observeSections, observeTitle } from './review.ts';
 import { pageAsset } from '../../../generated/page-asset.ts';
@@ -19,7 +19,7 @@ export function renderObservePage(document: ObserveDocument): string {
     styles,
     sources: `style-src '${stylesHash}'`,
   };
-  return pageFile(
+  return renderHtmlFile(
     head,
     html` <header class="top"><h1>${title}</h1></header>
       <div class="columns">

@@ -13,7 +13,7 @@ import { changeDocument } from '../diff/json.ts';
 import { budgetDocument } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { type ReportLayout, stripControlCharacters } from '../text/wrap.ts';
-import { jsonWithLines } from '../json.ts';
+import { printJsonWithItemLines } from '../json.ts';
 import { nameQueue } from '../sections/ignored-queues.ts';
 
 /** A CSV column: its header, and a function that reads its value from the result of `check` for one profile. */
@@ -103,7 +103,7 @@ export function renderFleetJson(
     ...(changes && { changes: changes.map(({ row: _row, causes: _causes, ...change }) => changeDocument(change)) }),
     ...(budgetChanges && { budgetChanges }),
   };
-  return jsonWithLines(head, 'profiles', rows.map(profileDocument));
+  return printJsonWithItemLines(head, 'profiles', rows.map(profileDocument));
 }
 
 /** Omits `headline` and `results`, which are not part of the JSON schema. `summary` has the same main metrics. */
