@@ -10,7 +10,7 @@ import {
   plan as planProfile,
   storeOf,
 } from '../model/index.ts';
-import { chosen, withValues } from '../model/inputs.ts';
+import { readOptionalChoice, withValues } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
 import type { DdlOptions } from './schema.ts';
 import { chooseTarget, type DdlTarget } from './targets.ts';
@@ -30,7 +30,8 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
  * needs dedup keys of its own.
  */
 function adaptRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
-  const isOpen = designOf(plan.selected).hasUniqueRow === true && chosen(plan.profile, 'design') === undefined;
+  const isOpen =
+    designOf(plan.selected).hasUniqueRow === true && readOptionalChoice(plan.profile, 'design') === undefined;
   if (!isOpen || (options.upgrade !== true && requested !== 'redis')) return { printed: plan, judged: plan };
   const { printed, judged } = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
   return { printed: { ...printed, recommendation: plan.recommendation }, judged };
@@ -54,7 +55,7 @@ function addCleanup(plan: Plan): Plan {
     selected.chosenBy === 'user' && !profile.inputs.has('design') ? (designOf(selected).choices ?? []) : [];
   return planAgain(plan, {
     'practices.expiry': 'each-key',
-    ...(chosen(profile, 'outbox.retention.kind') === 'none' && { 'outbox.retention.kind': 'delete' }),
+    ...(readOptionalChoice(profile, 'outbox.retention.kind') === 'none' && { 'outbox.retention.kind': 'delete' }),
     ...(design !== undefined && { design }),
   });
 }
@@ -67,7 +68,7 @@ export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options:
   const { profile, selected } = plan;
   const design = designOf(selected);
   const { id, choices = [] } = design;
-  const stated = chosen(profile, 'design');
+  const stated = readOptionalChoice(profile, 'design');
   const specs = listSpecs(plan, 'consumer');
   // A short script has no partitions. If the user asked for them, that is an error instead.
   if (options.short === true && specs.includes(partitionedTable) && !choices.includes(stated ?? '')) {

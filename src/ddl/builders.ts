@@ -7,7 +7,7 @@ import { buildInbox } from './inbox.ts';
 import { describeLog, type Log } from './log.ts';
 import { buildStoredOffsets } from './offsets.ts';
 import { buildOutbox } from './outbox.ts';
-import { callResults } from './repeatable-writes.ts';
+import { buildCallResults } from './repeatable-writes.ts';
 import { type KeyTable, type PauseLimit, scheduleKeys, scheduleDedupTable, type SqlTable } from './schedule.ts';
 import type { DdlPart, DdlScript } from './script.ts';
 import { buildSources } from './sources.ts';
@@ -51,7 +51,7 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
   },
   'call-results': {
     statements: { 'record-call': 'claim', 'store-result': 'answer' },
-    build: ({ plan, sql }, table) => [callResults(sql, scheduleKeys(plan, table))],
+    build: ({ plan, sql }, table) => [buildCallResults(sql, scheduleKeys(plan, table))],
   },
   claims: {
     statements: { 'claim-key': 'claim', 'complete-claim': 'complete' },

@@ -1,5 +1,5 @@
 /** The maximum length of a comment line in generated scripts, in columns. */
-export const width = 110;
+export const commentWidth = 110;
 
 /**
  * Flyway rejects a script with an unknown `${...}` placeholder, even in a comment. A name from a profile can look like
@@ -9,7 +9,9 @@ const breakPlaceholders = (text: string): string => text.replaceAll('${', '$ {')
 
 /** Wraps paragraphs into lines that start with the comment marker. */
 export const comment = (paragraphs: readonly string[], marker = '--'): readonly string[] =>
-  paragraphs.flatMap((paragraph) => wrap(breakPlaceholders(paragraph), width - 3).map((line) => `${marker} ${line}`));
+  paragraphs.flatMap((paragraph) =>
+    wrap(breakPlaceholders(paragraph), commentWidth - 3).map((line) => `${marker} ${line}`),
+  );
 
 export function wrap(text: string, columns: number): readonly string[] {
   const lines: string[] = [];

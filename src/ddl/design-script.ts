@@ -6,7 +6,7 @@ import { describeDesign, describeSetup, keysOwnRow, listRequirements, listSpecs,
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDefaultInterval } from './interval.ts';
 import { describeLog } from './log.ts';
-import { versionedWrite } from './repeatable-writes.ts';
+import { buildVersionedWrite } from './repeatable-writes.ts';
 import { describeAcknowledgement } from './replies.ts';
 import { buildResponses } from './responses.ts';
 import { buildUniqueRow } from './row-sql.ts';
@@ -106,6 +106,6 @@ function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgr
     ...keys.flatMap((table) => buildResponses(sql, plan, table)),
     ...(upgrade ? buildKeyChecks(sql, [...keys, ...calls]) : []),
     // This table stands for the user's own data, so it is not part of the design.
-    ...(designOf(plan.selected).hasIdempotentEffect === true ? [versionedWrite(sql)] : []),
+    ...(designOf(plan.selected).hasIdempotentEffect === true ? [buildVersionedWrite(sql)] : []),
   ];
 }

@@ -8,7 +8,7 @@ import {
   publishesOnly,
   type TableSpec,
 } from '../model/index.ts';
-import { findOwner } from '../model/inputs.ts';
+import { findOwningLibrary } from '../model/inputs.ts';
 import type { Side } from './schema.ts';
 
 /** The tables of the selected design, and the producer's outbox unless a library brings that. */
@@ -21,7 +21,7 @@ export const keysOwnRow = ({ profile, selected }: Plan): boolean => keysInserted
 
 /** The consumer if there is one and no library has its table, and the producer if it has an outbox. */
 export const listSides = (plan: Plan): readonly Side[] => [
-  ...(publishesOnly(plan.profile) || findOwner(plan.profile) ? [] : (['consumer'] as const)),
+  ...(publishesOnly(plan.profile) || findOwningLibrary(plan.profile) ? [] : (['consumer'] as const)),
   ...(listSpecs(plan, 'producer').length > 0 ? (['producer'] as const) : []),
 ];
 

@@ -18,7 +18,7 @@ import {
   windowInRoutine,
 } from './mysql-routines.ts';
 import { quoteSchema, type ScriptOptions } from './schema.ts';
-import { type DdlScript, positional } from './script.ts';
+import { type DdlScript, toPositionalPlaceholders } from './script.ts';
 
 const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
   text: 'mediumblob',
@@ -88,7 +88,7 @@ export function createDialect(schema: string | undefined): Dialect {
     name: 'MySQL and MariaDB',
     store: mysql,
     qualify,
-    bind: positional,
+    bind: toPositionalPlaceholders,
     reuseParameter: (name) => ({ value: `:${name}`, from: '' }),
     migration: createMigrationSql(qualify, schemaName),
     quote: (name) => `\`${name.replaceAll('`', '``')}\``,

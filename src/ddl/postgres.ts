@@ -17,7 +17,7 @@ import {
   windowInRoutine,
 } from './postgres-routines.ts';
 import { quoteSchema, type ScriptOptions } from './schema.ts';
-import { type DdlScript, numbered } from './script.ts';
+import { type DdlScript, toNumberedPlaceholders } from './script.ts';
 import { quantity } from '../model/inputs.ts';
 
 const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
@@ -74,7 +74,7 @@ export function createDialect(schema: string | undefined): Dialect {
     name: 'PostgreSQL',
     store: postgres,
     qualify,
-    bind: numbered,
+    bind: toNumberedPlaceholders,
     // JDBC has no numbered placeholders, so each one must occur only once.
     reuseParameter: (name, type) => ({
       value: `new_${name}`,

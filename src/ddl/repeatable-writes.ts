@@ -8,7 +8,7 @@ import { whereKey } from './transactions.ts';
 import { upgradeCleanup } from './upgrade-window.ts';
 
 /** Builds the table and statements that record each call to an external provider and its result, by idempotency key. */
-export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
+export function buildCallResults(sql: Dialect, calls: KeyTable): DdlPart {
   const { windowSeconds, insertsPerSecond, context } = calls;
   const deleteSchedule = deletes(context, insertsPerSecond);
   const { now } = sql;
@@ -69,7 +69,7 @@ export function callResults(sql: Dialect, calls: KeyTable): DdlPart {
 }
 
 /** Builds an example table and an upsert that ignores duplicates and older versions of an entity. */
-export function versionedWrite(sql: Dialect): DdlPart {
+export function buildVersionedWrite(sql: Dialect): DdlPart {
   const { types, keepsNewest } = sql;
   const table = sql.qualify('entity_state');
   return {

@@ -1,5 +1,5 @@
 import type { Plan } from '../model/index.ts';
-import { choice, chosen, flag, hasTrait, isFunction, type Profile, quantity } from '../model/inputs.ts';
+import { choice, readOptionalChoice, flag, hasTrait, isFunction, type Profile, quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
 
 /** How a consumer answers one kind of source. */
@@ -60,7 +60,7 @@ function listReplies({ profile }: Plan): readonly Replies[] {
   if (system?.startsWith('eventbridge') === true) return [replies.eventbridge];
   if (hasTrait(profile, 'source', 'answers-callers')) return [replies.api];
   if (flag(profile, 'source.pushes') === true) return [replies.http];
-  if (chosen(profile, 'consumer.framework') === 'celery') return [replies.celery];
+  if (readOptionalChoice(profile, 'consumer.framework') === 'celery') return [replies.celery];
   if (system === undefined) return [replies.queue, replies.rabbitmq, replies.http];
   if (system === 'bullmq' || system === 'sidekiq') return [replies.job];
   return [system === 'rabbitmq' || system === 'mqtt' ? replies[system] : replies.queue];

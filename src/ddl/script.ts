@@ -1,5 +1,5 @@
 import type { DesignId } from '../model/inputs.ts';
-import { comment, width, wrap } from './comments.ts';
+import { comment, commentWidth, wrap } from './comments.ts';
 import type { SqlTable } from './schedule.ts';
 
 /** A statement that the application runs, with named parameters such as `:message_key`. */
@@ -37,7 +37,7 @@ const parameterName = /(?<![:\w]):([a-z]\w*)/g;
  * Replaces named parameters with `$1`, `$2` and so on, counting from 1 in each statement. A repeated name keeps its
  * number.
  */
-export function numbered(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
+export function toNumberedPlaceholders(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
   return statements.map((statement) => {
     const names: string[] = [];
     const sql = statement.sql.replaceAll(parameterName, (_, name: string) => {
@@ -49,7 +49,7 @@ export function numbered(statements: readonly WrittenStatement[]): readonly Appl
 }
 
 /** Replaces named parameters with `?`. A repeated name gets one placeholder for each use. */
-export function positional(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
+export function toPositionalPlaceholders(statements: readonly WrittenStatement[]): readonly ApplicationStatement[] {
   return statements.map((statement) => {
     const parameters: Parameter[] = [];
     const sql = statement.sql.replaceAll(parameterName, (_, name: string) => {
@@ -61,7 +61,7 @@ export function positional(statements: readonly WrittenStatement[]): readonly Ap
 }
 
 /** Returns the SQL of a statement, and the named `values` as a list in the order of its placeholders. */
-export function bound(
+export function bindValues(
   { sql, parameters }: ApplicationStatement,
   values: Readonly<Record<string, unknown>>,
 ): { readonly sql: string; readonly values: readonly unknown[] } {
@@ -128,7 +128,7 @@ export function printScript(script: DdlScript, separator?: string): string {
   const isDelimited = separator !== undefined && script.parts.some(({ setup }) => setup.some(isCompound));
   const header = [...comment([script.title, ...script.notes]), '', ...(isDelimited ? delimiterCheck : [])];
   const parts = script.parts.flatMap((part, index) => [
-    `-- ${'-'.repeat(width - 3)}`,
+    `-- ${'-'.repeat(commentWidth - 3)}`,
     ...comment([`${index + 1}. ${part.title}`, ...part.notes]),
     '',
     ...part.setup.flatMap((statement) => [...terminateStatement(statement, separator), '']),
@@ -158,7 +158,7 @@ function printApplicationStatement({ sql, parameters, notes }: ApplicationStatem
   return [
     ...commentOut(sql),
     ...[...(legend === '' ? [] : [legend]), ...notes].flatMap((note) =>
-      wrap(note, width - 8).map((line) => `--     -- ${line}`),
+      wrap(note, commentWidth - 8).map((line) => `--     -- ${line}`),
     ),
   ];
 }

@@ -4,7 +4,7 @@ import { printQuantity } from '../units/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { batchEffectNote } from './batch/transaction.ts';
 import { buildClaimStatements, describeToken, scheduleClaims } from './claims.ts';
-import { comment, joinBlocks, width, wrap } from './comments.ts';
+import { comment, joinBlocks, commentWidth, wrap } from './comments.ts';
 import { describeNewGroup, describeSetup, describeShards, keysOwnRow, listSpecs, readClaimSeconds } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { describeInvalidKey, describeKeyForms, describeDedupKey } from './message-key.ts';
@@ -225,7 +225,7 @@ function printAt(level: number, { title, notes, parts }: DdlScript): string {
     const isWrapped = statement.hasRows === true && level >= density.statementPerLine && level < density.tablePerLine;
     return [
       ...comment(statement.notes.map((note) => `${signature}: ${note}`)),
-      ...(isWrapped ? wrap(lines.join(' '), width - 5) : lines).map((line) => `--   ${line}`),
+      ...(isWrapped ? wrap(lines.join(' '), commentWidth - 5) : lines).map((line) => `--   ${line}`),
     ];
   };
   const blocks = [

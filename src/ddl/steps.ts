@@ -12,7 +12,7 @@ import {
 import { printQuantity } from '../units/index.ts';
 import { describeAdoption, describeMissingOffset, describeRegistration } from './adoption.ts';
 import { describeBatch, listBatchSteps } from './batch/words.ts';
-import { joinBlocks, width, wrap } from './comments.ts';
+import { joinBlocks, commentWidth, wrap } from './comments.ts';
 import {
   describeDesign,
   describeSetup,
@@ -143,7 +143,7 @@ function describeKeyCleanup(plan: Plan, table: SqlTable): readonly string[] {
 }
 
 const printItem = (mark: string, text: string): readonly string[] =>
-  wrap(text, width - 8).map((line, at) => `  ${at === 0 ? mark : ' '.repeat(mark.length)} ${line}`);
+  wrap(text, commentWidth - 8).map((line, at) => `  ${at === 0 ? mark : ' '.repeat(mark.length)} ${line}`);
 
 const numberSteps = (steps: readonly string[]): readonly string[] =>
   steps.flatMap((step, at) => printItem(`${at + 1}.`, step));
@@ -226,5 +226,8 @@ export function printSteps(plan: Plan, sides: readonly Side[], problems: readonl
         ]
       : []),
   ];
-  return joinBlocks([head.flatMap((text) => wrap(text, width)), ...sides.flatMap((side) => describeSide(plan, side))]);
+  return joinBlocks([
+    head.flatMap((text) => wrap(text, commentWidth)),
+    ...sides.flatMap((side) => describeSide(plan, side)),
+  ]);
 }

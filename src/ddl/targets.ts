@@ -9,7 +9,7 @@ import {
   type TableRole,
   type TableSpec,
 } from '../model/index.ts';
-import { findOwner } from '../model/inputs.ts';
+import { findOwningLibrary } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
 import type { DdlOptions, Side } from './schema.ts';
 
@@ -79,7 +79,7 @@ export function requireStore(plan: Plan, requested: DdlTarget | undefined, { sho
 
 /** Says why the tables of a design come in words although that was not requested. */
 export function explainSteps(plan: Plan, requested: DdlTarget | undefined): readonly string[] {
-  if (requested === 'steps' || findOwner(plan.profile) || chooseTarget(plan, requested, 'consumer') !== 'steps')
+  if (requested === 'steps' || findOwningLibrary(plan.profile) || chooseTarget(plan, requested, 'consumer') !== 'steps')
     return [];
   if (listSpecs(plan, 'consumer').length === 0 && designOf(plan.selected).hasUniqueRow !== true) return [];
   const [name, database] = [requested ?? readStoreName(plan, 'consumer'), databaseOf(plan.profile)];

@@ -12,7 +12,7 @@ import {
   readResults,
   usesOutbox,
 } from '../model/index.ts';
-import { findOwner } from '../model/inputs.ts';
+import { findOwningLibrary } from '../model/inputs.ts';
 import { printEstimate } from '../units/index.ts';
 
 const isSize = (id: string): boolean => ['size', 'provision.dataBytes', 'provision.diskBytes'].includes(id);
@@ -45,7 +45,7 @@ function findCounterpart(id: string): HeadlineId | undefined {
 function describeOutbox(plan: Plan, id: string, counted: readonly string[]): string | undefined {
   const { profile } = plan;
   if (!usesOutbox(profile) || publishesOnly(profile) || !dependsOnDesign(id) || id === 'window') return undefined;
-  const library = findOwner(profile, 'outbox');
+  const library = findOwningLibrary(profile, 'outbox');
   const name = library === undefined ? 'The outbox' : `${library.name}'s table`;
   const counterpart = findCounterpart(id);
   if (counterpart === undefined) return `${name} is not counted in the load or the price`;

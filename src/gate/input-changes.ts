@@ -3,7 +3,7 @@ import type { InputChange } from '../model/index.ts';
 import {
   applies,
   drainInput,
-  growTo,
+  scaleToThroughput,
   isBookkeeping,
   type NamedSystem,
   type Profile,
@@ -81,7 +81,8 @@ export function copyInputs(profile: Profile, source: Profile, paths: readonly st
   }
   // A drain rate that is a multiple of the throughput must be recomputed for the resulting throughput.
   const [drain, throughput] = [inputs.get(drainInput), inputs.get('workload.throughput')?.value];
-  if (drain !== undefined && typeof throughput === 'number') inputs.set(drainInput, growTo(drain, throughput));
+  if (drain !== undefined && typeof throughput === 'number')
+    inputs.set(drainInput, scaleToThroughput(drain, throughput));
   const systems: Partial<Record<Role, NamedSystem>> = { ...profile.systems };
   for (const role of roles) {
     if (!paths.includes(`${role}.system`)) continue;

@@ -1,4 +1,4 @@
-import { sampleFigures, usualSampling } from '../model/explore.ts';
+import { sampleFigures, defaultSampling } from '../model/explore.ts';
 import {
   type BudgetVerdict,
   designOf,
@@ -22,7 +22,7 @@ const samples = 1000;
 export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Baseline): Gate {
   const gate = judgeBudgets(budgets, readFigures(plan), baseline);
   const ids = [...new Set(gate.budgets.flatMap(({ figures }) => figures))];
-  const { seed } = plan.uncertainty ?? usualSampling;
+  const { seed } = plan.uncertainty ?? defaultSampling;
   const sampled = sampleFigures(plan.profile, ids, { samples, seed });
   const describeChoices = prepareChoiceNote(plan);
   const verdicts = gate.budgets.map((verdict, index) => {

@@ -8,7 +8,7 @@ import {
   type Gate,
   type HeadlineFigures,
   isHeadlineId,
-  type Measured,
+  type BudgetAmount,
 } from '../model/index.ts';
 import { computeAllowedRange } from './baseline-limit.ts';
 import type { Budget, ComparisonSide } from './budget.ts';
@@ -194,6 +194,6 @@ function evaluateSide(budget: Budget, figures: Figures, side: ComparisonSide, pl
 }
 
 /** Converts a value from base units to the unit in which reports show it. */
-function toDisplayUnit(baseValue: number, { unit }: ComparisonSide): Measured {
+function toDisplayUnit(baseValue: number, { unit }: ComparisonSide): BudgetAmount {
   return unit === undefined ? { value: baseValue } : { value: fromBase(baseValue, unit), unit };
 }

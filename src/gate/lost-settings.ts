@@ -2,7 +2,7 @@
 import {
   applies,
   findConfigured,
-  isTyped,
+  isUserEntered,
   isUnlimited,
   listRecords,
   type Profile,
@@ -57,7 +57,7 @@ function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrac
         origin.kind === 'setting' && origin.setting === setting && origin.file === file && !findConfigured(head, other),
     );
     const wasKnown = kind === 'setting' || hadSetting || (kind === 'system' && base.evidence?.files.has(file) === true);
-    return wasKnown && !isTyped(head.inputs.get(path)) ? { path, name: locate(trace) } : [];
+    return wasKnown && !isUserEntered(head.inputs.get(path)) ? { path, name: locate(trace) } : [];
   });
 }
 
@@ -83,7 +83,7 @@ function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]
     return (isGone(file) || lacksSource) && !read.some((other) => findFile(other) === file && isRead(other));
   };
   return read
-    .filter(({ path }) => applies(head, path) && !isTyped(head.inputs.get(path)) && !isUnlimited(head, path))
+    .filter(({ path }) => applies(head, path) && !isUserEntered(head.inputs.get(path)) && !isUnlimited(head, path))
     .filter(isLost)
     .toSorted((one, other) => Number(isDefaulted(one)) - Number(isDefaulted(other)))
     .map(describeInput);

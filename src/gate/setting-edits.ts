@@ -4,7 +4,7 @@ import {
   type Evidence,
   type Excerpt,
   findConfigured,
-  isTyped,
+  isUserEntered,
   type Profile,
   type ResolvedInput,
   type UnreadTrace,
@@ -100,7 +100,7 @@ function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
       .filter(({ isEdit }) => isEdit)
       .map((change) => JSON.stringify((change.head ?? change.base)?.origin)),
   );
-  return [...head.inputs.values()].filter(isTyped).flatMap(({ path }): UnseenEdit[] => {
+  return [...head.inputs.values()].filter(isUserEntered).flatMap(({ path }): UnseenEdit[] => {
     const [before, after] = [base, head].map((side) => findConfigured(side, path));
     const { excerpts, origin } = after ?? before ?? {};
     const isSame = JSON.stringify(before?.value) === JSON.stringify(after?.value);

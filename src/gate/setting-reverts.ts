@@ -1,6 +1,6 @@
 // Undoes the edits of configuration files. Stating the old value in the profile would only hide them.
 import type { FixStep, SettingEdit } from '../model/index.ts';
-import { findConfigured, isBookkeeping, isTyped, joinWords, type Profile } from '../model/inputs.ts';
+import { findConfigured, isBookkeeping, isUserEntered, joinWords, type Profile } from '../model/inputs.ts';
 import { listInputChanges, copyInputs } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 import { findSettingEdit, listUnseenEdits, printPlace } from './setting-edits.ts';
@@ -53,10 +53,10 @@ function restoreSettings(current: Profile, base: Profile, paths: readonly string
   const inputs = new Map(base.inputs);
   for (const path of paths) {
     const [own, configured] = [current.inputs.get(path), findConfigured(base, path)];
-    if (own !== undefined && isTyped(own) && own.origin.kind !== 'program')
+    if (own !== undefined && isUserEntered(own) && own.origin.kind !== 'program')
       inputs.set(path, { ...own, hides: configured });
     else if (configured !== undefined) inputs.set(path, configured);
-    else if (isTyped(inputs.get(path))) inputs.delete(path);
+    else if (isUserEntered(inputs.get(path))) inputs.delete(path);
   }
   return copyInputs(current, { ...base, inputs }, paths);
 }
@@ -66,7 +66,7 @@ function listConfiguredPaths(base: Profile, head: Profile): readonly string[] {
   const describe = (profile: Profile, path: string): string => JSON.stringify(findConfigured(profile, path)?.value);
   const paths = new Set([...base.inputs.keys(), ...head.inputs.keys()]);
   // A saved plan does not record what a stated value hides.
-  const isKnown = (path: string): boolean => base.evidence !== undefined || !isTyped(base.inputs.get(path));
+  const isKnown = (path: string): boolean => base.evidence !== undefined || !isUserEntered(base.inputs.get(path));
   return [...paths].filter(
     (path) => !isBookkeeping(path) && isKnown(path) && describe(base, path) !== describe(head, path),
   );

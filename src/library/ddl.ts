@@ -5,7 +5,7 @@ import type { DdlOptions } from '../ddl/schema.ts';
 import { chooseTarget, type DdlTarget, ddlTargets } from '../ddl/targets.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Plan } from '../model/index.ts';
-import { findOwner } from '../model/inputs.ts';
+import { findOwningLibrary } from '../model/inputs.ts';
 import { listDesignProblems } from '../report/plan/design-problems.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
@@ -38,7 +38,7 @@ function prepare(
 export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
   const { printed, problems } = prepare(plan, target, options);
   const sides = listSides(printed);
-  if (findOwner(plan.profile) !== undefined || sides.length === 0) {
+  if (findOwningLibrary(plan.profile) !== undefined || sides.length === 0) {
     const rest = sides.length > 0 ? ['For the SQL of your own outbox, use --directory.'] : [];
     return ddl
       .renderLibraryFiles(plan, target, options, [...problems, ...rest])

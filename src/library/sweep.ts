@@ -4,14 +4,14 @@ import { profileSources } from '../files/profile-files.ts';
 import type { PublicFigureId } from '../generated/ids.ts';
 import { applies, type Profile, type QuantityPath } from '../model/inputs.ts';
 import {
-  mostCells,
+  maxSweepCells,
   headlineSheetFor,
   type SweepAxis,
   sweepProfile,
   type SweepScale,
   sweepScales,
-  sweepSteps,
-  usualScale,
+  listSweepSteps,
+  chooseDefaultScale,
 } from '../model/explore.ts';
 import { loadProfile } from '../profile/index.ts';
 import { sweepDocument } from '../report/explore/sweep/index.ts';
@@ -51,7 +51,7 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
   const profile = loadProfile({ base, flags }, profileSources(process.cwd()));
   const axes = vary.map((range, index) => createAxis(profile, range, index));
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);
-  if (points > mostCells) reject('vary', `${points} points exceed the limit of ${mostCells}. Use fewer steps`);
+  if (points > maxSweepCells) reject('vary', `${points} points exceed the limit of ${maxSweepCells}. Use fewer steps`);
   const known = headlineSheetFor(profile).figures.map(({ id }) => id);
   for (const id of show ?? []) requireOneOf('show', id, known, 'a metric of this plan');
   return sweepDocument(sweepProfile(profile, axes, show), version);
@@ -65,12 +65,12 @@ function createAxis(profile: Profile, options: SweepRange, index: number): Sweep
   if (!applies(profile, path)) reject(`${place}.input`, `${path} does not apply to this profile`);
   const { low, high } =
     profile.inputs.get(path)?.range ?? reject(`${place}.range`, 'must have two different ends, such as 1h..30d');
-  if (!Number.isInteger(steps) || steps < 2 || steps > mostCells)
-    reject(`${place}.steps`, `must be an integer from 2 to ${mostCells}`);
-  const scale = options.scale ?? usualScale(low, high);
+  if (!Number.isInteger(steps) || steps < 2 || steps > maxSweepCells)
+    reject(`${place}.steps`, `must be an integer from 2 to ${maxSweepCells}`);
+  const scale = options.scale ?? chooseDefaultScale(low, high);
   requireOneOf(`${place}.scale`, scale, sweepScales);
   if (scale === 'log' && low === 0) reject(`${place}.scale`, 'a log scale cannot start at 0. Use linear');
-  return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
+  return { path, linked, label, unit, scale, values: listSweepSteps(low, high, steps, scale, whole) };
 }
 
 function reject(place: string, message: string): never {

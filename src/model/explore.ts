@@ -3,7 +3,7 @@ export { SplitMix64 } from './explore/draws.ts';
 export { findFirstChange } from './explore/first-change.ts';
 export { type HeadlineSweep, sweepHeadlines } from './explore/headline-sweep.ts';
 export { chooseRoundSteps, roundSteps } from './explore/round-steps.ts';
-export { drawsOf, type Sampling, usualSampling } from './explore/ranges.ts';
+export { drawsOf, type Sampling, defaultSampling } from './explore/ranges.ts';
 export { sampleFigures } from './explore/sample.ts';
 export { headlineSheetFor, selectedSheetFor } from './explore/selected-sheet.ts';
 export {
@@ -23,7 +23,7 @@ export {
 export { type Constraint, type Solution, solve, type SolvedPoint } from './explore/solve.ts';
 export {
   listVaried,
-  mostCells,
+  maxSweepCells,
   type Sweep,
   type SweepAxis,
   type SweepCell,
@@ -32,9 +32,9 @@ export {
   sweepProfile,
   type SweepScale,
   sweepScales,
-  sweepSteps,
+  listSweepSteps,
   type SweepVerdict,
-  usualScale,
+  chooseDefaultScale,
 } from './explore/sweep.ts';
 export { withUncertainty } from './explore/uncertainty.ts';
 export { selectWindowSubject } from './explore/window-subject.ts';

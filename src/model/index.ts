@@ -45,7 +45,7 @@ export {
   ignoresDuplicates,
   listOwnTables,
   listTables,
-  nameBeside,
+  nameAlternative,
   reliesOnWindow,
   sharesTransaction,
   usesWindow,
@@ -142,7 +142,7 @@ export {
 } from './rules/catalogue.ts';
 export { spellDesign } from './recommend/stated-parts.ts';
 export { rules, settingsRules } from './rules/index.ts';
-export { createRuleContext, type Found, runRule, type SettingsRule } from './rules/rule.ts';
+export { createRuleContext, type RuleResult, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';
 export type { Fields } from './schema/declared-table.ts';
 export type { Layout, LayoutColumn, LayoutIndex } from './schema/layout.ts';

@@ -1,5 +1,5 @@
 import { evaluateProfile, inputDelays, redeliversWithoutEnd } from '../model/index.ts';
-import { isTyped, type Profile, precedenceOf } from '../model/inputs.ts';
+import { isUserEntered, type Profile, precedenceOf } from '../model/inputs.ts';
 
 /**
  * Removes each maximum delay (`horizons.*`) that can be recomputed from inputs with a higher precedence. For example, a
@@ -18,7 +18,7 @@ export function withoutOutdated(profile: Profile): Profile {
     const isOverridden =
       id === 'deadLetter' &&
       current.inputs.get(path)?.origin.kind === 'setting' &&
-      alternatives.some((each) => isTyped(current.inputs.get(each)));
+      alternatives.some((each) => isUserEntered(current.inputs.get(each)));
     const isOutranked = sourceInputs.some((sourceInput) => precedenceOf(current, sourceInput) > precedence);
     if (precedence === 0 || doesNotHappen || !(isOverridden || isOutranked)) return current;
     const inputs = new Map(current.inputs);

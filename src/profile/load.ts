@@ -6,7 +6,7 @@ import {
   type InputDeclaration,
   inputPaths,
   isExplicit,
-  isTyped,
+  isUserEntered,
   listRecords,
   type NamedSystems,
   type Profile,
@@ -308,7 +308,7 @@ const describeUnreadFrom = (heading: ProfileHeading): Fault => ({
  */
 function findOverriddenSetting(statement: Statement, settings: Layer | undefined): ResolvedInput | undefined {
   const { path, value, written, origin, excerpts } = settings?.get(statement.path) ?? statement;
-  return isTyped(statement) && excerpts ? { path, value, written, origin, excerpts } : statement.hides;
+  return isUserEntered(statement) && excerpts ? { path, value, written, origin, excerpts } : statement.hides;
 }
 
 function buildProfile(

@@ -1,6 +1,6 @@
 import type { Fault } from '../errors/input-error.ts';
 import { evaluateProfile, growingCounts } from '../model/index.ts';
-import { drainInput, growTo, precedenceOf, type Profile, withValues } from '../model/inputs.ts';
+import { drainInput, scaleToThroughput, precedenceOf, type Profile, withValues } from '../model/inputs.ts';
 import { parseQuantity } from '../units/index.ts';
 import type { Layer } from './merge.ts';
 import { retypeFlag, whereOf } from './provenance.ts';
@@ -39,7 +39,7 @@ export function settleCapacities(layers: readonly Layer[]): { layers: readonly L
     const own = readThroughput(layers.slice(depth)) ?? throughput;
     const settle = (stated: Statement): Statement => {
       const statement = stated.origin.kind === 'preset' ? anchor(stated, own) : stated;
-      return statement.path === drainInput ? growTo(statement, throughput) : statement;
+      return statement.path === drainInput ? scaleToThroughput(statement, throughput) : statement;
     };
     return new Map([...layer].map(([path, statement]) => [path, settle(statement)]));
   });

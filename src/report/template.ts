@@ -6,7 +6,7 @@ import {
   placeholder,
   type Profile,
   type ResolvedInput,
-  saysNone,
+  acceptsNone,
 } from '../model/inputs.ts';
 import { listKnownFigures, type Plan, usesOutbox } from '../model/index.ts';
 import { printQuantity, toDaily, type Unit } from '../units/index.ts';
@@ -48,7 +48,7 @@ function printInput(value: number, unit: Unit): string {
 export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>, print = printInput): string {
   const unit = inputUnit(path);
   const number = (item: number): string => (unit === undefined ? String(item) : print(item, unit));
-  if (typeof value === 'number') return value === 0 && saysNone(path) ? 'none' : number(value);
+  if (typeof value === 'number') return value === 0 && acceptsNone(path) ? 'none' : number(value);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'string') return value;
   const items = value.map((item) => {

@@ -1,4 +1,4 @@
-import { bound, type DdlScript } from '../../src/ddl/script.ts';
+import { bindValues, type DdlScript } from '../../src/ddl/script.ts';
 import { errorCode } from './error-code.ts';
 import type { Connection, Result, Row } from './servers.ts';
 
@@ -43,7 +43,7 @@ export class Session {
   execute(name: string, parameters: Row = {}): Promise<Result> {
     const statement = this.#script.parts.flatMap(({ application }) => application).find((each) => each.name === name);
     if (statement === undefined) throw new Error(`The script has no statement "${name}"`);
-    const { sql, values } = bound(statement, {
+    const { sql, values } = bindValues(statement, {
       ...defaults,
       event_time_epoch: toEpoch(parameters['event_time']),
       consumed_until_epoch: toEpoch(parameters['consumed_until']),

@@ -2,7 +2,7 @@ import { type Connection, createConnection } from 'mysql2/promise';
 import * as v from 'valibot';
 import { mysqlScript } from '../../../src/ddl/mysql.ts';
 import { readMetric } from '../../../src/ddl/schedule.ts';
-import { bound } from '../../../src/ddl/script.ts';
+import { bindValues } from '../../../src/ddl/script.ts';
 import type { Plan } from '../../../src/model/index.ts';
 
 const source = { consumer_group: 'billing', topic: 'payments', partition_number: 0, log_id: 'log' };
@@ -34,7 +34,7 @@ export async function createSession(url: string, database: string, plan: Plan): 
     deletesAfter: keys && find('clean') && Math.ceil(readMetric(plan, keys.spec, 'window') ?? Number.NaN),
     bind(name, values = {}) {
       const statement = find(name);
-      return statement === undefined ? [] : [v.parse(callSchema, bound(statement, { ...source, ...values }))];
+      return statement === undefined ? [] : [v.parse(callSchema, bindValues(statement, { ...source, ...values }))];
     },
     async execute(calls) {
       for (const { sql, values } of calls) {

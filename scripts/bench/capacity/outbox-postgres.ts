@@ -1,6 +1,6 @@
 import type { Client } from 'pg';
 import { postgresScript } from '../../../src/ddl/postgres.ts';
-import { bound } from '../../../src/ddl/script.ts';
+import { bindValues } from '../../../src/ddl/script.ts';
 import type { Plan } from '../../../src/model/index.ts';
 import type { OutboxPoint } from './outbox-points.ts';
 import {
@@ -40,7 +40,7 @@ async function install(client: Client, plan: Plan, events: Events): Promise<Prod
     async execute(name, parameters = {}) {
       const statement = statements.find((candidate) => candidate.name === name);
       if (statement === undefined) return undefined;
-      const { sql, values } = bound(statement, parameters);
+      const { sql, values } = bindValues(statement, parameters);
       return (await client.query({ name, text: sql, values: [...values] })).rowCount ?? 0;
     },
     query: (sql) => client.query(sql),

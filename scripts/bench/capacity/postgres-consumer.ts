@@ -1,5 +1,5 @@
 import type { Client } from 'pg';
-import { bound } from '../../../src/ddl/script.ts';
+import { bindValues } from '../../../src/ddl/script.ts';
 import { fillTable, vacuum } from './postgres-aging.ts';
 import { countReads } from './postgres-counters.ts';
 import type { Workload } from './postgres-workload.ts';
@@ -34,7 +34,7 @@ export async function startConsumer(client: Client, workload: Workload, options:
   async function execute(name: string, parameters: Readonly<Record<string, unknown>> = {}): Promise<void> {
     const statement = statements.find((candidate) => candidate.name === name);
     if (statement === undefined) return;
-    const { sql, values } = bound(statement, { ...source, ...parameters });
+    const { sql, values } = bindValues(statement, { ...source, ...parameters });
     const { rowCount } = await client.query({ name, text: sql, values: [...values] });
     if (rowCount === 0) throw new Error(`This statement changed no row: ${sql}`);
   }

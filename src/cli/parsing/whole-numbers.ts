@@ -1,6 +1,6 @@
 // This code is separate from numbers.ts, so that `plan` can use it without loading that module at startup.
 import { InputError } from '../../errors/input-error.ts';
-import { type Sampling, usualSampling } from '../../model/explore.ts';
+import { type Sampling, defaultSampling } from '../../model/explore.ts';
 
 /** A flag that takes a whole number, with its inclusive bounds. */
 interface WholeNumberFlag {
@@ -45,11 +45,11 @@ export function readSampling({
   return {
     samples:
       samples === undefined
-        ? usualSampling.samples
+        ? defaultSampling.samples
         : readWholeNumber(samples, { name: 'samples', least: minSamples, most: maxSamples, example: '10000' }),
     seed:
       seed === undefined
-        ? usualSampling.seed
+        ? defaultSampling.seed
         : readWholeNumber(seed, { name: 'seed', least: 0, most: Number.MAX_SAFE_INTEGER, example: '42' }),
   };
 }

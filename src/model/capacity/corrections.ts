@@ -1,10 +1,10 @@
 import { printQuantity } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
-import { isRenewed, slowWorkTime } from '../delivery/deliveries.ts';
+import { isRenewed, readSlowProcessingTime } from '../delivery/deliveries.ts';
 import { retriesBatch } from '../delivery/handler-errors.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
-import { chosen, type Profile, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, type Profile, quantity } from '../inputs/profile.ts';
 import {
   findNativeSetting,
   nameSetting,
@@ -76,7 +76,7 @@ function countSafe(context: DesignContext, { size, span, limit }: Deadline): num
   if (size === 'outbox.batch') return roundDown(read(limit) / margin / read('outbox.publishTime'));
   if (size === 'consumer.prefetch') return choosePrefetch(context);
   const [time, mean] = [read(limit) / margin, read('consumer.meanWorkTime')];
-  const slow = span === 'run.time' ? slowWorkTime(context.profile) : Number.NaN;
+  const slow = span === 'run.time' ? readSlowProcessingTime(context.profile) : Number.NaN;
   return roundDown((slow > mean && slow < time ? time - slow + mean : time) / mean);
 }
 
@@ -95,7 +95,7 @@ function shrink(context: DesignContext, deadline: Deadline): readonly (readonly 
   // A prefetch of 0 has no limit.
   if (count >= (quantity(profile, size) || Infinity)) return [];
   const work = quantity(profile, 'consumer.workTime') ?? 0;
-  const longer = raise(profile, input, Math.max(work, slowWorkTime(profile) || 0) + (count - 1) * work);
+  const longer = raise(profile, input, Math.max(work, readSlowProcessingTime(profile) || 0) + (count - 1) * work);
   return [[set(profile, size, count)], longer.length === 0 ? [] : [set(profile, size, count), ...longer]];
 }
 
@@ -139,7 +139,7 @@ export function correctRetries(context: DesignContext): readonly Correction[] {
   const isEndless = readerOf(context)('retry.limit') === Infinity;
   const limit = set(
     profile,
-    chosen(profile, 'source.kind') === 'queue' ? 'source.deliveries' : 'consumer.retryLimit',
+    readOptionalChoice(profile, 'source.kind') === 'queue' ? 'source.deliveries' : 'consumer.retryLimit',
     usualRetryLimit,
   );
   const requeue = hasTrait(profile, 'source', 'amqp-queues')

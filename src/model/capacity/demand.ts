@@ -2,7 +2,7 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import type { KeyPlace } from '../designs/key-place.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { compileOnce, evaluateWorksheet, type FixedValues, type Worksheet } from '../evaluation/worksheet.ts';
-import { chosen, type Profile } from '../inputs/profile.ts';
+import { readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { addsNoCommit, type TableSpec } from '../tables/table.ts';
 import { declareDemand, joinKeys, selectStored } from './demand-figures.ts';
@@ -17,7 +17,7 @@ export const listStoredTables = (profile: Profile, design: Design): readonly Tab
 export function sizeDemand(context: DesignContext, design: Design, place?: KeyPlace): Worksheet {
   const { profile } = context;
   const [tables, { medium }, read] = [listStoredTables(profile, design), storeOf(profile), readerOf(context)];
-  const isStoredApart = (chosen(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
+  const isStoredApart = (readOptionalChoice(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
   const fixed: FixedValues = {
     'provision.inTransaction': {
       label: "writes join the effect's transaction",

@@ -1,6 +1,6 @@
 import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, flag, quantity, type DerivedInput } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag, quantity, type DerivedInput } from '../inputs/profile.ts';
 import { allDelays } from './delays.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
@@ -84,7 +84,9 @@ export const retentionInputs = {
     note: '1 if consumer.offsetReset is latest, otherwise 0.',
     from: ['source.kind', 'consumer.offsetReset'],
     value: (profile) =>
-      Number(choice(profile, 'source.kind') === 'log' && chosen(profile, 'consumer.offsetReset') === 'latest'),
+      Number(
+        choice(profile, 'source.kind') === 'log' && readOptionalChoice(profile, 'consumer.offsetReset') === 'latest',
+      ),
   },
   'consumer.discardsAfter': {
     label: 'age at which the consumer loses a record',
@@ -141,7 +143,7 @@ export const warehouseInputs = {
     note: 'consumer.batch or one message. It is 0 if redelivery forms a different batch with a new token.',
     from: ['effect.tokenOf', 'consumer.batch'],
     value: (profile) => {
-      const token = chosen(profile, 'effect.tokenOf');
+      const token = readOptionalChoice(profile, 'effect.tokenOf');
       if (token === 'redelivered-batch') return 0;
       return token === 'message' ? 1 : (quantity(profile, 'consumer.batch') ?? 1);
     },
@@ -151,7 +153,7 @@ export const warehouseInputs = {
     unit: '1',
     note: '1 if effect.tokenOf is redelivered-batch, otherwise absent.',
     from: ['effect.tokenOf'],
-    value: (profile) => (chosen(profile, 'effect.tokenOf') === 'redelivered-batch' ? 1 : Number.NaN),
+    value: (profile) => (readOptionalChoice(profile, 'effect.tokenOf') === 'redelivered-batch' ? 1 : Number.NaN),
   },
   'effect.keepsRepeats': {
     label: 'duplicate rows are stored',
@@ -159,7 +161,7 @@ export const warehouseInputs = {
     note: '1 if duplicates are removed on merge or on read, 0 if they are removed on write.',
     from: ['effect.repeatsGo'],
     value: (profile) => {
-      const moment = chosen(profile, 'effect.repeatsGo');
+      const moment = readOptionalChoice(profile, 'effect.repeatsGo');
       return moment === undefined ? Number.NaN : Number(moment !== 'at-write');
     },
   },

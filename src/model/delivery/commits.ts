@@ -1,4 +1,12 @@
-import { choice, chosen, type DerivedInput, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  type DerivedInput,
+  flag,
+  isStated,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import type { CommitRule } from '../inputs/system.ts';
 import { handlersPerPartition } from './deliveries.ts';
 
@@ -26,7 +34,7 @@ const movePaths = [
 
 /** Whether an event source mapping reads a log for a function. It has none of the settings of a client. */
 export const isReadByLambda = (profile: Profile): boolean =>
-  chosen(profile, 'consumer.framework') === 'lambda' && choice(profile, 'source.kind') === 'log';
+  readOptionalChoice(profile, 'consumer.framework') === 'lambda' && choice(profile, 'source.kind') === 'log';
 
 const readFetch = (profile: Profile): number | undefined =>
   quantity(
@@ -42,7 +50,7 @@ export function commitRule(profile: Profile): CommitRule | undefined {
   if (quantity(profile, 'consumer.commitInterval') === 0) return 'fetch';
   const isTimed = isStated(profile, 'consumer.commitInterval');
   const isCounted = isStated(profile, 'consumer.commitEvery') || isStated(profile, 'consumer.commitBytes');
-  const by = chosen(profile, 'consumer.commitBy');
+  const by = readOptionalChoice(profile, 'consumer.commitBy');
   if (by !== undefined && isStated(profile, 'consumer.commitBy')) return by;
   // KafkaJS commits after each fetch as well. If the size of that is unknown, its timer is the upper bound.
   const isBounded = by === 'fetch' && !profile.inputs.has('consumer.fetch');
@@ -87,7 +95,9 @@ function commitsOnRevoke(profile: Profile): boolean | undefined {
 
 /** The consumer protocol (KIP-848) always rebalances incrementally, and ignores the client's assignor. */
 const resolveAssignment = (profile: Profile): 'eager' | 'cooperative' | undefined =>
-  chosen(profile, 'consumer.groupProtocol') === 'consumer' ? 'cooperative' : chosen(profile, 'consumer.assignment');
+  readOptionalChoice(profile, 'consumer.groupProtocol') === 'consumer'
+    ? 'cooperative'
+    : readOptionalChoice(profile, 'consumer.assignment');
 
 /**
  * Whether the remaining members also replay, because they lose their partitions without committing. A member that

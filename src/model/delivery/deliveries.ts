@@ -1,6 +1,6 @@
 import {
   choice,
-  chosen,
+  readOptionalChoice,
   type DerivedInput,
   flag,
   isFromSystem,
@@ -30,8 +30,8 @@ export const intervalPaths = [
  * The visibility timeout of each delivery of a message, in seconds; the last entry repeats. Renewal by the client
  * extends each timeout, up to the broker's maximum. Empty for a log, or for a queue without a timeout.
  */
-export function deliveryIntervals(profile: Profile): readonly number[] {
-  const baseTimeouts = bareIntervals(profile);
+export function listDeliveryTimeouts(profile: Profile): readonly number[] {
+  const baseTimeouts = listUnrenewedTimeouts(profile);
   if (baseTimeouts.length === 0) return baseTimeouts;
   const renewalLimit = findRenewalLimit(profile, baseTimeouts[0]);
   const brokerMaximum = quantity(profile, 'source.leaseMaximum') ?? Infinity;
@@ -39,7 +39,7 @@ export function deliveryIntervals(profile: Profile): readonly number[] {
 }
 
 /** The visibility timeouts without renewal. They apply after a crash, and to buffered messages that are not renewed. */
-export function bareIntervals(profile: Profile): readonly number[] {
+export function listUnrenewedTimeouts(profile: Profile): readonly number[] {
   if (choice(profile, 'source.kind') !== 'queue') return [];
   const lease = quantity(profile, 'source.lease');
   const backoff = readList(profile, 'source.backoff');
@@ -56,9 +56,9 @@ export const intervalOf = (intervals: readonly number[], delivery: number): numb
   intervals[Math.min(delivery, intervals.length) - 1] ?? Number.NaN;
 
 /** The seconds from the start of each delivery to the start of the next: its timeout plus its retry delay. */
-export function deliveryGaps(
+export function listDeliveryGaps(
   profile: Profile,
-  timeouts: readonly number[] = deliveryIntervals(profile),
+  timeouts: readonly number[] = listDeliveryTimeouts(profile),
 ): readonly number[] {
   const delays = readList(profile, 'source.retryDelays');
   if (timeouts.length === 0 || delays.length === 0) return timeouts;
@@ -78,7 +78,8 @@ function findRenewalLimit(profile: Profile, lease: number | undefined): number {
   return renewsInTime(profile, lease) ? (maxRenewalTime ?? Infinity) : 0;
 }
 
-export const isRenewed = (profile: Profile): boolean => findRenewalLimit(profile, bareIntervals(profile)[0]) > 0;
+export const isRenewed = (profile: Profile): boolean =>
+  findRenewalLimit(profile, listUnrenewedTimeouts(profile)[0]) > 0;
 
 /** Whether the client is known to renew before the visibility timeout (`lease`, in seconds) expires. */
 export function renewsInTime(profile: Profile, lease: number | undefined): boolean {
@@ -91,7 +92,7 @@ export function renewsInTime(profile: Profile, lease: number | undefined): boole
  * Counts the deliveries that start while the first one is processed, including the first. A processing time that equals
  * the timeout gives 1.
  */
-export function deliveriesWithin(intervals: readonly number[], processingTime: number): number {
+export function countDeliveriesWithin(intervals: readonly number[], processingTime: number): number {
   let start = 0;
   for (const [index, interval] of intervals.entries()) {
     start += interval;
@@ -103,18 +104,18 @@ export function deliveriesWithin(intervals: readonly number[], processingTime: n
 }
 
 /** The number, from 1, of the first delivery whose interval covers the processing time. Infinity if none does. */
-export function firstLongEnough(intervals: readonly number[], processingTime: number): number {
+export function findFirstLongEnough(intervals: readonly number[], processingTime: number): number {
   if (intervals.length === 0 || Number.isNaN(processingTime)) return Number.NaN;
   const index = intervals.findIndex((interval) => !isShorter(interval, processingTime));
   return index < 0 ? Infinity : index + 1;
 }
 
 /** The most deliveries of one message, out of `deliveries` in all, that start within any `span` seconds. At least 1. */
-export function mostWithin(intervals: readonly number[], span: number, deliveries: number): number {
+export function countPeakDeliveries(intervals: readonly number[], span: number, deliveries: number): number {
   if (intervals.length === 0 || Number.isNaN(span)) return Number.NaN;
   let most = 1;
   for (let first = 0; first < Math.min(intervals.length, deliveries); first++) {
-    const within = deliveriesWithin(intervals.slice(first), span);
+    const within = countDeliveriesWithin(intervals.slice(first), span);
     most = Math.max(most, Math.min(within, deliveries - first));
   }
   return most;
@@ -124,7 +125,7 @@ export function mostWithin(intervals: readonly number[], span: number, deliverie
 const maxSimulatedDeliveries = 1000;
 
 /** Seconds from the first delivery to the last. Each waits for its interval and for a free handler. */
-export function lastOffset(
+export function computeLastDeliveryTime(
   intervals: readonly number[],
   deliveries: number,
   handlers: number,
@@ -167,8 +168,8 @@ const quorumQueuePrefetch = 2000;
  * queue.
  */
 export const isQuorumQueue = (profile: Profile): boolean =>
-  (chosen(profile, 'source.queueType') ?? (profile.inputs.has('source.deliveries') ? 'quorum' : 'classic')) ===
-  'quorum';
+  (readOptionalChoice(profile, 'source.queueType') ??
+    (profile.inputs.has('source.deliveries') ? 'quorum' : 'classic')) === 'quorum';
 
 /**
  * The number of unacknowledged messages that one instance can hold. A batch counts like a prefetch, because its
@@ -179,13 +180,15 @@ export function bufferOf(profile: Profile): number {
   const batch = isQueue(profile) ? quantity(profile, 'consumer.batch') : undefined;
   if (prefetch !== 0) return prefetch ?? concurrencyOf(profile) * (batch ?? Number.NaN);
   if (!hasTrait(profile, 'source', 'holds-until-disconnect'))
-    return chosen(profile, 'consumer.framework') === 'celery' ? Infinity : concurrencyOf(profile) * (batch ?? 1);
+    return readOptionalChoice(profile, 'consumer.framework') === 'celery'
+      ? Infinity
+      : concurrencyOf(profile) * (batch ?? 1);
   return isQuorumQueue(profile) ? quorumQueuePrefetch : Infinity;
 }
 
 /** Whether the client finishes its whole buffer before it requests more messages, instead of refilling continuously. */
 function receivesWholeBuffer(profile: Profile): boolean {
-  const receive = chosen(profile, 'consumer.receive');
+  const receive = readOptionalChoice(profile, 'consumer.receive');
   if (receive !== undefined) return receive === 'whole';
   return (quantity(profile, 'consumer.prefetch') ?? 0) === 0 && quantity(profile, 'consumer.batch') !== undefined;
 }
@@ -220,7 +223,7 @@ export function groupHandlersOf(profile: Profile): number {
   return Math.min(instances * handlersOf(profile), countPartitionHandlers(profile) ?? Infinity);
 }
 
-export function meanWorkTime(profile: Profile): number {
+export function computeMeanProcessingTime(profile: Profile): number {
   const processingTime = quantity(profile, 'consumer.workTime') ?? Number.NaN;
   const slowShare = quantity(profile, 'consumer.slowShare');
   const slowTime = quantity(profile, 'consumer.slowTime');
@@ -230,7 +233,7 @@ export function meanWorkTime(profile: Profile): number {
 }
 
 /** The processing time of a slow message, in seconds. NaN if no message is slow. */
-export const slowWorkTime = (profile: Profile): number =>
+export const readSlowProcessingTime = (profile: Profile): number =>
   quantity(profile, 'consumer.slowShare') === 0 ? Number.NaN : (quantity(profile, 'consumer.slowTime') ?? Number.NaN);
 
 export const isQueue = (profile: Profile): boolean => choice(profile, 'source.kind') === 'queue';
@@ -247,12 +250,12 @@ export const sendsOutOfOrder = (profile: Profile): boolean =>
 
 /** Messages per acknowledgement on a queue. NaN if they are acknowledged one by one or by a timer. */
 function countMessagesPerAck(profile: Profile): number {
-  const isBatch = isQueue(profile) && chosen(profile, 'consumer.acknowledge') === 'batch';
+  const isBatch = isQueue(profile) && readOptionalChoice(profile, 'consumer.acknowledge') === 'batch';
   return isBatch ? (quantity(profile, 'consumer.batch') ?? Number.NaN) : Number.NaN;
 }
 
 /** The inputs that the time from delivery to acknowledgement depends on. */
-export const holdPaths = [
+export const timeToAckPaths = [
   'consumer.batchWindow',
   'consumer.acknowledgeInterval',
   'consumer.acknowledge',
@@ -267,17 +270,18 @@ export const holdPaths = [
 ] as const;
 
 /** Whether messages are acknowledged on receipt. The visibility timeout then does not limit the processing time. */
-export const acknowledgesFirst = (profile: Profile): boolean => chosen(profile, 'practices.progress') === 'on-receipt';
+export const acknowledgesFirst = (profile: Profile): boolean =>
+  readOptionalChoice(profile, 'practices.progress') === 'on-receipt';
 
 /**
  * The seconds that one handler call takes: the given processing time of one message, plus the mean for each other
  * message of its batch. The function timeout and the handler's time limit cap it.
  */
-export function callTime(profile: Profile, processingTime: number): number {
+export function computeCallTime(profile: Profile, processingTime: number): number {
   const timeout = quantity(profile, 'consumer.functionTimeout');
   // A function reports on its whole batch at once.
   const batch = (isFunction(profile) ? quantity(profile, 'consumer.batch') : countMessagesPerAck(profile)) || 1;
-  const restOfBatchTime = batch > 1 ? (batch - 1) * meanWorkTime(profile) || 0 : 0;
+  const restOfBatchTime = batch > 1 ? (batch - 1) * computeMeanProcessingTime(profile) || 0 : 0;
   return Math.min(
     processingTime + restOfBatchTime,
     timeout ?? Infinity,
@@ -286,9 +290,9 @@ export function callTime(profile: Profile, processingTime: number): number {
 }
 
 /** The seconds from delivery to acknowledgement for a message with the given processing time, without a backlog. */
-export function holdTime(profile: Profile, processingTime: number): number {
+export function computeTimeToAck(profile: Profile, processingTime: number): number {
   if (acknowledgesFirst(profile)) return Number.isNaN(processingTime) ? processingTime : 0;
-  const callSeconds = callTime(profile, processingTime);
+  const callSeconds = computeCallTime(profile, processingTime);
   return (
     (quantity(profile, 'consumer.batchWindow') ?? 0) +
     callSeconds +
@@ -298,7 +302,7 @@ export function holdTime(profile: Profile, processingTime: number): number {
 
 const acknowledgesIndividually = (profile: Profile): boolean =>
   isQueue(profile) &&
-  chosen(profile, 'consumer.acknowledge') !== 'batch' &&
+  readOptionalChoice(profile, 'consumer.acknowledge') !== 'batch' &&
   quantity(profile, 'consumer.acknowledgeInterval') === undefined;
 
 /** The derived inputs that describe how an instance buffers and acknowledges messages. NaN means "does not apply". */

@@ -2,7 +2,7 @@ import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
   choice,
-  chosen,
+  readOptionalChoice,
   flag,
   isFunction,
   isStated,
@@ -10,14 +10,17 @@ import {
   type DerivedInput,
   type Profile,
 } from '../inputs/profile.ts';
-import { acknowledgesFirst, bareIntervals, intervalOf, intervalPaths, readList } from './deliveries.ts';
+import { acknowledgesFirst, listUnrenewedTimeouts, intervalOf, intervalPaths, readList } from './deliveries.ts';
 import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
 import { findBatchInput } from './runs.ts';
 
 /** Whether one failure returns the whole batch. A function or stream consumer does so unless it reports single items. */
 export function retriesBatch(profile: Profile): boolean {
-  const [scope, acknowledge] = [chosen(profile, 'consumer.retryScope'), chosen(profile, 'consumer.acknowledge')];
+  const [scope, acknowledge] = [
+    readOptionalChoice(profile, 'consumer.retryScope'),
+    readOptionalChoice(profile, 'consumer.acknowledge'),
+  ];
   if (scope !== undefined) return scope === 'batch';
   const isInvoked = isFunction(profile) || profile.inputs.has('consumer.poisonBatch');
   const size = quantity(profile, isInvoked ? findBatchInput(profile) : 'consumer.batch');
@@ -49,15 +52,15 @@ export const requeuesForever = (profile: Profile): boolean =>
 
 /** A stated limit ends the retries, even if a file or a default says that they last until the records expire. */
 export const retriesUntilExpiry = (profile: Profile): boolean =>
-  chosen(profile, 'consumer.poisonBatch') === 'until-expiry' && !isStated(profile, 'consumer.retryLimit');
+  readOptionalChoice(profile, 'consumer.poisonBatch') === 'until-expiry' && !isStated(profile, 'consumer.retryLimit');
 
 /** Whether retries are said to be limited, but not to how many. */
 export const lacksRetryLimit = (profile: Profile): boolean =>
-  chosen(profile, 'consumer.poisonBatch') === 'bounded' && !profile.inputs.has('consumer.retryLimit');
+  readOptionalChoice(profile, 'consumer.poisonBatch') === 'bounded' && !profile.inputs.has('consumer.retryLimit');
 
 /** The retries of a schedule that start before a message expires. A constant timeout is left to `retry.count`. */
 function countScheduledRetries(profile: Profile): number {
-  const [timeouts, delays] = [bareIntervals(profile), readList(profile, 'source.retryDelays')];
+  const [timeouts, delays] = [listUnrenewedTimeouts(profile), readList(profile, 'source.retryDelays')];
   let left = quantity(profile, 'source.retention');
   if (left === undefined || (timeouts.length < 2 && delays.length === 0)) return Infinity;
   const gapBefore = (retry: number): number => (intervalOf(timeouts, retry) || 0) + (intervalOf(delays, retry) || 0);

@@ -1,6 +1,6 @@
 import {
   choice,
-  chosen,
+  readOptionalChoice,
   flag,
   precedenceOf,
   quantity,
@@ -10,21 +10,21 @@ import {
 } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import {
-  bareIntervals,
+  listUnrenewedTimeouts,
   bufferOf,
-  deliveriesWithin,
-  deliveryGaps,
-  deliveryIntervals,
-  firstLongEnough,
+  countDeliveriesWithin,
+  listDeliveryGaps,
+  listDeliveryTimeouts,
+  findFirstLongEnough,
   groupHandlersOf,
   handlersOf,
-  holdPaths,
-  holdTime,
+  timeToAckPaths,
+  computeTimeToAck,
   intervalPaths,
-  meanWorkTime,
-  mostWithin,
+  computeMeanProcessingTime,
+  countPeakDeliveries,
   renewsInTime,
-  slowWorkTime,
+  readSlowProcessingTime,
 } from './deliveries.ts';
 import { groupPaths, limit, longestWork, workPaths } from './redelivery.ts';
 
@@ -40,7 +40,8 @@ const keyPaths = [
 
 /** Whether the handler writes a unique key in the transaction of its effect. */
 function holdsKey(profile: Profile): boolean {
-  const design = chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn') ?? 'keyed-inbox';
+  const design =
+    readOptionalChoice(profile, 'design') ?? readOptionalChoice(profile, 'practices.reliesOn') ?? 'keyed-inbox';
   const database = text(profile, 'effect.system');
   const kind = choice(profile, 'effect.kind');
   return (
@@ -58,14 +59,14 @@ function holdsKey(profile: Profile): boolean {
  * without running. For that, the first must finish before it is stopped, and before the deliveries are used up.
  */
 export function waitsForKey(profile: Profile): boolean {
-  const slow = slowWorkTime(profile);
+  const slow = readSlowProcessingTime(profile);
   const isFinished = (['consumer.functionTimeout', 'consumer.timeLimit'] as const).every(
     (path) => slow < (quantity(profile, path) ?? Infinity),
   );
   return (
     isFinished &&
     holdsKey(profile) &&
-    deliveriesWithin(deliveryGaps(profile), holdTime(profile, slow)) <= limit(profile)
+    countDeliveriesWithin(listDeliveryGaps(profile), computeTimeToAck(profile, slow)) <= limit(profile)
   );
 }
 
@@ -74,14 +75,14 @@ const settlingPaths = [
   ...intervalPaths,
   'source.lateAcknowledgement',
   ...groupPaths,
-  ...holdPaths,
+  ...timeToAckPaths,
 ] as const;
 
 /** Whether a late acknowledgement still counts. The receipt stays valid if no other consumer can take the message. */
 export function lateCounts(profile: Profile): boolean {
   // The timeout of a push ends its request.
   if (flag(profile, 'source.pushes') === true && precedenceOf(profile, 'source.lateAcknowledgement') < 2) return false;
-  const late = chosen(profile, 'source.lateAcknowledgement') ?? 'counts';
+  const late = readOptionalChoice(profile, 'source.lateAcknowledgement') ?? 'counts';
   return late === 'counts' || (late === 'until-redelivered' && receivers(profile) <= 1);
 }
 
@@ -90,14 +91,14 @@ const receivers = (profile: Profile): number =>
 
 /** The deliveries before a message with this processing time is acknowledged, without a delivery limit. */
 function begun(profile: Profile, work: number | undefined): number {
-  const intervals = deliveryIntervals(profile);
+  const intervals = listDeliveryTimeouts(profile);
   if (work === undefined || intervals.length === 0) return Number.NaN;
-  const held = holdTime(profile, work);
+  const held = computeTimeToAck(profile, work);
   // If every message is late, the waiting deliveries occupy the handlers, and nothing says that they finish in time.
-  const isRare = work === slowWorkTime(profile) && work !== quantity(profile, 'consumer.workTime');
+  const isRare = work === readSlowProcessingTime(profile) && work !== quantity(profile, 'consumer.workTime');
   return lateCounts(profile) || (isRare && waitsForKey(profile))
-    ? deliveriesWithin(deliveryGaps(profile), held)
-    : firstLongEnough(intervals, held);
+    ? countDeliveriesWithin(listDeliveryGaps(profile), held)
+    : findFirstLongEnough(intervals, held);
 }
 
 /** The same with the delivery limit. Concurrent deliveries cannot exceed what all instances can hold. */
@@ -108,13 +109,13 @@ function copiesOf(profile: Profile, work: number | undefined): number {
 
 /** Whether every attempt at the slowest message is acknowledged too late, and attempts are unlimited. */
 export const neverSettles = (profile: Profile): boolean =>
-  [quantity(profile, 'consumer.workTime'), slowWorkTime(profile) || undefined].some(
+  [quantity(profile, 'consumer.workTime'), readSlowProcessingTime(profile) || undefined].some(
     (work) => copiesOf(profile, work) === Infinity,
   );
 
 /** The timeout of a buffered message. Some clients renew it only once a handler has the message. */
 function leaseInBuffer(profile: Profile): number {
-  const intervals = renewsFromHandler(profile) ? bareIntervals(profile) : deliveryIntervals(profile);
+  const intervals = renewsFromHandler(profile) ? listUnrenewedTimeouts(profile) : listDeliveryTimeouts(profile);
   return intervals[0] ?? Number.NaN;
 }
 
@@ -123,9 +124,9 @@ const detectsDisconnects = (profile: Profile): boolean => hasTrait(profile, 'sou
 
 /** Renewal that is switched off, or comes after the timeout, does not protect the message being processed. */
 const renewsFromHandler = (profile: Profile): boolean =>
-  chosen(profile, 'consumer.renewsFrom') === 'handler' &&
+  readOptionalChoice(profile, 'consumer.renewsFrom') === 'handler' &&
   quantity(profile, 'consumer.leaseRenewal') !== 0 &&
-  (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, bareIntervals(profile)[0]));
+  (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, listUnrenewedTimeouts(profile)[0]));
 
 /** Beyond this many steps, the sum is extrapolated linearly. */
 const most = 10_000;
@@ -137,7 +138,7 @@ const most = 10_000;
 function wholeBufferRepeats(profile: Profile): number {
   const buffer = bufferOf(profile);
   const handlers = handlersOf(profile);
-  const rounds = leaseInBuffer(profile) / meanWorkTime(profile);
+  const rounds = leaseInBuffer(profile) / computeMeanProcessingTime(profile);
   const head = renewsFromHandler(profile) ? 1 : 0;
   const lateAfter = (leases: number): number =>
     Math.max(0, buffer - handlers * (Math.floor(leases * rounds * (1 + 1e-9)) + head));
@@ -167,7 +168,7 @@ const tightShare = 0.2;
 
 function meanThatVaries(profile: Profile): number {
   const work = quantity(profile, 'consumer.workTime');
-  const lease = deliveryIntervals(profile)[0];
+  const lease = listDeliveryTimeouts(profile)[0];
   const isMeanOnly = work !== undefined && quantity(profile, 'consumer.slowTime') === undefined;
   return isMeanOnly && lease !== undefined && work > tightShare * lease ? work : Number.NaN;
 }
@@ -178,21 +179,21 @@ export const leaseInputs = {
     unit: 's',
     note: 'source.lease or the first entry of source.backoff, extended by renewal up to source.leaseMaximum.',
     from: intervalPaths,
-    value: (profile) => deliveryIntervals(profile)[0] ?? Number.NaN,
+    value: (profile) => listDeliveryTimeouts(profile)[0] ?? Number.NaN,
   },
   'lease.heldUsually': {
     label: 'time until a normal message is acknowledged',
     unit: 's',
     note: 'The batching window, the processing of the message and of those acknowledged with it, and the acknowledgement interval.',
-    from: [...holdPaths, 'source.kind'],
-    value: (profile) => holdTime(profile, quantity(profile, 'consumer.workTime') ?? Number.NaN),
+    from: [...timeToAckPaths, 'source.kind'],
+    value: (profile) => computeTimeToAck(profile, quantity(profile, 'consumer.workTime') ?? Number.NaN),
   },
   'lease.heldIfSlow': {
     label: 'time until a slow message is acknowledged',
     unit: 's',
     note: 'The same for consumer.slowTime. Absent if no message is slow.',
-    from: [...holdPaths, 'source.kind'],
-    value: (profile) => holdTime(profile, slowWorkTime(profile)),
+    from: [...timeToAckPaths, 'source.kind'],
+    value: (profile) => computeTimeToAck(profile, readSlowProcessingTime(profile)),
   },
   'lease.inBuffer': {
     label: 'timeout in the buffer',
@@ -213,7 +214,7 @@ export const leaseInputs = {
     unit: 's',
     note: 'source.lease or the first entry of source.backoff. Absent if the broker redelivers as soon as the connection closes.',
     from: [...intervalPaths, 'source.system'],
-    value: (profile) => (detectsDisconnects(profile) ? Number.NaN : (bareIntervals(profile)[0] ?? Number.NaN)),
+    value: (profile) => (detectsDisconnects(profile) ? Number.NaN : (listUnrenewedTimeouts(profile)[0] ?? Number.NaN)),
   },
   'lease.renewedEvery': {
     label: 'effective renewal interval',
@@ -221,7 +222,7 @@ export const leaseInputs = {
     note: 'consumer.renewEvery if it is shorter than the timeout.',
     from: intervalPaths,
     value: (profile) =>
-      renewsInTime(profile, bareIntervals(profile)[0])
+      renewsInTime(profile, listUnrenewedTimeouts(profile)[0])
         ? (quantity(profile, 'consumer.renewEvery') ?? Number.NaN)
         : Number.NaN,
   },
@@ -258,7 +259,7 @@ export const leaseInputs = {
       const work = longestWork(profile);
       const handlers = groupHandlersOf(profile);
       const all = Math.min(begun(profile, work), limit(profile));
-      const within = work > 0 ? mostWithin(deliveryGaps(profile), work, all) : Number.NaN;
+      const within = work > 0 ? countPeakDeliveries(listDeliveryGaps(profile), work, all) : Number.NaN;
       return Number.isNaN(handlers) ? within : Math.min(within, handlers);
     },
   },

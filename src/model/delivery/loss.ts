@@ -2,7 +2,7 @@ import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, flag, isGuessed, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { acknowledgesFirst, bareIntervals, intervalPaths, readList } from './deliveries.ts';
+import { acknowledgesFirst, listUnrenewedTimeouts, intervalPaths, readList } from './deliveries.ts';
 
 /** Whether the profile gives dead letters a retention or a time within which they are redriven. */
 export const keepsDeadLetters = (profile: Profile): boolean =>
@@ -25,7 +25,7 @@ const lacksDeadLetters = (profile: Profile): boolean =>
 export function findFirstRetry(profile: Profile): number {
   // A broker that sees the connection close does not wait for its timeout.
   const waits = !hasTrait(profile, 'source', 'holds-until-disconnect') && !isGuessed(profile, 'source.lease');
-  const [timeout = 0] = waits ? bareIntervals(profile) : [];
+  const [timeout = 0] = waits ? listUnrenewedTimeouts(profile) : [];
   const [delay = quantity(profile, 'source.backoffLeast') ?? 0] = readList(profile, 'source.retryDelays');
   return timeout + delay;
 }

@@ -1,6 +1,6 @@
 import {
   choice,
-  chosen,
+  readOptionalChoice,
   type DerivedInput,
   mustAgreeWith,
   isUnknown,
@@ -8,14 +8,14 @@ import {
   quantity,
 } from '../inputs/profile.ts';
 import {
-  bareIntervals,
+  listUnrenewedTimeouts,
   bufferPaths,
-  deliveryGaps,
-  deliveryIntervals,
+  listDeliveryGaps,
+  listDeliveryTimeouts,
   intervalOf,
   groupHandlersOf,
   intervalPaths,
-  lastOffset,
+  computeLastDeliveryTime,
   isQuorumQueue,
 } from './deliveries.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -49,7 +49,9 @@ const schedulePaths = ['source.backoff', 'source.retryDelays', 'source.backoffLe
 
 /** Whether nothing ends the redeliveries of a queue, so that only the delay of the first one is known. */
 export const redeliversWithoutEnd = (profile: Profile): boolean =>
-  bareIntervals(profile).length > 0 && !isLimited(profile) && !endPaths.some((path) => profile.inputs.has(path));
+  listUnrenewedTimeouts(profile).length > 0 &&
+  !isLimited(profile) &&
+  !endPaths.some((path) => profile.inputs.has(path));
 
 /** Since RabbitMQ 4.3, timeouts and nacks do not count towards the delivery limit of a quorum queue. */
 export const hasPartialLimit = (profile: Profile): boolean =>
@@ -63,13 +65,13 @@ function swept(profile: Profile, intervals: readonly number[]): readonly number[
 
 /** Renewal without a maximum still ends with the handler. Where there is a retention, that remains the bound. */
 function boundIntervals(profile: Profile, work: number): readonly number[] {
-  const intervals = deliveryIntervals(profile);
+  const intervals = listDeliveryTimeouts(profile);
   const isEndless = intervals[0] === Infinity && isLimited(profile) && !profile.inputs.has('source.retention');
-  return isEndless ? bareIntervals(profile).map((interval) => interval + work) : intervals;
+  return isEndless ? listUnrenewedTimeouts(profile).map((interval) => interval + work) : intervals;
 }
 
 function deadLetterRetention(profile: Profile): number {
-  const isKnownKind = chosen(profile, 'source.deadLetterAge') !== undefined;
+  const isKnownKind = readOptionalChoice(profile, 'source.deadLetterAge') !== undefined;
   const isUnread = isUnknown(profile, 'source.deadLetterRetention');
   const ofSource = isKnownKind && !isUnread ? quantity(profile, 'source.retention') : undefined;
   return quantity(profile, 'source.deadLetterRetention') ?? ofSource ?? Number.NaN;
@@ -87,7 +89,7 @@ function deadLettersFollow(profile: Profile): boolean {
   const path = 'horizons.deadLetter';
   const stated = profile.inputs.get(path)?.value;
   if (stated === undefined) return true;
-  const beginsAnew = chosen(profile, 'source.deadLetterAge') === 'anew';
+  const beginsAnew = readOptionalChoice(profile, 'source.deadLetterAge') === 'anew';
   return (
     stated !== 0 &&
     mustAgreeWith(profile, path, ['source.deadLetterRetention', ...(beginsAnew ? (['source.retention'] as const) : [])])
@@ -110,8 +112,8 @@ export const redeliveryInputs = {
     from: [...givenUpPaths, ...workPaths, ...groupPaths, 'source.retention'],
     value: (profile) =>
       isLimited(profile)
-        ? lastOffset(
-            swept(profile, deliveryGaps(profile, boundIntervals(profile, longestWork(profile)))),
+        ? computeLastDeliveryTime(
+            swept(profile, listDeliveryGaps(profile, boundIntervals(profile, longestWork(profile)))),
             limit(profile),
             groupHandlersOf(profile),
             longestWork(profile),
@@ -146,7 +148,7 @@ export const redeliveryInputs = {
     unit: '1',
     note: '1 if there is a timeout but no delivery limit. Redelivery then continues until the retention ends.',
     from: givenUpPaths,
-    value: (profile) => (bareIntervals(profile).length > 0 && !isLimited(profile) ? 1 : Number.NaN),
+    value: (profile) => (listUnrenewedTimeouts(profile).length > 0 && !isLimited(profile) ? 1 : Number.NaN),
   },
   'redelivery.follows': {
     label: 'the redelivery delay is calculated',
@@ -181,7 +183,7 @@ export const redeliveryInputs = {
     note: 'source.retention if dead-lettering resets the age of a message, and 0 if it keeps the age or horizons.deadLetter includes it.',
     from: ['source.retention', 'source.deadLetterAge', 'horizons.deadLetter'],
     value: (profile) => {
-      const age = chosen(profile, 'source.deadLetterAge');
+      const age = readOptionalChoice(profile, 'source.deadLetterAge');
       if (age === 'anew') return quantity(profile, 'source.retention') ?? Number.NaN;
       return age === 'kept' || profile.inputs.has('horizons.deadLetter') ? 0 : Number.NaN;
     },

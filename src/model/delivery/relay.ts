@@ -1,6 +1,6 @@
 import { isInputPath } from '../inputs/ids.ts';
 import { type InputPath, inputPaths } from '../inputs/index.ts';
-import { chosen, type DerivedInput, findOwner, type Profile, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, type DerivedInput, findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
 /** Whether the profile describes a producer alone, so that its only database is that of the outbox. */
@@ -9,7 +9,7 @@ export const publishesOnly = ({ inputs }: Profile): boolean => inputs.get('effec
 /** Whether the producer has an outbox: the profile names one, or sets any of its inputs. */
 export function usesOutbox(profile: Profile): boolean {
   if (hasTrait(profile, 'producer', 'relays-outbox') || publishesOnly(profile)) return true;
-  if (chosen(profile, 'practices.publishes') === 'outbox') return true;
+  if (readOptionalChoice(profile, 'practices.publishes') === 'outbox') return true;
   return describingPaths.some((path) => {
     const input = profile.inputs.get(path);
     return input !== undefined && input.origin.kind !== 'default' && input.value !== 0;
@@ -27,11 +27,11 @@ const isRead = (profile: Profile): boolean =>
 
 /** How a published row is marked. By default, a connector marks nothing. */
 export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>
-  chosen(profile, 'outbox.mark') ?? (isRead(profile) ? undefined : 'update');
+  readOptionalChoice(profile, 'outbox.mark') ?? (isRead(profile) ? undefined : 'update');
 
 /** How relays coordinate in the printed SQL. A claim that loses or repeats events is replaced with the default. */
 export function chooseClaim(profile: Profile): 'single' | 'session-lock' | 'skip-locked' | 'lease' {
-  const stated = chosen(profile, 'outbox.claim');
+  const stated = readOptionalChoice(profile, 'outbox.claim');
   if (stated !== undefined && stated !== 'none' && stated !== 'permanent-mark') return stated;
   if (stated === undefined && profile.inputs.has('outbox.claimLease')) return 'lease';
   return (quantity(profile, 'outbox.relays') ?? 1) > 1 ? 'skip-locked' : 'single';
@@ -71,7 +71,7 @@ export const outboxInputs = {
     unit: '1',
     note: 'workload.handlers if a library logs each event for each handler, otherwise absent.',
     from: ['library', 'workload.handlers'],
-    value: (profile) => (findOwner(profile, 'outbox') && quantity(profile, 'workload.handlers')) ?? Number.NaN,
+    value: (profile) => (findOwningLibrary(profile, 'outbox') && quantity(profile, 'workload.handlers')) ?? Number.NaN,
   },
   'outbox.keptFor': {
     label: 'retention of published rows',
@@ -107,14 +107,15 @@ export const outboxInputs = {
     unit: '1',
     note: '1 if outbox.claim is none, otherwise 0.',
     from: ['outbox.claim'],
-    value: (profile) => (chosen(profile, 'outbox.claim') === 'none' ? 1 : 0),
+    value: (profile) => (readOptionalChoice(profile, 'outbox.claim') === 'none' ? 1 : 0),
   },
   'outbox.publishesAlone': {
     label: 'further relays add no capacity',
     unit: '1',
     note: '1 if only one relay is active, or if all publish the same events. Otherwise 0.',
     from: ['outbox.claim'],
-    value: (profile) => Number(['none', 'single', 'session-lock'].includes(chosen(profile, 'outbox.claim') ?? '')),
+    value: (profile) =>
+      Number(['none', 'single', 'session-lock'].includes(readOptionalChoice(profile, 'outbox.claim') ?? '')),
   },
   'outbox.claimEnds': {
     label: 'claim duration',
@@ -122,7 +123,7 @@ export const outboxInputs = {
     note: 'outbox.claimLease. Absent if the claim is not a lease.',
     from: ['outbox.claim', 'outbox.claimLease'],
     value: (profile) =>
-      (chosen(profile, 'outbox.claim') ?? 'lease') === 'lease'
+      (readOptionalChoice(profile, 'outbox.claim') ?? 'lease') === 'lease'
         ? (quantity(profile, 'outbox.claimLease') ?? Number.NaN)
         : Number.NaN,
   },
@@ -135,7 +136,9 @@ export const outboxInputs = {
       if (!usesOutbox(profile)) return Number.NaN;
       const batch = quantity(profile, 'outbox.batch') ?? Number.NaN;
       const part = quantity(profile, 'outbox.part');
-      return part !== undefined && chosen(profile, 'outbox.markedAfter') === 'part' ? Math.min(batch, part) : batch;
+      return part !== undefined && readOptionalChoice(profile, 'outbox.markedAfter') === 'part'
+        ? Math.min(batch, part)
+        : batch;
     },
   },
   'outbox.slotted': {

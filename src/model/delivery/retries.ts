@@ -1,5 +1,5 @@
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
 
 /** The mean number of retries: p + p² + … up to the last attempt. With 0 attempts, which means no limit, p ÷ (1 − p). */
 function meanRepeats(probability: number, attempts: number): number {
@@ -97,7 +97,7 @@ export const mostInFlight = 5;
 /** The client disables idempotence if other settings conflict with it. */
 export const removesRetries = (profile: Profile): boolean =>
   flag(profile, 'producer.idempotent') === true &&
-  (chosen(profile, 'practices.acks') ?? 'all') === 'all' &&
+  (readOptionalChoice(profile, 'practices.acks') ?? 'all') === 'all' &&
   (quantity(profile, 'practices.inFlight') ?? 1) <= mostInFlight;
 
 function backoffOf(profile: Profile): number {

@@ -5,12 +5,12 @@ import { hasTrait } from '../inputs/system.ts';
 import { commitPaths, commitRule } from './commits.ts';
 import {
   acknowledgesFirst,
-  deliveriesWithin,
+  countDeliveriesWithin,
   groupHandlersOf,
   handlersPerPartition,
   isShorter,
-  meanWorkTime,
-  slowWorkTime,
+  computeMeanProcessingTime,
+  readSlowProcessingTime,
 } from './deliveries.ts';
 import { groupPaths, workPaths } from './redelivery.ts';
 
@@ -108,17 +108,17 @@ export interface Run {
 }
 
 const timeWithSlow = (profile: Profile, size: number): number =>
-  slowWorkTime(profile) + (size - 1) * (quantity(profile, 'consumer.workTime') ?? 0);
+  readSlowProcessingTime(profile) + (size - 1) * (quantity(profile, 'consumer.workTime') ?? 0);
 
 const longestMessage = (profile: Profile): number =>
-  Math.max(quantity(profile, 'consumer.workTime') ?? 0, slowWorkTime(profile) || 0);
+  Math.max(quantity(profile, 'consumer.workTime') ?? 0, readSlowProcessingTime(profile) || 0);
 
 const findOpenTime = (profile: Profile, { input }: Stop): number | undefined =>
   input === 'producer.transactionTimeout' ? quantity(profile, 'producer.openTransaction') : undefined;
 
 /** The messages that a handler processes in this time, or else those that arrive in it. */
 function countInTransaction(profile: Profile, open: number): number {
-  const mean = meanWorkTime(profile);
+  const mean = computeMeanProcessingTime(profile);
   return Math.max(1, Math.round(mean > 0 ? open / mean : open * (quantity(profile, 'workload.throughput') ?? 0)));
 }
 
@@ -130,7 +130,7 @@ function measureRun(profile: Profile, stop: Stop): Run | undefined {
     (input && quantity(profile, input)) ?? 1,
     stop.spans === 'poll' ? countBacklog(profile) : Infinity,
   );
-  const work = Math.max(size * meanWorkTime(profile) || 0, timeWithSlow(profile, size) || 0);
+  const work = Math.max(size * computeMeanProcessingTime(profile) || 0, timeWithSlow(profile, size) || 0);
   const open = findOpenTime(profile, stop);
   if (open === undefined) return { stop, limit, size, time: work };
   return { stop, limit, size: countInTransaction(profile, open), time: open };
@@ -159,14 +159,14 @@ function findStoppedShare(profile: Profile, run: Run, size: number): number {
     return exceeds(work) || slowShare === 0 ? 1 : (slowShare ?? Number.NaN);
   if (exceeds(size * work)) return 1;
   if (exceeds(timeWithSlow(profile, size))) return 1 - (1 - (slowShare ?? Number.NaN)) ** size;
-  return exceeds(size * meanWorkTime(profile)) ? 1 : 0;
+  return exceeds(size * computeMeanProcessingTime(profile)) ? 1 : 0;
 }
 
 /** Consumers that keep up with a log find about one record in each poll or batch. */
 function findUsualSize(profile: Profile, { stop, size }: Run): number {
   const handlers =
     groupHandlersOf(profile) || (quantity(profile, 'source.partitions') ?? 1) * handlersPerPartition(profile);
-  const isBehind = (quantity(profile, 'workload.throughput') ?? 0) * meanWorkTime(profile) >= handlers;
+  const isBehind = (quantity(profile, 'workload.throughput') ?? 0) * computeMeanProcessingTime(profile) >= handlers;
   const fillsWithBacklog =
     (stop.spans === 'poll' && findSizeInput(profile, stop) === 'consumer.fetch') ||
     (choice(profile, 'source.kind') === 'log' && precedenceOf(profile, findBatchInput(profile)) < 2);
@@ -247,7 +247,7 @@ export const runInputs = {
     'If each record is committed on its own and meets the deadline, each repetition gets one deadline further. Otherwise absent.',
     ({ stop, limit, time }, profile) =>
       stop.spans === 'poll' && commitRule(profile) === 'each' && !isShorter(limit, longestMessage(profile))
-        ? Math.max(1, deliveriesWithin([limit], time) - 1)
+        ? Math.max(1, countDeliveriesWithin([limit], time) - 1)
         : Number.NaN,
   ),
   'run.lateShare': describeRun(

@@ -1,13 +1,20 @@
 import { type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
-import { bufferPaths, callTime, handlersOf, holdPaths, isQueue, slowWorkTime } from './deliveries.ts';
+import {
+  bufferPaths,
+  computeCallTime,
+  handlersOf,
+  timeToAckPaths,
+  isQueue,
+  readSlowProcessingTime,
+} from './deliveries.ts';
 
 /** The durations of the calls of a handler, each with its fraction of all calls. */
 function listCalls(profile: Profile): readonly { readonly time: number; readonly share: number }[] {
-  const slow = slowWorkTime(profile);
+  const slow = readSlowProcessingTime(profile);
   const slowShare = Number.isNaN(slow) ? 0 : (quantity(profile, 'consumer.slowShare') ?? 0);
   return [
-    { time: callTime(profile, quantity(profile, 'consumer.workTime') ?? Number.NaN), share: 1 - slowShare },
-    { time: callTime(profile, slow), share: slowShare },
+    { time: computeCallTime(profile, quantity(profile, 'consumer.workTime') ?? Number.NaN), share: 1 - slowShare },
+    { time: computeCallTime(profile, slow), share: slowShare },
   ].filter(({ time }) => time > 0);
 }
 
@@ -36,14 +43,14 @@ export const shutdownInputs = {
     label: 'time that a stopping consumer needs',
     unit: 's',
     note: 'The longest call of the handler.',
-    from: [...holdPaths, 'source.kind'],
+    from: [...timeToAckPaths, 'source.kind'],
     value: (profile) => Math.max(0, ...listCalls(profile).map(({ time }) => time)) || Number.NaN,
   },
   'crash.repeatedShare': {
     label: 'fraction of messages in flight that repeat',
     unit: 'share',
     note: 'Those that do not finish within consumer.shutdownTimeout, or all without one.',
-    from: [...holdPaths, 'source.kind', 'consumer.shutdownTimeout'],
+    from: [...timeToAckPaths, 'source.kind', 'consumer.shutdownTimeout'],
     value: findRepeatedShare,
   },
 } as const satisfies Record<string, DerivedInput>;

@@ -1,7 +1,7 @@
 import { choice, isFromSystem } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { because, practice, refusedBy, sourceIsALog, unless } from './condition.ts';
+import { because, definePractice, explainUnsupportedDesign, sourceIsALog, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, type Mechanism, type Rationale, when } from './design.ts';
 import { listOffsetReset } from './log-conditions.ts';
@@ -14,12 +14,12 @@ function sourceHasTransactions(context: DesignContext): Condition {
   return {
     id: 'source-has-transactions',
     text: 'The source broker supports transactions.',
-    ...unless(isClient ? undefined : refusedBy(context, 'source', 'broker-transactions')),
+    ...unless(isClient ? undefined : explainUnsupportedDesign(context, 'source', 'broker-transactions')),
   };
 }
 
 function readersSkipAborted(context: DesignContext): Condition {
-  const condition = practice(context, 'practices.readers', ['read-committed'], {
+  const condition = definePractice(context, 'practices.readers', ['read-committed'], {
     id: 'readers-read-committed',
     text: 'Every reader of the output uses read_committed.',
     brief: 'isolation.level=read_committed on every reader',
@@ -78,14 +78,14 @@ export const brokerTransactions: Design = {
       text: 'The effect is a write to the same cluster.',
       ...unless(
         choice(context.profile, 'effect.kind') === 'broker-write' ? undefined : because('effect.kind'),
-        refusedBy(context, 'effect', 'broker-transactions'),
+        explainUnsupportedDesign(context, 'effect', 'broker-transactions'),
       ),
     },
     sourceIsALog(context),
     sourceHasTransactions(context),
     ...listOffsetReset(context, false, 0),
     readersSkipAborted(context),
-    practice(context, 'practices.transactionalId', ['stable-per-instance'], {
+    definePractice(context, 'practices.transactionalId', ['stable-per-instance'], {
       id: 'one-transactional-id-an-instance',
       text: 'Each instance has its own transactional id, which survives a restart.',
     }),

@@ -1,6 +1,6 @@
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import type { ChoiceWord } from '../inputs/index.ts';
-import { choice, chosen, type Profile } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { DesignVerdict, NamedDesign, Plan } from '../results/plan.ts';
 import type { Design, DesignContext } from './design.ts';
 import { designs } from './index.ts';
@@ -24,8 +24,8 @@ export function nameChoice(design: Design, stated?: string): string | undefined 
 
 /** The dedup mechanism that the team relies on, from `design` or else from `practices.reliesOn`. */
 export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | undefined {
-  const design = chosen(profile, 'design');
-  if (design === undefined) return chosen(profile, 'practices.reliesOn');
+  const design = readOptionalChoice(profile, 'design');
+  if (design === undefined) return readOptionalChoice(profile, 'practices.reliesOn');
   const family = listDesignsNamed(design)[0]?.id;
   if (family === 'at-least-once' || family === 'at-most-once' || family === 'natural-idempotence') return undefined;
   return family === 'external-idempotency-key' ? 'provider-key' : family;

@@ -12,13 +12,13 @@ import {
   hasProviderKey,
   keysExpire,
   listEvictionConditions,
-  refusedBy,
+  explainUnsupportedDesign,
   uniqueAtCommit,
   unless,
-  windowCoversTheHorizons,
+  windowCoversDelays,
 } from './condition.ts';
 import { coversWithin, leftFigures } from './coverage.ts';
-import { type Design, type DesignContext, type Rationale, rowsAndBytes, when } from './design.ts';
+import { type Design, type DesignContext, type Rationale, describeRowsAndBytes, when } from './design.ts';
 import { windowCrossings } from './inbox.ts';
 import { listClientSettings } from './log-conditions.ts';
 
@@ -43,7 +43,7 @@ const listHandler = (context: DesignContext): readonly Condition[] =>
         {
           id: 'handler-applies-the-effect',
           text: 'A handler of your own applies the effect.',
-          ...unless(refusedBy(context, 'effect', 'claim')),
+          ...unless(explainUnsupportedDesign(context, 'effect', 'claim')),
         },
       ]
     : [];
@@ -101,7 +101,7 @@ export const claim: Design = {
     'a crash before the claim is marked complete, which repeats the effect; duplicates whose key has expired or changed',
   conditions: (context) => [
     ...listHandler(context),
-    windowCoversTheHorizons(context),
+    windowCoversDelays(context),
     uniqueAtCommit(context),
     isFenced,
     heldClaimWaits,
@@ -112,7 +112,7 @@ export const claim: Design = {
     ...listEvictionConditions(context),
   ],
   drawback: (context) =>
-    `${deliversOnce(context.profile) ? 'Does not protect' : 'Repeats'} an effect that a crash interrupts. Stores ${rowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,
+    `${deliversOnce(context.profile) ? 'Does not protect' : 'Repeats'} an effect that a crash interrupts. Stores ${describeRowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,
   explain: explainClaims,
   crossings: windowCrossings,
   combinesWhen: ({ profile }) => mayUseClaims(profile) && (asksForClaims(profile) || !hasProviderKey(profile)),

@@ -1,7 +1,7 @@
 import type { Condition } from '../results/design.ts';
 import { both, letsThrough } from './coverage.ts';
 import { designFigure } from './design-figures.ts';
-import { type Design, type DesignContext, isPossible, type Mechanism, rowsAndBytes } from './design.ts';
+import { type Design, type DesignContext, isPossible, type Mechanism, describeRowsAndBytes } from './design.ts';
 
 /** Adds mechanisms to a design. Unless `when` is given, it is a candidate if it is possible and removes more. */
 export function compose(
@@ -39,7 +39,7 @@ export function compose(
       );
       return context.value(writes ?? '') === undefined || context.value(rows ?? '') === undefined
         ? design.drawback(context)
-        : `Stores ${rowsAndBytes(context, rows ?? '', bytes ?? '')}, and writes {${writes}}${remains}.`;
+        : `Stores ${describeRowsAndBytes(context, rows ?? '', bytes ?? '')}, and writes {${writes}}${remains}.`;
     },
     combinesWhen:
       when ??

@@ -4,8 +4,8 @@ import { knowsOnlyTimeout, listUnknownDelays, missesOnlyTimeouts } from '../deli
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
 import {
   choice,
-  chosen,
-  findOwner,
+  readOptionalChoice,
+  findOwningLibrary,
   flag,
   isOpen,
   type Profile,
@@ -32,15 +32,15 @@ export function unless(...objections: readonly (string | undefined)[]): Verdict 
 export const because = (path: InputPath): string => `${path} is {${path}}`;
 
 /** Whether the system in a role supports a design; undefined if none is named. */
-export const offered = (
+export const supportsDesign = (
   { profile }: Pick<DesignContext, 'profile'>,
   role: Role,
   design: DesignId,
 ): boolean | undefined => profile.systems?.[role]?.designs.includes(design);
 
 /** An objection if the system in a role does not support a design, or else undefined. */
-export const refusedBy = (context: DesignContext, role: Role, design: DesignId): string | undefined =>
-  offered(context, role, design) === false
+export const explainUnsupportedDesign = (context: DesignContext, role: Role, design: DesignId): string | undefined =>
+  supportsDesign(context, role, design) === false
     ? describeUnsupported(context.profile.systems?.[role]?.name ?? role)
     : undefined;
 
@@ -55,13 +55,13 @@ export function explainMissingIdempotence({ profile }: Pick<DesignContext, 'prof
  * Defines a condition on how the service's code is written. It is met if the input at `path` has one of the given
  * values, and undecided if that input is not set.
  */
-export function practice<Path extends ChoicePath>(
+export function definePractice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   safeValues: readonly ChoiceWord<Path>[],
   words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting' | 'limit' | 'risk'>,
 ): Condition {
-  const statedValue = chosen(profile, path);
+  const statedValue = readOptionalChoice(profile, path);
   const holds = statedValue === undefined ? undefined : safeValues.includes(statedValue);
   // The spread comes last: Node.js 20 is slow to add fields after one, and this runs for every design in every
   // decision.
@@ -109,7 +109,7 @@ export function sourceIsALog({ profile }: DesignContext): Condition {
  * that specific provider, the entry decides instead.
  */
 function statesProviderKey(profile: Profile): boolean {
-  const name = chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn');
+  const name = readOptionalChoice(profile, 'design') ?? readOptionalChoice(profile, 'practices.reliesOn');
   const system = profile.systems?.effect;
   const isProviderNamed = system !== undefined && system.unchecked === undefined && findStore(system.id) === undefined;
   return (name === 'provider-key' || name === 'external-idempotency-key') && !isProviderNamed;
@@ -132,7 +132,7 @@ export function effectIsTransactional(context: DesignContext, design: DesignId):
   const keepsKeysElsewhere =
     design === 'keyed-inbox' &&
     keysAreSeparate(profile) &&
-    (!hasProviderKey(profile) || findOwner(profile) !== undefined);
+    (!hasProviderKey(profile) || findOwningLibrary(profile) !== undefined);
   // Publishing to a broker is not transactional, so it rules the design out unless a library is used. A library either
   // publishes through its outbox, or keeps its keys apart from the effect.
   const publishesWithoutLibrary = kind === 'broker-write' && profile.library === undefined;
@@ -148,32 +148,32 @@ export function effectIsTransactional(context: DesignContext, design: DesignId):
         : because('effect.transactional'),
       keepsKeysElsewhere && !hasTrait(profile, 'effect', 'append-only')
         ? undefined
-        : refusedBy(context, 'effect', design),
+        : explainUnsupportedDesign(context, 'effect', design),
     ),
   };
 }
 
 export const businessKey = (context: DesignContext): Condition =>
-  practice(context, 'practices.key', [usesStableSourceId(context.profile) ? 'broker-assigned' : 'business'], {
+  definePractice(context, 'practices.key', [usesStableSourceId(context.profile) ? 'broker-assigned' : 'business'], {
     id: 'business-key-before-first-attempt',
     text: 'The key identifies the business operation and is created before the first attempt.',
     brief: 'the same key in every resend',
   });
 
 export const uniqueAtCommit = (context: DesignContext): Condition =>
-  practice(context, 'practices.uniqueness', ['constraint'], {
+  definePractice(context, 'practices.uniqueness', ['constraint'], {
     id: 'unique-at-commit',
     text: 'A unique constraint or conditional write enforces the key; a prior read is not enough.',
   });
 
 export const markerAndEffectTogether = (context: DesignContext): Condition =>
-  practice(context, 'practices.marker', ['same-transaction'], {
+  definePractice(context, 'practices.marker', ['same-transaction'], {
     id: 'marker-and-effect-together',
     text: 'The key and the effect are written in one transaction.',
   });
 
 export const duplicateIsAcknowledged = (context: DesignContext): Condition =>
-  practice(context, 'practices.duplicates', ['acknowledged'], {
+  definePractice(context, 'practices.duplicates', ['acknowledged'], {
     id: 'duplicate-is-acknowledged',
     text: 'A detected duplicate is acknowledged, so that it is not redelivered.',
   });
@@ -182,7 +182,7 @@ export const duplicateIsAcknowledged = (context: DesignContext): Condition =>
 const rotatesSets = (profile: Profile): boolean => (quantity(profile, 'inbox.generations') ?? 1) > 1;
 
 export const keysExpire = (context: DesignContext): Condition =>
-  practice(
+  definePractice(
     context,
     'practices.expiry',
     rotatesSets(context.profile) ? ['each-key', 'none', 'whole-set'] : ['each-key', 'none'],
@@ -204,7 +204,7 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
       text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
       brief: 'maxmemory-policy noeviction',
       setting: 'maxmemory-policy noeviction',
-      holds: chosen(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
+      holds: readOptionalChoice(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
     },
     {
       id: 'keys-are-persisted',
@@ -219,22 +219,24 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
 }
 
 export function conditionalUpdate(context: DesignContext): Condition {
-  const condition = practice(context, 'practices.fence', ['conditional-update', 'token'], {
+  const condition = definePractice(context, 'practices.fence', ['conditional-update', 'token'], {
     id: 'conditional-update',
     risk: 'a replaced consumer that keeps working',
     text: 'The stored offset is updated only if it equals the offset of the previous record, which stops a replaced consumer and one that skipped a record.',
   });
   // A fencing token stops a replaced consumer, but does not show that the update is conditional.
-  return chosen(context.profile, 'practices.fence') === 'token' ? { ...condition, holds: undefined } : condition;
+  return readOptionalChoice(context.profile, 'practices.fence') === 'token'
+    ? { ...condition, holds: undefined }
+    : condition;
 }
 
-export const wordCoverage = (window: string, delay: string): Pick<Condition, 'text' | 'negation'> => ({
+export const describeWindowCoverage = (window: string, delay: string): Pick<Condition, 'text' | 'negation'> => ({
   text: `${window} covers ${delay}.`,
   negation: `${window} does not cover ${delay}.`,
 });
 
 /** The condition that the dedup window covers the maximum delay of every cause of duplicates. */
-export function windowCoversTheHorizons({ profile, value, assumed }: DesignContext): Condition {
+export function windowCoversDelays({ profile, value, assumed }: DesignContext): Condition {
   const coverage = missesOnlyTimeouts(value, value('window.effective') ?? 0) ? undefined : value('window.coverage');
   const assumedValues = assumed.map((path) => `${path} {${path}}`).join(', ');
   const isInDoubt = (): boolean =>
@@ -243,7 +245,7 @@ export function windowCoversTheHorizons({ profile, value, assumed }: DesignConte
     id: 'window-covers-the-horizons',
     step: 'sizing',
     compares: { needed: 'window.required', available: 'window.effective' },
-    ...wordCoverage(
+    ...describeWindowCoverage(
       'The window ({window.effective})',
       coverage === undefined || (coverage >= 1 && knowsOnlyTimeout(profile, value))
         ? 'the longest duplicate delay, which has no known bound'
@@ -269,7 +271,7 @@ export const defineCoverage =
       step,
       holds,
       compares: { needed, available },
-      ...wordCoverage(window + windowValue, delay + delayValue),
+      ...describeWindowCoverage(window + windowValue, delay + delayValue),
     };
   };
 
@@ -279,7 +281,7 @@ export function brokerHasWindow(context: DesignContext): Condition {
   const { profile } = context;
   const hasWindow = quantity(profile, 'producer.brokerWindow') !== undefined;
   const role = profile.systems?.producer === undefined ? 'source' : 'producer';
-  const isSupported = offered(context, role, 'broker-dedup');
+  const isSupported = supportsDesign(context, role, 'broker-dedup');
   return {
     id: 'broker-has-a-window',
     text:
@@ -297,7 +299,7 @@ export function brokerHasWindow(context: DesignContext): Condition {
  * idempotence is merely off, the condition is undecided, because the user can enable it.
  */
 export function producerIsIdempotent({ profile }: DesignContext): Condition {
-  const acks = chosen(profile, 'practices.acks');
+  const acks = readOptionalChoice(profile, 'practices.acks');
   const isWeak = acks === 'leader' || acks === 'none';
   return {
     id: 'producer-is-idempotent',

@@ -1,5 +1,12 @@
 import { usesOutbox } from '../delivery/relay.ts';
-import { chosen, findOwner, flag, isTyped, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  readOptionalChoice,
+  findOwningLibrary,
+  flag,
+  isUserEntered,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
 /** Which id of a message is its dedup key. The summary and the printed code use the same words. */
@@ -17,7 +24,7 @@ export interface KeyAdvice {
 const resendInputs = ['producer.upstreamHorizon', 'producer.upstreamRetryRate', 'producer.retryRate'] as const;
 
 const statesResends = (profile: Profile): boolean =>
-  resendInputs.some((path) => isTyped(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0);
+  resendInputs.some((path) => isUserEntered(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0);
 
 const isChangeStream = (profile: Profile): boolean => hasTrait(profile, 'source', 'records-changes');
 
@@ -34,7 +41,7 @@ const hasSecondId = (profile: Profile): boolean =>
 
 /** Whether the stated key is the advised one: an id that the source assigns, and keeps in every duplicate. */
 export const usesStableSourceId = (profile: Profile): boolean =>
-  chosen(profile, 'practices.key') === 'broker-assigned' &&
+  readOptionalChoice(profile, 'practices.key') === 'broker-assigned' &&
   findStableId(profile) !== undefined &&
   !hasSecondId(profile) &&
   // The callers of an API choose their keys. An id that its gateway assigns is new in each retry.
@@ -46,7 +53,7 @@ function nameKey(profile: Profile): string | undefined {
   const stable = findStableId(profile);
   if (stable !== undefined) return `${stable}, which is the same in every resend`;
   if (flag(profile, 'source.pushes') === true) return "the sender's event id, which must be the same in every resend";
-  return usesOutbox(profile) && !findOwner(profile, 'outbox')
+  return usesOutbox(profile) && !findOwningLibrary(profile, 'outbox')
     ? "the outbox's event id, which must be the same in every resend"
     : undefined;
 }

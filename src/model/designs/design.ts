@@ -27,7 +27,7 @@ export const isPossible = (conditions: readonly Condition[]): boolean =>
   conditions.every(({ holds, isPractice }) => holds !== false || isPractice === true);
 
 /** A template for a row count, followed by the size if that is known. `rows` and `bytes` are metric ids. */
-export const rowsAndBytes = ({ value }: DesignContext, rows: string, bytes: string): string =>
+export const describeRowsAndBytes = ({ value }: DesignContext, rows: string, bytes: string): string =>
   value(bytes) === undefined ? `{${rows}}` : `{${rows}} ({${bytes}})`;
 
 /** Two metrics or inputs that may cross as `input` changes: a possible threshold. */
@@ -165,7 +165,7 @@ export const sharesTransaction = (profile: Profile, { tables }: Design): boolean
   );
 
 /** Describes everything that a design does not protect, including the producer-side duplicates that it misses. */
-export const uncoveredBy = ({ missedResends = 'none', uncovered }: Design): string =>
+export const describeUncovered = ({ missedResends = 'none', uncovered }: Design): string =>
   missedResends === 'none' ? uncovered : `${missedResends}; ${uncovered}`;
 
 /** Why a design is recommended. The texts are templates, in which `{inbox.bytes}` stands for that metric or input. */
@@ -212,7 +212,7 @@ export function oncePerDesign<Result, Context extends DesignContext = DesignCont
  * The name of a design when it is compared with the recommended one. A component of the recommended design gets the
  * suffix "alone", so that the report does not appear to reject something that it recommends.
  */
-export const nameBeside = (recommended: Pick<Design, 'name'>, { name }: Pick<Design, 'name'>): string =>
+export const nameAlternative = (recommended: Pick<Design, 'name'>, { name }: Pick<Design, 'name'>): string =>
   name !== recommended.name && recommended.name.split(' + ').includes(name) ? `${name} alone` : name;
 
 /** The tables of a design without the outbox, which belongs to the producer and is reported separately. */

@@ -1,6 +1,6 @@
 import type { FigureId } from '../../generated/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { choice, findOwner, flag, isFromSystem } from '../inputs/profile.ts';
+import { choice, findOwningLibrary, flag, isFromSystem } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { expiringTable, partitionedTable, plainTable } from '../tables/inbox.ts';
@@ -14,10 +14,10 @@ import {
   markerAndEffectTogether,
   uniqueAtCommit,
   unless,
-  windowCoversTheHorizons,
+  windowCoversDelays,
 } from './condition.ts';
 import { coversWithin } from './coverage.ts';
-import { type Design, type DesignContext, type Crossing, rowsAndBytes } from './design.ts';
+import { type Design, type DesignContext, type Crossing, describeRowsAndBytes } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { longestHorizons, smallInboxCrossings } from './thresholds.ts';
 
@@ -28,7 +28,7 @@ const gapIsAccepted: Condition = {
 };
 
 function storeHasPartitions({ profile }: DesignContext): Condition {
-  const isManaged = findOwner(profile) !== undefined || isFromSystem(profile, 'inbox.retention.kind');
+  const isManaged = findOwningLibrary(profile) !== undefined || isFromSystem(profile, 'inbox.retention.kind');
   return {
     id: 'store-has-partitions',
     text: 'The dedup store can drop time partitions.',
@@ -79,7 +79,7 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
 
 const conditions = (context: DesignContext): readonly Condition[] => [
   effectIsTransactional(context, 'keyed-inbox'),
-  windowCoversTheHorizons(context),
+  windowCoversDelays(context),
   uniqueAtCommit(context),
   keysAreSeparate(context.profile) ? gapIsAccepted : markerAndEffectTogether(context),
   duplicateIsAcknowledged(context),
@@ -105,7 +105,7 @@ export const keyedInbox: Design = {
   uncovered: 'duplicates whose key has expired or changed; calls outside the transaction',
   conditions,
   drawback: (context) =>
-    `Stores ${rowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')}, and writes {design.keyedInbox.writesPerSecond} for its inserts and deletes.`,
+    `Stores ${describeRowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')}, and writes {design.keyedInbox.writesPerSecond} for its inserts and deletes.`,
   explain: 'inbox',
   crossings: listInboxCrossings,
 };
@@ -124,7 +124,7 @@ export const keyedInboxPartitioned: Design = {
     ...listEventTimeConditions(context, 'window.effective'),
   ],
   drawback: (context) =>
-    `Stores ${rowsAndBytes(context, 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes')} at peak, and writes {design.keyedInboxPartitioned.writesPerSecond}.`,
+    `Stores ${describeRowsAndBytes(context, 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes')} at peak, and writes {design.keyedInboxPartitioned.writesPerSecond}.`,
 };
 
 export const keyedInboxExpiring: Design = {
@@ -135,7 +135,7 @@ export const keyedInboxExpiring: Design = {
   summary: 'An inbox in a store that expires each key itself, so no cleanup job is needed.',
   tables: [expiringTable],
   drawback: (context) =>
-    `Stores ${rowsAndBytes(context, 'inbox.expiringPeakRows', 'inbox.expiringPeakBytes')} until the store expires them, and writes {design.keyedInboxExpiring.writesPerSecond}.`,
+    `Stores ${describeRowsAndBytes(context, 'inbox.expiringPeakRows', 'inbox.expiringPeakBytes')} until the store expires them, and writes {design.keyedInboxExpiring.writesPerSecond}.`,
   combinesWhen: ({ profile }) => storeOf(profile).ttl !== undefined,
 };
 

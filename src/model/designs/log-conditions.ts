@@ -1,11 +1,19 @@
 import { printEstimate } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
 import { handlersPerPartition } from '../delivery/deliveries.ts';
-import { choice, chosen, flag, isFunction, isUnlimited, quantity, type Profile } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  flag,
+  isFunction,
+  isUnlimited,
+  quantity,
+  type Profile,
+} from '../inputs/profile.ts';
 import { findNativeSetting, nameSetting, spellSetting } from '../inputs/setting-names.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { because, isSourceUnknown, practice, unless } from './condition.ts';
+import { because, isSourceUnknown, definePractice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
 /** Whether Lambda reads Kinesis or DynamoDB Streams, and the files do not say which. */
@@ -55,7 +63,7 @@ export const findReplayDepth = ({ profile, value }: Pick<DesignContext, 'profile
   value('retention.effective') ?? (isUnlimited(profile, 'source.retention') ? Infinity : undefined);
 
 const replaysUnknownRetention = (context: DesignContext): boolean =>
-  chosen(context.profile, 'consumer.offsetReset') === 'earliest' && findReplayDepth(context) === undefined;
+  readOptionalChoice(context.profile, 'consumer.offsetReset') === 'earliest' && findReplayDepth(context) === undefined;
 
 /** @param keptFor how long the keys of the design last, which decides whether a replay of the whole topic is safe */
 export function listOffsetReset(context: DesignContext, storesOffsets: boolean, keptFor: number): readonly Condition[] {
@@ -67,7 +75,7 @@ export function listOffsetReset(context: DesignContext, storesOffsets: boolean, 
     return [{ id: 'no-silent-offset-reset', text: `${limit}.`, limit, input: 'source.retention', holds: undefined }];
   }
   return [
-    practice(context, 'consumer.offsetReset', storesOffsets ? ['none'] : ['none', 'earliest'], {
+    definePractice(context, 'consumer.offsetReset', storesOffsets ? ['none'] : ['none', 'earliest'], {
       id: 'no-silent-offset-reset',
       ...wordReset(context.profile, storesOffsets, replaysSafely),
     }),
@@ -83,7 +91,7 @@ export function listClientSettings(
   const { profile } = context;
   if (!hasKafkaClient(profile)) return [];
   const setting = spellSetting(profile, 'practices.readers', 'read-committed') ?? 'isolation.level=read_committed';
-  const isolation = practice(context, 'practices.readers', ['read-committed'], {
+  const isolation = definePractice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',
     text: `The consumer uses ${setting}, so that it skips the records of aborted transactions.`,
     brief: setting,
@@ -160,7 +168,9 @@ const offsetNames: ReadonlySet<string | undefined> = new Set([
 
 /** A team that has built stored offsets into a function keeps them. */
 export function listSeeking({ profile }: DesignContext): readonly Condition[] {
-  const isBuilt = offsetNames.has(chosen(profile, 'design') ?? chosen(profile, 'practices.reliesOn'));
+  const isBuilt = offsetNames.has(
+    readOptionalChoice(profile, 'design') ?? readOptionalChoice(profile, 'practices.reliesOn'),
+  );
   if (isBuilt || objectToOffsets(profile) === undefined) return [];
   const text = 'The consumer can seek to a stored offset and report its progress.';
   return [{ id: 'consumer-can-seek', text, ...unless('a function cannot seek') }];

@@ -12,7 +12,7 @@ import {
   explainMissingIdempotence,
   keysExpire,
   listEvictionConditions,
-  practice,
+  definePractice,
   producerIsIdempotent,
   unless,
 } from './condition.ts';
@@ -190,12 +190,12 @@ export const outbox: Mechanism = {
       text: 'The event is written in the transaction of the business change, with an id that never changes.',
       holds: undefined,
     },
-    practice(context, 'practices.relayOrder', ['publish-then-mark'], {
+    definePractice(context, 'practices.relayOrder', ['publish-then-mark'], {
       id: 'publish-then-mark',
       text: 'The relay marks a row only after publishing it.',
     }),
     // A single relay has no other to exclude.
-    practice(
+    definePractice(
       context,
       'outbox.claim',
       [

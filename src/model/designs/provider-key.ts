@@ -8,10 +8,10 @@ import {
   businessKey,
   hasProviderKey,
   listEvictionConditions,
-  offered,
-  practice,
+  supportsDesign,
+  definePractice,
   unless,
-  wordCoverage,
+  describeWindowCoverage,
 } from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
@@ -81,7 +81,7 @@ function keyWindowCovers(context: DesignContext): Condition {
   return {
     ...heading,
     compares: { needed: 'window.required', available: 'keys.window' },
-    ...wordCoverage(`The provider's key retention${has}`, `the longest duplicate delay${needs}`),
+    ...describeWindowCoverage(`The provider's key retention${has}`, `the longest duplicate delay${needs}`),
     ...leaveRetentionOpen(context),
     holds: coverage === undefined ? undefined : coverage >= 1,
   };
@@ -99,7 +99,7 @@ const keyConditions = (context: DesignContext): readonly Condition[] => [
 ];
 
 const resultIsStored = (context: DesignContext): Condition =>
-  practice(context, 'practices.callResults', ['stored'], {
+  definePractice(context, 'practices.callResults', ['stored'], {
     id: 'result-is-stored',
     risk: "duplicates that outlast the provider's key",
     text: 'The result of each call is stored under its key, and a duplicate reads it instead of calling again.',
@@ -186,7 +186,7 @@ export const reconcile: Design = {
     isACall(context) ||
     choice(context.profile, 'effect.kind') === 'broker-write' ||
     flag(context.profile, 'effect.transactional') !== true ||
-    offered(context, 'effect', 'keyed-inbox') === false,
+    supportsDesign(context, 'effect', 'keyed-inbox') === false,
   crossings: () => transactionCrossings,
 };
 

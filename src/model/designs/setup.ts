@@ -5,7 +5,7 @@ import { keepsDeadLetters } from '../delivery/loss.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { inputAt } from '../inputs/index.ts';
 import type { Applicability } from '../inputs/input.ts';
-import { choice, findOwner, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { choice, findOwningLibrary, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait, type Role, type SystemRequirement, type SystemTerms } from '../inputs/system.ts';
 import { placeholder } from '../inputs/template.ts';
 import { databaseOf } from '../stores/index.ts';
@@ -98,7 +98,7 @@ function listRoles(profile: Profile, design: Design): readonly (readonly [Role |
   // A relay publishes through the client of the broker.
   const publishing = [
     ['producer', producer],
-    ['producer', usesOutbox(profile) && !findOwner(profile, 'outbox') ? source : undefined],
+    ['producer', usesOutbox(profile) && !findOwningLibrary(profile, 'outbox') ? source : undefined],
   ] as const;
   if (publishesOnly(profile)) return publishing;
   const hasClient = design.acknowledgesFirst !== true && !hasTrait(profile, 'effect', 'own-consumer');

@@ -1,7 +1,7 @@
-import { choice, chosen, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
-import { because, offered, refusedBy, unless } from './condition.ts';
+import { because, supportsDesign, explainUnsupportedDesign, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, otherEffects, type Rationale, when } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
@@ -199,7 +199,7 @@ export const naturalIdempotence: Design = {
       text: 'The effect sets a value, or writes by version.',
       ...unless(
         hasTrait(context.profile, 'effect', 'append-only')
-          ? refusedBy(context, 'effect', 'natural-idempotence')
+          ? explainUnsupportedDesign(context, 'effect', 'natural-idempotence')
           : undefined,
         isIdempotent(context.profile) ? undefined : because('effect.kind'),
       ),
@@ -268,10 +268,10 @@ function mayBecomeUpsert(context: DesignContext): boolean {
   const kind = choice(profile, 'effect.kind');
   if ((kind !== 'relative' && kind !== 'append') || insertsRow(context)) return false;
   const [offersInbox, offersUpsert] = (['keyed-inbox', 'natural-idempotence'] as const).map((id) =>
-    offered(context, 'effect', id),
+    supportsDesign(context, 'effect', id),
   );
   if (offersInbox === false) return offersUpsert === true;
-  if (chosen(profile, 'design') === 'natural-idempotence' && !statesCounter(profile)) return true;
+  if (readOptionalChoice(profile, 'design') === 'natural-idempotence' && !statesCounter(profile)) return true;
   const isInternal = choice(profile, 'effect.harm') === 'internal';
 
   if (flag(profile, 'effect.transactional') === true) return isInternal && kind === 'append';

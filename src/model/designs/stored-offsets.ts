@@ -7,9 +7,9 @@ import {
   conditionalUpdate,
   effectIsTransactional,
   markerAndEffectTogether,
-  offered,
+  supportsDesign,
   producerIsIdempotent,
-  refusedBy,
+  explainUnsupportedDesign,
   sourceIsALog,
   unless,
 } from './condition.ts';
@@ -31,7 +31,7 @@ const singleOwner = (context: DesignContext): Condition => ({
   text: 'One consumer at a time owns a partition.',
   ...unless(
     flag(context.profile, 'source.singleOwner') === false ? because('source.singleOwner') : undefined,
-    refusedBy(context, 'source', 'stored-position'),
+    explainUnsupportedDesign(context, 'source', 'stored-position'),
     readsUnnamedStream(context.profile) ? 'the stream that Lambda reads is unknown; set source.system' : undefined,
   ),
 });
@@ -124,7 +124,7 @@ export const sinkPosition: Design = {
     {
       id: 'sink-keeps-a-position',
       text: 'The sink commits an offset together with the data.',
-      ...unless(refusedBy(context, 'effect', 'stored-position')),
+      ...unless(explainUnsupportedDesign(context, 'effect', 'stored-position')),
     },
     ...listIdempotence(context),
     ...listClientSettings(context, true),
@@ -136,5 +136,5 @@ export const sinkPosition: Design = {
     // A broker lists stored offsets for its role as a source.
     choice(context.profile, 'effect.kind') !== 'broker-write' &&
     flag(context.profile, 'effect.transactional') !== true &&
-    offered(context, 'effect', 'stored-position') === true,
+    supportsDesign(context, 'effect', 'stored-position') === true,
 };

@@ -9,7 +9,7 @@ import { sumOf } from '../schema/layout.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { countBytes } from '../tables/row-size-basis.ts';
 import { nameKey, readColumns } from '../tables/stated-columns.ts';
-import { because, businessKey, duplicateIsAcknowledged, offered, uniqueAtCommit, unless } from './condition.ts';
+import { because, businessKey, duplicateIsAcknowledged, supportsDesign, uniqueAtCommit, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, otherEffects, type Rationale } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
@@ -120,7 +120,7 @@ export function insertsRow(context: Pick<DesignContext, 'profile'>): boolean {
     flag(profile, 'effect.transactional') === true &&
     storeOf(profile).transactions &&
     !keysAreSeparate(profile) &&
-    offered(context, 'effect', 'natural-idempotence') !== false
+    supportsDesign(context, 'effect', 'natural-idempotence') !== false
   );
 }
 

@@ -6,7 +6,7 @@ import { isCandidate } from '../designs/choices.ts';
 import { listTables } from '../designs/design.ts';
 import { allDesigns } from '../designs/index.ts';
 import { limitsResends } from '../designs/warehouse.ts';
-import { openCauses } from '../evaluation/causes.ts';
+import { findUnknownCauses } from '../evaluation/causes.ts';
 import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { unprotectedBy } from '../evaluation/horizons.ts';
 import type { Profile } from '../inputs/profile.ts';
@@ -52,7 +52,7 @@ const describeDesigns: Aspect = (context) => {
 
 /** A rate of 0 or a delay of none answers a question. */
 const describeUnknowns: Aspect = ({ profile, value }, evaluation) => [
-  openCauses(profile, evaluation).causes.map(({ figure }) => figure),
+  findUnknownCauses(profile, evaluation).causes.map(({ figure }) => figure),
   listUnknownDelays(profile, value),
   unprotectedBy(profile),
 ];

@@ -7,11 +7,11 @@ import { withDerivedInputs } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
 import {
   applies,
-  chosen,
+  readOptionalChoice,
   hasOneWindow,
   isFromPreset,
   isOpen,
-  isTyped,
+  isUserEntered,
   withValues,
   type Profile,
   type Values,
@@ -152,7 +152,7 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
   if (path === 'consumer.framework')
-    return chosen(profile, path) === 'lambda' || chosen(profile, 'source.kind') !== 'log';
+    return readOptionalChoice(profile, path) === 'lambda' || readOptionalChoice(profile, 'source.kind') !== 'log';
   if (path === 'inbox.window') return hasOneWindow(profile);
   // A cache node decides which price leads.
   if (path === 'cost.existing.instance') return findStatedNode(profile) !== undefined;
@@ -202,7 +202,7 @@ export function listUnusedInputs(
     isShown: createMetricTest(contextOf(profile, evaluation.read), choice),
   };
   return [...profile.inputs.values()]
-    .filter(isTyped)
+    .filter(isUserEntered)
     .filter(({ path }) => !isUsed(base, path))
     .map(({ path }) => explain(base, path));
 }

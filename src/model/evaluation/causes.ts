@@ -1,5 +1,5 @@
 import { lacksFetch } from '../delivery/commits.ts';
-import { bareIntervals, isQueue } from '../delivery/deliveries.ts';
+import { listUnrenewedTimeouts, isQueue } from '../delivery/deliveries.ts';
 import { lacksRetryLimit, repeatsOnError, retriesBatch } from '../delivery/handler-errors.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
@@ -29,7 +29,7 @@ export interface Cause {
 }
 
 /** Whether the source is a queue with a known visibility timeout. */
-const hasVisibilityTimeout = (profile: Profile): boolean => bareIntervals(profile).length > 0;
+const hasVisibilityTimeout = (profile: Profile): boolean => listUnrenewedTimeouts(profile).length > 0;
 
 const listFetchTrial = (profile: Profile): Cause['needs'] => (lacksFetch(profile) ? { 'consumer.fetch': 500 } : {});
 
@@ -118,16 +118,16 @@ export const causeFigures: readonly (readonly [mean: string, worst: string])[] =
 ];
 
 /** The causes with an unknown rate, and the metrics that are therefore only bounds. */
-export interface OpenCauses {
+export interface UnknownCauses {
   readonly causes: readonly UnknownCause[];
   /** Whether the value of a metric is only a bound, and if so, which unknown metrics it omits. */
   readonly of: (id: string, value: number) => Pick<Figure, 'bound' | 'without'>;
 }
 
-const noUnknownCauses: OpenCauses = { causes: [], of: () => ({}) };
+const noUnknownCauses: UnknownCauses = { causes: [], of: () => ({}) };
 
 /** Finds the causes with an unknown rate. Each is evaluated with trial inputs, to see which metrics it would change. */
-export function openCauses(profile: Profile, { figures, read: readCurrent, vary }: Evaluation): OpenCauses {
+export function findUnknownCauses(profile: Profile, { figures, read: readCurrent, vary }: Evaluation): UnknownCauses {
   const unknownCauses = causes.flatMap((cause) => {
     const figure = `duplicates.${cause.id}`;
     if (!Number.isNaN(readCurrent(figure)) || !cause.occurs(profile)) return [];
@@ -262,10 +262,10 @@ type Outcome = Pick<MissingInput, 'changes' | 'decides'>;
  * @param sizing the inputs that size the tables of the recommended and the selected design
  * @param decides whether another design would be recommended with these metrics
  */
-export function missingInputs(
+export function listMissingInputs(
   profile: Profile,
   { read, vary }: Evaluation,
-  open: OpenCauses,
+  open: UnknownCauses,
   sizing: readonly string[],
   decides: (readMetric: FigureReader) => boolean,
 ): readonly MissingInput[] {

@@ -1,5 +1,5 @@
 import { allDelays } from '../delivery/delays.ts';
-import { applies, chosen, type Profile } from '../inputs/profile.ts';
+import { applies, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { HorizonVerdict, WindowLimit } from '../results/plan.ts';
 import { findWindowInput, judgeCleanup } from '../tables/measured-window.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
@@ -29,8 +29,10 @@ export function judgeHorizons(read: FigureReader, open?: string): readonly Horiz
 
 /** A key that is written after its effect, or only read before it, does not stop a concurrent delivery. */
 export function unprotectedBy(profile: Profile): string | undefined {
-  if (chosen(profile, 'practices.marker') === 'after-effect') return 'practices.marker';
-  return chosen(profile, 'practices.uniqueness') === 'read-before-write' ? 'practices.uniqueness' : undefined;
+  if (readOptionalChoice(profile, 'practices.marker') === 'after-effect') return 'practices.marker';
+  return readOptionalChoice(profile, 'practices.uniqueness') === 'read-before-write'
+    ? 'practices.uniqueness'
+    : undefined;
 }
 
 export const assumedBy = (horizons: readonly HorizonVerdict[]): readonly string[] => [

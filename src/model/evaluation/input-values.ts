@@ -2,7 +2,7 @@ import type { DesignContext } from '../designs/design.ts';
 import type { SheetFigure } from '../formula/compile.ts';
 import { findDependencies } from '../formula/dependencies.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { saysNone } from '../inputs/index.ts';
+import { acceptsNone } from '../inputs/index.ts';
 import { applies, type Intermediate, type Profile } from '../inputs/profile.ts';
 import { derivedInputs } from './derived.ts';
 
@@ -48,6 +48,6 @@ export function inputNumber(profile: Profile, path: string): number {
   const value = profile.inputs.get(path)?.value;
   if (value === undefined || !applies(profile, path)) return Number.NaN;
   // `none` is stored as 0, but an event that never happens has no delay.
-  if (typeof value === 'number') return value === 0 && saysNone(path) ? Number.NaN : value;
+  if (typeof value === 'number') return value === 0 && acceptsNone(path) ? Number.NaN : value;
   return typeof value === 'boolean' ? Number(value) : Number.NaN;
 }

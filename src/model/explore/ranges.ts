@@ -10,7 +10,7 @@ export interface Sampling {
   readonly seed: number;
 }
 
-export const usualSampling: Sampling = { samples: 10_000, seed: 1 };
+export const defaultSampling: Sampling = { samples: 10_000, seed: 1 };
 
 /**
  * The inverse distribution function of a range: the value below which a fraction `u` of the samples lies.

@@ -13,14 +13,14 @@ export const sweepScales = ['log', 'linear'] as const;
 /** If the high end is at least this many times the low end, steps are logarithmic by default. */
 const logScaleRatio = 10;
 
-export const usualScale = (low: number, high: number): SweepScale =>
+export const chooseDefaultScale = (low: number, high: number): SweepScale =>
   low > 0 && high / low >= logScaleRatio ? 'log' : 'linear';
 
 /**
  * Returns `count` values from `low` to `high`, including both. For an integer input, repeats are removed after
  * rounding, so there may be fewer.
  */
-export function sweepSteps(
+export function listSweepSteps(
   low: number,
   high: number,
   count: number,
@@ -88,7 +88,7 @@ export interface Sweep {
 }
 
 /** The maximum number of cells in a sweep. More would be too slow to compute and too many to read. */
-export const mostCells = 10_000;
+export const maxSweepCells = 10_000;
 
 /** The number of metrics shown by default, for one input and for two. */
 const defaultMetricCount = { 1: 4, 2: 2 } as const;

@@ -85,7 +85,7 @@ const declarationsByPath: ReadonlyMap<string, InputDeclaration> = new Map<string
 export const inputPaths: readonly string[] = [...declarationsByPath.keys()];
 
 /** Whether the input accepts `none` for an event that never happens. Such a value is stored as 0. */
-export function saysNone(path: string): boolean {
+export function acceptsNone(path: string): boolean {
   const declaration = inputAt(path);
   return declaration?.kind === 'quantity' && declaration.none === true;
 }

@@ -136,7 +136,7 @@ export const scaleCapacity = ({ factor, least }: Growth, throughput: number): nu
   Number(Math.max(least, factor * throughput).toPrecision(12));
 
 /** Scales an input to a throughput in msg/s. An input without `growth` is returned unchanged. */
-export const growTo = <Input extends ResolvedInput>(input: Input, throughput: number): Input =>
+export const scaleToThroughput = <Input extends ResolvedInput>(input: Input, throughput: number): Input =>
   input.growth === undefined ? input : withCapacity(input, scaleCapacity(input.growth, throughput));
 
 /**
@@ -208,7 +208,10 @@ export function choice<Path extends ChoicePath>(profile: Profile, path: Path): C
 }
 
 /** Reads a choice input. Returns undefined if it is not set. */
-export function chosen<Path extends ChoicePath>(profile: Profile, path: Path): ChoiceWord<Path> | undefined {
+export function readOptionalChoice<Path extends ChoicePath>(
+  profile: Profile,
+  path: Path,
+): ChoiceWord<Path> | undefined {
   const value = profile.inputs.get<ChoicePath>(path)?.value;
   if (value === undefined) return undefined;
   const words: readonly ChoiceWord<Path>[] = inputs[path].choices;
@@ -302,13 +305,13 @@ export const isExplicit = <Path extends string>(profile: Profile, path: Checked<
 const isDerived = (input: ResolvedInput | undefined): boolean => (input?.isMeasured ?? input?.followsWindow) === true;
 
 /** Whether the user wrote this value for the planner, as opposed to a preset, a configuration file or a measurement. */
-export const isTyped = (input: ResolvedInput | undefined): boolean =>
+export const isUserEntered = (input: ResolvedInput | undefined): boolean =>
   input !== undefined && ['flag', 'file', 'program'].includes(input.origin.kind) && !isDerived(input);
 
 /** Whether a single value from the user sets both the inbox window and the dedup table's window. */
 export function hasOneWindow({ inputs: resolvedInputs }: Profile): boolean {
   const window = resolvedInputs.get('inbox.window');
-  return isTyped(window) && window?.origin === resolvedInputs.get('inbox.shortWindow.length')?.origin;
+  return isUserEntered(window) && window?.origin === resolvedInputs.get('inbox.shortWindow.length')?.origin;
 }
 
 /**
@@ -328,13 +331,13 @@ export function hasPresetLimit(profile: Profile): boolean {
 
 /** Whether the consumer is a serverless function: its framework is Lambda, or it has a function timeout. */
 export const isFunction = (profile: Profile): boolean =>
-  chosen(profile, 'consumer.framework') === 'lambda' || profile.inputs.has('consumer.functionTimeout');
+  readOptionalChoice(profile, 'consumer.framework') === 'lambda' || profile.inputs.has('consumer.functionTimeout');
 
 /** The section of a profile that describes a table and its store. */
 export type TableSection = 'inbox' | 'outbox';
 
 /** The profile's library, if it owns the table that this section describes. */
-export const findOwner = ({ library }: Profile, section: TableSection = 'inbox'): Library | undefined =>
+export const findOwningLibrary = ({ library }: Profile, section: TableSection = 'inbox'): Library | undefined =>
   library?.section === section ? library : undefined;
 
 function printValue(path: string, value: InputValue): string {
@@ -354,7 +357,8 @@ export function withValues(profile: Profile, values: Values, kind: 'program' | '
     else changed.set(path, { path, value, written: printValue(path, value), origin: { kind } });
   }
   const [throughput, drain] = [values['workload.throughput'], changed.get(drainInput)];
-  if (typeof throughput === 'number' && drain !== undefined) changed.set(drainInput, growTo(drain, throughput));
+  if (typeof throughput === 'number' && drain !== undefined)
+    changed.set(drainInput, scaleToThroughput(drain, throughput));
   return { ...profile, inputs: changed };
 }
 

@@ -5,7 +5,7 @@ import { letsThrough } from '../designs/coverage.ts';
 import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
 import { keepsKeysInOwnRows } from '../designs/key-place.ts';
 import { findKeyLimit } from '../evaluation/assumed-resend.ts';
-import { chosen } from '../inputs/profile.ts';
+import { readOptionalChoice } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { guaranteeOf, unhandledCauses } from '../recommend/guarantee.ts';
 import type { Headline, Miss } from '../results/headline.ts';
@@ -57,7 +57,8 @@ export const losesMessages = toFlaw('loss', 'loses messages');
 function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[] {
   const hasClaims = hasTable(design, 'claims');
   if (!hasClaims && !hasSeparateKeys(profile, design)) return [];
-  const isRepeated = !deliversOnce(profile) && (hasClaims || chosen(profile, 'practices.marker') === 'after-effect');
+  const isRepeated =
+    !deliversOnce(profile) && (hasClaims || readOptionalChoice(profile, 'practices.marker') === 'after-effect');
   return [toFlaw('crash', `${isRepeated ? 'repeats' : 'losses'} in a crash`)];
 }
 

@@ -11,7 +11,7 @@ import { correctPlan } from '../diagnosis/corrected.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
 import { reportHidden } from '../diagnosis/hidden.ts';
 import { listUnusedInputs } from '../diagnosis/unused.ts';
-import { missingInputs, openCauses } from '../evaluation/causes.ts';
+import { listMissingInputs, findUnknownCauses } from '../evaluation/causes.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import {
   assumedBy,
@@ -79,7 +79,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const configuration = configure(stated);
   const { evaluation, choice } = configuration;
   const { profile } = configuration.context;
-  const open = openCauses(profile, evaluation);
+  const open = findUnknownCauses(profile, evaluation);
   const all = new Map<string, Figure>();
   for (const declaration of evaluation.figures) {
     const value = evaluation.read(declaration.id);
@@ -98,7 +98,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const window = isProducer ? undefined : inboxWindowLimit(evaluation.read);
   const brokerWindow = brokerWindowLimit(evaluation.read);
   const { recommended, selected } = choice;
-  const missing = missingInputs(
+  const missing = listMissingInputs(
     profile,
     evaluation,
     open,

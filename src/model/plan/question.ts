@@ -11,7 +11,7 @@ import { insertsRow } from '../designs/unique-row.ts';
 import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
-import { choice, findOwner, isOpen } from '../inputs/profile.ts';
+import { choice, findOwningLibrary, isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import { matters } from '../recommend/clear-saving.ts';
 import { findLeastDedupTableWindow } from '../recommend/fitting-window.ts';
@@ -198,7 +198,7 @@ export function findQuestion(stated: Plan, comparison: DesignComparison): Questi
   const { advised, load } = comparison;
   if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.assessment.key) return undefined;
   const subject = { stated, advised, rivals: listRivals(comparison), load };
-  const isOpenToAll = stated.corrected === undefined && findOwner(stated.profile) === undefined;
+  const isOpenToAll = stated.corrected === undefined && findOwningLibrary(stated.profile) === undefined;
   for (const askFor of isOpenToAll ? rankedQuestions : [askForRedrive]) {
     const question = askFor(subject);
     if (question !== undefined) return question;

@@ -4,7 +4,7 @@ import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasSeparateKeys, type Rationale } from '../designs/design.ts';
 import { atLeastOnce, explainNoDedup } from '../designs/stateless.ts';
-import { applies, choice, findOwner } from '../inputs/profile.ts';
+import { applies, choice, findOwningLibrary } from '../inputs/profile.ts';
 import { listPlaceholders } from '../inputs/template.ts';
 import type { DesignChoice, StatedDesign } from '../recommend/choice.ts';
 import { suitsLibrary } from '../recommend/criteria.ts';
@@ -67,7 +67,7 @@ export function recommend(
 export function listInstructions(context: DesignContext, design: Design): readonly string[] {
   // These designs are never recommended, and borrow the rationale of doing nothing.
   if (design.explain === explainNoDedup && design !== atLeastOnce) return [design.summary];
-  const isOwnInbox = design.explain === 'inbox' && findOwner(context.profile) === undefined;
+  const isOwnInbox = design.explain === 'inbox' && findOwningLibrary(context.profile) === undefined;
   return isOwnInbox ? listInboxInstructions(context, design) : [explainChoice(context, design).headline].flat();
 }
 
@@ -75,7 +75,7 @@ export function listInstructions(context: DesignContext, design: Design): readon
 function explainChoice(context: DesignContext, design: Design): Rationale {
   const [rationale, library] = [
     explainDesign(context, design),
-    findOwner(context.profile, publishesOnly(context.profile) ? 'outbox' : 'inbox'),
+    findOwningLibrary(context.profile, publishesOnly(context.profile) ? 'outbox' : 'inbox'),
   ];
   if (library === undefined || !suitsLibrary(context.profile, design)) return rationale;
   const reasons = [`This is the design of ${library.name}. To compare it with others, plan without the library.`];

@@ -10,7 +10,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
 import { type InputPath, isDuration } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing, type Service } from '../inputs/prices.ts';
-import { choice, findOwner, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
+import { choice, findOwningLibrary, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { findLeastDedupTableWindow } from '../recommend/fitting-window.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
@@ -48,7 +48,7 @@ export const proposeMode = ({ id, name }: Service): Correction => proposeChange(
 export function listChanges(context: DesignContext, design: Design): readonly Correction[] {
   const { profile } = context;
   const changes: Correction[] = [];
-  const isOwnTable = findOwner(profile) === undefined;
+  const isOwnTable = findOwningLibrary(profile) === undefined;
   const timePartitions = isOwnTable && storeOf(profile).timePartitions;
   const table = findKeyTable(design);
   if (isOwnTable && storeOf(profile).medium === 'disk' && choice(profile, 'inbox.key.order') === 'random') {
@@ -135,7 +135,7 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
   const effect = findStore(named)?.id ?? (keysAreSeparate(profile) ? named : current);
   const rows = pricing.compared.flatMap((service) => {
     const inUse = [effect, current].find((id) => id !== undefined && runsStore(service, id));
-    if (inUse === undefined && (publishesOnly(profile) || findOwner(profile))) return [];
+    if (inUse === undefined && (publishesOnly(profile) || findOwningLibrary(profile))) return [];
     // A second SQL engine next to the one in use is not an alternative.
     if (inUse === undefined && isDatabaseServer(service) && isDatabaseServer(pricing.service)) return [];
     const store = service === pricing.service ? current : (inUse ?? service.stores[0] ?? current);

@@ -3,7 +3,7 @@ import { nameChoice } from '../designs/choices.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/key-place.ts';
-import { chosen, isStated, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, isStated, quantity } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
   type ComparedSummary,
@@ -109,7 +109,7 @@ export function summarizeFindings(
 /** The summary without its comparison. It describes the service as stated, before any fix. */
 export const summarizeDesign = (plan: Plan): PlanSummary => ({
   ...summarizeFindings(plan.findings, readResults(plan)),
-  design: nameChoice(designOf(plan.assessment), chosen(plan.profile, 'design')) ?? null,
+  design: nameChoice(designOf(plan.assessment), readOptionalChoice(plan.profile, 'design')) ?? null,
   recommended: nameChoice(designOf(plan.recommendation)) ?? null,
   safe: plan.verdict.safe,
 });

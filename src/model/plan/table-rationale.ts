@@ -2,7 +2,7 @@ import { isReadByLambda } from '../delivery/commits.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
-import { explainMissingIdempotence, offered } from '../designs/condition.ts';
+import { explainMissingIdempotence, supportsDesign } from '../designs/condition.ts';
 import { listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
@@ -11,7 +11,7 @@ import {
   hasSeparateKeys,
   hasTable,
   type Rationale,
-  rowsAndBytes,
+  describeRowsAndBytes,
   when,
 } from '../designs/design.ts';
 import { designs, hasDedupTable } from '../designs/index.ts';
@@ -57,7 +57,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
     ],
     reason: weighUniqueKey(context, design) ?? (hasKeys ? undefined : withoutKeys),
     reasons: [
-      `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${rowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
+      `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${describeRowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(
         !hasSeparateKeys(profile, design) && !isReadByLambda(profile),
         'Unlike an inbox, they need no rewind if a database failover loses commits.',
@@ -190,7 +190,7 @@ const ruleOutOffsets = ({ profile }: DesignContext): string =>
 
 /** Where the broker can deduplicate, a reviewer first asks why that is not enough. */
 function weighOnQueue(context: DesignContext): string {
-  if (offered(context, 'source', 'broker-dedup') !== true) return ruleOutOffsets(context);
+  if (supportsDesign(context, 'source', 'broker-dedup') !== true) return ruleOutOffsets(context);
   const isOff = context.profile.systems?.source?.window?.onByDefault === false && !context.value('broker.window');
   return isOff
     ? "Unless you enable the broker's own deduplication, it stores a producer retry twice, and even then it does not stop redeliveries."
@@ -201,7 +201,10 @@ function weighInbox(context: DesignContext, design: Design, method: CleanupMetho
   if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions' ? undefined : weighOnQueue(context);
-  if (hasTrait(context.profile, 'effect', 'holds-keys') && offered(context, 'effect', 'stored-position') === false)
+  if (
+    hasTrait(context.profile, 'effect', 'holds-keys') &&
+    supportsDesign(context, 'effect', 'stored-position') === false
+  )
     return 'A stored offset cannot commit together with writes to other partitions of this database.';
   const objection = designs.storedPosition.objection?.(context.profile);
   if (objection !== undefined) return objection;

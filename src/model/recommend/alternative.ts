@@ -2,7 +2,7 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { smallInboxLimits } from '../designs/thresholds.ts';
-import { findOwner, isOpen, isTyped, type Profile } from '../inputs/profile.ts';
+import { findOwningLibrary, isOpen, isUserEntered, type Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import { failsAt, suitsLibrary } from './criteria.ts';
@@ -20,12 +20,12 @@ export const canRun = (context: DesignContext, design: Design): boolean =>
  */
 export function listBaselines(context: DesignContext, own: readonly Design[]): readonly Design[] {
   const { profile } = context;
-  if (publishesOnly(profile) || findOwner(profile) !== undefined) return [];
+  if (publishesOnly(profile) || findOwningLibrary(profile) !== undefined) return [];
   const inbox = findPlainInbox(profile);
   const hasRival = own.some((design) => hasTable(design, 'keys') || hasTable(design, 'offsets'));
   const isAsked =
     !own.some(usesWindow) &&
-    (isTyped(profile.inputs.get('inbox.window')) || isTyped(profile.inputs.get('inbox.rowSize')));
+    (isUserEntered(profile.inputs.get('inbox.window')) || isUserEntered(profile.inputs.get('inbox.rowSize')));
   if (!hasRival && !isAsked) return [];
   return [inbox, designs.storedPosition].filter((design) => (isAsked && design === inbox) || canRun(context, design));
 }

@@ -3,7 +3,7 @@ import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
 import { simplestFirst } from '../designs/simplicity.ts';
 import { type Design, type DesignContext, hasTable, isPossible } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
-import { chosen, findOwner, isStated, isTyped, type Profile } from '../inputs/profile.ts';
+import { readOptionalChoice, findOwningLibrary, isStated, isUserEntered, type Profile } from '../inputs/profile.ts';
 import type { DesignReview } from '../results/plan.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
@@ -37,9 +37,9 @@ export const selectOnly = (design: Design): DesignChoice => ({
 
 export function recommendDesign(context: DesignContext): Design {
   const { profile } = context;
-  const isOwned = findOwner(profile) !== undefined;
+  const isOwned = findOwningLibrary(profile) !== undefined;
   // Claims for a write to a broker are a candidate only so that they can be reviewed.
-  const omitsClaims = chosen(profile, 'effect.kind') === 'broker-write' && !isOwned;
+  const omitsClaims = readOptionalChoice(profile, 'effect.kind') === 'broker-write' && !isOwned;
   return decide(
     // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
     keepsKeysForever(profile) && !isOwned ? evaluateWith(profile, { 'practices.expiry': 'each-key' }) : context,
@@ -83,7 +83,7 @@ function findNamed(
   recommended: Design,
 ): StatedDesign | undefined {
   const { profile } = context;
-  const name = chosen(profile, input);
+  const name = readOptionalChoice(profile, input);
   if (name === undefined) return undefined;
   const named = listStatedDesigns(context, name, recommended);
   // An inbox whose keys are claimed outside the effect's transaction is the claim design.
@@ -117,7 +117,7 @@ function findSingleWrite(context: DesignContext, recommended: Design): StatedDes
   const { inputs } = context.profile;
   const marker = inputs.get('practices.marker');
   return hasTable(recommended, 'claims') &&
-    isTyped(marker) &&
+    isUserEntered(marker) &&
     marker?.value !== 'claim' &&
     !inputs.has('inbox.claim.expiry')
     ? { design: configuredInbox(context), input: 'practices.marker' }

@@ -2,7 +2,7 @@ import { SECONDS } from '../../units/index.ts';
 import { sizeLoad } from '../capacity/load.ts';
 import type { Design } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { findOwner, isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
+import { findOwningLibrary, isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { countShards } from '../tables/load-settings.ts';
@@ -23,7 +23,7 @@ export function chooseInterval(planned: Profile, design: Design): number | undef
   const isCandidate =
     design.tables.includes(partitionedTable) &&
     isOpen(planned, intervalInput) &&
-    findOwner(planned) === undefined &&
+    findOwningLibrary(planned) === undefined &&
     partitionLength(planned) === SECONDS.day &&
     partitions <= (storeOf(planned).provenPartitions ?? 0);
   if (!isCandidate) return undefined;

@@ -1,8 +1,8 @@
 import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
-import { offered } from '../designs/condition.ts';
+import { supportsDesign } from '../designs/condition.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { chosen, isExplicit, isStated, type ResolvedInput } from '../inputs/profile.ts';
+import { readOptionalChoice, isExplicit, isStated, type ResolvedInput } from '../inputs/profile.ts';
 
 /**
  * Whether this is how 0.4.0 saved a provider's key with reconciliation: as `at-least-once`, with the window of its call
@@ -32,7 +32,7 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
   // The database decides whether it or the handler stores the offsets. No hazard turns one into the other.
   const isSink =
     recommended === designs.sinkPosition ||
-    (isCandidate(context, designs.sinkPosition) && offered(context, 'effect', 'keyed-inbox') === false);
+    (isCandidate(context, designs.sinkPosition) && supportsDesign(context, 'effect', 'keyed-inbox') === false);
   const named = all.includes(designs.sinkPosition)
     ? all.filter((design) => (design === designs.sinkPosition) === isSink)
     : all;
@@ -53,6 +53,7 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
   )
     return named.filter((design) => design !== designs.storedPosition);
   const isKeyAlone =
-    named.includes(designs.externalIdempotencyKey) && chosen(profile, 'practices.callResults') === 'dropped';
+    named.includes(designs.externalIdempotencyKey) &&
+    readOptionalChoice(profile, 'practices.callResults') === 'dropped';
   return isKeyAlone ? [designs.externalIdempotencyKey] : named;
 }

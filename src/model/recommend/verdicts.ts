@@ -5,7 +5,7 @@ import {
   hasSeparateKeys,
   hasTable,
   isPossible,
-  uncoveredBy,
+  describeUncovered,
 } from '../designs/design.ts';
 import { choice } from '../inputs/profile.ts';
 import { roles } from '../inputs/system.ts';
@@ -60,10 +60,10 @@ function verdictOf(
     where,
     window,
     covers,
-    uncovered: uncoveredBy(design),
+    uncovered: describeUncovered(design),
     ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && separateStoreTexts),
     ...(hasTable(design, 'dedup-table') &&
-      hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${uncoveredBy(design)}` }),
+      hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${describeUncovered(design)}` }),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     costs: costsOf(context, design),

@@ -20,7 +20,7 @@ export type BudgetOutcome = 'met' | 'broken' | 'unknown' | 'new';
  * The value of one side of a budget's comparison. The unit is absent for an unsupported dimension, such as bytes times
  * rows.
  */
-export interface Measured {
+export interface BudgetAmount {
   readonly value: number;
   readonly unit?: Unit;
 }
@@ -37,11 +37,11 @@ export interface BudgetVerdict {
   /** The ids of the metrics that the expression reads. */
   readonly figures: readonly string[];
   /** The left side of the comparison; absent if it cannot be computed. */
-  readonly measured?: Measured;
+  readonly measured?: BudgetAmount;
   /** The right side of the comparison. */
-  readonly limit?: Measured;
+  readonly limit?: BudgetAmount;
   /** The value of the measured expression in the baseline plan. */
-  readonly baseline?: Measured;
+  readonly baseline?: BudgetAmount;
   /** Why the outcome is unknown or new. */
   readonly reason?: string;
   /** A fix for an exceeded budget, and remarks where the outcome alone would mislead. */

@@ -1,4 +1,4 @@
-import { holdTime, isQueue } from '../delivery/deliveries.ts';
+import { computeTimeToAck, isQueue } from '../delivery/deliveries.ts';
 import { longestWork } from '../delivery/redelivery.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
@@ -70,7 +70,7 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
 }
 
 function listGuesses(profile: Profile): readonly Assumption[] {
-  const timeout = Math.max(quantity(profile, 'source.lease') ?? 0, 2 * holdTime(profile, longestWork(profile)));
+  const timeout = Math.max(quantity(profile, 'source.lease') ?? 0, 2 * computeTimeToAck(profile, longestWork(profile)));
   const guesses: readonly Assumption[] = [
     { input: 'source.lease', harmless: timeout, words: 'that the sender waits {source.lease} for a response' },
     {

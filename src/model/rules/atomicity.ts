@@ -1,10 +1,10 @@
 import { hasTable } from '../designs/design.ts';
-import { choice, chosen, flag } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag } from '../inputs/profile.ts';
 import { ifOverlapStopped, ifRepeatable, ifTolerated } from './harmless.ts';
-import { clause, isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
+import { includeIfKnown, isHarmful, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 
 /** One transaction is the cure only where the effect can have one. */
-function adviseMarker({ profile, choice: choose }: RuleContext): Pick<Found, 'fix' | 'advice'> {
+function adviseMarker({ profile, choice: choose }: RuleContext): Pick<RuleResult, 'fix' | 'advice'> {
   const { recommended, selected, stated } = choose();
   const hasTransaction =
     choice(profile, 'effect.kind') !== 'external-call' && flag(profile, 'effect.transactional') === true;
@@ -28,9 +28,10 @@ function adviseMarker({ profile, choice: choose }: RuleContext): Pick<Found, 'fi
 }
 
 const checkMarker =
-  (timing: 'before-effect' | 'after-effect', problem: Pick<Found, 'message' | 'figures'>) =>
-  (context: RuleContext): Found | undefined => {
-    if (!isHarmful(context.profile) || chosen(context.profile, 'practices.marker') !== timing) return undefined;
+  (timing: 'before-effect' | 'after-effect', problem: Pick<RuleResult, 'message' | 'figures'>) =>
+  (context: RuleContext): RuleResult | undefined => {
+    if (!isHarmful(context.profile) || readOptionalChoice(context.profile, 'practices.marker') !== timing)
+      return undefined;
     return { ...problem, inputs: ['practices.marker'], ...adviseMarker(context) };
   };
 
@@ -43,7 +44,8 @@ export const atomicityRules: readonly Rule[] = [
     why: 'Two concurrent deliveries both find no key and both apply, typically after a long pause or a timeout.',
     risk: 'overlapping-deliveries',
     harmless: ifRepeatable,
-    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.uniqueness') === 'read-before-write',
+    applies: ({ profile }) =>
+      isHarmful(profile) && readOptionalChoice(profile, 'practices.uniqueness') === 'read-before-write',
     message:
       'Duplicates are detected by a read before the write. If a redelivery ({duplicates.hop2}) overlaps the first attempt, both find no key and both apply. The check must be one atomic write.',
     figures: ['duplicates.hop2'],
@@ -83,7 +85,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A detected duplicate is not acknowledged.',
     why: 'The broker redelivers it up to the delivery limit, and the dead-letter queue fills with completed messages.',
-    applies: ({ profile }) => chosen(profile, 'practices.duplicates') === 'rejected',
+    applies: ({ profile }) => readOptionalChoice(profile, 'practices.duplicates') === 'rejected',
     message:
       'Detected duplicates ({duplicates.total}) are not acknowledged, so each is redelivered until it is dead-lettered.',
     figures: ['duplicates.total'],
@@ -103,7 +105,7 @@ export const atomicityRules: readonly Rule[] = [
       const isCleared = value('memory.surest') === 0 && value('window.effective') === 0;
       return isCleared && value('memory.longest') !== undefined && value('window.byEviction') === undefined
         ? {
-            message: `The whole dedup set ({memory.rows}) is cleared every {memory.longest}, and no duplicate is detected right after that${clause(context, 'memory.missedShare', '; {memory.missedShare} of the most delayed duplicates are missed')}.`,
+            message: `The whole dedup set ({memory.rows}) is cleared every {memory.longest}, and no duplicate is detected right after that${includeIfKnown(context, 'memory.missedShare', '; {memory.missedShare} of the most delayed duplicates are missed')}.`,
             figures: ['memory.longest', 'memory.rows', 'window.effective'],
             fix: { 'practices.expiry': 'each-key' },
             advice: 'Expire keys individually, or rotate two sets and check both.',
@@ -120,7 +122,7 @@ export const atomicityRules: readonly Rule[] = [
     risk: 'overlapping-deliveries',
     harmless: ifOverlapStopped,
     check: ({ profile, value, choice: choose }) => {
-      if (!isHarmful(profile) || chosen(profile, 'practices.fence') !== 'none') return undefined;
+      if (!isHarmful(profile) || readOptionalChoice(profile, 'practices.fence') !== 'none') return undefined;
       const isLog = choice(profile, 'source.kind') === 'log';
       const overlap = (value('lease.overlap') ?? 0) > 0 ? ', for {lease.overlap} after the timeout' : '';
       const { selected } = choose();

@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, flag, isFromSystem, quantity, subjectOf } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, isFromSystem, quantity, subjectOf } from '../inputs/profile.ts';
 import { ifOffsetsStored, ifReplayRemoved, ifRetriesRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -61,12 +61,14 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
     risk: 'lost-offsets',
     harmless: (context) =>
       ifOffsetsStored(context) ??
-      (chosen(context.profile, 'consumer.offsetReset') === 'earliest' ? ifReplayRemoved(context) : undefined),
+      (readOptionalChoice(context.profile, 'consumer.offsetReset') === 'earliest'
+        ? ifReplayRemoved(context)
+        : undefined),
     check: ({ profile }) => {
       const outage = quantity(profile, 'horizons.outage') ?? 0;
       if (outage <= (quantity(profile, 'source.offsetsRetention') ?? Infinity)) return undefined;
       const skipped =
-        chosen(profile, 'consumer.offsetReset') === 'latest'
+        readOptionalChoice(profile, 'consumer.offsetReset') === 'latest'
           ? outage * (quantity(profile, 'workload.throughput') ?? 0)
           : 0;
       return {

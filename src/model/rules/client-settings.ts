@@ -3,7 +3,7 @@ import { retriesUntilExpiry } from '../delivery/handler-errors.ts';
 import { joinWords } from '../inputs/template.ts';
 import {
   applies,
-  chosen,
+  readOptionalChoice,
   flag,
   isFromSystem,
   isUnknown,
@@ -74,7 +74,8 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     why: 'A timeout that is too short redelivers a message while the function is still processing it, and a dead letter can be redriven after its key has expired.',
     check: ({ profile }) => {
       const timeout = quantity(profile, 'consumer.functionTimeout');
-      const isUnread = flag(profile, 'practices.sourceRead') === false && chosen(profile, 'source.kind') === 'queue';
+      const isUnread =
+        flag(profile, 'practices.sourceRead') === false && readOptionalChoice(profile, 'source.kind') === 'queue';
       if (!isUnread) return undefined;
       const advice = adviseOnUnreadQueue(profile);
       if (profile.inputs.has('source.lease')) {
@@ -105,7 +106,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     harmless: ifRemoved('redelivery', ({ value }) => value('horizon.redelivery')),
     applies: ({ profile }) =>
       hasTrait(profile, 'source', 'lambda-queue') &&
-      chosen(profile, 'consumer.acknowledge') === 'batch' &&
+      readOptionalChoice(profile, 'consumer.acknowledge') === 'batch' &&
       (quantity(profile, 'consumer.batch') ?? 10) > 1,
     message:
       '{subject consumer.acknowledge} does not enable partial batch responses. If one message fails, the whole batch is redelivered and processed again.',
@@ -135,7 +136,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     risk: 'replayed-log',
     harmless: ifReplayRemoved,
     applies: ({ profile, value, choice }) =>
-      chosen(profile, 'consumer.offsetReset') === 'earliest' &&
+      readOptionalChoice(profile, 'consumer.offsetReset') === 'earliest' &&
       !(value && choice && leavesReplayOpen({ profile, value, choice })),
     message:
       '{subject consumer.offsetReset} is earliest. If the group loses its committed offsets, it replays all retained records.',
@@ -153,7 +154,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     risk: 'offset-reset',
     applies: ({ profile }) =>
       applies(profile, 'consumer.offsetReset') &&
-      ['latest', 'by-duration'].includes(chosen(profile, 'consumer.offsetReset') ?? ''),
+      ['latest', 'by-duration'].includes(readOptionalChoice(profile, 'consumer.offsetReset') ?? ''),
     message:
       '{subject consumer.offsetReset} is {consumer.offsetReset}. If the group loses its committed offsets, it silently skips unprocessed records.',
     inputs: ['consumer.offsetReset'],
@@ -192,7 +193,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     why: 'The client fails to start if it sets a session timeout, heartbeat interval or assignment strategy.',
     check: ({ profile }) => {
       const conflictingPath = brokerManagedPaths.find((path) => isConfigured(profile.inputs.get(path)));
-      return chosen(profile, 'consumer.groupProtocol') === 'consumer' && conflictingPath !== undefined
+      return readOptionalChoice(profile, 'consumer.groupProtocol') === 'consumer' && conflictingPath !== undefined
         ? {
             message: `${subjectOf(profile, conflictingPath)} is not allowed with ${nameOf(profile, 'consumer.groupProtocol')}. In the consumer protocol, the broker manages sessions and partition assignment.`,
             inputs: ['consumer.groupProtocol', conflictingPath],
@@ -210,7 +211,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     applies: ({ profile }) => {
       const interval = quantity(profile, 'consumer.commitInterval');
       return (
-        chosen(profile, 'practices.progress') === 'auto-commit' &&
+        readOptionalChoice(profile, 'practices.progress') === 'auto-commit' &&
         interval !== undefined &&
         interval > defaultCommitInterval
       );
@@ -228,7 +229,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     why: 'The offset can be committed before processing finishes, so a crash loses the record.',
     risk: 'early-commit',
     harmless: (context) => ifOffsetsStored(context) ?? ifCommittedByHand(context),
-    applies: ({ profile }) => chosen(profile, 'consumer.storesOffset') === 'on-delivery',
+    applies: ({ profile }) => readOptionalChoice(profile, 'consumer.storesOffset') === 'on-delivery',
     message:
       '{subject consumer.storesOffset} stores each offset before its record is processed, so a crash can lose records.',
     inputs: ['consumer.storesOffset'],
@@ -242,7 +243,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     when: 'The group.instance.id changes at every start, or is shared by several instances.',
     why: "After an id changes, the old member's partitions go unread until its session times out. Instances that share an id fence each other.",
     check: ({ profile }) => {
-      const id = chosen(profile, 'consumer.memberId');
+      const id = readOptionalChoice(profile, 'consumer.memberId');
       return id === 'random-per-start' || id === 'shared'
         ? {
             message: `${subjectOf(profile, 'consumer.memberId')} ${id === 'shared' ? 'is shared by several instances, so they fence each other' : "changes at every start, so the old member's partitions go unread until its session times out"}.`,
@@ -262,7 +263,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     harmless: ifOffsetsStored,
     applies: ({ profile }) =>
       hasTrait(profile, 'source', 'listener-container') &&
-      chosen(profile, 'practices.progress') === 'auto-commit' &&
+      readOptionalChoice(profile, 'practices.progress') === 'auto-commit' &&
       isConfigured(profile.inputs.get('practices.progress')),
     message:
       "{subject practices.progress} is on, so the client commits on a timer and the container's ack mode has no effect.",
@@ -277,7 +278,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     why: "The job restarts without state, from the group's offsets or its configured start offsets, and so reprocesses or skips records.",
     risk: 'lost-offsets',
     harmless: ifOffsetsStored,
-    applies: ({ profile }) => chosen(profile, 'consumer.checkpoints') === 'dropped',
+    applies: ({ profile }) => readOptionalChoice(profile, 'consumer.checkpoints') === 'dropped',
     message:
       '{subject consumer.checkpoints} deletes the last checkpoint of a cancelled job, so the next run reprocesses or skips records.',
     inputs: ['consumer.checkpoints'],

@@ -1,8 +1,16 @@
 import type { FigureId } from '../../generated/ids.ts';
 import { findHandlerLimit, groupHandlersOf, handlersPerPartition } from '../delivery/deliveries.ts';
-import { choice, chosen, hasPresetLimit, isFromSystem, isOpen, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  hasPresetLimit,
+  isFromSystem,
+  isOpen,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { reportCheck } from './report-check.ts';
-import { clause, type Rule } from './rule.ts';
+import { includeIfKnown, type Rule } from './rule.ts';
 import { namePartition } from '../inputs/system.ts';
 import { printCount } from '../../units/index.ts';
 
@@ -62,7 +70,7 @@ export const consumerRules: readonly Rule[] = [
       const batch = quantity(profile, 'consumer.batch');
       const prefetch = quantity(profile, 'consumer.prefetch');
       return (
-        chosen(profile, 'consumer.acknowledge') === 'batch' &&
+        readOptionalChoice(profile, 'consumer.acknowledge') === 'batch' &&
         batch !== undefined &&
         prefetch !== undefined &&
         prefetch > 0 &&
@@ -116,7 +124,7 @@ export const consumerRules: readonly Rule[] = [
         quantity(profile, 'source.deliveries') !== undefined &&
         prefetch > (quantity(profile, 'consumer.concurrency') ?? 1)
         ? {
-            message: `Each crash counts as a delivery of every prefetched message${clause(context, 'crash.redeliveredAfter', ' (redelivered after {crash.redeliveredAfter})')}. After {source.deliveries} crashes in a row, up to {consumer.prefetch} are dropped or dead-lettered without being processed.`,
+            message: `Each crash counts as a delivery of every prefetched message${includeIfKnown(context, 'crash.redeliveredAfter', ' (redelivered after {crash.redeliveredAfter})')}. After {source.deliveries} crashes in a row, up to {consumer.prefetch} are dropped or dead-lettered without being processed.`,
             figures: context.value('crash.redeliveredAfter') === undefined ? [] : ['crash.redeliveredAfter'],
             advice:
               'Keep the prefetch small if consumers can crash repeatedly, and inspect dead letters before discarding them.',

@@ -11,14 +11,14 @@ import { designToBuild } from '../recommend/choice.ts';
 import type { ShortWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { findDedupTableWindowPath } from '../tables/shared-window.ts';
-import type { ComputedFinding, Found, Rule, RuleContext } from './rule.ts';
+import type { ComputedFinding, RuleResult, Rule, RuleContext } from './rule.ts';
 import { adviseWindow, listMissed } from './window.ts';
 
 /** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
 const withDedupTableWindow =
   (
     applies: (context: RuleContext) => boolean,
-    check: (window: ShortWindow, context: RuleContext) => Found | undefined,
+    check: (window: ShortWindow, context: RuleContext) => RuleResult | undefined,
   ): ComputedFinding['check'] =>
   (context) => {
     if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;
@@ -48,7 +48,7 @@ const checkStatedLength = withDedupTableWindow(
 );
 
 /** Any other limit on the keys. If a known delay outlasts the window too, the fix of that finding covers both. */
-function checkAssumedResend(context: RuleContext): Found | undefined {
+function checkAssumedResend(context: RuleContext): RuleResult | undefined {
   if (!hasUnknownResends(context.profile)) return undefined;
   const about = context.choice().selected;
   const late = findAssumedResend(context, about);

@@ -1,12 +1,18 @@
 import { excludesStore } from '../cost/services.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { reliesOn } from '../designs/choices.ts';
-import { offered } from '../designs/condition.ts';
-import { hasSeparateKeys, hasTable, ignoresDuplicates, nameBeside, type DesignContext } from '../designs/design.ts';
+import { supportsDesign } from '../designs/condition.ts';
+import {
+  hasSeparateKeys,
+  hasTable,
+  ignoresDuplicates,
+  nameAlternative,
+  type DesignContext,
+} from '../designs/design.ts';
 import { eventTimeIsStable } from '../designs/inbox.ts';
 import { designs } from '../designs/index.ts';
 import { statesCounter } from '../designs/stateless.ts';
-import { choice, chosen, flag, isOpen, type Profile } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag, isOpen, type Profile } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { describeUnmet, failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
@@ -17,7 +23,7 @@ import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { noImpact } from './no-impact.ts';
 import { proposeRecommended } from './propose-design.ts';
-import { clause, isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
+import { includeIfKnown, isHarmful, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 
 function lackedCleanup(profile: Profile): string | undefined {
   const { timePartitions, ttl } = storeOf(profile);
@@ -46,7 +52,7 @@ function adviseMovingKeys(profile: Profile): string {
 const couldHoldKeys = (context: DesignContext): boolean =>
   choice(context.profile, 'effect.kind') !== 'broker-write' &&
   flag(context.profile, 'effect.transactional') === true &&
-  offered(context, 'effect', 'keyed-inbox') !== false;
+  supportsDesign(context, 'effect', 'keyed-inbox') !== false;
 
 const windowConditions: ReadonlySet<string | undefined> = new Set([
   'window-covers-the-horizons',
@@ -61,7 +67,7 @@ const needsRewrite = (context: RuleContext): boolean =>
   context.choice().selected.hasIdempotentEffect === true;
 
 /** Only the user partitions the dedup table of stored offsets, so it is under review even without a stated design. */
-function checkPartitionedKeys(context: RuleContext): Found | undefined {
+function checkPartitionedKeys(context: RuleContext): RuleResult | undefined {
   if (cleanupOf(context.profile, dedupTable) !== 'drop-partitions' || !isHarmful(context.profile)) return undefined;
   const condition = eventTimeIsStable(context);
   if (condition.holds !== false || !hasTable(context.choice().selected, 'dedup-table')) return undefined;
@@ -145,7 +151,7 @@ export const designRules: readonly Rule[] = [
       if (windowConditions.has(condition)) return undefined;
       if (condition === undefined && guaranteeOf(context, design) === 'separate-store') return undefined;
       return {
-        message: `The design under review (${nameBeside(recommended, design)}) is not suitable. ${reason}`,
+        message: `The design under review (${nameAlternative(recommended, design)}) is not suitable. ${reason}`,
         related: rejection.figure === undefined ? [] : [rejection.figure],
         inputs: ['design'],
         ...proposeRecommended(context, context.choice()),
@@ -174,7 +180,9 @@ export const designRules: readonly Rule[] = [
       const effect = databaseOf(profile);
       const elsewhere = effect === undefined || effect.name === storeName(profile) ? '' : ` in ${effect.name}`;
       const despite =
-        chosen(profile, 'practices.marker') === 'same-transaction' ? ', although practices.marker says so' : '';
+        readOptionalChoice(profile, 'practices.marker') === 'same-transaction'
+          ? ', although practices.marker says so'
+          : '';
       const isRepeated = isClaimed && !deliversOnce(profile);
       const risk = isRepeated ? 'applied twice' : 'lost or applied twice';
       const daily = isRepeated ? 'claim.interruptedPerDay' : 'inbox.atRiskPerDay';
@@ -184,7 +192,7 @@ export const designRules: readonly Rule[] = [
       const remedy = isAvoidable ? ` A key in ${effect?.name ?? "the effect's database"} leaves nothing at risk.` : '';
       return {
         about,
-        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}${despite}. A crash puts ${count}${clause(context, daily, ` ({${daily}})`)} at risk of being ${risk}.${remedy}`,
+        message: `Keys in ${storeName(profile)} cannot commit with the effect${elsewhere}${despite}. A crash puts ${count}${includeIfKnown(context, daily, ` ({${daily}})`)} at risk of being ${risk}.${remedy}`,
         figures: ['inbox.atRiskPerCrash', daily],
         inputs: ['inbox.store', 'effect.system'],
         ...(isAvoidable && effect && { fix: { 'inbox.store': effect.id } }),

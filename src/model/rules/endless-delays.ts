@@ -3,7 +3,7 @@ import { usesWindow } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isOpen, isUnlimited, type Profile } from '../inputs/profile.ts';
 import { reviewsWindow } from './assumptions.ts';
-import type { Found, RuleContext } from './rule.ts';
+import type { RuleResult, RuleContext } from './rule.ts';
 
 /** A chosen window would grow with a finite delay, so only a stated one can be too short. */
 const dependsOnStatedWindow = ({ profile, read, choice }: RuleContext): boolean =>
@@ -22,7 +22,7 @@ export const missesEndlessReplay = (context: RuleContext): boolean =>
   reviewsWindow(context.profile) &&
   dependsOnStatedWindow(context);
 
-export function reportEndlessDelay(context: RuleContext): Found | undefined {
+export function reportEndlessDelay(context: RuleContext): RuleResult | undefined {
   const { profile, value } = context;
   const window = value('window.effective');
   if (window === undefined) return undefined;

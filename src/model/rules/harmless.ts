@@ -5,10 +5,10 @@ import { designs, dropsByKey, hasDedupTable } from '../designs/index.ts';
 import { findReplayDepth } from '../designs/log-conditions.ts';
 import { statesCounter, toleratesDuplicates } from '../designs/stateless.ts';
 import { findRowLifetime } from '../designs/unique-row.ts';
-import { choice, chosen, type Profile, text } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, type Profile, text } from '../inputs/profile.ts';
 import { unhandledCauses } from '../recommend/guarantee.ts';
 import { findStore, storeOf } from '../stores/index.ts';
-import { type Harmless, isHarmful, type RuleContext } from './rule.ts';
+import { type HarmlessCheck, isHarmful, type RuleContext } from './rule.ts';
 
 /** The reach of keys that others keep for an unknown time. It is a condition of the design, but no key lasts forever. */
 const unknownReach = Number.MAX_VALUE;
@@ -50,7 +50,7 @@ export const detectsAnyAge = (
 export const writesToMemory = (profile: Profile): boolean =>
   findStore(text(profile, 'effect.system'))?.medium === 'memory' && choice(profile, 'effect.kind') !== 'external-call';
 
-export const ifTolerated: Harmless = ({ profile }) =>
+export const ifTolerated: HarmlessCheck = ({ profile }) =>
   toleratesDuplicates(profile) ? 'A duplicate does no harm to this effect.' : undefined;
 
 /**
@@ -58,7 +58,7 @@ export const ifTolerated: Harmless = ({ profile }) =>
  * @param findDelay how late they can come, if that is known
  */
 export const ifRemoved =
-  (cause: DuplicateCause, findDelay: (context: RuleContext) => number | undefined): Harmless =>
+  (cause: DuplicateCause, findDelay: (context: RuleContext) => number | undefined): HarmlessCheck =>
   (context) => {
     const { selected } = context.choice();
     const reach = findReach(context, selected, cause);
@@ -81,29 +81,29 @@ export const needsOrder = ({ profile }: Pick<RuleContext, 'profile'>): boolean =
   (choice(profile, 'source.order') === 'required' || sendsOutOfOrder(profile));
 
 /** Retries can also reorder records, which removing them does not repair. */
-export const ifRetriesRemoved: Harmless = (context) =>
+export const ifRetriesRemoved: HarmlessCheck = (context) =>
   needsOrder(context) ? undefined : ifRemoved('producerRetry', ({ value }) => value('horizon.producerRetry'))(context);
 
-export const ifOffsetsStored: Harmless = (context) =>
+export const ifOffsetsStored: HarmlessCheck = (context) =>
   context.choice().selected.id === 'stored-position'
     ? "The design resumes from its own stored offsets, and not from the group's."
     : undefined;
 
 /** A stored offset does harm only if a timer commits it. With auto-commit off, the commit rule is unknown. */
-export const ifCommittedByHand: Harmless = ({ profile }) =>
-  ['after-effect', 'with-effect'].includes(chosen(profile, 'practices.progress') ?? '') ||
-  (chosen(profile, 'consumer.commitBy') ?? 'timer') !== 'timer' ||
+export const ifCommittedByHand: HarmlessCheck = ({ profile }) =>
+  ['after-effect', 'with-effect'].includes(readOptionalChoice(profile, 'practices.progress') ?? '') ||
+  (readOptionalChoice(profile, 'consumer.commitBy') ?? 'timer') !== 'timer' ||
   [profile.inputs.get('practices.unknown')?.value].flat().includes('consumer.commitBy')
     ? 'The application commits offsets itself, which is safe after processing.'
     : undefined;
 
 /** For a flaw in the consumer's own check, which lets a second attempt through. */
-export const ifRepeatable: Harmless = (context) =>
+export const ifRepeatable: HarmlessCheck = (context) =>
   ifTolerated(context) ??
   (reliesOnWindow(context.choice().selected, 'keys.window') ? "The provider's key stops the second call." : undefined);
 
 /** For two consumers that work on the same message at once. */
-export const ifOverlapStopped: Harmless = (context) => {
+export const ifOverlapStopped: HarmlessCheck = (context) => {
   const { selected } = context.choice();
   if (hasTable(selected, 'offsets') || needsOrder(context)) return undefined;
   if (selected.id === 'broker-transactions') return 'The broker rejects its transaction.';
@@ -113,7 +113,7 @@ export const ifOverlapStopped: Harmless = (context) => {
 };
 
 /** A record keeps its place in a log, so an id of the broker changes only if it is published again. */
-export const ifNeverResent: Harmless = (context) =>
+export const ifNeverResent: HarmlessCheck = (context) =>
   ifTolerated(context) ??
   ifKeyUnused(context) ??
   (choice(context.profile, 'source.kind') === 'log' &&
@@ -122,11 +122,11 @@ export const ifNeverResent: Harmless = (context) =>
     : undefined);
 
 /** For keys that can vanish. A provider's key replaces them only if it lasts as long. */
-export const ifKeysRedundant: Harmless = (context) =>
+export const ifKeysRedundant: HarmlessCheck = (context) =>
   (context.value('keys.coverage') ?? 0) >= 1 ? ifRepeatable(context) : ifTolerated(context);
 
 /** For a setting by which Redis loses keys. A store that is not named may be Redis. */
-export const ifKeysExpendable: Harmless = (context) => {
+export const ifKeysExpendable: HarmlessCheck = (context) => {
   const { profile } = context;
   if (writesToMemory(profile)) return undefined;
   if (storeOf(profile).medium !== 'memory' && profile.inputs.has('inbox.store'))
@@ -135,7 +135,7 @@ export const ifKeysExpendable: Harmless = (context) => {
 };
 
 /** A cache evicts values on purpose. A version that is evicted would let an old duplicate through. */
-export const ifOnlyCached: Harmless = ({ profile }) =>
+export const ifOnlyCached: HarmlessCheck = ({ profile }) =>
   choice(profile, 'effect.kind') === 'absolute' || !isHarmful(profile) ? 'The effect needs no dedup keys.' : undefined;
 
 /** Whether only the unknown retention of a log decides if the keys outlast a replay. That is a condition of the design. */
@@ -147,7 +147,7 @@ export function leavesReplayOpen(context: Pick<RuleContext, 'profile' | 'value' 
 export const ifReplayRemoved = ifRemoved('redelivery', findReplayDepth);
 
 /** For a flaw in the dedup key. The consumers of an outbox use its key too. */
-export const ifKeyUnused: Harmless = (context) => {
+export const ifKeyUnused: HarmlessCheck = (context) => {
   const { selected } = context.choice();
   const isUsed =
     dropsByKey(selected) ||

@@ -4,7 +4,7 @@ import { inputNumber } from '../evaluation/input-values.ts';
 import { constants } from '../formula/constants.ts';
 import { quantity } from '../inputs/profile.ts';
 import { findNativeSetting, markAssumed } from '../inputs/setting-names.ts';
-import type { Found, Rule } from './rule.ts';
+import type { RuleResult, Rule } from './rule.ts';
 
 const day = constants.oneDay.value;
 
@@ -14,7 +14,7 @@ const longestRetention = 14 * day;
 /** The most that Lambda accepts. */
 const longestRecordAge = 7 * day;
 
-function reportRecordAge(outage: number, retention: number): Found {
+function reportRecordAge(outage: number, retention: number): RuleResult {
   const age = Math.min(longestRecordAge, retention, roundDuration(2 * outage));
   return {
     message:

@@ -10,7 +10,7 @@ import { hasTrait } from '../inputs/system.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { RuleResult, Rule, RuleContext } from './rule.ts';
 import { unreadRule } from './unread-settings.ts';
 
 /** Two values for the same rate disagree if they differ by more than this fraction. */
@@ -61,7 +61,7 @@ const atLeastOnceNote = 'An at-least-once broker can also redeliver acknowledged
  * Reports that every instance seems to receive every message. Retries and crashes repeat only some messages, so they do
  * not explain as many deliveries per message as there are instances.
  */
-function describeFanOut({ profile, read }: RuleContext): Found | undefined {
+function describeFanOut({ profile, read }: RuleContext): RuleResult | undefined {
   const deliveries = 1 + read('observed.shareOfUnique');
   const instances = quantity(profile, 'consumer.instances') ?? Math.round(deliveries);
   if (instances < 2 || !(Math.abs(deliveries - instances) <= 0.05) || flag(profile, 'source.pushes') === true)
@@ -78,7 +78,7 @@ function describeFanOut({ profile, read }: RuleContext): Found | undefined {
  * Explains why more duplicates were observed than estimated: by the worst case of a known cause if possible, or else by
  * the causes whose rate is not set.
  */
-function attributeExcess(context: RuleContext, observed: number): Found {
+function attributeExcess(context: RuleContext, observed: number): RuleResult {
   const { profile, read, missing } = context;
   const lead = 'The observed duplicate rate is {observed.duplicatesPerDay}';
   const worst = findLargestCause(context, 1);
@@ -133,7 +133,7 @@ const traceAdvice =
   'Trace a few observed duplicates to the producer or consumer side, then correct the rate of that cause.';
 
 /** Reports a stated drain rate that is higher than the handlers can process. */
-function checkDrainRate({ profile, value }: RuleContext): Found | undefined {
+function checkDrainRate({ profile, value }: RuleContext): RuleResult | undefined {
   const drain = quantity(profile, 'consumer.drainRate');
   const capacity = value('consumer.capacity');
   return drain !== undefined && capacity !== undefined && drain > capacity * (1 + rateTolerance)
@@ -147,7 +147,7 @@ function checkDrainRate({ profile, value }: RuleContext): Found | undefined {
 }
 
 /** Reports a stated maximum delay that is shorter than the other inputs imply. */
-function checkStatedDelays({ profile, value }: RuleContext): Found | undefined {
+function checkStatedDelays({ profile, value }: RuleContext): RuleResult | undefined {
   const shortDelayId = (['redelivery', 'deadLetter'] as const).find(
     (id) => (value(`horizon.${id}`) ?? 0) > (quantity(profile, `horizons.${id}`) ?? Infinity),
   );
@@ -164,7 +164,7 @@ function checkStatedDelays({ profile, value }: RuleContext): Found | undefined {
 }
 
 /** Reports a resend rate above 0 together with a resend delay of `none`, which means that there are no resends. */
-const checkResendDelay = ({ profile, value }: RuleContext): Found | undefined =>
+const checkResendDelay = ({ profile, value }: RuleContext): RuleResult | undefined =>
   quantity(profile, 'producer.upstreamHorizon') === 0 && (value('duplicates.upstreamResend') ?? 0) > 0
     ? {
         message: 'producer.upstreamHorizon is none, but upstream resends {duplicates.upstreamResend}.',
@@ -177,7 +177,7 @@ const checkResendDelay = ({ profile, value }: RuleContext): Found | undefined =>
  * Reports an `effect.kind` that does not fit the effect's system: an upsert into an append-only store, or a database
  * write to an external provider. Users may call a charge an "insert", but that selects the designs for a database.
  */
-function checkEffectKind({ profile }: RuleContext): Found | undefined {
+function checkEffectKind({ profile }: RuleContext): RuleResult | undefined {
   const system = profile.systems?.effect;
   if (hasTrait(profile, 'effect', 'append-only') && ['absolute', 'versioned'].includes(choice(profile, 'effect.kind')))
     return {

@@ -1,10 +1,10 @@
 import { usesStableSourceId } from '../designs/dedup-key.ts';
-import { chosen, type Profile } from '../inputs/profile.ts';
+import { readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import { ifKeyUnused, ifNeverResent, ifTolerated } from './harmless.ts';
 import { isHarmful, type Rule } from './rule.ts';
 
 const keyIs = (profile: Profile, key: string): boolean =>
-  isHarmful(profile) && chosen(profile, 'practices.key') === key;
+  isHarmful(profile) && readOptionalChoice(profile, 'practices.key') === key;
 
 export const keyRules: readonly Rule[] = [
   {

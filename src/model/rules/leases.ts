@@ -6,7 +6,7 @@ import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting, markAssumed, nameSetting } from '../inputs/setting-names.ts';
 import { reportCheck } from './report-check.ts';
-import { clause, type Rule } from './rule.ts';
+import { includeIfKnown, type Rule } from './rule.ts';
 
 /** This close to a multiple of the timeout, the number of deliveries varies by one. */
 const nearWhole = 0.05;
@@ -98,7 +98,7 @@ export const leaseRules: readonly Rule[] = [
       const buffer =
         held === Infinity ? 'An unbounded prefetch buffer' : `A prefetch buffer of ${printQuantity(held, 'msg')}`;
       const prefetch = choosePrefetch(context);
-      const copies = clause(context, 'lease.bufferCopies', ', with up to {lease.bufferCopies} deliveries each');
+      const copies = includeIfKnown(context, 'lease.bufferCopies', ', with up to {lease.bufferCopies} deliveries each');
       return {
         message: `${buffer}${markAssumed(profile, 'consumer.prefetch')} ${held === Infinity ? 'can outlast' : 'outlasts'} ${findNativeSetting(profile, 'source.lease')?.name ?? 'the visibility timeout'}: only {lease.safePrefetch} can be processed in time. During a ${held === Infinity ? 'larger ' : ''}backlog, {lease.lateShare} of messages are redelivered${copies}${lateCounts(profile) ? '' : '. The broker rejects their late acknowledgements'}.`,
         figures: ['lease.safePrefetch', 'lease.lateShare', ...(copies === '' ? [] : (['lease.bufferCopies'] as const))],
@@ -132,7 +132,7 @@ export const leaseRules: readonly Rule[] = [
       const waits = prefetch > (quantity(profile, 'consumer.concurrency') ?? 1);
       return waits && profile.inputs.has('consumer.slowTime') && (value('lease.overlap') ?? 0) > 0
         ? {
-            message: `A message that takes {consumer.slowTime} blocks the prefetch buffer of {consumer.prefetch}, so the waiting messages also time out${clause(context, 'duplicates.leaseExpiry', '. The estimate of {duplicates.leaseExpiry} is a lower bound')}.`,
+            message: `A message that takes {consumer.slowTime} blocks the prefetch buffer of {consumer.prefetch}, so the waiting messages also time out${includeIfKnown(context, 'duplicates.leaseExpiry', '. The estimate of {duplicates.leaseExpiry} is a lower bound')}.`,
             figures: value('duplicates.leaseExpiry') === undefined ? ['lease.overlap'] : ['duplicates.leaseExpiry'],
             inputs: ['source.lease', 'consumer.prefetch'],
             advice: 'Prefetch one message per handler, or route slow messages to a separate queue.',

@@ -6,7 +6,7 @@ import { listSetup } from '../designs/setup.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting } from '../inputs/setting-names.ts';
-import { type Found, isHarmful, type Rule, type RuleContext } from './rule.ts';
+import { type RuleResult, isHarmful, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 
 /** The general cure, and what the catalogue knows about the missed events of this sender. */
@@ -19,7 +19,7 @@ function adviseRecovery(profile: Profile, cure: string): string {
   return `Fetch missed events from the sender, or ${cure}.${fact === undefined ? deadLetters : ` ${fact.text}`}`;
 }
 
-function reportEarlyExpiry({ profile, value }: RuleContext): Found | undefined {
+function reportEarlyExpiry({ profile, value }: RuleContext): RuleResult | undefined {
   if (quantity(profile, 'consumer.crashRate') === 0 && (value('loss.notRetried') ?? 0) === 0) return undefined;
   const retry = findFirstRetry(profile);
   const retention = roundDuration(usualRetryLimit * retry);

@@ -1,20 +1,21 @@
 import { publishesOnly, skipsClaimedRows } from '../delivery/relay.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { choice, chosen, quantity, text, type Profile } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, quantity, text, type Profile } from '../inputs/profile.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { databaseOf, findEngine } from '../stores/index.ts';
 import { proposeRecommended } from './propose-design.ts';
-import { isHarmful, type Found, type Rule, type RuleContext } from './rule.ts';
+import { isHarmful, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 
 /** A new id for each publish hides that two messages are one event. */
 const unrecognised = (profile: Profile): string =>
-  chosen(profile, 'practices.key') === 'random-per-attempt' || chosen(profile, 'practices.key') === 'broker-assigned'
+  readOptionalChoice(profile, 'practices.key') === 'random-per-attempt' ||
+  readOptionalChoice(profile, 'practices.key') === 'broker-assigned'
     ? '. Consumers cannot detect these duplicates, because each publish gets a new id'
     : '';
 
 /** What Debezium does if its stored offset is no longer in the WAL. */
 function afterLostSlot(profile: Profile): string {
-  switch (chosen(profile, 'outbox.snapshot')) {
+  switch (readOptionalChoice(profile, 'outbox.snapshot')) {
     case 'never':
     case 'no_data':
       return 'Changes made during the outage are never published.';
@@ -29,7 +30,7 @@ function afterLostSlot(profile: Profile): string {
 }
 
 /** Only for a producer alone is the profile's database that of the business change. */
-function checkOutboxStore(profile: Profile): Found | undefined {
+function checkOutboxStore(profile: Profile): RuleResult | undefined {
   const [outbox, data] = [findEngine(text(profile, 'outbox.store')), databaseOf(profile)];
   if (outbox === undefined || data === undefined || outbox.id === data.id) return undefined;
   const isCertain = publishesOnly(profile);
@@ -44,7 +45,7 @@ function checkOutboxStore(profile: Profile): Found | undefined {
 }
 
 /** A relay publishes some events twice, which a stated design without keys would apply. */
-function proposeOutbox(context: RuleContext): Pick<Found, 'fix' | 'advice'> {
+function proposeOutbox(context: RuleContext): Pick<RuleResult, 'fix' | 'advice'> {
   const fix = { 'practices.publishes': 'outbox' };
   const advice = 'Insert the event into an outbox table in the same transaction, and publish it with a relay.';
   const { stated, selected } = context.choice();
@@ -67,7 +68,7 @@ export const outboxRules: readonly Rule[] = [
     risk: 'dual-write',
     check: (context) => {
       const { profile } = context;
-      const publishes = chosen(profile, 'practices.publishes');
+      const publishes = readOptionalChoice(profile, 'practices.publishes');
       if (!isHarmful(profile)) return undefined;
       if (publishes === undefined || publishes === 'outbox') return checkOutboxStore(profile);
       return {
@@ -87,7 +88,8 @@ export const outboxRules: readonly Rule[] = [
     when: 'The relay marks rows as published before it publishes them.',
     why: 'After a crash between the two steps, the marked rows are never published.',
     risk: 'relay-loses',
-    applies: ({ profile }) => isHarmful(profile) && chosen(profile, 'practices.relayOrder') === 'mark-then-publish',
+    applies: ({ profile }) =>
+      isHarmful(profile) && readOptionalChoice(profile, 'practices.relayOrder') === 'mark-then-publish',
     message:
       'The relay marks rows before it publishes them, so each crash ({outbox.restartRate}) loses up to {outbox.batch}.',
     figures: ['duplicates.outboxRelayWorst'],
@@ -100,7 +102,7 @@ export const outboxRules: readonly Rule[] = [
     when: 'A relay claims rows with a flag that never expires.',
     why: 'If the relay crashes, its rows are never published, while the other relays look healthy.',
     risk: 'relay-stalls',
-    applies: ({ profile }) => chosen(profile, 'outbox.claim') === 'permanent-mark',
+    applies: ({ profile }) => readOptionalChoice(profile, 'outbox.claim') === 'permanent-mark',
     message: 'Relay claims never expire, so a crash leaves up to {outbox.batch} permanently unpublished.',
     fix: { 'outbox.claim': 'skip-locked' },
     advice: 'Claim rows with a session-level lock or an expiring lease.',
@@ -112,7 +114,8 @@ export const outboxRules: readonly Rule[] = [
     why: 'Every relay can publish every event, even without a crash.',
     check: (context) => {
       const { profile, value } = context;
-      if (chosen(profile, 'outbox.claim') !== 'none' || quantity(profile, 'outbox.relays') === 1) return undefined;
+      if (readOptionalChoice(profile, 'outbox.claim') !== 'none' || quantity(profile, 'outbox.relays') === 1)
+        return undefined;
       const isCounted = value('outbox.copiedPerDay') !== undefined;
       return {
         message: isCounted

@@ -1,6 +1,14 @@
 import { reliesOn } from '../designs/choices.ts';
 import { explainMissingIdempotence } from '../designs/condition.ts';
-import { chosen, flag, isFromSystem, nameOf, type Profile, quantity, subjectOf } from '../inputs/profile.ts';
+import {
+  readOptionalChoice,
+  flag,
+  isFromSystem,
+  nameOf,
+  type Profile,
+  quantity,
+  subjectOf,
+} from '../inputs/profile.ts';
 import { isConfigured } from './client-settings.ts';
 import { ifResendsRemoved, ifRetriesRemoved, ifTolerated } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
@@ -24,7 +32,8 @@ function isDisabledByAcks(profile: Profile): boolean {
   return hasWeakAcks(profile) && flag(profile, 'producer.idempotent') === false && !isExplicit;
 }
 
-const hasWeakAcks = (profile: Profile): boolean => ['leader', 'none'].includes(chosen(profile, 'practices.acks') ?? '');
+const hasWeakAcks = (profile: Profile): boolean =>
+  ['leader', 'none'].includes(readOptionalChoice(profile, 'practices.acks') ?? '');
 
 /**
  * The name of the idempotence setting in the producer's client. If no producer is named, the source's client is
@@ -42,7 +51,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     why: 'Unless enable.idempotence is set explicitly, the client silently disables it. Retries can be stored twice, and acknowledged records can be lost.',
     risk: 'broker-failure',
     check: ({ profile }) => {
-      const acks = chosen(profile, 'practices.acks');
+      const acks = readOptionalChoice(profile, 'practices.acks');
       return isDisabledByAcks(profile) && isConfigured(profile.inputs.get('practices.acks'))
         ? {
             message: `${subjectOf(profile, 'practices.acks')} waits for ${acks === 'leader' ? "only the leader's" : 'no'} acknowledgement, which silently disables idempotence. Retries can be stored twice, and records can be lost.`,
@@ -189,7 +198,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: 'The processing guarantee has a value that newer versions no longer support.',
     why: 'After an upgrade, the application fails to start or falls back to at-least-once.',
-    applies: ({ profile }) => chosen(profile, 'practices.streamsGuarantee') === 'removed',
+    applies: ({ profile }) => readOptionalChoice(profile, 'practices.streamsGuarantee') === 'removed',
     message: '{subject practices.streamsGuarantee} has a value that was removed in newer versions.',
     inputs: ['practices.streamsGuarantee'],
     advice: 'Use exactly_once_v2, which requires brokers of version 2.5 or later.',
@@ -204,7 +213,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
     harmless: ifTolerated,
     check: ({ profile, choice }) => {
       const input = 'practices.streamsGuarantee';
-      if (chosen(profile, input) !== 'at-least-once') return undefined;
+      if (readOptionalChoice(profile, input) !== 'at-least-once') return undefined;
       if ((choice?.().selected.id ?? reliesOn(profile)) !== 'broker-transactions') return undefined;
       const isDefault = isFromSystem(profile, input);
       return {
@@ -229,7 +238,7 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       const commit = quantity(profile, 'consumer.commitInterval');
       const timeout = quantity(profile, 'producer.transactionTimeout');
       return (
-        chosen(profile, 'practices.streamsGuarantee') === 'exactly-once' &&
+        readOptionalChoice(profile, 'practices.streamsGuarantee') === 'exactly-once' &&
         commit !== undefined &&
         timeout !== undefined &&
         commit > timeout

@@ -1,7 +1,7 @@
 import { mostInFlight } from '../delivery/retries.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { chosen, flag, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, quantity } from '../inputs/profile.ts';
 import { type Rule } from './rule.ts';
 
 export const producerRules: readonly Rule[] = [
@@ -45,7 +45,7 @@ export const producerRules: readonly Rule[] = [
     why: 'The client disables idempotence, sometimes with only a log message, and acknowledged records can be lost.',
     risk: 'broker-failure',
     check: ({ profile }) => {
-      const acks = chosen(profile, 'practices.acks');
+      const acks = readOptionalChoice(profile, 'practices.acks');
       return flag(profile, 'producer.idempotent') === true && (acks === 'leader' || acks === 'none')
         ? {
             message: `Idempotence requires acks=all, but the producer waits for ${acks === 'leader' ? "only the leader's" : 'no'} acknowledgement. The client fails to start, or retries {producer.retryRate} of sends without idempotence.`,

@@ -1,8 +1,8 @@
 import { acknowledgesFirst } from '../delivery/deliveries.ts';
-import { chosen, flag, isFromSystem } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, isFromSystem } from '../inputs/profile.ts';
 import { findNativeSetting, spellSetting } from '../inputs/setting-names.ts';
 import { findQuotedFact } from '../inputs/system.ts';
-import { clause, isHarmful, type Rule } from './rule.ts';
+import { includeIfKnown, isHarmful, type Rule } from './rule.ts';
 
 export const progressRules: readonly Rule[] = [
   {
@@ -14,7 +14,7 @@ export const progressRules: readonly Rule[] = [
     risk: 'crash-loses',
     applies: ({ profile }) =>
       isHarmful(profile) &&
-      chosen(profile, 'practices.progress') === 'auto-commit' &&
+      readOptionalChoice(profile, 'practices.progress') === 'auto-commit' &&
       flag(profile, 'practices.handsOff') === true,
     message:
       'Auto-commit with asynchronous processing is at-most-once. It commits unfinished messages, so {loss.atMostOnce} can be lost.',
@@ -40,7 +40,7 @@ export const progressRules: readonly Rule[] = [
       if (acknowledgesFirst(profile) && isDefault)
         return {
           ...remedy,
-          message: `By default, a crash loses the messages in progress${clause(context, 'loss.atMostOnce', ': {loss.atMostOnce}')}. ${fact.text}${unseen}`,
+          message: `By default, a crash loses the messages in progress${includeIfKnown(context, 'loss.atMostOnce', ': {loss.atMostOnce}')}. ${fact.text}${unseen}`,
           figures: ['loss.atMostOnce'],
           advice: `Enable ${findNativeSetting(profile, 'practices.progress')?.name}, or enqueue unfinished work again from your own records.`,
         };
@@ -69,7 +69,7 @@ export const progressRules: readonly Rule[] = [
     when: 'Retries have no backoff and no limit.',
     why: 'Immediate retries add load during an incident, and no dedup window can cover unlimited retries.',
     risk: 'endless-retries',
-    applies: ({ profile }) => chosen(profile, 'practices.retries') === 'immediate-unbounded',
+    applies: ({ profile }) => readOptionalChoice(profile, 'practices.retries') === 'immediate-unbounded',
     message:
       'Retries have no backoff and no limit. They add to the load during an incident ({traffic.peakPerSecond} at peak), and can outlast any dedup window.',
     figures: ['traffic.peakPerSecond'],

@@ -2,7 +2,7 @@ import { isReadByLambda } from '../delivery/commits.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { usesWindow } from '../designs/design.ts';
 import type { InputPath } from '../inputs/index.ts';
-import { chosen, flag, isStated, quantity, subjectOf, type Profile } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, isStated, quantity, subjectOf, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -157,8 +157,8 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     why: 'The broker silently falls back to at-most-once dead-lettering.',
     risk: 'dead-letters-lost',
     applies: ({ profile }) =>
-      chosen(profile, 'source.deadLetterStrategy') === 'at-least-once' &&
-      chosen(profile, 'source.overflow') !== 'reject-publish',
+      readOptionalChoice(profile, 'source.deadLetterStrategy') === 'at-least-once' &&
+      readOptionalChoice(profile, 'source.overflow') !== 'reject-publish',
     message:
       '{subject source.deadLetterStrategy} is at-least-once, which requires overflow=reject-publish. Without it, dead letters can be lost.',
     inputs: ['source.deadLetterStrategy', 'source.overflow'],
@@ -173,7 +173,9 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     applies: ({ profile }) => {
       const isLimited = profile.inputs.has('source.retentionCount') || profile.inputs.has('source.retentionBytes');
       return (
-        chosen(profile, 'source.overflow') === 'drop-head' && isLimited && flag(profile, 'source.deadLetters') !== true
+        readOptionalChoice(profile, 'source.overflow') === 'drop-head' &&
+        isLimited &&
+        flag(profile, 'source.deadLetters') !== true
       );
     },
     message: '{subject source.overflow} drops the oldest message when the queue is full.',

@@ -9,10 +9,10 @@ import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { lacksKeyRetention } from '../designs/provider-key.ts';
 import { longestHorizons } from '../designs/thresholds.ts';
 import { type QuantityPath } from '../inputs/index.ts';
-import { choice, chosen, flag, isStated, isTyped, quantity } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag, isStated, isUserEntered, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { ifRepeatable, needsOrder } from './harmless.ts';
-import { clause, isHarmful, type Rule, type RuleContext } from './rule.ts';
+import { includeIfKnown, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 const machinery: ReadonlySet<string> = new Set([
   'broker-transactions',
@@ -39,7 +39,7 @@ const adviseRecommended = (context: RuleContext): string =>
 /** A log keeps the order, until a redrive or an undetected resend appends an old message after a newer one. */
 function reordersLog({ profile, choice: choose }: RuleContext): boolean {
   const occurs = (path: QuantityPath): boolean =>
-    isTyped(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0;
+    isUserEntered(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0;
   return (
     occurs('horizons.deadLetter') ||
     (occurs('producer.upstreamHorizon') && !resendsNothing(profile) && !dropsByKey(choose().selected))
@@ -144,19 +144,19 @@ export const relianceRules: readonly Rule[] = [
         'Send a stable idempotency key with the call. If the provider has none, claim each key and complete it after the call.';
       if (mechanism === 'stored-position') {
         return {
-          message: `Stored offsets cannot protect a call to another service: the call is outside the transaction, so a redelivery repeats it${clause(context, 'duplicates.hop2', ' ({duplicates.hop2})')}.`,
+          message: `Stored offsets cannot protect a call to another service: the call is outside the transaction, so a redelivery repeats it${includeIfKnown(context, 'duplicates.hop2', ' ({duplicates.hop2})')}.`,
           figures: ['duplicates.hop2'],
           advice,
         };
       }
       // The other timings of the key have their own rules.
       const isInTransaction =
-        chosen(profile, 'practices.marker') === 'same-transaction' &&
+        readOptionalChoice(profile, 'practices.marker') === 'same-transaction' &&
         context.choice().stated?.input === 'practices.marker';
       return (mechanism === 'keyed-inbox' || isInTransaction) && !hasTable(context.choice().selected, 'claims')
         ? {
             level: 'warning',
-            message: `An inbox table cannot commit with a call to another service. A crash between the key and the call loses or repeats up to {inbox.atRiskPerCrash}${clause(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')}.`,
+            message: `An inbox table cannot commit with a call to another service. A crash between the key and the call loses or repeats up to {inbox.atRiskPerCrash}${includeIfKnown(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')}.`,
             figures: ['inbox.atRiskPerCrash', 'inbox.atRiskPerDay'],
             advice,
           }
@@ -188,7 +188,7 @@ export const relianceRules: readonly Rule[] = [
     check: (context) => {
       const { profile, value } = context;
       const longest = context.horizons.find(({ seconds }) => seconds === value('window.required'));
-      const isDropped = chosen(profile, 'practices.callResults') === 'dropped';
+      const isDropped = readOptionalChoice(profile, 'practices.callResults') === 'dropped';
       const isReplayed = (value('keys.escaping') ?? 0) > 0 && !assumesReplay(profile);
       return isHarmful(profile) &&
         (value('keys.coverage') ?? 1) < 1 &&
@@ -217,7 +217,9 @@ export const relianceRules: readonly Rule[] = [
         ? undefined
         : ifRepeatable(context),
     applies: ({ profile }) =>
-      isHarmful(profile) && hasProviderKey(profile) && chosen(profile, 'practices.callResults') === 'dropped',
+      isHarmful(profile) &&
+      hasProviderKey(profile) &&
+      readOptionalChoice(profile, 'practices.callResults') === 'dropped',
     message: 'Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome.',
     inputs: ['practices.callResults', 'effect.idempotencyKeyWindow'],
     figures: ['duplicates.total'],

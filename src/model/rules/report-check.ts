@@ -5,7 +5,7 @@ import type { Profile } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
 import { metricOf } from '../tables/metric-ids.ts';
-import type { ComputedFinding, Found, Rule, RuleContext, RuleHeading } from './rule.ts';
+import type { ComputedFinding, RuleResult, Rule, RuleContext, RuleHeading } from './rule.ts';
 import { concernOf } from './scope.ts';
 
 /** An exceeded check: its clause, and the ids of the metrics of its table. */
@@ -19,7 +19,7 @@ export interface Excess {
 export interface CheckRule extends RuleHeading {
   /** For a check of a design: whether the profile gives the capacity. Testing it first spares sampling a decision. */
   readonly hasCapacity?: (profile: Profile) => boolean;
-  readonly describe: (excess: Excess, context: RuleContext) => Found | undefined;
+  readonly describe: (excess: Excess, context: RuleContext) => RuleResult | undefined;
 }
 
 /** A rule that words the result of a check. The check alone decides whether there is a finding, and its level. */
@@ -29,7 +29,7 @@ export function reportCheck({ hasCapacity, describe, ...rule }: CheckRule): Rule
     const isImplied = exceeded && checks.some((each) => each.implies === rule.id && isExceeded(context, each));
     return isImplied ? undefined : exceeded;
   };
-  const report = (context: RuleContext, check: Check, about?: Design): Found | undefined => {
+  const report = (context: RuleContext, check: Check, about?: Design): RuleResult | undefined => {
     const { table, problem } = check;
     const isFailure = makesInfeasible(context, check);
     const metric = (name: string): string => (table === undefined ? name : metricOf(table, name));

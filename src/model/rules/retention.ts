@@ -1,13 +1,13 @@
 import { makesInfeasible } from '../capacity/check.ts';
 import { listOverruns } from '../capacity/deadlines.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { chosen, flag, isStated, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, isStated, quantity } from '../inputs/profile.ts';
 import { hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { nameSetting } from '../inputs/setting-names.ts';
 import { ifTolerated } from './harmless.ts';
 import { reportCheck } from './report-check.ts';
-import { clause, type Found, type Rule, type RuleContext } from './rule.ts';
+import { includeIfKnown, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 
 /** A false positive rate that is more than this many times the expected one is not due to chance. */
@@ -19,7 +19,7 @@ const stuckClaimNote = 'If a consumer crashes during processing, every retry is 
  * Reports that retries end before a crashed consumer's claim expires, in the case where the claim cannot be shorter
  * because the handler needs that long. The advice is therefore to allow more deliveries.
  */
-function reportFewRetries(context: RuleContext): Found | undefined {
+function reportFewRetries(context: RuleContext): RuleResult | undefined {
   const { profile, value } = context;
   // If the handler also overruns a timeout, the fix for that changes both the retries and the claim expiry, so this
   // finding is omitted. It is kept if the profile accepts findings, because that fix may then never be applied.
@@ -138,7 +138,7 @@ export const retentionRules: readonly Rule[] = [
       const { producer, source } = profile.systems ?? {};
       const limitWithoutDedup = findQuotedFact(producer, 'without-dedup') ?? findQuotedFact(source, 'without-dedup');
       const ceilings = [
-        clause(context, 'broker.ceiling', '{broker.ceiling} at the current batch size'),
+        includeIfKnown(context, 'broker.ceiling', '{broker.ceiling} at the current batch size'),
         quantity(profile, 'producer.batchedCeiling') === undefined ? '' : '{producer.batchedCeiling} in full batches',
         quantity(profile, 'producer.byteCeiling') === undefined ? '' : '{producer.byteCeiling}',
       ].filter((text) => text !== '');
@@ -160,7 +160,7 @@ export const retentionRules: readonly Rule[] = [
     check: ({ profile, value }) => {
       const dedupWindow = value('effect.dedupWindow');
       const required = value('window.required');
-      const isRebatched = chosen(profile, 'effect.tokenOf') === 'redelivered-batch';
+      const isRebatched = readOptionalChoice(profile, 'effect.tokenOf') === 'redelivered-batch';
       const isReliedOn = (['effect.dedupTime', 'effect.dedupBlocks', 'effect.tokenOf'] as const).some((path) =>
         isStated(profile, path),
       );
@@ -184,9 +184,9 @@ export const retentionRules: readonly Rule[] = [
     risk: 'repeated-batch',
     harmless: ifTolerated,
     check: (context) =>
-      chosen(context.profile, 'effect.tokenOf') === 'redelivered-batch'
+      readOptionalChoice(context.profile, 'effect.tokenOf') === 'redelivered-batch'
         ? {
-            message: `Redelivered messages form a batch with a new dedup token, so their rows are written again after a lost response${clause(context, 'effect.repeatedByLostAnswer', ' (up to {effect.repeatedByLostAnswer} if the batch contains a poison message)')}.`,
+            message: `Redelivered messages form a batch with a new dedup token, so their rows are written again after a lost response${includeIfKnown(context, 'effect.repeatedByLostAnswer', ' (up to {effect.repeatedByLostAnswer} if the batch contains a poison message)')}.`,
             figures: context.value('effect.repeatedByLostAnswer') === undefined ? [] : ['effect.repeatedByLostAnswer'],
             fix: { 'effect.tokenOf': 'held-batch' },
             advice: 'Retry the identical batch until it is acknowledged, or build batches from fixed offset ranges.',
@@ -200,7 +200,7 @@ export const retentionRules: readonly Rule[] = [
     when: 'The target store removes duplicate rows only after they have been written.',
     why: 'Until then, duplicates use disk space and queries count them twice.',
     check: (context) => {
-      const moment = chosen(context.profile, 'effect.repeatsGo');
+      const moment = readOptionalChoice(context.profile, 'effect.repeatsGo');
       if (moment === undefined || moment === 'at-write') return undefined;
       const rows = context.value('observed.rowsStored') === undefined ? 'effect.rowsPerDay' : 'observed.rowsStored';
       return context.value(rows) === undefined

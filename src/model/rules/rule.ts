@@ -1,7 +1,7 @@
 import type { FigureId, RuleId, ValueId } from '../../generated/ids.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { openCauses } from '../evaluation/causes.ts';
+import { findUnknownCauses } from '../evaluation/causes.ts';
 import { contextOf, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -41,7 +41,7 @@ export function createRuleContext(profile: Profile, read: FigureReader, choose?:
 }
 
 /** What a rule returns when it has a finding. `level` overrides the rule's default level. */
-export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
+export type RuleResult = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
   readonly figures?: readonly ValueId[];
   /**
    * Like `figures`, the metrics that the finding is based on, for ids that are built at run time and so are not typed.
@@ -59,7 +59,7 @@ export type Found = Pick<Finding, 'message' | 'assumptions' | 'advice'> & {
   };
 
 /** Returns a sentence that says why a finding has no consequence in this plan, or undefined if it has one. */
-export type Harmless = (context: RuleContext) => string | undefined;
+export type HarmlessCheck = (context: RuleContext) => string | undefined;
 
 export interface RuleHeading {
   readonly id: RuleId;
@@ -79,7 +79,7 @@ export interface RuleHeading {
    * Downgrades the finding to a note if the design makes it harmless. Not used when settings are checked without a
    * plan.
    */
-  readonly harmless?: Harmless;
+  readonly harmless?: HarmlessCheck;
   /**
    * What the findings are about: the selected design, the table whose retention is `inbox.window`, or the job that
    * deletes expired rows. By default, the workload.
@@ -91,13 +91,13 @@ export interface RuleHeading {
  * A finding with constant texts. In its message, `{name source.lease}` stands for the name and location of the user's
  * setting, or else the input's path. `{subject source.lease}` is the variant for the start of a sentence.
  */
-interface FixedFinding<Context> extends Omit<Found, 'level' | 'about' | 'assumptions'> {
+interface FixedFinding<Context> extends Omit<RuleResult, 'level' | 'about' | 'assumptions'> {
   readonly applies: (context: Context) => boolean;
 }
 
 /** A finding that computes values for its texts, or chooses between texts. */
 export interface ComputedFinding<Context = RuleContext> {
-  readonly check: (context: Context) => Found | undefined;
+  readonly check: (context: Context) => RuleResult | undefined;
 }
 
 /**
@@ -114,7 +114,7 @@ const settingPlaceholder = /\{(name|subject) ([\w.]+)\}/g;
 export function runRule<Context extends Pick<RuleContext, 'profile'>>(
   rule: Rule<Context>,
   context: Context,
-): Found | undefined {
+): RuleResult | undefined {
   if ('check' in rule) return rule.check(context);
   if (!rule.applies(context)) return undefined;
   const { figures, related, inputs, fix, advice } = rule;
@@ -142,14 +142,14 @@ export function isKnownZero({ profile, value }: DesignContext, id: string): bool
   // In a transactional design, handler errors cause no duplicates, so the check below would overlook their missing
   // rate. They still lose messages under at-most-once delivery.
   if (id === 'loss.atMostOnce' && !profile.inputs.has('consumer.errorRate')) return false;
-  return openCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
+  return findUnknownCauses(profile, evaluateProfile(profile)).of(id, 0).bound === undefined;
 }
 
 /**
  * Runs a rule and adapts its finding to the profile. A finding whose duplicate and loss counts are all known to be 0 is
  * dropped, unless its rule has a `risk`. A harmless finding becomes a note.
  */
-export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
+export function findingOf(rule: Rule, context: RuleContext): RuleResult | undefined {
   if (rule.needsConsumer === true && publishesOnly(context.profile)) return undefined;
   const found = runRule(rule, context);
   if (found === undefined) return undefined;
@@ -173,7 +173,7 @@ export function findingOf(rule: Rule, context: RuleContext): Found | undefined {
  * Replaces a message with the rule's general description. A rate of 0 does not make a practice safe, but "up to 0
  * msg/day" would suggest that it does.
  */
-const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
+const omitCounts = ({ when, why }: Rule, found: RuleResult): RuleResult => ({
   ...found,
   message: why === undefined ? when : `${when} ${why}`,
   figures: [],
@@ -181,13 +181,13 @@ const omitCounts = ({ when, why }: Rule, found: Found): Found => ({
 });
 
 /** Applies the texts that the profile's library defines for this rule, if any, so that the finding uses its terms. */
-export function reword<Texts extends Partial<Found>>(rule: RuleId, found: Texts, { library }: Profile): Texts {
+export function reword<Texts extends Partial<RuleResult>>(rule: RuleId, found: Texts, { library }: Profile): Texts {
   const libraryTexts = library?.findings?.[rule];
   return libraryTexts === undefined ? found : { ...found, ...libraryTexts };
 }
 
 /** Appends the names and locations of the settings that caused a finding, unless its message already has them. */
-function appendSettings(found: Found, profile: Profile): Found {
+function appendSettings(found: RuleResult, profile: Profile): RuleResult {
   // `practices.settingsFound` summarizes all files, so it has no line to point to.
   const settings = (found.inputs ?? []).filter(
     (path) => path !== 'practices.settingsFound' && profile.inputs.get(path)?.origin.kind === 'setting',
@@ -200,5 +200,5 @@ function appendSettings(found: Found, profile: Profile): Found {
 export const isHarmful = (profile: Profile): boolean => choice(profile, 'effect.harm') !== 'none';
 
 /** Returns `text` if the metric has a value, or else an empty string. */
-export const clause = ({ value }: DesignContext, figure: FigureId, text: string): string =>
+export const includeIfKnown = ({ value }: DesignContext, figure: FigureId, text: string): string =>
   value(figure) === undefined ? '' : text;

@@ -1,6 +1,6 @@
 import type { Profile, TableSection } from '../inputs/profile.ts';
 import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
-import type { Found, RuleHeading } from './rule.ts';
+import type { RuleResult, RuleHeading } from './rule.ts';
 
 export interface Subject {
   readonly profile: Profile;
@@ -11,7 +11,7 @@ export interface Subject {
   readonly rows?: number | undefined;
 }
 
-export interface Problem extends Pick<Found, 'message' | 'advice' | 'level' | 'fix'> {
+export interface Problem extends Pick<RuleResult, 'message' | 'advice' | 'level' | 'fix'> {
   readonly at: string | undefined;
 }
 

@@ -3,7 +3,7 @@ import { designs } from '../designs/index.ts';
 import { configuredInbox, type DesignChoice } from '../recommend/choice.ts';
 import type { ConcernedDesign, Finding } from '../results/finding.ts';
 import { cleanupOf } from '../tables/table.ts';
-import { findingOf, type Found, type Rule, type RuleContext } from './rule.ts';
+import { findingOf, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 
 /** The design whose table retains keys for `inbox.window`. It is an alternative if no design in use has such a table. */
 export function windowDesignOf(context: RuleContext): Design {
@@ -29,7 +29,7 @@ export function concernOf({ concerns }: Pick<Rule, 'concerns'>, context: RuleCon
 
 /** A finding before its triggers and its fix are known. */
 export interface Judged extends Finding {
-  readonly proposed?: Found['fix'];
+  readonly proposed?: RuleResult['fix'];
   /** The assumed inputs that it rests on, and a sentence that asks for them. */
   readonly assumed?: readonly string[];
   readonly question?: string;

@@ -4,7 +4,7 @@ import { isStated, type Profile, text } from '../inputs/profile.ts';
 import { databaseOf, findEngine, findStoreName, modelledStores, storeName, storeOf } from '../stores/index.ts';
 import { rowSizeBasis, usesMeasuredSize } from '../tables/row-size-basis.ts';
 import { ifKeysRedundant } from './harmless.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { RuleResult, Rule, RuleContext } from './rule.ts';
 
 export const modelNames = modelledStores.map(({ id }) => id).join(', ');
 
@@ -17,7 +17,7 @@ function adviseName(profile: Profile): string {
     : `If its engine is one of ${modelNames}, name that instead. Otherwise, make sure that all instances share it, and that its keys survive a restart.`;
 }
 
-function checkStoreName({ profile, choice }: RuleContext): Found | undefined {
+function checkStoreName({ profile, choice }: RuleContext): RuleResult | undefined {
   const [store, meaning] = [text(profile, 'inbox.store'), findStoreName(profile)];
   if (store === undefined || storeOf(profile).model !== undefined || usesMeasuredSize(profile)) return undefined;
   if (meaning?.keys !== undefined) return undefined;
@@ -39,7 +39,7 @@ function checkStoreName({ profile, choice }: RuleContext): Found | undefined {
   };
 }
 
-function checkSharedKeys({ profile, choice }: RuleContext): Found | undefined {
+function checkSharedKeys({ profile, choice }: RuleContext): RuleResult | undefined {
   const keys = findStoreName(profile)?.keys;
   if (keys === undefined) return undefined;
   const { selected, stated } = choice();

@@ -1,5 +1,5 @@
 import { publishesOnly } from '../delivery/relay.ts';
-import { chosen, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
 import { isReplaced } from '../stores/product.ts';
 import { ifKeysExpendable, ifOnlyCached, ifRelayResendsRemoved, ifRemoved, writesToMemory } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
@@ -25,7 +25,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     why: 'Kafka Connect does not check that the worker and connector support exactly-once delivery.',
     risk: 'stored-twice',
     harmless: ifRelayResendsRemoved,
-    applies: ({ profile }) => chosen(profile, 'outbox.connectorExactlyOnce') === 'requested',
+    applies: ({ profile }) => readOptionalChoice(profile, 'outbox.connectorExactlyOnce') === 'requested',
     message:
       '{subject outbox.connectorExactlyOnce} is requested, so the connector also starts without exactly-once delivery.',
     inputs: ['outbox.connectorExactlyOnce'],
@@ -37,12 +37,12 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     when: 'Exactly-once source support is not enabled on the Kafka Connect workers.',
     why: 'A connector that requires it fails to start. Other connectors republish records since their last offset flush after a crash.',
     harmless: (context) =>
-      chosen(context.profile, 'outbox.connectorExactlyOnce') === 'required'
+      readOptionalChoice(context.profile, 'outbox.connectorExactlyOnce') === 'required'
         ? undefined
         : ifRelayResendsRemoved(context),
     check: ({ profile }) => {
-      const worker = chosen(profile, 'outbox.workerExactlyOnce');
-      const connector = chosen(profile, 'outbox.connectorExactlyOnce');
+      const worker = readOptionalChoice(profile, 'outbox.workerExactlyOnce');
+      const connector = readOptionalChoice(profile, 'outbox.connectorExactlyOnce');
       if (worker === undefined || worker === 'enabled' || connector === 'requested') return undefined;
       return connector === 'required'
         ? {
@@ -66,7 +66,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     risk: 'stored-twice',
     harmless: ifRelayResendsRemoved,
     check: ({ profile }) => {
-      const boundary = chosen(profile, 'outbox.transactionBoundary');
+      const boundary = readOptionalChoice(profile, 'outbox.transactionBoundary');
       return boundary !== undefined && boundary !== 'poll'
         ? {
             message: `${subjectOf(profile, 'outbox.transactionBoundary')} is ${boundary}, but exactly-once delivery requires poll.`,
@@ -122,7 +122,7 @@ export const storeSettingsRules: readonly SettingsRule[] = [
     harmless: ifKeysExpendable,
     check: ({ profile }) => {
       const isOff = flag(profile, 'inbox.appendOnly') === false;
-      if (!isOff && chosen(profile, 'inbox.fsync') !== 'no') return undefined;
+      if (!isOff && readOptionalChoice(profile, 'inbox.fsync') !== 'no') return undefined;
       if (isReplaced(profile, 'keys-are-persisted')) return undefined;
       const lost = writesToMemory(profile)
         ? 'writes whose messages are already acknowledged'

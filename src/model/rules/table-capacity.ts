@@ -1,11 +1,11 @@
 import { printEstimate } from '../../units/index.ts';
-import { findOwner } from '../inputs/profile.ts';
+import { findOwningLibrary } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
 import { type Excess, reportCheck } from './report-check.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { RuleResult, Rule, RuleContext } from './rule.ts';
 
-function describeFullDisk({ rule, problem, metric }: Excess, { profile, value }: RuleContext): Found {
+function describeFullDisk({ rule, problem, metric }: Excess, { profile, value }: RuleContext): RuleResult {
   const time = metric('timeToFull');
   const grows = rule.startsWith('outbox.') ? isUncleaned(profile, 'outbox') : keepsKeysForever(profile);
   return {
@@ -75,7 +75,7 @@ export const tableCapacityRules: readonly Rule[] = [
       return {
         message: `The hot index does not fit: ${problem}, so {${misses}} of inserts must read a page ({${reads}}). That costs IOPS, and little throughput if the disk has them.`,
         related,
-        advice: `Provision the IOPS, ${findOwner(profile) ? '' : 'use a time-ordered key, partition the table by time, '}or increase memory to {${metric('hotBytes')}}.`,
+        advice: `Provision the IOPS, ${findOwningLibrary(profile) ? '' : 'use a time-ordered key, partition the table by time, '}or increase memory to {${metric('hotBytes')}}.`,
       };
     },
   }),

@@ -1,11 +1,11 @@
-import { chosen, findOwner, type Profile, type TableSection } from '../inputs/profile.ts';
+import { readOptionalChoice, findOwningLibrary, type Profile, type TableSection } from '../inputs/profile.ts';
 import { findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition, isArrivalTime } from '../schema/message-key.ts';
 import { nameWithPlace, type Problem, type SchemaRule } from './schema-rule.ts';
 
 function inspectStorage(profile: Profile, role: TableSection, at?: string): Problem | undefined {
   const input = `${role}.table.storage` as const;
-  const storage = chosen(profile, input) ?? 'durable';
+  const storage = readOptionalChoice(profile, input) ?? 'durable';
   if (storage === 'durable') return undefined;
   const table = nameWithPlace({ name: `${role} table`, at });
   const common = { at, fix: { [input]: 'durable' } };
@@ -125,7 +125,7 @@ export const tableKeyRules: readonly SchemaRule[] = [
     when: 'The inbox table has a unique constraint on the columns that were taken as the dedup key.',
     why: 'SQL does not say which columns identify a message, so the choice needs a check.',
     inspect: ({ table: { keyIndex }, role, profile }) => {
-      if (role !== 'inbox' || keyIndex === undefined || findOwner(profile)) return undefined;
+      if (role !== 'inbox' || keyIndex === undefined || findOwningLibrary(profile)) return undefined;
       const columns = keyIndex.columns.map(({ name }) => name).join(', ');
       const open = findUnconfirmedKey(profile)?.name;
       if (open !== undefined) {

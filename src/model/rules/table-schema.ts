@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { chosen, findOwner, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, findOwningLibrary, quantity } from '../inputs/profile.ts';
 import { placeholder } from '../inputs/template.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
@@ -49,7 +49,7 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
         isNamedLike('uuid', column) ||
         (!column.isLengthAssumed && isNamedLike('identifier', column))),
   );
-  if (columns.length === 0 || findOwner(profile, role)) return undefined;
+  if (columns.length === 0 || findOwningLibrary(profile, role)) return undefined;
   const clustered = storeOf(profile, role).isClustered ? findClusteredIndex(table) : undefined;
   const entries = table.indexes
     .filter((index) => index !== clustered && index.kind !== 'hash')
@@ -67,7 +67,7 @@ function inspectCleanupIndex({ profile, table, role }: Subject): Problem | undef
   // Many relays delete a row by its id as soon as it is published.
   if (role === 'outbox' && quantity(profile, 'outbox.rowRetention') === undefined) return undefined;
   // The fix for the missing cleanup includes the index.
-  if (findOwner(profile, role) && isUncleaned(profile, 'keys')) return undefined;
+  if (findOwningLibrary(profile, role) && isUncleaned(profile, 'keys')) return undefined;
   const missing = findMissingIndex(profile, role, table);
   if (missing === undefined) return undefined;
   const { time } = missing;
@@ -100,7 +100,7 @@ function inspectAssumptions({ table, role }: Subject): Problem | undefined {
 }
 
 function inspectStatistics({ profile, role }: Subject): Problem | undefined {
-  const state = chosen(profile, 'inbox.measured.statistics');
+  const state = readOptionalChoice(profile, 'inbox.measured.statistics');
   if (role !== 'inbox' || state === undefined || state === 'current') return undefined;
   return {
     at: undefined,

@@ -1,9 +1,9 @@
 import { reliesOn } from '../designs/choices.ts';
 import { designs } from '../designs/index.ts';
-import { choice, chosen, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { storeName, storeOf } from '../stores/index.ts';
 import { ifTolerated } from './harmless.ts';
-import type { Found, Rule, RuleContext } from './rule.ts';
+import type { RuleResult, Rule, RuleContext } from './rule.ts';
 
 const usesTransactions = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'broker-write' ||
@@ -11,7 +11,7 @@ const usesTransactions = (profile: Profile): boolean =>
   flag(profile, 'producer.transactional') === true;
 
 /** The stated values that separate the consumed offsets from the transaction of the output. */
-function findOffsetsOutside(profile: Profile): Found | undefined {
+function findOffsetsOutside(profile: Profile): RuleResult | undefined {
   if (flag(profile, 'producer.transactional') === false)
     return {
       message: 'The producer uses no transactions, so every redelivery publishes its output again.',
@@ -19,7 +19,7 @@ function findOffsetsOutside(profile: Profile): Found | undefined {
       fix: { 'producer.transactional': true },
       advice: 'Set a transactional.id. If you meant the producer of the input topic, remove producer.transactional.',
     };
-  if (chosen(profile, 'practices.progress') === 'auto-commit' && isStated(profile, 'practices.progress'))
+  if (readOptionalChoice(profile, 'practices.progress') === 'auto-commit' && isStated(profile, 'practices.progress'))
     return {
       message: 'Auto-commit commits offsets outside the broker transaction, so a crash loses or repeats output.',
       inputs: ['practices.progress'],
@@ -46,7 +46,7 @@ function findOffsetsOutside(profile: Profile): Found | undefined {
 }
 
 /** RocksDB is the state store of Kafka Streams and Flink. Any other store is a server of its own. */
-function findKeysOutside(context: RuleContext): Found | undefined {
+function findKeysOutside(context: RuleContext): RuleResult | undefined {
   const { profile } = context;
   if (
     !isStated(profile, 'inbox.store') ||
@@ -83,7 +83,7 @@ export const transactionRules: readonly Rule[] = [
     when: 'Each message uses a separate broker transaction.',
     why: 'Every transaction writes commit markers and coordinator state, which takes tens of milliseconds regardless of its size.',
     check: ({ profile, value }) => {
-      if (chosen(profile, 'practices.transactionScope') !== 'message') return undefined;
+      if (readOptionalChoice(profile, 'practices.transactionScope') !== 'message') return undefined;
       const batched = value('position.batchedUpdatesPerSecond') !== undefined;
       return {
         message: `Each message uses a separate transaction, at a peak of {traffic.peakPerSecond}${batched ? '. One transaction per commit interval would need {position.batchedUpdatesPerSecond}' : ''}.`,
@@ -99,7 +99,8 @@ export const transactionRules: readonly Rule[] = [
     when: 'Consumers of transactional output use read_uncommitted.',
     why: 'They read the records of an aborted transaction, and then the same records from its retry.',
     risk: 'aborted-records',
-    applies: ({ profile }) => usesTransactions(profile) && chosen(profile, 'practices.readers') === 'read-uncommitted',
+    applies: ({ profile }) =>
+      usesTransactions(profile) && readOptionalChoice(profile, 'practices.readers') === 'read-uncommitted',
     message:
       'Consumers use read_uncommitted, so they apply the records of an aborted transaction, and again those of its retry.',
     inputs: ['practices.readers'],
@@ -112,7 +113,7 @@ export const transactionRules: readonly Rule[] = [
     level: 'failure',
     when: 'Several instances share one transactional id.',
     why: 'The instances keep fencing each other, so none makes progress.',
-    applies: ({ profile }) => chosen(profile, 'practices.transactionalId') === 'shared',
+    applies: ({ profile }) => readOptionalChoice(profile, 'practices.transactionalId') === 'shared',
     message:
       'Several instances share one transactional id and fence each other, which stalls the output of {traffic.perSecond}.',
     figures: ['traffic.perSecond'],
@@ -126,7 +127,7 @@ export const transactionRules: readonly Rule[] = [
     when: 'The transactional id changes at every start.',
     why: 'The previous instance is not fenced, and its open transaction blocks read_committed consumers until it times out.',
     check: ({ profile }) => {
-      if (chosen(profile, 'practices.transactionalId') !== 'random-per-start') return undefined;
+      if (readOptionalChoice(profile, 'practices.transactionalId') !== 'random-per-start') return undefined;
       const timeout =
         quantity(profile, 'producer.transactionTimeout') === undefined
           ? 'the transaction timeout'

@@ -5,7 +5,14 @@ import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { constants } from '../formula/constants.ts';
 import { lacksCleanup } from '../inputs/library.ts';
-import { choice, chosen, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  findOwningLibrary,
+  type Profile,
+  quantity,
+  type TableSection,
+} from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { findJobIndex } from '../tables/cleanup-index.ts';
 import { statedInbox } from '../tables/inbox.ts';
@@ -14,7 +21,7 @@ import { outboxTable } from '../tables/outbox.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf, sectionOf, type TableSpec } from '../tables/table.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
-import { reword, type Found, type Harmless, type Rule, type RuleContext } from './rule.ts';
+import { reword, type RuleResult, type HarmlessCheck, type Rule, type RuleContext } from './rule.ts';
 
 const day = constants.oneDay.value;
 
@@ -24,7 +31,7 @@ function findUncleaned(context: RuleContext, section: TableSection): TableSpec |
   return keepsKeysForever(context.profile) ? (findKeyTable(context.choice().selected) ?? statedInbox) : undefined;
 }
 
-type Proposal = Required<Pick<Found, 'fix' | 'advice'>>;
+type Proposal = Required<Pick<RuleResult, 'fix' | 'advice'>>;
 
 function nameMissingIndex(profile: Profile, section: TableSection): string | undefined {
   const missing = findJobIndex(profile, section);
@@ -42,7 +49,7 @@ function proposeOutboxCleanup({ profile }: RuleContext): Proposal {
         'outbox.retention.kind': storeOf(profile, 'outbox').ttl === undefined ? 'delete' : 'ttl',
       }),
       ...(publishesOnly(profile) &&
-        chosen(profile, 'practices.expiry') === 'none' && { 'practices.expiry': 'each-key' }),
+        readOptionalChoice(profile, 'practices.expiry') === 'none' && { 'practices.expiry': 'each-key' }),
       ...(retention === undefined && { 'outbox.rowRetention': day }),
     },
     advice: `Remove published rows after ${printQuantity(retention ?? day, 's')}${index === undefined ? '' : ` and add ${index}`}, or delete each row as it is published.`,
@@ -56,7 +63,7 @@ const removals = {
 };
 
 function adviseRemoval(profile: Profile, table: TableSpec, age: string): string {
-  const [method, library] = [cleanupOf(profile, table), findOwner(profile)];
+  const [method, library] = [cleanupOf(profile, table), findOwningLibrary(profile)];
   const removal = `${removals[method === 'never' ? 'delete' : method]} ${age}`;
   const index = nameMissingIndex(profile, 'inbox');
   const job = index === undefined ? removal : `${removal}, and ${index}`;
@@ -100,10 +107,10 @@ function describeFilling({ profile, read }: RuleContext, table: TableSpec, bytes
   return free > 0 ? `, and fills its memory within ${printEstimate(free / bytesPerSecond, 's')}` : '';
 }
 
-function describeGrowth(context: RuleContext, table: TableSpec): Pick<Found, 'message' | 'related'> {
+function describeGrowth(context: RuleContext, table: TableSpec): Pick<RuleResult, 'message' | 'related'> {
   const { value, profile } = context;
   const [rate, size] = ['insertsPerSecond', 'bytesPerRow'].map((name) => value(metricOf(table, name)));
-  const owned = findOwner(profile, sectionOf(table))?.table;
+  const owned = findOwningLibrary(profile, sectionOf(table))?.table;
   const name = owned ? `The table ${owned.name}` : table === outboxTable ? 'The outbox' : 'The table';
   const isInMemory = storeOf(profile, sectionOf(table)).medium === 'memory';
   const subject = isInMemory ? 'Keys never expire, so the store grows' : `${name} is never cleaned, so it grows`;
@@ -116,7 +123,7 @@ function describeGrowth(context: RuleContext, table: TableSpec): Pick<Found, 'me
 
 const checkSection =
   (section: TableSection) =>
-  (context: RuleContext): Found | undefined => {
+  (context: RuleContext): RuleResult | undefined => {
     const [table, proposal] = [findUncleaned(context, section), proposeCleanup(context, section)];
     return table && proposal && { ...describeGrowth(context, table), ...proposal };
   };
@@ -125,7 +132,7 @@ const checkSection =
 const lifetimeYears = 10;
 
 const ifRoomLasts =
-  (section: TableSection): Harmless =>
+  (section: TableSection): HarmlessCheck =>
   (context) => {
     const table = findUncleaned(context, section);
     const isOnDisk = storeOf(context.profile, section).medium !== 'memory';

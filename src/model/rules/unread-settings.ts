@@ -2,12 +2,12 @@ import { parseQuantity } from '../../units/index.ts';
 import { inputDelays, listDelayInputs } from '../delivery/delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
-import { isTyped, type Profile } from '../inputs/profile.ts';
+import { isUserEntered, type Profile } from '../inputs/profile.ts';
 import { placeholder } from '../inputs/template.ts';
 import { listRecords } from '../schema/declared-table.ts';
 import { missesEndlessReplay } from './endless-delays.ts';
 import { detectsAnyAge, needsOrder } from './harmless.ts';
-import { type Found, isHarmful, type Rule, type RuleContext } from './rule.ts';
+import { type RuleResult, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 /** An entry of `practices.unread`. */
 export type UnreadEntry = Readonly<
@@ -18,7 +18,7 @@ export type UnreadEntry = Readonly<
 function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
   const stated = inputs.get<string>(entry.input ?? '');
   const isCopied = entry.default !== undefined && stated?.origin.kind === 'file' && stated.written === entry.default;
-  return isTyped(stated) && !isCopied;
+  return isUserEntered(stated) && !isCopied;
 }
 
 function isNegligible({ value }: DesignContext, { belowWindow }: UnreadEntry): boolean {
@@ -75,7 +75,7 @@ export const nameUnread = ({ setting = '', at }: UnreadEntry): string =>
 const id = 'settings.not-read';
 const mostNamed = 3;
 
-export function describeUnread(entries: readonly UnreadEntry[]): Found {
+export function describeUnread(entries: readonly UnreadEntry[]): RuleResult {
   const rest = entries.length - mostNamed;
   const names = entries.slice(0, mostNamed).map(nameUnread).join(', ');
   const more = rest > 0 ? ` and ${rest} more, which the settings command lists` : '';

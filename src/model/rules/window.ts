@@ -30,7 +30,7 @@ import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { describePresetLimit } from './consumers.ts';
 import { reportEndlessDelay } from './endless-delays.ts';
 import { reportCheck } from './report-check.ts';
-import { type Found, type Rule, type RuleContext } from './rule.ts';
+import { type RuleResult, type Rule, type RuleContext } from './rule.ts';
 import { windowDesignOf } from './scope.ts';
 
 /** A window this many times the required one costs storage for nothing. */
@@ -130,7 +130,10 @@ function findLimit(profile: Profile, id: string, seconds: number): Limit | undef
 }
 
 /** A window for every delay, or a shorter one with a limit on what operators do. */
-export function adviseWindow(context: RuleContext, open: readonly HorizonVerdict[]): Pick<Found, 'fix' | 'advice'> {
+export function adviseWindow(
+  context: RuleContext,
+  open: readonly HorizonVerdict[],
+): Pick<RuleResult, 'fix' | 'advice'> {
   const window = chooseWindow(context, open);
   const automatic = open.filter((delay) => !needsOperator(delay));
   const least = automatic.length === 0 ? 0 : chooseWindow(context, automatic);

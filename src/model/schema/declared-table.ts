@@ -1,7 +1,7 @@
 import { parseQuantity, type Unit } from '../../units/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import {
-  findOwner,
+  findOwningLibrary,
   type InputValue,
   memoize,
   precedenceOf,
@@ -136,7 +136,12 @@ export const findDeclaredTable = (profile: Profile, section: TableSection = 'inb
  */
 export function findUnconfirmedKey(profile: Profile): TableColumn | undefined {
   const { key, keyIndex } = findDeclaredTable(profile) ?? {};
-  if (key === undefined || keyIndex === undefined || profile.inputs.has('inbox.table.key') || findOwner(profile))
+  if (
+    key === undefined ||
+    keyIndex === undefined ||
+    profile.inputs.has('inbox.table.key') ||
+    findOwningLibrary(profile)
+  )
     return undefined;
   const isNamed = isNamedLike('key', key) || isNamedLike('externalKey', key) || findPosition(keyIndex) !== undefined;
   return keyIndex.columns.find((column) => isNamedLike('rowId', column)) ?? (isNamed ? undefined : key);
@@ -151,7 +156,7 @@ function completeTable(profile: Profile, role: TableSection): DeclaredTable {
   const columns = [...listRecords(inputs.get(`${role}.table.columns`)?.value), ...added.columns];
   const indexes = [...listRecords(inputs.get(`${role}.table.indexes`)?.value), ...added.indexes];
   const overrides = listRecords(inputs.get(`${role}.table.overrides`)?.value);
-  const known = findOwner(profile, role)?.table;
+  const known = findOwningLibrary(profile, role)?.table;
   const key = known && columns.find(({ name }) => isSameName(name, known.key))?.['name'];
   const table = resolveTable(columns, indexes, inputs.get(`${role}.table.key`)?.value ?? key);
   const stated = (path: `${TableSection}.key.${'length' | 'order'}` | 'outbox.payload'): InputValue | undefined =>

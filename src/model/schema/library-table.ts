@@ -1,5 +1,5 @@
 import { lacksCleanup, type LibraryTable } from '../inputs/library.ts';
-import { chosen, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
+import { readOptionalChoice, findOwningLibrary, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -14,7 +14,7 @@ export const hasLibraryLayout = ({ inputs }: Profile, section: TableSection): bo
 
 /** What a library stores in a column, which no definition of the table shows. */
 export function describeContent(profile: Profile, section: TableSection, name: string | undefined): Fields {
-  const table = findOwner(profile, section)?.table;
+  const table = findOwningLibrary(profile, section)?.table;
   const known = table?.columns.find((column) => isSameName(column['name'], name));
   const size = known && isSameName(name, table?.body) ? quantity(profile, 'source.messageSize') : undefined;
   return { ...known, ...(size !== undefined && { length: String(Math.round(size)) }) };
@@ -31,9 +31,10 @@ export function listAdditions(
   profile: Profile,
   section: TableSection,
 ): Record<'columns' | 'indexes', readonly Fields[]> {
-  const library = hasLibraryLayout(profile, section) ? findOwner(profile, section) : undefined;
+  const library = hasLibraryLayout(profile, section) ? findOwningLibrary(profile, section) : undefined;
   const table = library?.table;
-  const hasJob = library !== undefined && lacksCleanup(library) && chosen(profile, 'practices.expiry') !== 'none';
+  const hasJob =
+    library !== undefined && lacksCleanup(library) && readOptionalChoice(profile, 'practices.expiry') !== 'none';
   if (table === undefined || hasAgeIndex(table, table.indexes) || !(hasJob || profile.inputs.has(`${section}.indexes`)))
     return { columns: [], indexes: [] };
   const { column: name } = table.age;

@@ -29,7 +29,7 @@ export interface JitterFill {
 /**
  * An expression for the page fill at the table's key jitter, interpolated between measurements on a logarithmic scale.
  */
-export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
+export function expressJitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
   const jitter = 'either(table.key.jitter, 0 * oneRow)';
   const interpolate = (low: string, high: string, from: number, to: number): string =>
     `${low} + (${high} - ${low}) * log(${jitter} / (${from} * oneRow)) / log(${to / from})`;
@@ -42,7 +42,7 @@ export function jitterFill({ none, at200, at5000, at100000 }: JitterFill): strin
   ].join(' : ');
 }
 
-export const deletedShare = {
+export const dueShareFormula = {
   'table.dueShare': {
     label: 'fraction of rows awaiting cleanup',
     unit: 'share',
@@ -71,7 +71,7 @@ const expressInsertLoss = (rate: string): string =>
 /**
  * The formulas for the index pages that inserts touch, and for the reads that result if those do not fit in the cache.
  */
-export function pageReads({
+export function declarePageReads({
   bytesPerRow,
   pageBytes,
   isRandom = 'table.hasRandomKeys',
@@ -164,7 +164,11 @@ interface PostgresExpressions {
 /**
  * The formulas for the size with an (int, bigint) key, to compare with a key that interleaves sequences in one column.
  */
-export const integerKeyFigures = ({ heap, index, churn }: PostgresExpressions): Record<string, FigureDeclaration> =>
+export const declareIntegerKeyFigures = ({
+  heap,
+  index,
+  churn,
+}: PostgresExpressions): Record<string, FigureDeclaration> =>
   cite(sections.postgres, {
     'table.integerKey.heapBytesPerRow': {
       label: 'heap bytes per row with an (int, bigint) key',

@@ -1,6 +1,6 @@
 import { cite } from '../formula/figure.ts';
 import { text } from '../inputs/profile.ts';
-import { jitterFill, pageReads } from './key-order.ts';
+import { expressJitterFill, declarePageReads } from './key-order.ts';
 import { commitFigures } from './load.ts';
 import { layOutMysql } from './mysql-layout.ts';
 import { innodbFigures, innodbLoad, innodbOffsets } from './mysql-load.ts';
@@ -82,7 +82,7 @@ const bytes = cite(layout, {
   'table.mysql.pageFill': {
     label: 'page fill of the primary key',
     unit: 'share',
-    expression: `table.hasRandomKeys > 0 ? innodbFillRandom / table.mysql.reserved : shortest(either(table.key.streams, 1) > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending, ${jitterFill({ none: 'innodbFillAscending', at200: withReserve('0.52'), at5000: withReserve('0.69'), at100000: 'innodbFillRandom / table.mysql.reserved' })})`,
+    expression: `table.hasRandomKeys > 0 ? innodbFillRandom / table.mysql.reserved : shortest(either(table.key.streams, 1) > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending, ${expressJitterFill({ none: 'innodbFillAscending', at200: withReserve('0.52'), at5000: withReserve('0.69'), at100000: 'innodbFillRandom / table.mysql.reserved' })})`,
     note: 'Depends on key order. Interleaved streams add little, because InnoDB splits a page at the insert point. Reserved pages count as empty.',
     source: 'measured on MariaDB 10.11 and MySQL 9.6 with random, ascending, interleaved and out-of-order keys',
   },
@@ -170,7 +170,7 @@ const model: SizeModel = {
     ...cleanupIndex(`(${withExtent('table.mysql.cleanupPageBytesPerRow')}) * table.mysql.churn`),
     ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     // With an ascending primary key, such as an auto-increment id, the random secondary indexes are what must be cached.
-    ...pageReads({
+    ...declarePageReads({
       isRandom: 'total(table.hasRandomKeys, table.mysql.otherIndexes)',
       bytesPerRow:
         '((1 - table.hasRandomKeys) * either(table.mysql.otherIndexes, 0) > 0 ? table.mysql.otherIndexBytesPerRow * table.mysql.churn : table.heapBytesPerRow + (table.mysql.addedInPage - table.mysql.offPageBytesPerRow) * table.mysql.churn)',

@@ -1,7 +1,14 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { listKeyColumns, listValueColumns } from '../schema/layout.ts';
-import { deletedShare, integerKeyFigures, integerPair, isIntegerPair, jitterFill, pageReads } from './key-order.ts';
+import {
+  dueShareFormula,
+  declareIntegerKeyFigures,
+  integerPair,
+  isIntegerPair,
+  expressJitterFill,
+  declarePageReads,
+} from './key-order.ts';
 import { commitFigures, declareOffsetLoad } from './load.ts';
 import { laidOut, layOutPostgres } from './postgres-layout.ts';
 import { checkpointFigures, postgresLoad } from './postgres-load.ts';
@@ -152,7 +159,7 @@ const sizeFormulas = cite(sections.postgres, {
   'table.postgres.jitterFill': {
     label: 'leaf density with jitter',
     unit: 'share',
-    expression: jitterFill({ none: 'fillAscending', at200: '0.54', at5000: '0.73', at100000: 'fillRandom' }),
+    expression: expressJitterFill({ none: 'fillAscending', at200: '0.54', at5000: '0.73', at100000: 'fillRandom' }),
     note: 'Keys that arrive a page or more out of order split pages in the middle.',
   },
   'table.postgres.leafFill': {
@@ -223,16 +230,16 @@ const sizeFormulas = cite(sections.postgres, {
 
 const model: SizeModel = {
   figures: {
-    ...deletedShare,
+    ...dueShareFormula,
     ...sizeFormulas,
     ...cleanupIndex(`${expressBTreeBytes('table.postgres.timestampTuple', 'fillAscending')} * ${ascendingKeyBloat}`),
     ...rowBytes(['UniqueIndex', 'SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
-    ...integerKeyFigures({
+    ...declareIntegerKeyFigures({
       heap: expressHeapBytes,
       index: (tuple) => expressBTreeBytes(tuple, 'fillAscending'),
       churn: ascendingKeyBloat,
     }),
-    ...pageReads({ bytesPerRow: 'table.uniqueIndexBytesPerRow', pageBytes: 'heapPageBytes' }),
+    ...declarePageReads({ bytesPerRow: 'table.uniqueIndexBytesPerRow', pageBytes: 'heapPageBytes' }),
     ...writeAhead,
     ...commitFigures,
     ...checkpointFigures,

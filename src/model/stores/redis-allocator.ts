@@ -15,26 +15,27 @@ export const allocatorInputs = {
  * An expression for the spacing of jemalloc's size classes around a size: an eighth of the next power of two, but at
  * least the minimum spacing that jemalloc was built with.
  */
-export const stepFor = (size: string): string =>
+export const expressSizeClassStep = (size: string): string =>
   `longest(table.redis.leastStep, powerOfTwoAbove(${size} / oneByte) / 8 * oneByte)`;
 
 /** An expression for a size rounded up to its jemalloc size class. */
-export const allocated = (size: string): string => `ceil(${size} / ${stepFor(size)}) * ${stepFor(size)}`;
+export const expressAllocatedSize = (size: string): string =>
+  `ceil(${size} / ${expressSizeClassStep(size)}) * ${expressSizeClassStep(size)}`;
 
 /**
  * An expression for the size of a Redis string: its characters, a header that grows with the length, and a terminator.
  */
-export const stringSize = (length: string): string =>
+export const expressStringSize = (length: string): string =>
   `${length} + (${length} < 32 * oneByte ? 2 : ${length} < 256 * oneByte ? 4 : 6) * oneByte`;
 
 /** The `source` that formulas about size classes cite. */
-export const steps =
+export const sizeClassSource =
   'jemalloc has four size classes per doubling; measured on Redis 7.0 with both allocators and keys of 8 to 100 characters';
 
 /** The `source` that formulas about measured memory use cite. */
-export const memory = 'measured on Redis 7.0 and 7.4 with both allocators, within 1%';
+export const memorySource = 'measured on Redis 7.0 and 7.4 with both allocators, within 1%';
 
-export const allocation = {
+export const allocatorFormulas = {
   'table.redis.leastStep': {
     label: 'smallest step between size classes',
     unit: 'B/row',
@@ -47,6 +48,6 @@ export const allocation = {
     unit: 'B/row',
     expression: 'redis.bundledAllocator > 0 ? redisEntryBundled : redisEntrySystem',
     note: 'A dictEntry, rounded up to an allocator size class.',
-    source: memory,
+    source: memorySource,
   },
 } as const satisfies Record<string, FigureDeclaration>;

@@ -1,5 +1,5 @@
 import { cite } from '../formula/figure.ts';
-import { allocated, stringSize } from './redis-allocator.ts';
+import { expressAllocatedSize, expressStringSize } from './redis-allocator.ts';
 
 const source = 'measured on Redis 8.8, Valkey 9.0 and Valkey 9.1 with the bundled allocator';
 
@@ -35,19 +35,19 @@ export const embeddedBytes = cite(source, {
   'table.redis.separateValueSize': {
     label: 'separate value string, before rounding',
     unit: 'B/row',
-    expression: stringSize('table.redis.valueLength'),
+    expression: expressStringSize('table.redis.valueLength'),
     note: 'A value that does not fit into the object has its own allocation.',
   },
   'table.redis.keyObject': {
     label: 'object with embedded key',
     unit: 'B/row',
-    expression: allocated('table.redis.objectSize'),
+    expression: expressAllocatedSize('table.redis.objectSize'),
     note: 'Rounded up to an allocator size class. An integer value needs no extra space.',
   },
   'table.redis.embeddedBytes': {
     label: 'key and value, with embedded keys',
     unit: 'B/row',
-    expression: `table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue > 0 ? ${allocated('table.redis.objectWithValueSize')} : table.redis.keyObject + ${allocated('table.redis.separateValueSize')}) : table.redis.keyObject`,
+    expression: `table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue > 0 ? ${expressAllocatedSize('table.redis.objectWithValueSize')} : table.redis.keyObject + ${expressAllocatedSize('table.redis.separateValueSize')}) : table.redis.keyObject`,
     note: 'All allocations of one key in Redis 8.2+ and Valkey 8.1+, excluding the hash tables.',
   },
   'table.redis.loadFactor': {

@@ -1,6 +1,6 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { choice, type DerivedInput } from '../inputs/profile.ts';
-import { allocated } from './redis-allocator.ts';
+import { expressAllocatedSize } from './redis-allocator.ts';
 
 export const groupInputs = {
   'redis.hashGroups': {
@@ -66,7 +66,7 @@ export const groupBytes = {
   'table.redis.memberBytes': {
     label: 'bytes per id in a key group',
     unit: 'B/row',
-    expression: `redis.sortedGroups > 0 ? table.redis.sortedMemberBytes : table.redis.packedGroups > 0 ? ${allocated('table.redis.packedSize')} / table.redis.idsPerGroup : table.redis.entry + table.redis.keyString + 1.5 * redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) / table.redis.idsPerGroup + redisSetBytes / table.redis.idsPerGroup`,
+    expression: `redis.sortedGroups > 0 ? table.redis.sortedMemberBytes : table.redis.packedGroups > 0 ? ${expressAllocatedSize('table.redis.packedSize')} / table.redis.idsPerGroup : table.redis.entry + table.redis.keyString + 1.5 * redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) / table.redis.idsPerGroup + redisSetBytes / table.redis.idsPerGroup`,
     note: 'In a hash table, each id needs an entry, a string and bucket space. In a listpack it needs little more than its characters.',
     source: grouped,
   },

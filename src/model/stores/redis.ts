@@ -1,9 +1,16 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { storeConstants } from '../formula/store-constants.ts';
-import { type DerivedInput, chosen, quantity } from '../inputs/profile.ts';
+import { type DerivedInput, readOptionalChoice, quantity } from '../inputs/profile.ts';
 import { countCharacters, type Layout, listKeyColumns, listValueColumns, sumOverIndexes } from '../schema/layout.ts';
-import { allocation, allocatorInputs, memory, stepFor, steps, stringSize } from './redis-allocator.ts';
+import {
+  allocatorFormulas,
+  allocatorInputs,
+  memorySource,
+  expressSizeClassStep,
+  sizeClassSource,
+  expressStringSize,
+} from './redis-allocator.ts';
 import { embeddedBytes } from './redis-embedded.ts';
 import { groupBytes, groupInputs } from './redis-groups.ts';
 import { layoutInputs } from './redis-layout.ts';
@@ -52,7 +59,7 @@ const settings = {
     note: '1 if inbox.memory is set and inbox.eviction tracks recency or frequency, so that each value needs its own object.',
     from: ['inbox.eviction', 'inbox.memory'],
     value: (profile) =>
-      /-(?:lru|lrm|lfu)$/.test(chosen(profile, 'inbox.eviction') ?? '') &&
+      /-(?:lru|lrm|lfu)$/.test(readOptionalChoice(profile, 'inbox.eviction') ?? '') &&
       quantity(profile, 'inbox.memory') !== undefined
         ? 1
         : 0,
@@ -64,7 +71,7 @@ const settings = {
 
 const bytes = {
   ...groupBytes,
-  ...allocation,
+  ...allocatorFormulas,
   ...embeddedBytes,
   'table.redis.tables': {
     label: 'hash tables per key',
@@ -76,23 +83,23 @@ const bytes = {
   'table.redis.keySize': {
     label: 'key string, before rounding',
     unit: 'B/row',
-    expression: stringSize('table.redis.keyLength'),
+    expression: expressStringSize('table.redis.keyLength'),
     note: 'The characters, a header and a terminator.',
-    source: memory,
+    source: memorySource,
   },
   'table.redis.keyStep': {
     label: 'allocation step of the key string',
     unit: 'B/row',
-    expression: stepFor('table.redis.keySize'),
+    expression: expressSizeClassStep('table.redis.keySize'),
     note: 'Sizes are rounded up to a multiple of it.',
-    source: steps,
+    source: sizeClassSource,
   },
   'table.redis.keyString': {
     label: 'key string',
     unit: 'B/row',
     expression: 'ceil(table.redis.keySize / table.redis.keyStep) * table.redis.keyStep',
     note: 'Rounded up to an allocator size class.',
-    source: memory,
+    source: memorySource,
   },
   'table.redis.valueSize': {
     label: 'value, before rounding',
@@ -105,9 +112,9 @@ const bytes = {
   'table.redis.valueStep': {
     label: 'allocation step of the value',
     unit: 'B/row',
-    expression: stepFor('table.redis.valueSize'),
+    expression: expressSizeClassStep('table.redis.valueSize'),
     note: 'Sizes are rounded up to a multiple of it.',
-    source: steps,
+    source: sizeClassSource,
   },
   'table.redis.value': {
     label: 'value',

@@ -3,7 +3,7 @@ import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { contentLength, listValueColumns, sumOf, sumOverIndexes } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
-import { deletedShare, pageReads } from './key-order.ts';
+import { dueShareFormula, declarePageReads } from './key-order.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { type LayoutInput, relational, type SizeModel, type Store } from './store.ts';
 
@@ -94,13 +94,13 @@ const sizeFormulas = cite(sections.otherStores, {
 
 const model: SizeModel = {
   figures: {
-    ...deletedShare,
+    ...dueShareFormula,
     ...sizeFormulas,
     ...cleanupIndex(
       `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes) / sqliteFillAscending * (${pageOverhead}) * (1 + table.dueShare)`,
     ),
     ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
-    ...pageReads({ bytesPerRow: 'table.heapBytesPerRow', pageBytes: 'sqlitePageBytes' }),
+    ...declarePageReads({ bytesPerRow: 'table.heapBytesPerRow', pageBytes: 'sqlitePageBytes' }),
   },
   derived: layoutInputs,
 };

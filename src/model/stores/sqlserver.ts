@@ -1,5 +1,5 @@
 import { cite } from '../formula/figure.ts';
-import { deletedShare, readLayout } from './key-order.ts';
+import { dueShareFormula, readLayout } from './key-order.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { layOutSqlserver } from './sqlserver-layout.ts';
 import { type LayoutInput, relational, type Store } from './store.ts';
@@ -115,7 +115,7 @@ export const sqlserver: Store = {
   partitionLimit: 15_000,
   model: {
     figures: {
-      ...deletedShare,
+      ...dueShareFormula,
       ...bytes,
       ...cleanupIndex(`table.sqlserver.cleanupIndexData * ${page} * ${withExpired}`),
       ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow'], 'table.sqlserver.rowData'),

@@ -1,13 +1,21 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { choice, chosen, type DerivedInput, findOwner, flag, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  type DerivedInput,
+  findOwningLibrary,
+  flag,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { defineColumn, type Layout } from '../schema/layout.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { layOutKeys, plainTable } from './inbox.ts';
 import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
 
 export const asksForClaims = (profile: Profile): boolean =>
-  [chosen(profile, 'design'), chosen(profile, 'practices.reliesOn')].includes('claim');
+  [readOptionalChoice(profile, 'design'), readOptionalChoice(profile, 'practices.reliesOn')].includes('claim');
 
 /** Whether no dedup key can commit with the effect, or the profile asks for claims anyway. */
 export const mayUseClaims = (profile: Profile): boolean =>
@@ -72,7 +80,7 @@ export const claimInputs = {
     unit: '1',
     note: '1 if a library makes the claims, otherwise absent.',
     from: ['library'],
-    value: (profile) => (findOwner(profile) && asksForClaims(profile) ? 1 : Number.NaN),
+    value: (profile) => (findOwningLibrary(profile) && asksForClaims(profile) ? 1 : Number.NaN),
   },
   'inbox.claim.held': {
     label: 'required claim duration',

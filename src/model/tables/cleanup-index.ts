@@ -1,5 +1,12 @@
 import { lacksCleanup } from '../inputs/library.ts';
-import { chosen, type DerivedInput, findOwner, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
+import {
+  readOptionalChoice,
+  type DerivedInput,
+  findOwningLibrary,
+  type Profile,
+  quantity,
+  type TableSection,
+} from '../inputs/profile.ts';
 import { isNamedLike } from '../schema/column-names.ts';
 import { type Fields, findDeclaredTable, listRecords } from '../schema/declared-table.ts';
 import { isSameName } from '../schema/library-table.ts';
@@ -22,11 +29,11 @@ export function findMissingIndex(
   section: TableSection,
   { columns, indexes, arrival }: DeclaredTable,
 ): MissingIndex | undefined {
-  if (chosen(profile, `${section}.retention.kind`) === 'drop-partitions') return undefined;
+  if (readOptionalChoice(profile, `${section}.retention.kind`) === 'drop-partitions') return undefined;
   const leading = indexes
     .filter(({ kind, rows }) => kind !== 'hash' && rows > 0)
     .flatMap((index) => index.columns.find((column) => isTime(column) || column.values !== 'few') ?? []);
-  const owner = findOwner(profile, section);
+  const owner = findOwningLibrary(profile, section);
   const known = (owner ?? profile.likelyLibrary)?.table;
   const age = columns.find(({ name }) => isSameName(name, known?.age.column));
   // A library's own cleanup filters on one column, whereas the user's job can use any time.
@@ -54,7 +61,7 @@ function append(profile: Profile, section: TableSection, part: 'columns' | 'inde
 function addIndex(profile: Profile, section: TableSection): Profile {
   const missing = findJobIndex(profile, section);
   if (missing === undefined) return profile;
-  const name = missing.time?.name ?? findOwner(profile, section)?.table?.age.column ?? 'cleanup_time';
+  const name = missing.time?.name ?? findOwningLibrary(profile, section)?.table?.age.column ?? 'cleanup_time';
   const timed = missing.time ? profile : append(profile, section, 'columns', { name, type: 'timestamptz' });
   return append(timed, section, 'indexes', { columns: name });
 }

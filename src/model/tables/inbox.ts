@@ -1,6 +1,6 @@
 import {
   choice,
-  chosen,
+  readOptionalChoice,
   type DerivedInput,
   type Intermediate,
   isOpen,
@@ -109,7 +109,7 @@ export const statedInbox: TableSpec = {
   appliesTo: () => true,
   from: [...partitionedTable.from, 'design'],
   cleanup: (profile, store) => {
-    const design = chosen(profile, 'design');
+    const design = readOptionalChoice(profile, 'design');
     // A preset does not partition the user's own table.
     const isPlain =
       design === 'inbox-table' ||

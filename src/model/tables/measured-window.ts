@@ -1,16 +1,16 @@
 import { constants } from '../formula/constants.ts';
-import { chosen, findOwner, type Profile, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
 import { inboxCleanup, partitionLength } from './inbox.ts';
 import { keepsKeysForever } from './uncleaned.ts';
 
 /** The input with the window of the table that runs today. */
 export const findWindowInput = (profile: Profile): 'inbox.window' | 'inbox.shortWindow.length' =>
-  chosen(profile, 'practices.reliesOn') === 'stored-position' ? 'inbox.shortWindow.length' : 'inbox.window';
+  readOptionalChoice(profile, 'practices.reliesOn') === 'stored-position' ? 'inbox.shortWindow.length' : 'inbox.window';
 
 /** Whether the user has a table, and nothing says how long it keeps its rows. The window of a preset is not theirs. */
 export const isCleanupUnknown = (profile: Profile): boolean =>
   profile.inputs.has('inbox.table.columns') &&
-  findOwner(profile) === undefined &&
+  findOwningLibrary(profile) === undefined &&
   !keepsKeysForever(profile) &&
   [findWindowInput(profile), 'inbox.rowRetention'].every((path) =>
     ['default', 'preset'].includes(profile.inputs.get(path)?.origin.kind ?? 'default'),

@@ -1,5 +1,5 @@
 import { retentionInputs, warehouseInputs } from '../delivery/broker-retention.ts';
-import { choice, chosen, type DerivedInput, isOpen, type Profile, quantity } from '../inputs/profile.ts';
+import { choice, readOptionalChoice, type DerivedInput, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { statedInbox } from './inbox.ts';
 import { claimInputs } from './claims.ts';
@@ -22,7 +22,7 @@ const sampledEvictionRetention = 0.6;
  * - `random`: any key can be evicted. That includes LFU, because all keys are used equally often.
  */
 function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random' {
-  const policy = chosen(profile, 'inbox.eviction');
+  const policy = readOptionalChoice(profile, 'inbox.eviction');
   if (policy === undefined) return 'none';
   // A volatile policy finds nothing to evict among keys without an expiry.
   const keepsAll =
@@ -33,7 +33,7 @@ function evictionOf(profile: Profile): 'none' | 'refuses' | 'sampled' | 'random'
   return /-(?:lru|lrm|ttl)$/.test(policy) ? 'sampled' : 'random';
 }
 
-const expiresWholeSet = (profile: Profile): boolean => chosen(profile, 'practices.expiry') === 'whole-set';
+const expiresWholeSet = (profile: Profile): boolean => readOptionalChoice(profile, 'practices.expiry') === 'whole-set';
 
 /** Which keys the store removes when it reaches its count limit. */
 const readCountLimitEviction = (profile: Profile): 'oldest' | 'half' | 'all' => choice(profile, 'inbox.forgets');
@@ -127,4 +127,6 @@ export const retentionLimitInputs = {
 
 /** If the store evicts keys under memory pressure, a clause that completes "the window is long enough only if". */
 export const evictionProviso = (profile: Profile): string | undefined =>
-  (chosen(profile, 'inbox.eviction') ?? 'noeviction') === 'noeviction' ? undefined : 'nothing else fills the server';
+  (readOptionalChoice(profile, 'inbox.eviction') ?? 'noeviction') === 'noeviction'
+    ? undefined
+    : 'nothing else fills the server';

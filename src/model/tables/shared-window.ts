@@ -1,6 +1,6 @@
 // A window that the user states next to a store of their own is how long that store keeps its keys, whichever design
 // the planner selects. It therefore sets the window of a dedup table too.
-import { choice, isTyped, type Profile, text, withValues } from '../inputs/profile.ts';
+import { choice, isUserEntered, type Profile, text, withValues } from '../inputs/profile.ts';
 import { databaseOf, keysAreSeparate } from '../stores/index.ts';
 
 export const dedupTableWindowPath = 'inbox.shortWindow.length';
@@ -27,7 +27,12 @@ const hasOwnStore = (profile: Profile): boolean =>
 export function shareWindow(stated: Profile): Profile {
   const profile = unshareWindow(stated);
   const window = profile.inputs.get('inbox.window');
-  if (window === undefined || !isTyped(window) || profile.inputs.has(dedupTableWindowPath) || !hasOwnStore(profile))
+  if (
+    window === undefined ||
+    !isUserEntered(window) ||
+    profile.inputs.has(dedupTableWindowPath) ||
+    !hasOwnStore(profile)
+  )
     return profile;
   const { value, written, origin } = window;
   const dedupTableWindow = { path: dedupTableWindowPath, value, written, origin, followsWindow: true } as const;

@@ -2,7 +2,15 @@ import { markedBy, publishesOnly } from '../delivery/relay.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Library } from '../inputs/library.ts';
-import { choice, chosen, type DerivedInput, findOwner, memoize, type Profile, quantity } from '../inputs/profile.ts';
+import {
+  choice,
+  readOptionalChoice,
+  type DerivedInput,
+  findOwningLibrary,
+  memoize,
+  type Profile,
+  quantity,
+} from '../inputs/profile.ts';
 import { findInsertOrder, listDeclaredPaths } from '../schema/declared-table.ts';
 import { findCleanupIndex, findSizedShape } from '../schema/layout.ts';
 import { storeOf, stores } from '../stores/index.ts';
@@ -28,10 +36,10 @@ const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | u
 
 /** A delete takes the place of the last update, and a key that is stored apart from the effect commits on its own. */
 function findLibraryWrites({ profile, section }: TableContext, { role }: TableSpec): Library['writes'] | undefined {
-  const writes = role === 'offsets' ? undefined : findOwner(profile, section)?.writes;
+  const writes = role === 'offsets' ? undefined : findOwningLibrary(profile, section)?.writes;
   if (writes === undefined) return undefined;
   if (section === 'outbox') return { ...writes, updates: writes.updates - Number(markedBy(profile) === 'delete') };
-  const isApart = (chosen(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
+  const isApart = (readOptionalChoice(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
   return { ...writes, ownCommits: Math.max(writes.ownCommits, Number(isApart)) };
 }
 

@@ -7,7 +7,7 @@ import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, dropsKeyPartitions, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { listSetup, type Setup } from '../designs/setup.ts';
 import { constants } from '../formula/constants.ts';
-import { chosen, isOpen, quantity } from '../inputs/profile.ts';
+import { readOptionalChoice, isOpen, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith, describeCleanupCondition, describeKeyCondition } from '../recommend/review.ts';
@@ -154,7 +154,8 @@ function requireOneEffect({ profile }: DesignContext, design: Design): readonly 
 
 /** Auto-commit is at-least-once only if the handler finishes its records before it polls again. */
 function requireLateCommit({ profile }: DesignContext, design: Design): readonly Need[] {
-  const isInDoubt = chosen(profile, 'practices.progress') === 'auto-commit' && isOpen(profile, 'practices.handsOff');
+  const isInDoubt =
+    readOptionalChoice(profile, 'practices.progress') === 'auto-commit' && isOpen(profile, 'practices.handsOff');
   const heading = { id: 'commit-follows-the-effect', kind: 'guarantee', inputs: ['practices.handsOff'] } as const;
   return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
 }

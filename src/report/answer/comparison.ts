@@ -15,7 +15,7 @@ import {
   toFigure,
   usesWindow,
 } from '../../model/index.ts';
-import { isFromPreset, isStated, isTyped, namePartition, quantity } from '../../model/inputs.ts';
+import { isFromPreset, isStated, isUserEntered, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { type Cell, plainText, printTable, type Table } from '../content.ts';
 import { listHeadlineColumns, printExpense } from '../headline.ts';
@@ -41,7 +41,7 @@ export interface LabelledRow extends ComparedDesign {
 export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison): ComparedDesign | undefined {
   const hasWindow = ({ design, plan }: ComparedDesign): boolean =>
     usesWindow(design) && quantity(plan.profile, 'inbox.window') === quantity(stated.profile, 'inbox.window');
-  return isTyped(stated.profile.inputs.get('inbox.window')) && !(advised && hasWindow(advised))
+  return isUserEntered(stated.profile.inputs.get('inbox.window')) && !(advised && hasWindow(advised))
     ? rows.find(hasWindow)
     : undefined;
 }

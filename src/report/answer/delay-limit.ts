@@ -9,7 +9,7 @@ import {
   type Plan,
   type Requirement,
 } from '../../model/index.ts';
-import { hasTrait, isFromPreset, isOpen, isTyped, quantity } from '../../model/inputs.ts';
+import { hasTrait, isFromPreset, isOpen, isUserEntered, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { omitUndefined, templateText } from '../template.ts';
@@ -60,7 +60,11 @@ interface DelayLimit {
 function explainMargin({ profile }: Plan, seconds: number): string {
   const input = 'producer.upstreamHorizon';
   const delay = quantity(profile, input) ?? Infinity;
-  const owner = isTyped(profile.inputs.get(input)) ? 'your' : isFromPreset(profile, input) ? "the preset's" : 'its';
+  const owner = isUserEntered(profile.inputs.get(input))
+    ? 'your'
+    : isFromPreset(profile, input)
+      ? "the preset's"
+      : 'its';
   return !isOpen(profile, input) && delay < seconds
     ? `, which is ${owner} ${printEstimate(delay, 's')} plus a margin`
     : '';

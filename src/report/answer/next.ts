@@ -9,7 +9,14 @@ import {
   type Plan,
   publishesOnly,
 } from '../../model/index.ts';
-import { findOwner, isExplicit, isStated, lacksCleanup, type Origin, type Profile } from '../../model/inputs.ts';
+import {
+  findOwningLibrary,
+  isExplicit,
+  isStated,
+  lacksCleanup,
+  type Origin,
+  type Profile,
+} from '../../model/inputs.ts';
 import type { Inline, Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -113,7 +120,7 @@ function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
   const { likelyLibrary } = plan.profile;
   if (likelyLibrary && awaitsLibrary(plan))
     return ['Next: plan again with ', { code: `--library ${likelyLibrary.id}` }, '. '];
-  const owner = findOwner(plan.profile);
+  const owner = findOwningLibrary(plan.profile);
   if (problem === undefined && owner && !lacksCleanup(owner)) return [];
   const advised = writeValues(adviseInterval(plan)?.values ?? {});
   if (problem !== undefined) return describeReplanning(plan, problem, advised);

@@ -10,7 +10,7 @@ import {
   type Plan,
   type Uncertainty,
 } from '../../model/index.ts';
-import { isTyped } from '../../model/inputs.ts';
+import { isUserEntered } from '../../model/inputs.ts';
 import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinWithCommas, type Text } from '../content.ts';
@@ -46,7 +46,7 @@ function describeHarmless(plan: Plan): readonly Text[] {
       (finding) =>
         isHarmlessNote(finding, plan.profile) && !(enablesIdempotence && isOfRule(finding, 'producer.idempotence-off')),
     )
-    .filter(({ inputs: [first = ''] = [] }) => isTyped(plan.profile.inputs.get(first)))
+    .filter(({ inputs: [first = ''] = [] }) => isUserEntered(plan.profile.inputs.get(first)))
     .map(({ message }) => templateText(message, plan));
 }
 

@@ -1,5 +1,5 @@
 import { describeTableConditions, designOf, type DesignReview, type Plan } from '../../model/index.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwningLibrary } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -55,7 +55,7 @@ export function listRecommendations(stated: Plan, fixed: Plan, steps: readonly S
     ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, texts, ...rest),
     startsWithName: true,
   });
-  const library = findOwner(profile);
+  const library = findOwningLibrary(profile);
   // The design of a library was neither chosen by the user nor compared with others.
   if (library && fixed.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
   if (review === undefined) {

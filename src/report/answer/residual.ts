@@ -9,7 +9,7 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
-import { chosen } from '../../model/inputs.ts';
+import { readOptionalChoice } from '../../model/inputs.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
 
@@ -30,7 +30,7 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   // If a design removes nothing, the duplicates of the plan are its count.
   const isCounted = lost > 0 || missed !== read('duplicates.total') || hasClaims;
   const hasFailover = hasClaims && storeOf(profile).medium === 'memory' && canLoseKeysInFailover(profile);
-  const effect = chosen(profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
+  const effect = readOptionalChoice(profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
   const isCertain = lost === 0 && guarantee !== 'separate-store';
   const sentences = omitUndefined<Text>([
     hasClaims

@@ -17,7 +17,15 @@ import {
   type Design,
   type Plan,
 } from '../../model/index.ts';
-import { findOwner, hasTrait, isFromPreset, isOpen, isStated, isTyped, joinWords } from '../../model/inputs.ts';
+import {
+  findOwningLibrary,
+  hasTrait,
+  isFromPreset,
+  isOpen,
+  isStated,
+  isUserEntered,
+  joinWords,
+} from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 
@@ -70,13 +78,13 @@ function describeOrigin({ profile, corrected }: Plan): string {
   if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you stated';
   return isOpen(profile, input)
     ? ', as a margin for late duplicates'
-    : `, the default of ${findOwner(profile)?.name ?? 'this system'}`;
+    : `, the default of ${findOwningLibrary(profile)?.name ?? 'this system'}`;
 }
 
 /** A redrive long after the window looks unsafe unless the reason is given. */
 export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design): string | undefined =>
   hasDedupTable(design) &&
-  isTyped(profile.inputs.get('horizons.deadLetter')) &&
+  isUserEntered(profile.inputs.get('horizons.deadLetter')) &&
   shortWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
     ? 'A dead letter keeps its key until it is redriven.'
     : undefined;
@@ -139,7 +147,7 @@ export function describeCovered(plan: Plan, design: Design): string | undefined 
   const longest = findLongest(horizons);
   const named = hasDedupTable(design) ? 'upstream' : usesWindow(design) && longest?.id;
   const covered = listCoveredDelays(plan, design)
-    .filter(({ id, input }) => id !== named && isTyped(profile.inputs.get(input)))
+    .filter(({ id, input }) => id !== named && isUserEntered(profile.inputs.get(input)))
     .map((delay) => `${nameBriefly(delay)} ({${delay.input}})`);
   return covered.length === 0 ? undefined : `The design covers your ${joinWords(covered)}.`;
 }

@@ -12,7 +12,7 @@ import {
   type Requirement,
   usesOutbox,
 } from '../../model/index.ts';
-import { chosen } from '../../model/inputs.ts';
+import { readOptionalChoice } from '../../model/inputs.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { listLimitInputs } from '../sections/limits.ts';
 import { omitUndefined, templateText } from '../template.ts';
@@ -145,7 +145,7 @@ export function listConditions(
   const setups = new Map(listSetup(plan.profile, design).map((setup) => [setup.id, setup]));
   // A requirement of every database application is minor, but its breach loses messages like any other.
   const usual = listOpenLimits(plan, design.key).filter(
-    ({ id }) => setups.get(id)?.brief !== undefined && chosen(plan.profile, 'effect.harm') !== 'none',
+    ({ id }) => setups.get(id)?.brief !== undefined && readOptionalChoice(plan.profile, 'effect.harm') !== 'none',
   );
   const open = [...listMainLimits(plan, design.key), ...usual];
   const delays = open.filter(({ seconds }) => seconds !== undefined);

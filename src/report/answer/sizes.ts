@@ -16,7 +16,7 @@ import {
   readResults,
   usesOutbox,
 } from '../../model/index.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwningLibrary } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinWithCommas, joinSentences, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
@@ -44,7 +44,7 @@ export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
     return profile.inputs.has('outbox.rowRetention') ? [] : [['Not sized (', { code: 'outbox.rowRetention' }, ').']];
   const { vcpus = 0, iops = 0, diskBytes = 0 } = provisioning.outbox ?? {};
   const isSlight = vcpus < negligible.vcpus && iops < negligible.iops && diskBytes < negligible.disk;
-  const library = findOwner(profile, 'outbox');
+  const library = findOwningLibrary(profile, 'outbox');
   const sentences = omitUndefined<Text>([
     library && `${library.name}'s table:`,
     ...(before.size?.grows && !after.size.grows ? describeFootprint(before) : []),

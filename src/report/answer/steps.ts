@@ -26,7 +26,7 @@ import {
   dedupTable,
   storeName,
 } from '../../model/index.ts';
-import { findOwner, flag, isOpen, namePartition, quantity } from '../../model/inputs.ts';
+import { findOwningLibrary, flag, isOpen, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { classifyCause } from '../diagram/missed.ts';
@@ -139,7 +139,7 @@ function listKeySteps(stated: Plan, fixed: Plan, design: Design): readonly Step[
   const needsKey = design
     .conditions(context)
     .some(({ id, input }) => input === 'practices.key' || id === 'effect-has-a-key');
-  const table = findOwner(profile) ? undefined : findKeyTable(design);
+  const table = findOwningLibrary(profile) ? undefined : findKeyTable(design);
   const fence = table?.role === 'claims' ? 'Complete a claim only while you hold it.' : undefined;
   const cleanup = table && !isUncleaned(profile, table.role) ? describeCleanup(cleanupOf(profile, table)) : undefined;
   const { only } = describeShare(fixed, design);
@@ -192,7 +192,7 @@ function describeProducer({ profile }: Plan, { components }: Design): Template {
  */
 export function listSteps(stated: Plan, fixed: Plan, key: string): readonly Step[] {
   const design = designOf({ key });
-  const hasOffsets = design.explain === 'offsets' && findOwner(fixed.profile) === undefined;
+  const hasOffsets = design.explain === 'offsets' && findOwningLibrary(fixed.profile) === undefined;
   return [
     ...(hasOffsets ? listOffsetSteps : listKeySteps)(stated, fixed, design),
     ...writeStep(fixed, describeScale(stated, fixed, design)),

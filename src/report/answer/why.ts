@@ -21,7 +21,7 @@ import {
   type Question,
   usesWindow,
 } from '../../model/index.ts';
-import { hasOneWindow, isTyped, joinWords } from '../../model/inputs.ts';
+import { hasOneWindow, isUserEntered, joinWords } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { plainText } from '../content.ts';
 import { printExpense } from '../headline.ts';
@@ -130,7 +130,7 @@ function weighRival(
 function describeIdleWindow(plan: Plan, design: Design): string | undefined {
   const { profile } = plan;
   const isUsed = boundsMerge(plan, design) || usesWindow(design) || (hasDedupTable(design) && hasOneWindow(profile));
-  return isUsed || publishesOnly(profile) || !isTyped(profile.inputs.get('inbox.window'))
+  return isUsed || publishesOnly(profile) || !isUserEntered(profile.inputs.get('inbox.window'))
     ? undefined
     : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
 }

@@ -1,4 +1,12 @@
-import { chosen, findOwner, isDefault, isFunction, isOpen, namePartition, quantity } from '../../model/inputs.ts';
+import {
+  readOptionalChoice,
+  findOwningLibrary,
+  isDefault,
+  isFunction,
+  isOpen,
+  namePartition,
+  quantity,
+} from '../../model/inputs.ts';
 import { databaseOf, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
 import { printCount, printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
@@ -46,7 +54,7 @@ const shortenName = (name: string): string =>
 
 function describeSource(profile: Plan['profile']): string {
   const { inputs } = profile;
-  if (chosen(profile, 'source.kind') === 'log')
+  if (readOptionalChoice(profile, 'source.kind') === 'log')
     return isOpen(profile, 'source.partitions') ? 'a partitioned log' : 'a log';
   return inputs.get('source.pushes')?.value === true ? 'webhooks' : 'a queue';
 }
@@ -64,13 +72,13 @@ function listStages({ profile, systems }: Plan): readonly string[] {
       profile.inputs.has('source.system') || !isDefault(profile, 'source.kind') ? broker : 'broker',
     ];
   }
-  const kind = effects[chosen(profile, 'effect.kind') ?? ''];
+  const kind = effects[readOptionalChoice(profile, 'effect.kind') ?? ''];
   // A database that is named for a call only holds the keys.
   const isStore = kind !== undefined && databaseOf(profile) !== undefined;
   const isInvoked = isFunction(profile) && profile.framework === undefined;
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');
   return omitUndefined([
-    usesOutbox(profile) && !findOwner(profile, 'outbox') ? 'outbox' : undefined,
+    usesOutbox(profile) && !findOwningLibrary(profile, 'outbox') ? 'outbox' : undefined,
     broker,
     isInvoked ? (isOnAws ? 'Lambda' : 'function') : undefined,
     profile.framework?.name,

@@ -8,7 +8,7 @@ import {
   publishesOnly,
   storeName,
 } from '../../model/index.ts';
-import { chosen, isDefault, type Role, sentenceCase } from '../../model/inputs.ts';
+import { readOptionalChoice, isDefault, type Role, sentenceCase } from '../../model/inputs.ts';
 import { amountOf, joinWithCommas, type Text, type Tone } from '../content.ts';
 import { fillTemplate, omitUndefined, templateText } from '../template.ts';
 import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
@@ -42,7 +42,7 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
   const system = (role: Role): string | undefined =>
     plan.systems.find((each) => each.role === role)?.name.replace(/ \(.*\)$/, '');
   const hasConsumer = !publishesOnly(plan.profile);
-  const isLog = chosen(plan.profile, 'source.kind') === 'log';
+  const isLog = readOptionalChoice(plan.profile, 'source.kind') === 'log';
   const stages: readonly Stage[] = [
     {
       id: 'producer',
@@ -74,7 +74,7 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
 }
 
 function nameTarget({ profile }: Plan): string {
-  const kind = chosen(profile, 'effect.kind');
+  const kind = readOptionalChoice(profile, 'effect.kind');
   if (kind === 'external-call') return 'External service';
   return kind === 'broker-write' ? 'Output topic' : 'Store';
 }

@@ -1,5 +1,5 @@
 import { type Design, designOf, type Headline, measureDesign, type Plan, reliesOnWindow } from '../../model/index.ts';
-import { findOwner, sentenceCase } from '../../model/inputs.ts';
+import { findOwningLibrary, sentenceCase } from '../../model/inputs.ts';
 import { qualifyTitle } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
@@ -65,7 +65,7 @@ function showCost({ cost: estimate }: Plan, { cost, size }: Headline, bill: numb
 export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAnswer): Html {
   const design = designOf({ key });
   const headline = measureDesign(plan, design);
-  const library = key === plan.selected.key ? findOwner(plan.profile) : undefined;
+  const library = key === plan.selected.key ? findOwningLibrary(plan.profile) : undefined;
   const role = library
     ? `Built into ${library.name}`
     : key === plan.recommendation.key

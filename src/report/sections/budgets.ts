@@ -1,4 +1,4 @@
-import type { BudgetOutcome, BudgetVerdict, Measured } from '../../model/index.ts';
+import type { BudgetOutcome, BudgetVerdict, BudgetAmount } from '../../model/index.ts';
 import { amountText, type Cell, type ListItem, printAmounts, type Section, type TableColumn } from '../content.ts';
 
 /**
@@ -62,7 +62,7 @@ export function describeReplaced(verdict: BudgetVerdict): string {
 }
 
 /** Formats the numbers of one budget together, so that a value just over its limit does not print like the limit. */
-function printMeasured(numbers: readonly (Measured | undefined)[]): string[] {
+function printMeasured(numbers: readonly (BudgetAmount | undefined)[]): string[] {
   const amounts = numbers.map((number) => number && { value: number.value, unit: number.unit ?? '1' });
   const printed = printAmounts(amounts.filter((amount) => amount !== undefined));
   return amounts.map((amount) => (amount === undefined ? '–' : amountText(amount, printed)));

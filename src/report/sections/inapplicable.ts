@@ -1,5 +1,5 @@
 import { type DesignVerdict, omitOutbox, type Plan } from '../../model/index.ts';
-import { findOwner, joinWords } from '../../model/inputs.ts';
+import { findOwningLibrary, joinWords } from '../../model/inputs.ts';
 import type { Paragraph } from '../content.ts';
 import { groupBy } from '../group-by.ts';
 import { paragraph } from '../template.ts';
@@ -43,7 +43,7 @@ export const listRejected = (plan: Plan): readonly DesignVerdict[] =>
   plan.designs.filter(
     (design, at, all) =>
       // A library leaves no choice.
-      findOwner(plan.profile) === undefined &&
+      findOwningLibrary(plan.profile) === undefined &&
       design.rejected !== undefined &&
       all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
   );

@@ -11,7 +11,7 @@ import {
   statesDatabase,
   storeOf,
 } from '../../model/index.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwningLibrary } from '../../model/inputs.ts';
 import { printCount, printEstimate, printPercent, printSignificant } from '../../units/index.ts';
 import { type Amount, amountText, type Inline, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
@@ -137,7 +137,7 @@ export function describeProducer(plan: Plan): Text | undefined {
   const price =
     outbox.usageMonthly === undefined ? '' : ` The outbox costs ${printCost(outbox.usageMonthly)} per month.`;
   return [
-    `${findOwner(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
+    `${findOwningLibrary(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
     ...iops,
     ' and ',
     { value: outbox.walPerSecond, unit: 'B/s', digits: 2 },

@@ -23,7 +23,7 @@ import {
   printUtilization,
   resourceLabels,
 } from './load.ts';
-import { findOwner } from '../../model/inputs.ts';
+import { findOwningLibrary } from '../../model/inputs.ts';
 import { printHeadline } from '../headline.ts';
 import { listWatched } from './watch.ts';
 
@@ -80,7 +80,7 @@ function describeUtilization(plan: Plan, design: DesignResources): Text {
 export function loadSection(plan: Plan): Section | undefined {
   const { profile, provisioning, recommendation } = plan;
   const isCompared = ({ weaker, key }: DesignResources): boolean =>
-    key === recommendation.key || (!weaker && !findOwner(profile));
+    key === recommendation.key || (!weaker && !findOwningLibrary(profile));
   const designs = provisioning.designs.filter(
     (each) => each.dataBytes !== undefined && (each.selected || isCompared(each)),
   );

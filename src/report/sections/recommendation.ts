@@ -9,7 +9,7 @@ import {
   isSimpler,
   type DesignVerdict,
   measureDesign,
-  nameBeside,
+  nameAlternative,
   type Plan,
   type QueueAlternative,
 } from '../../model/index.ts';
@@ -91,7 +91,7 @@ export function listAlternatives(plan: Plan, comparison: DesignComparison): read
     .filter((verdict) => findObstacle(verdict) === undefined)
     .map((verdict) => ({
       ...describeAlternative(plan, comparison, verdict),
-      name: nameBeside(plan.recommendation, verdict),
+      name: nameAlternative(plan.recommendation, verdict),
     }));
   return groupBy(items, ({ text }) => plainText(text)).map((same) => ({
     mark: same[0].mark,

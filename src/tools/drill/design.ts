@@ -5,7 +5,7 @@ import { createDialect as createMysql, mysqlScript } from '../../ddl/mysql.ts';
 import { createDialect as createPostgres, postgresScript } from '../../ddl/postgres.ts';
 import { layOutRow } from '../../ddl/row.ts';
 import { pauseLimit } from '../../ddl/schedule.ts';
-import { type ApplicationStatement, numbered, positional } from '../../ddl/script.ts';
+import { type ApplicationStatement, toNumberedPlaceholders, toPositionalPlaceholders } from '../../ddl/script.ts';
 import { applyEffect, commit } from '../../ddl/transactions.ts';
 import type { Plan } from '../../model/index.ts';
 import { claimSeconds, shortenClaims } from './claims.ts';
@@ -84,6 +84,6 @@ function collectClaims(find: (name: string) => ApplicationStatement | undefined)
 /** The effect alone, without dedup. */
 export function createBaseline(dialect: SqlDialect, schema: string): Application {
   const sql = `UPDATE ${schema}.account SET balance = balance + :amount WHERE id = :account`;
-  const bind = dialect === 'postgres' ? numbered : positional;
+  const bind = dialect === 'postgres' ? toNumberedPlaceholders : toPositionalPlaceholders;
   return { transaction: bind([{ name: 'effect', sql, notes: [] }]), key: {}, deviations: [] };
 }

@@ -1,6 +1,6 @@
 import type { DrillDocument } from './document.ts';
 import { usesStableSourceId } from '../../model/index.ts';
-import { chosen, flag, isStated, type Profile } from '../../model/inputs.ts';
+import { readOptionalChoice, flag, isStated, type Profile } from '../../model/inputs.ts';
 import type { Deviation } from './consumer/config.ts';
 
 /** How the consumers reproduce each practice. An empty list means that the printed SQL already follows it. */
@@ -18,7 +18,7 @@ function reproduce(profile: Profile, path: string, value: string): readonly Devi
   if (path !== 'practices.handsOff') return reproductions[path]?.[value];
   if (flag(profile, path) !== true) return [];
   // Auto-commit does not wait for work that was handed to another thread.
-  return chosen(profile, 'practices.progress') === 'auto-commit' ? ['early-ack'] : undefined;
+  return readOptionalChoice(profile, 'practices.progress') === 'auto-commit' ? ['early-ack'] : undefined;
 }
 
 const listStated = (profile: Profile): readonly { readonly path: string; readonly value: string }[] =>

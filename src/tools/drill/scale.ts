@@ -1,6 +1,6 @@
 import type { DrillDocument } from './document.ts';
 import { commitRule } from '../../model/index.ts';
-import { chosen, type Profile, quantity } from '../../model/inputs.ts';
+import { readOptionalChoice, type Profile, quantity } from '../../model/inputs.ts';
 import { printQuantity, type Unit } from '../../units/index.ts';
 import type { AckPolicy, HandlerSettings } from './consumer/config.ts';
 
@@ -52,7 +52,7 @@ export function scaleConsumer(profile: Profile, isLog: boolean, rate: number): S
     return { by, messages: clampBatch(by === 'fetch' ? 'consumer.fetch' : 'consumer.commitEvery') };
   };
   const scaleAcks = (): AckPolicy => {
-    if (chosen(profile, 'consumer.acknowledge') === 'batch')
+    if (readOptionalChoice(profile, 'consumer.acknowledge') === 'batch')
       return { by: 'count', messages: clampBatch('consumer.batch') };
     // Several applied but unacknowledged messages imply a batch, even if the profile does not say so.
     const isBatched = (quantity(profile, 'consumer.unacked') ?? 0) > 1;

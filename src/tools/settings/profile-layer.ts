@@ -6,7 +6,7 @@ import {
   createRuleContext,
   evaluateProfile,
   findStore,
-  type Found,
+  type RuleResult,
   type Level,
   rules,
   runRule,
@@ -314,7 +314,7 @@ export function emptyLayer(file: string): SettingsLayer {
 
 /** Adapts a rule of a full plan to run on settings alone. Metrics that need a plan evaluate to NaN. */
 function adaptToSettings(rule: (typeof rules)[number]): SettingsRule {
-  const check = ({ profile }: { readonly profile: Profile }): Found | undefined => {
+  const check = ({ profile }: { readonly profile: Profile }): RuleResult | undefined => {
     // `lease.heldAtMost` is the longest time that a handler may hold a message. These rules need it, and settings alone
     // determine it.
     const read = (id: string): number => (id === 'lease.heldAtMost' ? evaluateProfile(profile).read(id) : Number.NaN);

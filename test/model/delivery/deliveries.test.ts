@@ -2,15 +2,15 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { inputNumber } from '../../../src/model/evaluation/input-values.ts';
 import {
-  deliveriesWithin,
-  deliveryIntervals,
-  firstLongEnough,
-  lastOffset,
-  mostWithin,
+  countDeliveriesWithin,
+  listDeliveryTimeouts,
+  findFirstLongEnough,
+  computeLastDeliveryTime,
+  countPeakDeliveries,
 } from '../../../src/model/delivery/deliveries.ts';
 import { type Given, log, profileOf } from '../given.ts';
 
-const intervalsOf = (given: Given) => deliveryIntervals(profileOf(given));
+const intervalsOf = (given: Given) => listDeliveryTimeouts(profileOf(given));
 const numberOf = (given: Given, name: string) => inputNumber(profileOf(given), name);
 
 /** Times at which a broker hands a message out again while nobody settles it, walked through one after the other. */
@@ -57,27 +57,27 @@ describe('the deliveries that start before processing ends', () => {
   test('match a step-by-step simulation', () => {
     fc.assert(
       fc.property(curve, fc.integer({ min: 1, max: 400 }), (intervals, work) => {
-        expect(deliveriesWithin(intervals, work)).toBe(startsOf(intervals, work).length);
+        expect(countDeliveriesWithin(intervals, work)).toBe(startsOf(intervals, work).length);
       }),
     );
   });
 
   test('are one if the processing time equals the visibility timeout, despite floating-point error', () => {
-    expect(deliveriesWithin([30], 30)).toBe(1);
-    expect(deliveriesWithin([0.1], 0.3)).toBe(3);
-    expect(deliveriesWithin([0.1], 0.1 + 0.2)).toBe(3);
+    expect(countDeliveriesWithin([30], 30)).toBe(1);
+    expect(countDeliveriesWithin([0.1], 0.3)).toBe(3);
+    expect(countDeliveriesWithin([0.1], 0.1 + 0.2)).toBe(3);
   });
 
   test('are unbounded with an interval of 0, and one with an infinite interval', () => {
-    expect(deliveriesWithin([0], 1)).toBe(Infinity);
-    expect(deliveriesWithin([Infinity], 1e9)).toBe(1);
+    expect(countDeliveriesWithin([0], 1)).toBe(Infinity);
+    expect(countDeliveriesWithin([Infinity], 1e9)).toBe(1);
   });
 });
 
 test('firstLongEnough finds the first delivery whose timeout covers the processing time', () => {
-  expect(firstLongEnough([1, 5, 30], 8)).toBe(3);
-  expect(firstLongEnough([2, 9, 4], 9)).toBe(2);
-  expect(firstLongEnough([1, 5], 8)).toBe(Infinity);
+  expect(findFirstLongEnough([1, 5, 30], 8)).toBe(3);
+  expect(findFirstLongEnough([2, 9, 4], 9)).toBe(2);
+  expect(findFirstLongEnough([1, 5], 8)).toBe(Infinity);
 });
 
 test('mostWithin counts the deliveries in the busiest period of a given length', () => {
@@ -85,7 +85,7 @@ test('mostWithin counts the deliveries in the busiest period of a given length',
     fc.property(curve, fc.integer({ min: 1, max: 200 }), fc.integer({ min: 1, max: 12 }), (intervals, span, most) => {
       const starts = startsOf([...intervals, ...Array(12).fill(intervals.at(-1) ?? 1)], 1000).slice(0, most);
       const counts = starts.map((from) => starts.filter((at) => at >= from && at < from + span).length);
-      expect(mostWithin(intervals, span, most)).toBe(Math.max(...counts));
+      expect(countPeakDeliveries(intervals, span, most)).toBe(Math.max(...counts));
     }),
   );
 });
@@ -111,7 +111,9 @@ describe('the last delivery', () => {
   test('starts at the time that a simulation of the handlers gives', () => {
     fc.assert(
       fc.property(curve, deliveries, handlers, work, (intervals, count, free, seconds) => {
-        expect(lastOffset(intervals, count, free, seconds)).toBe(lastStart(intervals, count, free, seconds));
+        expect(computeLastDeliveryTime(intervals, count, free, seconds)).toBe(
+          lastStart(intervals, count, free, seconds),
+        );
       }),
     );
   });
@@ -120,20 +122,20 @@ describe('the last delivery', () => {
     const longer = fc.nat({ max: 30 });
     fc.assert(
       fc.property(curve, deliveries, handlers, work, longer, (intervals, count, free, seconds, more) => {
-        const before = lastOffset(intervals, count, free, seconds);
+        const before = computeLastDeliveryTime(intervals, count, free, seconds);
         for (const [changed] of intervals.entries()) {
           const grown = intervals.map((interval, index) => (index === changed ? interval + more : interval));
-          expect(lastOffset(grown, count, free, seconds)).toBeGreaterThanOrEqual(before);
+          expect(computeLastDeliveryTime(grown, count, free, seconds)).toBeGreaterThanOrEqual(before);
         }
-        expect(lastOffset(intervals, count + 1, free, seconds)).toBeGreaterThanOrEqual(before);
+        expect(computeLastDeliveryTime(intervals, count + 1, free, seconds)).toBeGreaterThanOrEqual(before);
       }),
     );
   });
 
   test('is computed quickly for any number of deliveries', () => {
-    expect(lastOffset([30], 1e9, 2, 10)).toBe(30 * (1e9 - 1));
-    expect(lastOffset([10], 1e6 + 1, 2, 40)).toBeCloseTo(20 * 1e6, -2);
-    expect(lastOffset([30], Infinity, 1, 0)).toBe(Infinity);
+    expect(computeLastDeliveryTime([30], 1e9, 2, 10)).toBe(30 * (1e9 - 1));
+    expect(computeLastDeliveryTime([10], 1e6 + 1, 2, 40)).toBeCloseTo(20 * 1e6, -2);
+    expect(computeLastDeliveryTime([30], Infinity, 1, 0)).toBe(Infinity);
   });
 });
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
-import { type SweepAxis, sweepProfile, sweepSteps, usualScale } from '../../../src/model/explore/sweep.ts';
+import { type SweepAxis, sweepProfile, listSweepSteps, chooseDefaultScale } from '../../../src/model/explore/sweep.ts';
 import { ranged } from './ranged-profile.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 
@@ -23,18 +23,22 @@ const rates: SweepAxis = {
 
 describe('the steps of a sweep', () => {
   it('have equal ratios or equal differences', () => {
-    expect(sweepSteps(1, 10_000, 5, 'log').map((value) => Number(value.toPrecision(12)))).toEqual([
+    expect(listSweepSteps(1, 10_000, 5, 'log').map((value) => Number(value.toPrecision(12)))).toEqual([
       1, 10, 100, 1000, 10_000,
     ]);
-    expect(sweepSteps(0, 1, 5, 'linear')).toEqual([0, 0.25, 0.5, 0.75, 1]);
+    expect(listSweepSteps(0, 1, 5, 'linear')).toEqual([0, 0.25, 0.5, 0.75, 1]);
   });
 
   it('are distinct integers for an integer input', () => {
-    expect(sweepSteps(1, 4, 10, 'linear', true)).toEqual([1, 2, 3, 4]);
+    expect(listSweepSteps(1, 4, 10, 'linear', true)).toEqual([1, 2, 3, 4]);
   });
 
   it('are logarithmic when the ends are ten times apart', () => {
-    expect([usualScale(1, 9.9), usualScale(1, 10), usualScale(0, 10)]).toEqual(['linear', 'log', 'linear']);
+    expect([chooseDefaultScale(1, 9.9), chooseDefaultScale(1, 10), chooseDefaultScale(0, 10)]).toEqual([
+      'linear',
+      'log',
+      'linear',
+    ]);
   });
 
   it('include both ends exactly, and ascend', () => {
@@ -48,7 +52,7 @@ describe('the steps of a sweep', () => {
         fc.integer({ min: 2, max: 200 }),
         fc.constantFrom('log', 'linear'),
         ([low, factor], count, scale) => {
-          const values = sweepSteps(low, low * factor, count, scale);
+          const values = listSweepSteps(low, low * factor, count, scale);
           expect([values[0], values.at(-1), values.length]).toEqual([low, low * factor, count]);
           expect(values).toEqual(values.toSorted((a, b) => a - b));
         },

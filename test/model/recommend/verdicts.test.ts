@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { designs } from '../../../src/model/designs/index.ts';
-import { type Design, rowsAndBytes } from '../../../src/model/designs/design.ts';
+import { type Design, describeRowsAndBytes } from '../../../src/model/designs/design.ts';
 import { designFigure } from '../../../src/model/designs/design-figures.ts';
 import type { DesignPart } from '../../../src/model/results/design.ts';
 import { judgeDesigns } from '../../../src/model/recommend/verdicts.ts';
@@ -39,6 +39,6 @@ test('of designs that miss the same duplicates, the smaller ranks first; rows co
 test('a size is given in rows, followed by bytes if they are known', () => {
   const context = { profile: profileOf({}), assumed: [] };
   const [rows, bytes] = [designFigure(designs.keyedInbox, 'rows'), designFigure(designs.keyedInbox, 'bytes')];
-  expect(rowsAndBytes({ ...context, value: () => 1 }, rows, bytes)).toBe(`{${rows}} ({${bytes}})`);
-  expect(rowsAndBytes({ ...context, value: () => undefined }, rows, bytes)).toBe(`{${rows}}`);
+  expect(describeRowsAndBytes({ ...context, value: () => 1 }, rows, bytes)).toBe(`{${rows}} ({${bytes}})`);
+  expect(describeRowsAndBytes({ ...context, value: () => undefined }, rows, bytes)).toBe(`{${rows}}`);
 });

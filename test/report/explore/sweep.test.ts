@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { type SweepAxis, sweepProfile, sweepSteps } from '../../../src/model/explore/sweep.ts';
+import { type SweepAxis, sweepProfile, listSweepSteps } from '../../../src/model/explore/sweep.ts';
 import { verdictMark } from '../../../src/report/explore/sweep/review.ts';
 import { sweepFormats } from '../../../src/report/explore/sweep/index.ts';
 import { ranged } from '../../model/explore/ranged-profile.ts';
@@ -12,7 +12,7 @@ const windows: SweepAxis = {
   label: 'window',
   unit: 's',
   scale: 'log',
-  values: sweepSteps(3600, 2_592_000, 12, 'log'),
+  values: listSweepSteps(3600, 2_592_000, 12, 'log'),
 };
 const rates: SweepAxis = {
   path: 'workload.throughput',

@@ -1,7 +1,7 @@
 import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { hasDedupTable, intervalInput, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
-import { chosen, isExplicit, type Profile, withValues } from '../../../model/inputs.ts';
+import { readOptionalChoice, isExplicit, type Profile, withValues } from '../../../model/inputs.ts';
 import { printExact } from '../../../units/index.ts';
 import { writeArguments } from '../../../profile/input-names.ts';
 
@@ -27,7 +27,7 @@ const changesWindow = (old: PrintedDesign, next: PrintedDesign): boolean =>
 
 /** A name that also stands for the old design, as `keyed-inbox` does for both inboxes, leaves the change to the planner. */
 function statesOtherDesign(profile: Profile, { design }: PrintedDesign): boolean {
-  const name = chosen(profile, 'design');
+  const name = readOptionalChoice(profile, 'design');
   return name !== undefined && listDesignsNamed(name).every((each) => each !== design);
 }
 

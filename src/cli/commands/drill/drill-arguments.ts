@@ -8,7 +8,7 @@ import type { DrillRequest } from '../../../tools/drill/schedule.ts';
 import type { Servers } from '../../../tools/drill/servers.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { plan as createPlan, type Plan } from '../../../model/index.ts';
-import { choice, findOwner } from '../../../model/inputs.ts';
+import { choice, findOwningLibrary } from '../../../model/inputs.ts';
 import { fillTemplate } from '../../../report/template.ts';
 import { describeUnknownValue } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
@@ -34,7 +34,7 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
   // In other commands, --database names a system of the profile. Here it is a URL.
   const { database: _url, ...profileArguments } = args;
   const profile = await loadProfileFromArguments(profileArguments, io);
-  const library = findOwner(profile);
+  const library = findOwningLibrary(profile);
   if (library !== undefined) {
     const message = `a drill runs the SQL that ddl prints, so it cannot test ${library.name}. Remove library to drill that SQL`;
     throw new InputError([{ place: 'library', message }]);

@@ -1,12 +1,12 @@
 import { applies, inputAt, type Profile } from '../../../model/inputs.ts';
 import {
   chooseRoundSteps,
-  mostCells,
+  maxSweepCells,
   roundSteps,
   type SweepAxis,
   type SweepScale,
-  sweepSteps,
-  usualScale,
+  listSweepSteps,
+  chooseDefaultScale,
 } from '../../../model/explore.ts';
 import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
 import { scalar } from '../../../profile/tree.ts';
@@ -130,8 +130,8 @@ export function buildAxes(
     buildAxis(profile, input, steps?.[ranges.indexOf(input)] ?? defaultSteps[index] ?? 2, scale),
   );
   const combinations = axes.reduce((product, { values }) => product * values.length, 1);
-  if (combinations <= mostCells) return axes;
-  const message = `${combinations.toLocaleString('en')} combinations exceed the limit of ${mostCells.toLocaleString('en')}`;
+  if (combinations <= maxSweepCells) return axes;
+  const message = `${combinations.toLocaleString('en')} combinations exceed the limit of ${maxSweepCells.toLocaleString('en')}`;
   throw new InputError([{ place: '--steps', message, expected: 'fewer steps', example: "--steps '50,20'" }]);
 }
 
@@ -156,7 +156,7 @@ function parseSteps(text: string | undefined, count: number): readonly number[] 
   const parts = text
     .split(',')
     .map((part) =>
-      readWholeNumber(part, { name: 'steps', least: 2, most: mostCells, example: count === 1 ? '20' : "'20,5'" }),
+      readWholeNumber(part, { name: 'steps', least: 2, most: maxSweepCells, example: count === 1 ? '20' : "'20,5'" }),
     );
   const [all = 2] = parts;
   if (parts.length === 1) return Array.from({ length: count }, () => all);
@@ -194,8 +194,8 @@ function buildAxis(
       message: `${key} starts at zero, but a logarithmic scale needs a positive lower bound`,
     });
   }
-  const scale = requestedScale ?? usualScale(low, high);
-  return { path, linked, label, unit, scale, values: sweepSteps(low, high, steps, scale, whole) };
+  const scale = requestedScale ?? chooseDefaultScale(low, high);
+  return { path, linked, label, unit, scale, values: listSweepSteps(low, high, steps, scale, whole) };
 }
 
 const createError = (fault: Fault): InputError =>

@@ -1,7 +1,7 @@
 import { codeOf, StoreError } from '../../connections/driver.ts';
 import { readErrno } from '../../connections/server-error.ts';
 import type { QueryResult } from '../../connections/sql-connection.ts';
-import { type ApplicationStatement, bound } from '../../../ddl/script.ts';
+import { type ApplicationStatement, bindValues } from '../../../ddl/script.ts';
 import type { Session } from '../databases/database.ts';
 import type { SkipReason } from '../ledger.ts';
 import type { Application } from './config.ts';
@@ -21,7 +21,7 @@ export const isTransient = (error: unknown): boolean =>
   readErrno(error) === mysqlErrors.deadlock;
 
 export function execute(session: Session, statement: ApplicationStatement, values: Values): Promise<QueryResult> {
-  const { sql, values: parameters } = bound(statement, values);
+  const { sql, values: parameters } = bindValues(statement, values);
   return session.query(sql, parameters);
 }
 

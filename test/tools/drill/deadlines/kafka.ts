@@ -8,7 +8,7 @@ import { vi } from 'vitest';
 import { parseBroker } from '../../../../src/tools/drill/brokers/address.ts';
 import type { Broker } from '../../../../src/tools/drill/brokers/broker.ts';
 import { openBroker } from '../../../../src/tools/drill/brokers/index.ts';
-import { chosen, type Profile } from '../../../../src/model/inputs/profile.ts';
+import { readOptionalChoice, type Profile } from '../../../../src/model/inputs/profile.ts';
 import { startJava } from '../kafka/java.ts';
 import { services } from '../../../services.ts';
 import { listMessages, patience, readMilliseconds, readSetting } from './scenario.ts';
@@ -97,7 +97,7 @@ export async function openKafka() {
     consumeWithJava: (profile: Profile, backlog: number, { onRejection = 'continue', polls = mostPolls }: Loop = {}) =>
       withTopic(broker, backlog, async (topic) => {
         const settings = [
-          chosen(profile, 'consumer.commitBy'),
+          readOptionalChoice(profile, 'consumer.commitBy'),
           onRejection,
           readSetting(profile, 'consumer.fetch'),
           readMilliseconds(profile, 'consumer.pollInterval'),

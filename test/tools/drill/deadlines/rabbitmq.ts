@@ -4,7 +4,7 @@ import { type Channel, connect, type ConsumeMessage } from 'amqplib';
 import { vi } from 'vitest';
 import { startRabbitmq } from '../../../../scripts/integration/brokers.mjs';
 import { ServerGroup } from '../../../../scripts/integration/server-group.mjs';
-import { chosen, type Profile, quantity } from '../../../../src/model/inputs/profile.ts';
+import { readOptionalChoice, type Profile, quantity } from '../../../../src/model/inputs/profile.ts';
 import { countRuns, listMessages, patience, readMilliseconds, readSetting } from './scenario.ts';
 
 /** What a client does with the messages that it has buffered when their channel is closed. */
@@ -86,7 +86,7 @@ async function consume(url: string, profile: Profile, backlog: number, onClose: 
       deadLetterExchange: '',
       deadLetterRoutingKey: dead,
       arguments: {
-        'x-queue-type': chosen(profile, 'source.queueType'),
+        'x-queue-type': readOptionalChoice(profile, 'source.queueType'),
         ...(deliveries < Infinity && { 'x-delivery-limit': deliveries - 1 }),
       },
     });
