@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
-import { withoutInputs } from './environment.mjs';
+import { childEnvironment } from './environment.mjs';
 import { buildPackages, hashSources, root, runtimePackages, sources } from './sources.mjs';
 
 /** It is written and copied last, so it marks a complete build. */
@@ -31,7 +31,7 @@ function reduceManifest() {
 function build() {
   const cwd = mkdtempSync(join(tmpdir(), 'dedup-planner-build-'));
   /** @type {import('node:child_process').CommonExecOptions} */
-  const options = { cwd, env: withoutInputs, stdio: 'inherit' };
+  const options = { cwd, env: childEnvironment, stdio: 'inherit' };
   try {
     copy(sources, root, cwd);
     writeFileSync(join(cwd, 'package.json'), JSON.stringify(reduceManifest()));

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { readInput, readVariable, withoutInputs } from './environment.mjs';
+import { readInput, readVariable, childEnvironment } from './environment.mjs';
 
 export const checkoutDirectory = resolve(readInput('working-directory'));
 
@@ -18,7 +18,7 @@ export class Checkout {
     // In a container job, another user owns the checkout, and git would reject it without safe.directory.
     const settings = [['safe.directory', checkoutDirectory], ['core.hooksPath', devNull], ...credentials];
     /** @type {NodeJS.ProcessEnv} */
-    const env = { ...withoutInputs, GIT_TERMINAL_PROMPT: '0', GIT_LFS_SKIP_SMUDGE: '1' };
+    const env = { ...childEnvironment, GIT_TERMINAL_PROMPT: '0', GIT_LFS_SKIP_SMUDGE: '1' };
     let count = Number(readVariable('GIT_CONFIG_COUNT'));
     for (const [key, value] of settings) {
       env[`GIT_CONFIG_KEY_${count}`] = key;

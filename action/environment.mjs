@@ -17,7 +17,7 @@ export const readLines = (name) =>
     .filter((line) => line !== '');
 
 /** The environment for child processes. It omits the action's inputs, because they include access tokens. */
-export const withoutInputs = Object.fromEntries(
+export const childEnvironment = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !name.startsWith(prefix)),
 );
 

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { retry, UnavailableError } from './api.mjs';
 import { baselineDirectory, checkoutDirectory } from './checkout.mjs';
 import { publishComment } from './comment.mjs';
-import { describeError, readInput, readLines, withoutInputs } from './environment.mjs';
+import { describeError, readInput, readLines, childEnvironment } from './environment.mjs';
 
 /**
  * @typedef {object} Platform
@@ -90,7 +90,7 @@ async function checkChange({ checkout, verifyCheckout, findBaseline, format, rep
     for (const path of checkout.addMissingPaths(commit, profiles))
       log('warning', `${path} is not in the baseline yet.`);
     const { status, stderr, error } = spawnSync(process.execPath, [cli, 'check', ...args], {
-      env: withoutInputs,
+      env: childEnvironment,
       stdio: ['ignore', 'inherit', 'pipe'],
       encoding: 'utf8',
       maxBuffer: Infinity,

@@ -22,7 +22,7 @@ import { selectReading, type Settings } from './library/settings.ts';
 import { refuseConflicts, requestSettings } from './tools/settings/apply-variant.ts';
 import { selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
-import type { CheckedValues } from './profile/given-tree.ts';
+import type { CheckedValues } from './profile/input-tree.ts';
 
 export {
   type Assessment,

@@ -2,7 +2,7 @@ import { parse } from 'mathjs/number';
 import { hashShape, splitExpression } from '../../src/model/formula/compile.ts';
 import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 import { hashStructure } from '../../src/model/formula/syntax.ts';
-import { encodeTree, namesIn, translateAbsence, translateValue } from './translate.ts';
+import { encodeTree, listReferencedNames, translateAbsence, translateValue } from './translate.ts';
 import { listFormulas } from '../../src/model/plan/known-figures.ts';
 import { allDesigns } from '../../src/model/designs/index.ts';
 
@@ -26,7 +26,7 @@ ${entries}
 function generateEntry(expression: string): string {
   const tree = parse(expression);
   const { shape, reads } = splitExpression(expression);
-  const names = namesIn(tree);
+  const names = listReferencedNames(tree);
   // The planner finds the names without a parser, so the parser has to confirm them here.
   if (names.join() !== reads.join()) {
     throw new Error(`${expression} reads ${names.join(', ')}. Each must be a constant or an id with a dot.`);

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '../../src/errors/input-error.ts';
 import { FaultList } from '../../src/profile/fault-list.ts';
-import { inPreset } from '../../src/profile/provenance.ts';
+import { presetProvenance } from '../../src/profile/provenance.ts';
 import { readYaml } from '../../src/profile/yaml-tree.ts';
 
 /** The presets as three modules: `presets` prints the texts, a plan loads the trees, and the page embeds the texts without comments. */
@@ -14,11 +14,11 @@ export function generatePresets(): Readonly<Record<'texts' | 'bareTexts' | 'tree
   const entries = names.toSorted().map((name) => {
     const text = readFileSync(join('presets', `${name}.yaml`), 'utf8');
     const faults = new FaultList();
-    const tree = readYaml(text, inPreset(name), faults);
+    const tree = readYaml(text, presetProvenance(name), faults);
     if (faults.inOrder().length > 0) throw new InputError(faults.inOrder());
     // Every value must stay on its line, which its origin names.
     const bare = text.replaceAll(/(?:^| +)#.*$/gm, '');
-    if (!isDeepStrictEqual(readYaml(bare, inPreset(name), faults), tree))
+    if (!isDeepStrictEqual(readYaml(bare, presetProvenance(name), faults), tree))
       throw new Error(`the preset ${name} reads differently without its comments`);
     return { name, text, bare, tree };
   });

@@ -29,7 +29,7 @@ export function pathOf(node: MathNode): string | undefined {
 }
 
 /** The inputs and metrics that an expression reads, in order of appearance. */
-export function namesIn(tree: MathNode): readonly string[] {
+export function listReferencedNames(tree: MathNode): readonly string[] {
   const names = new Set<string>();
   const visit = (node: MathNode): void => {
     const path = pathOf(node);

@@ -3,7 +3,7 @@ import { libraries } from '../systems/libraries.ts';
 import type { Flag, FlagGroup, Flags, OrderedArguments, Positional } from './command.ts';
 import { listFormatNames, type DocumentKind, formats } from './output/formats.ts';
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
-import { type FlagValue, readSetting } from '../profile/index.ts';
+import { type FlagValue, readSetArgument } from '../profile/index.ts';
 import { headlineIds } from '../model/index.ts';
 import { findShortName, type ShortNameId, type ShortNameRecord, shortNameRecords } from '../profile/short-names.ts';
 
@@ -122,7 +122,7 @@ const otherInputFlags: Flags = keyFlags;
 /** The profile values that flags set, in command-line order. A flag that the caller removed from `args` is skipped. */
 export const readInputFlags = (args: OrderedArguments): FlagValue[] =>
   (args.givenFlags ?? []).flatMap(({ name, text }) => {
-    if (name === 'set') return readSetting(text);
+    if (name === 'set') return readSetArgument(text);
     const path = findShortName(name) === undefined ? otherInputFlags[name]?.path : name;
     return path !== undefined && name in args ? { flag: `--${name}`, path, text } : [];
   });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { described, type DocumentOf, documentSchema, flag, level, memoryWindow, text, texts } from './document.ts';
+import { described, type DocumentOf, documentSchema, flag, level, systemDedupWindow, text, texts } from './document.ts';
 
 /** The JSON output of the `rules` command. */
 export const rulesSchema = documentSchema(
@@ -39,7 +39,7 @@ const systemDetails = {
   limits: v.array(v.object({ name: text, value: text, fact })),
   /** The published overhead of a design on this system, as a range. */
   costs: v.array(v.object({ what: text, low: text, high: text, fact, design: text })),
-  window: memoryWindow,
+  window: systemDedupWindow,
   designs: texts,
   requires: described(
     v.array(

@@ -5,7 +5,7 @@ import { count, described, flag, number, text, texts } from '../model/shapes.ts'
 export { count, described, flag, number, type Shape as DocumentOf, text, texts } from '../model/shapes.ts';
 
 /** The title and description in the JSON Schema of a document. */
-export interface About {
+export interface DocumentInfo {
   readonly title: string;
   readonly description: string;
 }
@@ -18,7 +18,7 @@ export interface About {
  */
 export function documentSchema<const Format extends string, Entries extends v.ObjectEntries>(
   format: Format,
-  { title, description }: About,
+  { title, description }: DocumentInfo,
   entries: Entries,
 ): TitledSchema<v.ObjectSchema<HeaderEntries<Format> & Entries, undefined>> {
   return v.pipe(
@@ -153,7 +153,7 @@ export const budget = v.object({
  * `sliding` window restarts on new traffic. `countLimit` bounds the window by a number of `countOf`, such as ids or
  * batches.
  */
-export const memoryWindow = v.object({
+export const systemDedupWindow = v.object({
   kind: text,
   scope: text,
   sliding: flag,

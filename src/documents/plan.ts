@@ -23,7 +23,7 @@ import {
   guarantee,
   inputValue,
   level,
-  memoryWindow,
+  systemDedupWindow,
   namedDesign,
   number,
   origin,
@@ -93,7 +93,7 @@ const system = v.object({
   hops: v.object({ hop1: coverage, hop2: coverage, hop3: coverage }),
   // Where the system's dedup guarantee ends.
   boundary: text,
-  window: v.exactOptional(described(memoryWindow, "The system's own dedup window.")),
+  window: v.exactOptional(described(systemDedupWindow, "The system's own dedup window.")),
 });
 
 /** A precondition of a design. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 
 /** A saved document, or why it cannot be read. */
-export type SavedReading<Document> =
+export type SavedResult<Document> =
   | { readonly ok: true; readonly document: Document }
   | { readonly ok: false; readonly message: string; readonly expected: string };
 
@@ -14,7 +14,7 @@ export type SavedSchema<Document> = v.GenericSchema<unknown, Document> & {
  * Parses and validates a JSON document that this tool has saved.
  * @returns undefined if the text is not such a document, so that the caller can try to read it as a profile
  */
-export function readSaved<Document>(text: string, schema: SavedSchema<Document>): SavedReading<Document> | undefined {
+export function readSaved<Document>(text: string, schema: SavedSchema<Document>): SavedResult<Document> | undefined {
   // trimStart also removes a byte order mark, which JSON.parse would reject.
   const json = text.trimStart();
   if (!json.startsWith('{')) return undefined;

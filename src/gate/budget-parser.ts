@@ -2,14 +2,14 @@ import type { Origin, Profile, ResolvedInput } from '../model/inputs.ts';
 import { FaultList } from '../profile/fault-list.ts';
 import { type Fault, InputError, type ProfileText } from '../profile/index.ts';
 import type { SourcePosition, Tree } from '../profile/tree.ts';
-import { inFile, inPreset, type Where, whereOf } from '../profile/provenance.ts';
+import { fileProvenance, presetProvenance, type ValueLocation, locationOf } from '../profile/provenance.ts';
 import { readStatements } from '../profile/statements.ts';
 import { type Expectation, readYaml } from '../profile/yaml-tree.ts';
 import { type Budget, createBudgetReader, type BudgetStatement } from './budget.ts';
 import type { BudgetProblem } from './problem.ts';
 
 /** An unparsed budget, with the location to show in an error message. */
-interface LocatedStatement extends BudgetStatement, Where {}
+interface LocatedStatement extends BudgetStatement, ValueLocation {}
 
 /** Parses the budgets from flags, budget files and profiles. Caches the results, so equal budgets are parsed once. */
 export class BudgetParser {
@@ -77,7 +77,7 @@ function listProfileStatements(
 }
 
 function toFault(budget: LocatedStatement, { message, ...hints }: BudgetProblem): Fault {
-  return { ...whereOf(budget), given: budget.expression, message, ...hints };
+  return { ...locationOf(budget), given: budget.expression, message, ...hints };
 }
 
 function toStatement(record: object, origin: Origin): BudgetStatement {
@@ -102,7 +102,7 @@ function toStatement(record: object, origin: Origin): BudgetStatement {
  * `budgets`, so a profile is valid too.
  */
 export function extractBudgetStatements(text: ProfileText): LocatedStatement[] {
-  const provenance = inFile(text.name);
+  const provenance = fileProvenance(text.name);
   const faults = new FaultList();
   const tree = readYaml(text.text, provenance, faults, budgetFileFormat);
   const list = tree && isUnrelatedFile(tree) ? undefined : tree && findBudgetList(tree);
@@ -145,7 +145,7 @@ const findBudgetList = (tree: Tree): Tree | undefined =>
  * The position of each budget in a profile's source. Empty if the YAML is invalid, which the profile loader reports.
  */
 function findBudgetPositions({ name, text }: ProfileText): (SourcePosition | undefined)[] {
-  const tree = readYaml(text, inFile(name), new FaultList());
+  const tree = readYaml(text, fileProvenance(name), new FaultList());
   const list = tree && findBudgetList(tree);
   return list?.kind === 'list' ? list.items.map(({ position }) => position) : [];
 }
@@ -155,13 +155,13 @@ function withPosition(origin: Origin, position: SourcePosition | undefined): Ori
 }
 
 /** The location of one of `count` budgets, for an error message. List items are numbered from 1. */
-function locateBudget(origin: Origin, index: number, count: number): Where {
+function locateBudget(origin: Origin, index: number, count: number): ValueLocation {
   const item = count === 1 ? 'budgets' : `budgets[${index + 1}]`;
   switch (origin.kind) {
     case 'file':
-      return inFile(origin.file).where(origin, item);
+      return fileProvenance(origin.file).where(origin, item);
     case 'preset':
-      return inPreset(origin.preset).where({ line: origin.line, column: 1 }, item);
+      return presetProvenance(origin.preset).where({ line: origin.line, column: 1 }, item);
     case 'flag':
       return { place: origin.flag };
     default:

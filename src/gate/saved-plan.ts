@@ -1,7 +1,7 @@
 // Loads a plan that was saved as JSON, possibly by an earlier version, as the baseline for a comparison. "Figures" are
 // metrics, `assessment` is the selected design, and `head` is the changed profile that is compared with it.
 import { type SavedPlanDocument, savedPlanSchema } from '../documents/plan.ts';
-import { readSaved, type SavedReading } from '../documents/saved.ts';
+import { readSaved, type SavedResult } from '../documents/saved.ts';
 import { InputError } from '../errors/input-error.ts';
 import {
   allDesigns,
@@ -47,7 +47,7 @@ export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
 /**
  * Parses a saved plan. Returns undefined if the text is not one of this tool's JSON documents, and so may be a profile.
  */
-export function readSavedPlan(text: string): SavedReading<SavedPlan> | undefined {
+export function readSavedPlan(text: string): SavedResult<SavedPlan> | undefined {
   const result = readSaved(text, savedPlanSchema);
   if (result === undefined) return undefined;
   if (!result.ok) return { ...result, expected: `a profile, or ${result.expected}` };

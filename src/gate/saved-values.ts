@@ -1,7 +1,7 @@
 import type { SavedPlanDocument } from '../documents/plan.ts';
 import { inputAt } from '../model/inputs.ts';
 import { listKnownFigures } from '../model/index.ts';
-import { programTree } from '../profile/given-tree.ts';
+import { valuesToTree } from '../profile/input-tree.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { readValue } from '../profile/value.ts';
 import { isUnit } from './dimension.ts';
@@ -52,7 +52,7 @@ function checkInput(
     if (range !== undefined && range.low > range.high) return 'the lower bound of the range is above the upper bound';
     return checkSigns(value, range?.low, range?.likely);
   }
-  const reading = readValue(path, declaration, programTree(value));
+  const reading = readValue(path, declaration, valuesToTree(value));
   return reading.ok ? undefined : reading.problems[0]?.message;
 }
 

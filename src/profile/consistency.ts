@@ -2,10 +2,10 @@ import { findEngine } from '../model/index.ts';
 import type { CommitRule, NamedSystem } from '../model/inputs.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
-import { lastWord } from './keys.ts';
+import { lastSegment } from './keys.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statement.ts';
-import { retypeFlag, whereOf } from './provenance.ts';
+import { retypeFlag, locationOf } from './provenance.ts';
 import { nameKey } from './input-names.ts';
 
 /** Two numeric inputs, by path, where `smaller` must not exceed `larger`. The error message includes `why`. */
@@ -53,7 +53,10 @@ const orderConstraints: readonly OrderConstraint[] = [
  * Reports input values that are impossible or contradict each other. `layers` has the values of each source (flags,
  * files, presets), highest precedence first, and `merged` has the values that apply.
  */
-export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: readonly Layer[]): readonly Fault[] {
+export function findInconsistencies(
+  merged: ReadonlyMap<string, Statement>,
+  layers: readonly Layer[],
+): readonly Fault[] {
   return [
     ...checkPeakFactor(merged),
     ...orderConstraints.flatMap((order) => checkOrder(merged, order)),
@@ -63,14 +66,14 @@ export function inconsistencies(merged: ReadonlyMap<string, Statement>, layers: 
 }
 
 const suggestValue = ({ origin, path, short }: Statement, text: string): string =>
-  retypeFlag(origin, text) ?? `${short?.name ?? lastWord(path)}: ${text}`;
+  retypeFlag(origin, text) ?? `${short?.name ?? lastSegment(path)}: ${text}`;
 
 function checkPeakFactor(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const peak = merged.get('workload.peakFactor');
   if (peak === undefined || numberOf(peak, 'low') >= 1) return [];
   return [
     {
-      ...whereOf(peak),
+      ...locationOf(peak),
       given: peak.written,
       message: `a peak factor of ${peak.written} puts the peak below the mean rate`,
       expected: 'the peak rate divided by the mean rate, at least 1',
@@ -87,7 +90,7 @@ function checkOrder(
   if (part === undefined || whole === undefined || numberOf(part, 'low') <= numberOf(whole, 'high')) return [];
   return [
     {
-      ...whereOf(part),
+      ...locationOf(part),
       given: part.written,
       message: `${nameKey(smaller)} is above ${nameKey(larger)}, which is ${whole.written} (${whole.place})`,
       expected: `at most ${printQuantity(numberOf(whole, 'high'), unit)}: ${why}`,
@@ -114,7 +117,7 @@ function checkFixedTypeLength(merged: ReadonlyMap<string, Statement>, layers: re
   if (length.origin.kind === 'default' || depth('inbox.key.length') > depth('inbox.key.type')) return [];
   return [
     {
-      ...whereOf(length),
+      ...locationOf(length),
       given: length.written,
       message: `key-size cannot be set for a key of type ${type.written} (${type.place})`,
       expected: 'a length for text and bytes only',
@@ -133,7 +136,7 @@ function checkKeyLength(merged: ReadonlyMap<string, Statement>): readonly Fault[
   if (numberOf(length, 'low') <= limit) return [];
   return [
     {
-      ...whereOf(length),
+      ...locationOf(length),
       given: length.written,
       message: `a key of ${length.written} exceeds the index key limit of ${model?.name} (${store.place})`,
       expected: `at most ${printQuantity(limit, 'B')}; store a hash of longer keys`,
@@ -146,7 +149,7 @@ function checkKeyLength(merged: ReadonlyMap<string, Statement>): readonly Fault[
 const commitRules: readonly CommitRule[] = ['timer', 'count', 'fetch', 'each'];
 
 /** Rejects a value of `consumer.commitBy` that the source's client does not support. */
-export function foreignCommitRule(
+export function checkCommitRule(
   merged: ReadonlyMap<string, Statement>,
   source: NamedSystem | undefined,
 ): readonly Fault[] {
@@ -156,7 +159,7 @@ export function foreignCommitRule(
   if (supportedRules.some((rule) => rule === commitBy.value)) return [];
   return [
     {
-      ...whereOf(commitBy),
+      ...locationOf(commitBy),
       given: commitBy.written,
       message: `${source.name} does not support commitBy "${commitBy.written}"`,
       expected: `one of: ${supportedRules.join(', ')}`,
@@ -172,7 +175,7 @@ const nonServiceInputs: ReadonlySet<string> = new Set(['budgets', 'accept', 'tie
  * Rejects a profile that states no input. No single input is required, but such a plan would show only defaults. The
  * error suggests starting with the throughput and the dedup window.
  */
-export function nothingGiven(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
+export function rejectEmptyProfile(merged: ReadonlyMap<string, Statement>): readonly Fault[] {
   const hasInput = [...merged.values()].some(
     ({ path, origin }) => origin.kind !== 'default' && !nonServiceInputs.has(path),
   );

@@ -2,7 +2,7 @@ import type { Fault } from '../errors/input-error.ts';
 import type { SourcePosition } from './tree.ts';
 
 /** The limit on errors per file. Building an error can involve a slow search for a spelling suggestion. */
-export const MOST_KEPT = 60;
+export const MAX_FAULTS = 60;
 
 /** Collects the input errors of one file in any order, and returns them sorted by position. */
 export class FaultList {
@@ -11,7 +11,7 @@ export class FaultList {
 
   /** Builds the error lazily. Beyond the limit, only the first error is built, to locate the "further errors" note. */
   add(position: SourcePosition | undefined, make: () => Fault): void {
-    if (this.#entries.length < MOST_KEPT) this.#entries.push({ position, fault: make() });
+    if (this.#entries.length < MAX_FAULTS) this.#entries.push({ position, fault: make() });
     else this.#firstDropped ??= make();
   }
 
@@ -22,7 +22,7 @@ export class FaultList {
     const { place, position } = this.#firstDropped;
     return [
       ...faults,
-      { place, ...(position && { position }), message: `further errors are not listed; fix the first ${MOST_KEPT}` },
+      { place, ...(position && { position }), message: `further errors are not listed; fix the first ${MAX_FAULTS}` },
     ];
   }
 }

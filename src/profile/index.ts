@@ -1,4 +1,4 @@
-export { type FlagValue, readAssignment, readSetting } from './given-tree.ts';
+export { type FlagValue, readAssignment, readSetArgument } from './input-tree.ts';
 export { type Fault, InputError } from '../errors/input-error.ts';
 export type { ProfileSources, ProfileText } from './layers.ts';
 export {
@@ -9,5 +9,5 @@ export {
   readStatedInputs,
   type SettingsValue,
 } from './load.ts';
-export type { ProfileValue, ProfileValues } from './given-tree.ts';
+export type { ProfileValue, ProfileValues } from './input-tree.ts';
 export { noSources } from './no-sources.ts';

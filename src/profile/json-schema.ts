@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { ruleCatalogue } from '../model/index.ts';
 import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
-import { exampleOf, expectedOf, knownWords, mayBeBare } from './value.ts';
+import { exampleOf, describeExpected, listKnownValues, acceptsPlainNumber } from './value.ts';
 import { migrations } from './migration.ts';
 import { listSpellings, shortNames } from './short-names.ts';
 
@@ -12,7 +12,7 @@ type Schema = v.GenericSchema<unknown, unknown>;
  * The valibot schema of a profile, from which the JSON Schema for editors is generated. `loadProfile` does not use it,
  * because it must report every error with its line and a spelling suggestion. A test checks that both agree.
  */
-export function profileShape(): Schema {
+export function buildProfileSchema(): Schema {
   const root = new Section();
   root.set(['name'], annotate(v.string(), { title: 'name', description: 'The name shown in reports.' }));
   root.set(
@@ -110,7 +110,7 @@ function inputSchema(path: string, declaration: InputDeclaration): Schema {
   const { label, note } = declaration;
   return annotate(valueSchema(path, declaration), {
     title: label,
-    description: `${note} Expected: ${expectedOf(declaration)}.`,
+    description: `${note} Expected: ${describeExpected(declaration)}.`,
     ...('example' in declaration && !isListKind(declaration) && { examples: examplesOf(path, declaration) }),
     ...('default' in declaration &&
       declaration.default !== undefined &&
@@ -120,7 +120,7 @@ function inputSchema(path: string, declaration: InputDeclaration): Schema {
 
 /** The values that an editor offers as completions: all known values of the input, or else one example. */
 function examplesOf(path: string, declaration: InputDeclaration): readonly unknown[] {
-  const annotations = knownWords(path);
+  const annotations = listKnownValues(path);
   return annotations.length > 0 ? annotations : [exampleOf(declaration)];
 }
 
@@ -134,7 +134,7 @@ const quantitySchema = (isUnitOptional: boolean): Schema =>
 function valueSchema(path: string, declaration: InputDeclaration): Schema {
   switch (declaration.kind) {
     case 'quantity':
-      return quantitySchema(mayBeBare(path, declaration.unit));
+      return quantitySchema(acceptsPlainNumber(path, declaration.unit));
     case 'choice':
       return v.picklist(declaration.choices);
     case 'switch':
@@ -142,7 +142,7 @@ function valueSchema(path: string, declaration: InputDeclaration): Schema {
     case 'text':
       return declaration.pattern === undefined ? v.string() : v.pipe(v.string(), v.regex(declaration.pattern));
     case 'quantities':
-      return v.pipe(v.array(quantitySchema(mayBeBare(path, declaration.unit))), v.minLength(1));
+      return v.pipe(v.array(quantitySchema(acceptsPlainNumber(path, declaration.unit))), v.minLength(1));
     case 'texts':
       return v.pipe(v.array(v.string()), v.minLength(1));
     case 'columns':
@@ -179,7 +179,7 @@ const SCHEMA_ID = 'urn:dedup-planner:profile:v1';
  * module only where the schema is needed, because it loads additional libraries.
  */
 export function profileJsonSchema(): Readonly<Record<string, unknown>> {
-  const schema = toJsonSchema(profileShape(), { target: 'draft-2020-12', typeMode: 'input' });
+  const schema = toJsonSchema(buildProfileSchema(), { target: 'draft-2020-12', typeMode: 'input' });
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     $id: SCHEMA_ID,

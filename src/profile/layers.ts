@@ -3,8 +3,8 @@ import { type Fault, InputError } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
 import type { Tree } from './tree.ts';
-import { inFile, inPreset, type Provenance, type Where, whereOf } from './provenance.ts';
-import { readStatements, type ProfileHeading, type Statements } from './statements.ts';
+import { fileProvenance, presetProvenance, type Provenance, type ValueLocation, locationOf } from './provenance.ts';
+import { readStatements, type MetadataEntry, type Statements } from './statements.ts';
 import { readYaml } from './yaml-tree.ts';
 
 /** The content of a profile file, with the name to show in messages. */
@@ -31,7 +31,7 @@ export interface ProfileSources {
 export interface Chain {
   readonly layers: readonly Statements[];
   /** How many of the layers are files; presets come after them. */
-  readonly files: number;
+  readonly fileCount: number;
   readonly faults: readonly Fault[];
 }
 
@@ -60,21 +60,21 @@ export function readFileChain(text: ProfileText, sources: ProfileSources): Chain
 }
 
 /** Whether an entry of the `from` key is only a selector, such as `#staging`, which applies to the other entries. */
-export const isSelector = ({ text }: ProfileHeading): boolean => /^#[\w.+-]+$/.test(text);
+export const isSelector = ({ text }: MetadataEntry): boolean => /^#[\w.+-]+$/.test(text);
 
 /**
  * The entries of the `from` key, which lists the service's configuration files. The highest file that has the key
  * decides. If that file has only selectors, they are combined with the paths of the next file that has any.
  */
-export function listFromPaths({ layers }: Chain): readonly ProfileHeading[] {
-  const [own = [], ...inherited] = layers.flatMap(({ headings }) =>
+export function listFromPaths({ layers }: Chain): readonly MetadataEntry[] {
+  const [own = [], ...inherited] = layers.flatMap(({ metadata: headings }) =>
     headings.has('from') ? [headings.get('from') ?? []] : [],
   );
   if (own.length === 0 || !own.every(isSelector)) return own;
   const paths = inherited.find((entries) => entries.length === 0 || !entries.every(isSelector)) ?? [];
   // Ignore an inherited selector without paths: a shared base may also be extended by profiles that read no
   // configuration files.
-  return paths.length === 0 && layers[0]?.headings.get('from') !== own
+  return paths.length === 0 && layers[0]?.metadata.get('from') !== own
     ? []
     : [...paths.filter((entry) => !isSelector(entry)), ...own];
 }
@@ -92,7 +92,7 @@ export function readPresetChain(name: string, sources: ProfileSources): Chain {
   );
   // A URL also contains slashes, but must not be reported as a profile file.
   const isFile = looksLikeFile(name) && !name.includes('://');
-  return { layers: [], files: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
+  return { layers: [], fileCount: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
 }
 
 const looksLikeFile = (name: string): boolean => /[/\\]|\.(?:ya?ml|json)$/i.test(name);
@@ -127,7 +127,7 @@ function readChain(first: Link, sources: ProfileSources): Chain {
     const path = [...ancestors, link];
     let hasFile = false;
     try {
-      for (const base of statements.headings.get('extends') ?? []) {
+      for (const base of statements.metadata.get('extends') ?? []) {
         if (visitedLinks.length > MAX_BASES)
           throw createExtendsError(base, `the profile extends more than ${MAX_BASES} others`);
         const next = followExtends(base, link, path, sources);
@@ -143,16 +143,16 @@ function readChain(first: Link, sources: ProfileSources): Chain {
     (link.preset ? presets : files).unshift(statements);
   };
   visit(first, []);
-  return { layers: [...files, ...presets], files: files.length, faults };
+  return { layers: [...files, ...presets], fileCount: files.length, faults };
 }
 
 const createExtendsError = (
-  heading: ProfileHeading,
+  heading: MetadataEntry,
   message: string,
   expected = 'a short extends chain without cycles',
 ): InputError =>
   new InputError([
-    { ...whereOf(heading), given: heading.text, message, expected, example: 'extends: payments-ledger' },
+    { ...locationOf(heading), given: heading.text, message, expected, example: 'extends: payments-ledger' },
   ]);
 
 interface ParsedLink {
@@ -161,7 +161,7 @@ interface ParsedLink {
 }
 
 function readLink(link: Link): ParsedLink {
-  const provenance: Provenance = link.preset ? inPreset(link.name) : inFile(link.name);
+  const provenance: Provenance = link.preset ? presetProvenance(link.name) : fileProvenance(link.name);
   const faultList = new FaultList();
   const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, faultList) : link.text;
   const statements = tree && readStatements(tree, '', provenance, faultList);
@@ -206,7 +206,7 @@ function readBase(link: Link, sources: ProfileSources): ParsedLink {
 }
 
 /** Resolves one `extends` entry. Throws an InputError for a missing base, a cycle or a chain that is too long. */
-function followExtends(heading: ProfileHeading, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
+function followExtends(heading: MetadataEntry, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
   const next = resolveBase(heading, from, sources);
   const chain = [...visited, next].map(({ name }) => name).join(' → ');
   if (visited.some((link) => isSameLink(link, next)))
@@ -216,13 +216,13 @@ function followExtends(heading: ProfileHeading, from: Link, visited: readonly Li
   return next;
 }
 
-function resolveBase(heading: ProfileHeading, from: Link, sources: ProfileSources): Link {
+function resolveBase(heading: MetadataEntry, from: Link, sources: ProfileSources): Link {
   const { text: target } = heading;
   const preset = sources.preset(target);
   if (preset !== undefined) return { name: target, text: preset, preset: true };
   if (from.preset || !looksLikeFile(target)) {
     throw new InputError([
-      describeUnknownPreset(target, sources.presetNames(), whereOf(heading), 'extends: payments-ledger'),
+      describeUnknownPreset(target, sources.presetNames(), locationOf(heading), 'extends: payments-ledger'),
     ]);
   }
   try {
@@ -230,11 +230,11 @@ function resolveBase(heading: ProfileHeading, from: Link, sources: ProfileSource
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     // Keep the reason for the failure, but report it at the `extends` entry that named the file.
-    throw new InputError(error.faults.map((fault) => ({ ...fault, ...whereOf(heading) })));
+    throw new InputError(error.faults.map((fault) => ({ ...fault, ...locationOf(heading) })));
   }
 }
 
-function describeUnknownPreset(name: string, names: readonly string[], where: Where, example: string): Fault {
+function describeUnknownPreset(name: string, names: readonly string[], where: ValueLocation, example: string): Fault {
   const suggestion = findClosestMatch(name, names);
   return {
     ...where,

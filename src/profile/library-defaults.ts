@@ -4,9 +4,9 @@ import { inputAt, type Library, listRecords, type Origin, type Profile, type Tab
 import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
 import { findClosestMatch } from '../units/index.ts';
 import { FaultList } from './fault-list.ts';
-import { flagTree } from './given-tree.ts';
+import { parseFlagValue } from './input-tree.ts';
 import { type Layer, merge } from './merge.ts';
-import { inSystem, whereOf } from './provenance.ts';
+import { systemProvenance, locationOf } from './provenance.ts';
 import type { Statement } from './statement.ts';
 import { readValue } from './value.ts';
 import { findOwnStore } from './reconcile.ts';
@@ -95,10 +95,10 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
 }
 
 function readDefaults(library: Library, said: Layer): Layer {
-  const provenance = inSystem(library.id, library.version, library.source);
+  const provenance = systemProvenance(library.id, library.version, library.source);
   const statements = Object.entries(listValues(library, said)).map(([path, text]): [string, Statement] => {
     const declaration = inputAt(path);
-    const tree = flagTree(text, declaration, provenance, new FaultList());
+    const tree = parseFlagValue(text, declaration, provenance, new FaultList());
     const reading = declaration && tree && readValue(path, declaration, tree);
     if (reading?.ok !== true) throw new Error(`library ${library.id} has an invalid value for ${path}: ${text}`);
     const { value, written } = reading;
@@ -111,7 +111,7 @@ function rejectUnknown(statement: Statement): Fault {
   const [given, ids] = [statement.written, libraries.map(({ id }) => id)];
   const suggestion = findClosestMatch(given, ids);
   return {
-    ...whereOf(statement),
+    ...locationOf(statement),
     given,
     message: `"${given}" is not a known library. For another one, read its table with --from`,
     expected: `one of ${ids.join(', ')}`,
@@ -126,7 +126,7 @@ export function describeMisplacedLibrary(statement: Statement): Fault | undefine
   const expected = `${statement.path === 'effect.system' ? 'its database here, such as postgres' : 'its broker here, such as rabbitmq'}, and the library as a separate input`;
   return (
     library && {
-      ...whereOf(statement),
+      ...locationOf(statement),
       given: statement.written,
       message: `${library.name} is a library`,
       expected,

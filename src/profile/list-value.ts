@@ -11,33 +11,33 @@ import { ruleCatalogue, type SqlType } from '../model/index.ts';
 import { findClosestMatch } from '../units/index.ts';
 import { suggestPaths } from './suggestions.ts';
 import {
-  accepted,
-  at,
-  expectedQuantity,
+  acceptValue,
+  positionOf,
+  describeExpectedQuantity,
   readQuantity,
   readSingle,
   readText,
-  refused,
+  rejectValue,
   suggest,
   type ValueProblem,
-  type ValueReading,
+  type ValueResult,
 } from './single-value.ts';
-import { type Entry, type Mapping, type Scalar, shapeName, type Tree, written } from './tree.ts';
+import { type Entry, type Mapping, type Scalar, describeNodeKind, type Tree, printTree } from './tree.ts';
 import { resolveKey } from './short-names.ts';
 import { nameKey } from './input-names.ts';
 
-export function readQuantities({ unit }: QuantityListInput, tree: Tree): ValueReading<number[]> {
-  const expected = expectedQuantity(unit);
+export function readQuantities({ unit }: QuantityListInput, tree: Tree): ValueResult<number[]> {
+  const expected = describeExpectedQuantity(unit);
   return readList(tree, `a list, each item ${expected}`, (item) =>
     readSingle(item, expected, (node) => readQuantity({ unit }, node)),
   );
 }
 
-export function readTexts(tree: Tree): ValueReading<string[]> {
+export function readTexts(tree: Tree): ValueResult<string[]> {
   return readList(tree, 'a list of strings', (item) => readSingle(item, 'a string', (node) => readText({}, node)));
 }
 
-export function readColumns(tree: Tree): ValueReading<Column[]> {
+export function readColumns(tree: Tree): ValueResult<Column[]> {
   return readList(tree, 'a list of columns, each with a type', readColumn);
 }
 
@@ -51,11 +51,11 @@ export function readRecords(
   { fields }: RecordListInput,
   tree: Tree,
   required: readonly string[] = fields.slice(0, 1),
-  readField: (key: string, node: Scalar) => ValueReading<string> = (_key, node) => readText({}, node),
-): ValueReading<Records> {
+  readField: (key: string, node: Scalar) => ValueResult<string> = (_key, node) => readText({}, node),
+): ValueResult<Records> {
   const expected = `a mapping with the keys ${fields.join(', ')}`;
   return readList(tree, `a list, each item ${expected}`, (item) => {
-    if (item.kind !== 'mapping') return refused(describeWrongShape(item, expected));
+    if (item.kind !== 'mapping') return rejectValue(describeWrongShape(item, expected));
     const problems: ValueProblem[] = findUnknownKeys(item, fields);
     const record = new Map<string, string>();
     for (const { key, value } of item.entries.filter((entry) => fields.includes(entry.key))) {
@@ -64,16 +64,18 @@ export function readRecords(
       else problems.push(...prefixLocation(`.${key}`, result.problems));
     }
     for (const field of required.filter((key) => entryOf(item, key) === undefined)) {
-      problems.push({ ...at(item), message: `has no ${field}`, expected });
+      problems.push({ ...positionOf(item), message: `has no ${field}`, expected });
     }
-    return problems.length > 0 ? refused(...problems) : accepted(Object.fromEntries(record), written(item));
+    return problems.length > 0 ? rejectValue(...problems) : acceptValue(Object.fromEntries(record), printTree(item));
   });
 }
 
 /** Parses `budgets`. A plain string is short for `{expression: ...}`. */
-export function readBudgets(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
+export function readBudgets(declaration: RecordListInput, tree: Tree): ValueResult<Records> {
   const expand = (value: Tree): Tree =>
-    value.kind === 'scalar' ? { kind: 'mapping', entries: [{ key: 'expression', value }], ...at(value) } : value;
+    value.kind === 'scalar'
+      ? { kind: 'mapping', entries: [{ key: 'expression', value }], ...positionOf(value) }
+      : value;
   return readRecords(declaration, tree.kind === 'list' ? { ...tree, items: tree.items.map(expand) } : tree);
 }
 
@@ -81,19 +83,19 @@ export function readBudgets(declaration: RecordListInput, tree: Tree): ValueRead
  * Parses `accept`, which lists the rules whose findings the user accepts, each with a reason. The list may be empty, so
  * that a profile can drop the entries that it inherits.
  */
-export function readAcceptances(declaration: RecordListInput, tree: Tree): ValueReading<Records> {
-  if (tree.kind === 'list' && tree.items.length === 0) return accepted([], written(tree));
+export function readAcceptances(declaration: RecordListInput, tree: Tree): ValueResult<Records> {
+  if (tree.kind === 'list' && tree.items.length === 0) return acceptValue([], printTree(tree));
   return readRecords(declaration, tree, declaration.fields, (key, node) =>
     key === 'rule' ? readRuleId(node) : readText({}, node),
   );
 }
 
-function readRuleId(node: Scalar): ValueReading<string> {
+function readRuleId(node: Scalar): ValueResult<string> {
   const result = readText({}, node);
   const ids = ruleCatalogue.map(({ id }) => id);
   if (!result.ok || ids.includes(result.value)) return result;
-  return refused({
-    ...at(node),
+  return rejectValue({
+    ...positionOf(node),
     given: result.value,
     message: `unknown rule "${result.value}"`,
     expected: 'a rule id, as listed by dedup-planner rules',
@@ -104,28 +106,28 @@ function readRuleId(node: Scalar): ValueReading<string> {
 const COLUMN_KEYS = ['type', 'length'];
 const EXPECTED_COLUMN = `a column such as {type: text, length: 12}; the types are ${columnTypes.join(', ')}`;
 
-function readColumn(tree: Tree): ValueReading<Column> {
-  if (tree.kind !== 'mapping') return refused(describeWrongShape(tree, EXPECTED_COLUMN));
+function readColumn(tree: Tree): ValueResult<Column> {
+  if (tree.kind !== 'mapping') return rejectValue(describeWrongShape(tree, EXPECTED_COLUMN));
   const problems: ValueProblem[] = findUnknownKeys(tree, COLUMN_KEYS);
   const type = entryOf(tree, 'type');
   const length = entryOf(tree, 'length');
   if (type === undefined)
-    return refused(...problems, { ...at(tree), message: 'has no type', expected: EXPECTED_COLUMN });
+    return rejectValue(...problems, { ...positionOf(tree), message: 'has no type', expected: EXPECTED_COLUMN });
 
-  const typeResult = readSingle(type.value, EXPECTED_COLUMN, (node): ValueReading<SqlType> => {
+  const typeResult = readSingle(type.value, EXPECTED_COLUMN, (node): ValueResult<SqlType> => {
     const known = parseSqlType(String(node.value));
-    if (known !== undefined) return accepted(known, known.name);
+    if (known !== undefined) return acceptValue(known, known.name);
     const word = String(node.value);
     const message = `unknown column type "${word}"`;
-    return refused({
-      ...at(node),
+    return rejectValue({
+      ...positionOf(node),
       given: word,
       message,
       expected: EXPECTED_COLUMN,
       ...suggest(findClosestMatch(word, columnTypes)),
     });
   });
-  if (!typeResult.ok) return refused(...problems, ...prefixLocation('.type', typeResult.problems));
+  if (!typeResult.ok) return rejectValue(...problems, ...prefixLocation('.type', typeResult.problems));
 
   const column: { type: Column['type']; length?: number } = { type: typeResult.value.base };
   if (typeResult.value.length !== undefined) column.length = typeResult.value.length;
@@ -136,21 +138,21 @@ function readColumn(tree: Tree): ValueReading<Column> {
     if (!lengthResult.ok) problems.push(...prefixLocation('.length', lengthResult.problems));
     else if (!isVariable(column)) {
       const message = `cannot be set for a column of type ${column.type}`;
-      const problem = { ...at(length.value), message, expected: 'a length for text, bytes and jsonb only' };
+      const problem = { ...positionOf(length.value), message, expected: 'a length for text, bytes and jsonb only' };
       problems.push(...prefixLocation('.length', [problem]));
     } else column.length = lengthResult.value;
   }
-  return problems.length > 0 ? refused(...problems) : accepted(column, written(tree));
+  return problems.length > 0 ? rejectValue(...problems) : acceptValue(column, printTree(tree));
 }
 
 /** Parses every item of a list and collects all errors. An empty list is an error. */
 function readList<Item>(
   tree: Tree,
   expected: string,
-  readItem: (item: Tree) => ValueReading<Item>,
-): ValueReading<Item[]> {
-  if (tree.kind !== 'list') return refused(describeWrongShape(tree, expected));
-  if (tree.items.length === 0) return refused({ ...at(tree), message: 'is an empty list', expected });
+  readItem: (item: Tree) => ValueResult<Item>,
+): ValueResult<Item[]> {
+  if (tree.kind !== 'list') return rejectValue(describeWrongShape(tree, expected));
+  if (tree.items.length === 0) return rejectValue({ ...positionOf(tree), message: 'is an empty list', expected });
   const values: Item[] = [];
   const problems: ValueProblem[] = [];
   for (const [index, item] of tree.items.entries()) {
@@ -158,13 +160,13 @@ function readList<Item>(
     if (result.ok) values.push(result.value);
     else problems.push(...prefixLocation(`[${index + 1}]`, result.problems));
   }
-  return problems.length > 0 ? refused(...problems) : accepted(values, written(tree));
+  return problems.length > 0 ? rejectValue(...problems) : acceptValue(values, printTree(tree));
 }
 
 /** The error for the wrong kind of node, such as a list where a mapping is expected. */
 function describeWrongShape(tree: Tree, expected: string): ValueProblem {
-  if (tree.kind === 'empty') return { ...at(tree), message: 'has no value', expected };
-  return { ...at(tree), given: written(tree), message: `is ${shapeName(tree)}`, expected };
+  if (tree.kind === 'empty') return { ...positionOf(tree), message: 'has no value', expected };
+  return { ...positionOf(tree), given: printTree(tree), message: `is ${describeNodeKind(tree)}`, expected };
 }
 
 function findUnknownKeys(mapping: Mapping, known: readonly string[]): ValueProblem[] {
@@ -198,17 +200,17 @@ const EXPECTED_TIED_INPUT = 'a numeric input such as retry-rate; prefix it with 
  * Parses `ties`: groups of inputs whose ranges are correlated when they are sampled. An input may appear only once
  * across all groups.
  */
-export function readTies(tree: Tree): ValueReading<string[][]> {
+export function readTies(tree: Tree): ValueResult<string[][]> {
   const tiedPaths = new Set<string>();
-  return readList(tree, tiesExpected, (item): ValueReading<string[]> => {
-    if (item.kind !== 'list') return refused(describeWrongShape(item, EXPECTED_TIE));
+  return readList(tree, tiesExpected, (item): ValueResult<string[]> => {
+    if (item.kind !== 'list') return rejectValue(describeWrongShape(item, EXPECTED_TIE));
     if (item.items.length < 2)
-      return refused({ ...at(item), message: 'a tie needs at least two inputs', expected: EXPECTED_TIE });
+      return rejectValue({ ...positionOf(item), message: 'a tie needs at least two inputs', expected: EXPECTED_TIE });
     return readList(item, EXPECTED_TIE, (path) => readPath(path, tiedPaths));
   });
 }
 
-function readPath(tree: Tree, tiedPaths: Set<string>): ValueReading<string> {
+function readPath(tree: Tree, tiedPaths: Set<string>): ValueResult<string> {
   return readSingle(tree, EXPECTED_TIED_INPUT, (node) => {
     const textResult = readText({}, node);
     if (!textResult.ok) return textResult;
@@ -220,10 +222,11 @@ function readPath(tree: Tree, tiedPaths: Set<string>): ValueReading<string> {
       path === onLog
         ? checkTiedInput(path, tiedPaths)
         : { message: `a tie needs the path of ${key}: ${path} on a queue, or ${onLog} on a log` };
-    if (problem !== undefined) return refused({ ...at(node), given: path, expected: EXPECTED_TIED_INPUT, ...problem });
+    if (problem !== undefined)
+      return rejectValue({ ...positionOf(node), given: path, expected: EXPECTED_TIED_INPUT, ...problem });
     tiedPaths.add(path);
     const text = `${isReversed ? '-' : ''}${path}`;
-    return accepted(text, text);
+    return acceptValue(text, text);
   });
 }
 

@@ -14,10 +14,10 @@ import {
 } from '../model/inputs.ts';
 import { findEngine, shareWindow } from '../model/index.ts';
 import { selectSource } from '../systems/clients.ts';
-import { foreignCommitRule, inconsistencies, nothingGiven } from './consistency.ts';
+import { checkCommitRule, findInconsistencies, rejectEmptyProfile } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
-import { flagTree, type FlagValue, type ProfileValues, programTree } from './given-tree.ts';
+import { parseFlagValue, type FlagValue, type ProfileValues, valuesToTree } from './input-tree.ts';
 import {
   type Chain,
   listFromPaths,
@@ -27,17 +27,17 @@ import {
   readPresetChain,
 } from './layers.ts';
 import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
-import { contradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
-import { withoutOutdated } from './derived-horizons.ts';
+import { findContradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
+import { withoutOutdatedDelays } from './derived-delays.ts';
 import { withMeasuredWindow } from './measured-window.ts';
-import { listVariants, systemDefaults } from './system-defaults.ts';
+import { listVariants, collectSystemDefaults } from './system-defaults.ts';
 import { settleCapacities, withStatedCapacity } from './preset-capacities.ts';
 import { withTypedNames } from './typed-names.ts';
 import { defaultStore, designConflicts, unifyStore, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
 import { scalar } from './tree.ts';
-import { byDefault, inFile, inFlag, inProgram, whereOf } from './provenance.ts';
-import { type ProfileHeading, readStatements, type Statements } from './statements.ts';
+import { defaultProvenance, fileProvenance, flagProvenance, programProvenance, locationOf } from './provenance.ts';
+import { type MetadataEntry, readStatements, type Statements } from './statements.ts';
 import { readValue } from './value.ts';
 import { readYaml } from './yaml-tree.ts';
 import type { Deprecation } from './migration.ts';
@@ -96,7 +96,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   for (const deprecation of parsedSources.flatMap(({ deprecations }) => deprecations))
     request.onDeprecation?.(deprecation);
   const statedInputs = merge(statedLayers);
-  const systems = systemDefaults((path) => statedInputs.get(path));
+  const systems = collectSystemDefaults((path) => statedInputs.get(path));
   const library = resolveLibrary(statedInputs);
   const merged = merge([
     ...statedLayers,
@@ -107,16 +107,16 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   unifyTimeouts(merged, statedLayers);
   const faults: Fault[] = [
     ...readFaults,
-    ...contradictions(statedLayers),
+    ...findContradictions(statedLayers),
     ...designConflicts(statedInputs),
     ...findTableFaults(merged),
     ...systems.faults,
     ...library.faults,
-    ...inconsistencies(merged, statedLayers),
-    ...foreignCommitRule(merged, systems.named.source),
+    ...findInconsistencies(merged, statedLayers),
+    ...checkCommitRule(merged, systems.named.source),
   ];
   if (faults.length > 0) throw new InputError(faults);
-  const emptyProfileFaults = nothingGiven(merged);
+  const emptyProfileFaults = rejectEmptyProfile(merged);
   if (emptyProfileFaults.length > 0) throw new InputError(emptyProfileFaults);
   const { store, ...prices } = resolvePricing(merged, sources, request.base);
   if (store !== undefined) merged.set(store.path, store);
@@ -125,7 +125,9 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   return shareWindow({
     ...withMeasuredWindow(
-      withoutOutdated(withStatedCapacity(buildProfile(merged, settings, parsedSources, namedSystems, request.base))),
+      withoutOutdatedDelays(
+        withStatedCapacity(buildProfile(merged, settings, parsedSources, namedSystems, request.base)),
+      ),
     ),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
@@ -160,9 +162,9 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   ];
   const fileLayers = chains.flatMap(({ layers }) => layers);
   // The service's configuration ranks below profile files and above presets, so the layers are split there.
-  const fileCount = chains[0]?.files ?? 0;
+  const fileCount = chains[0]?.fileCount ?? 0;
   const found = new FaultList();
-  const libraryValues = request.values && readStatements(programTree(request.values), '', inProgram, found);
+  const libraryValues = request.values && readStatements(valuesToTree(request.values), '', programProvenance, found);
   const flags = (request.flags ?? []).map((flag) => readFlag(flag, found));
   const parsedSources: Statements[] = [...flags.toReversed(), ...(libraryValues ? [libraryValues] : []), ...fileLayers];
   const above: Layer[] = [
@@ -245,10 +247,10 @@ function omitInputs(layers: readonly Layer[], paths: readonly string[]): readonl
 /** Whether a YAML or JSON file is a profile, as opposed to the configuration of another tool. */
 export function isProfile(text: ProfileText): boolean {
   const faults = new FaultList();
-  const provenance = inFile(text.name);
+  const provenance = fileProvenance(text.name);
   const tree = readYaml(text.text, provenance, faults);
   if (tree === undefined) return false;
-  const { byPath, headings } = readStatements(tree, '', provenance, faults);
+  const { byPath, metadata: headings } = readStatements(tree, '', provenance, faults);
   // A full path such as `inbox.window` identifies a profile. A short name such as `window` is weaker evidence.
   const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
   // Linters and compilers also have a list under `extends`, so a list identifies a profile only if there are no errors.
@@ -264,19 +266,19 @@ export function isProfile(text: ProfileText): boolean {
 /** Reads the `name` key of a profile, even if the rest of the profile is invalid. */
 export function readProfileName({ name, text }: ProfileText): string | undefined {
   const faults = new FaultList();
-  const tree = readYaml(text, inFile(name), faults);
-  return tree && readStatements(tree, '', inFile(name), faults).headings.get('name')?.[0]?.text;
+  const tree = readYaml(text, fileProvenance(name), faults);
+  return tree && readStatements(tree, '', fileProvenance(name), faults).metadata.get('name')?.[0]?.text;
 }
 
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {
-  const provenance = inFlag(flag, resolveKey(path), setting?.name ?? path);
-  const tree = flagTree(text, inputAt(sections.has(path) ? path : resolveKey(path)), provenance, faults);
+  const provenance = flagProvenance(flag, resolveKey(path), setting?.name ?? path);
+  const tree = parseFlagValue(text, inputAt(sections.has(path) ? path : resolveKey(path)), provenance, faults);
   if (tree !== undefined) return readStatements(tree, path, provenance, faults);
-  return { byPath: new Map(), headings: new Map(), deprecations: [] };
+  return { byPath: new Map(), metadata: new Map(), deprecations: [] };
 }
 
 /** Rejects `extends` and `from` in flags and library values, because their paths are relative to a profile file. */
-function rejectFileKeys({ headings }: Statements): Fault[] {
+function rejectFileKeys({ metadata: headings }: Statements): Fault[] {
   return [
     ...(headings.get('extends') ?? []).map(({ place, text }) => ({
       place,
@@ -295,8 +297,8 @@ function rejectFileKeys({ headings }: Statements): Fault[] {
 }
 
 /** The error for a profile that lists configuration files under `from` when the caller has not read them. */
-const describeUnreadFrom = (heading: ProfileHeading): Fault => ({
-  ...whereOf(heading),
+const describeUnreadFrom = (heading: MetadataEntry): Fault => ({
+  ...locationOf(heading),
   message: 'names configuration files, which cannot be read here',
   expected: 'the command line, or a program that reads them first',
   example: 'loadProfile({ file, settings: await readSettings([], { profile: file }) })',
@@ -381,8 +383,8 @@ function layerOfSettings(inputs: readonly SettingsValue[]): Layer {
   );
 }
 
-const findMetadata = (heading: string, parsedSources: readonly Statements[]): ProfileHeading | undefined =>
-  parsedSources.map(({ headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
+const findMetadata = (heading: string, parsedSources: readonly Statements[]): MetadataEntry | undefined =>
+  parsedSources.map(({ metadata: headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
 
 const defaults: Layer = new Map(inputPaths.flatMap((path) => readDeclaredDefault(path, inputAt(path))));
 
@@ -391,6 +393,6 @@ function readDeclaredDefault(path: string, declaration: InputDeclaration | undef
   const result = readValue(path, declaration, scalar(declaration.default));
   if (!result.ok) throw new Error(`the default of ${path} does not read: ${result.problems[0]?.message}`);
   const { value, written } = result;
-  const origin = byDefault.origin(undefined);
-  return [[path, { path, value, written, origin, ...byDefault.where(undefined, path) }]];
+  const origin = defaultProvenance.origin(undefined);
+  return [[path, { path, value, written, origin, ...defaultProvenance.where(undefined, path) }]];
 }

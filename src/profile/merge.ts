@@ -1,7 +1,7 @@
 import type { Fault } from '../errors/input-error.ts';
-import { lastWord } from './keys.ts';
+import { lastSegment } from './keys.ts';
 import type { Statement } from './statement.ts';
-import { whereOf } from './provenance.ts';
+import { locationOf } from './provenance.ts';
 import { nameKey } from './input-names.ts';
 
 /**
@@ -70,7 +70,7 @@ export function merge(layers: readonly Layer[]): Map<string, Statement> {
 }
 
 /** Reports mutually exclusive inputs in the same layer, unless a higher layer overrides them. */
-export function contradictions(layers: readonly Layer[]): Fault[] {
+export function findContradictions(layers: readonly Layer[]): Fault[] {
   return alternativeInputs
     .filter(({ canCombine }) => canCombine !== true)
     .flatMap(({ alternatives, why }) => {
@@ -78,11 +78,11 @@ export function contradictions(layers: readonly Layer[]): Fault[] {
       const [first, ...others] = alternatives.flatMap((paths) => findStatement(winner, paths) ?? []);
       if (first === undefined) return [];
       return others.map((other) => ({
-        ...whereOf(other),
+        ...locationOf(other),
         given: other.written,
         message: `${nameKey(other.path)} cannot be combined with ${nameKey(first.path)} (${first.place})`,
         expected: `only one of them: ${why}`,
-        example: `${lastWord(other.path)}: ${other.written}`,
+        example: `${lastSegment(other.path)}: ${other.written}`,
       }));
     });
 }

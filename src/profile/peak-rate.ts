@@ -1,7 +1,7 @@
 import type { Fault } from '../errors/input-error.ts';
 import type { ResolvedInput } from '../model/inputs.ts';
 import { parseQuantity } from '../units/index.ts';
-import { retypeFlag, whereOf } from './provenance.ts';
+import { retypeFlag, locationOf } from './provenance.ts';
 import type { Statement } from './statement.ts';
 
 /** The factor for a peak that is written as a rate, or why there is none. Undefined if it is not a rate. */
@@ -12,7 +12,7 @@ export function convertPeak(
   const rate = readRate(peak.written);
   if (rate === undefined) return undefined;
   const reject = (problem: string, expected: string): Fault => ({
-    ...whereOf(peak),
+    ...locationOf(peak),
     message: `"${peak.written}" ${problem}`,
     expected,
     example: retypeFlag(peak.origin, '3x') ?? 'peak: 3x',

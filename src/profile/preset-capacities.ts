@@ -3,7 +3,7 @@ import { evaluateProfile, growingCounts } from '../model/index.ts';
 import { drainInput, scaleToThroughput, precedenceOf, type Profile, withValues } from '../model/inputs.ts';
 import { parseQuantity } from '../units/index.ts';
 import type { Layer } from './merge.ts';
-import { retypeFlag, whereOf } from './provenance.ts';
+import { retypeFlag, locationOf } from './provenance.ts';
 import { firstOf } from './reconcile.ts';
 import type { Statement } from './statement.ts';
 
@@ -47,7 +47,7 @@ export function settleCapacities(layers: readonly Layer[]): { layers: readonly L
 }
 
 const rejectMultiple = (drain: Statement): Fault => ({
-  ...whereOf(drain),
+  ...locationOf(drain),
   message: `"${drain.written}" is a multiple of the throughput, which is not set`,
   expected: '--throughput as well, or a rate',
   example: retypeFlag(drain.origin, '6000/s') ?? 'drainRate: 6000/s',

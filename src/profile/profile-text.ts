@@ -18,7 +18,7 @@ export interface WrittenInput {
  * @param base the preset or file to name under `extends`
  * @param profile decides which key each input is written under, such as `window` for `inbox.window`
  */
-export function profileText(
+export function printProfileYaml(
   name: string,
   base: string | undefined,
   inputs: readonly WrittenInput[],

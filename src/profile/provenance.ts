@@ -3,10 +3,10 @@ import type { InputLocation } from '../errors/location.ts';
 import type { Origin } from '../model/inputs.ts';
 import type { SourcePosition } from './tree.ts';
 
-export type Where = InputLocation;
+export type ValueLocation = InputLocation;
 
 /** Copies only the location fields of a larger object. */
-export const whereOf = ({ place, position, path }: Where): Where => ({
+export const locationOf = ({ place, position, path }: ValueLocation): ValueLocation => ({
   place,
   ...(position && { position }),
   ...(path !== undefined && { path }),
@@ -15,7 +15,7 @@ export const whereOf = ({ place, position, path }: Where): Where => ({
 /** Describes one source of input values, such as a file or a flag. `path` is a dotted key such as `inbox.window`. */
 export interface Provenance {
   /** The location to print in an error message. */
-  readonly where: (position: SourcePosition | undefined, path: string) => Where;
+  readonly where: (position: SourcePosition | undefined, path: string) => ValueLocation;
   /** The origin to record with a value. */
   readonly origin: (position: SourcePosition | undefined) => Origin;
   /** Prints an assignment in the syntax of this source: `window: 7 d` or `--window 7d`. */
@@ -25,7 +25,7 @@ export interface Provenance {
 const lastSegment = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
 
 /** A profile in a file, or on standard input, under the name by which the user knows it. */
-export function inFile(name: string): Provenance {
+export function fileProvenance(name: string): Provenance {
   return {
     where: (position, path) => {
       const filePlace = { file: name, ...(position && { line: position.line, column: position.column }) };
@@ -44,7 +44,7 @@ export function inFile(name: string): Provenance {
 }
 
 /** A built-in preset. */
-export function inPreset(preset: string): Provenance {
+export function presetProvenance(preset: string): Provenance {
   return {
     where: (position, path) => ({ place: formatPlace(`preset ${preset}`, position, path), path }),
     origin: (position) => ({ kind: 'preset', preset, line: position?.line ?? 1 }),
@@ -53,14 +53,14 @@ export function inPreset(preset: string): Provenance {
 }
 
 /** Values passed to the library. */
-export const inProgram: Provenance = {
+export const programProvenance: Provenance = {
   where: (_position, path) => ({ place: `values ${path}`.trim(), path }),
   origin: () => ({ kind: 'program' }),
   example: (path, text) => `${lastSegment(path)}: ${JSON.stringify(text)}`,
 };
 
 /** One command-line flag. Messages name `--set` and `--vary` together with the key as typed: `--set window`. */
-export function inFlag(flag: string, path: string, key: string = path): Provenance {
+export function flagProvenance(flag: string, path: string, key: string = path): Provenance {
   const name = flag === '--set' || flag === '--vary' ? `${flag} ${key}` : flag;
   return {
     where: () => ({ place: name, path }),
@@ -86,7 +86,7 @@ export function retypeFlag(origin: Origin, text: string): string | undefined {
 /**
  * A default of a broker or database. `fact` is the id of the catalogue fact behind it, and `source` is its citation.
  */
-export function inSystem(system: string, fact: string, source: string): Provenance {
+export function systemProvenance(system: string, fact: string, source: string): Provenance {
   return {
     where: (_position, path) => ({ place: `system ${system} ${path}`, path }),
     origin: () => ({ kind: 'system', system, fact, source }),
@@ -95,7 +95,7 @@ export function inSystem(system: string, fact: string, source: string): Provenan
 }
 
 /** The built-in default of an input. */
-export const byDefault: Provenance = {
+export const defaultProvenance: Provenance = {
   where: (_position, path) => ({ place: `default ${path}`, path }),
   origin: () => ({ kind: 'default' }),
   example: (path, text) => `${lastSegment(path)}: ${text}`,

@@ -3,7 +3,7 @@ import { findStore, listDesignsNamed } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statement.ts';
-import { byDefault, whereOf } from './provenance.ts';
+import { defaultProvenance, locationOf } from './provenance.ts';
 import { listMeanings } from '../model/inputs.ts';
 
 export const firstOf = (layers: readonly Layer[], path: string): Statement | undefined =>
@@ -31,8 +31,8 @@ export function defaultStore(layers: readonly Layer[]): Layer {
   const id = findOwnStore(firstOf(layers, 'effect.system'));
   if (id === undefined) return new Map();
   const path = 'inbox.store';
-  const origin = byDefault.origin(undefined);
-  return new Map([[path, { path, value: id, written: id, origin, ...byDefault.where(undefined, path) }]]);
+  const origin = defaultProvenance.origin(undefined);
+  return new Map([[path, { path, value: id, written: id, origin, ...defaultProvenance.where(undefined, path) }]]);
 }
 
 export const familyOf = (name: unknown): string | undefined => listDesignsNamed(String(name))[0]?.id;
@@ -84,7 +84,7 @@ export function designConflicts(said: Layer): readonly Fault[] {
   return [...said.values()]
     .filter((other) => disagrees(design, other))
     .map((other) => ({
-      ...whereOf(design),
+      ...locationOf(design),
       given: design.written,
       message: `design is ${design.written}, but ${other.path} is ${other.written} (${other.place})`,
       expected: 'the same design in both places, or only one of them',

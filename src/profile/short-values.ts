@@ -4,10 +4,10 @@ import { findChoice, inputAt, type Profile, type ResolvedInput } from '../model/
 import type { Layer } from './merge.ts';
 import { migrateValue } from './migration.ts';
 import { convertPeak } from './peak-rate.ts';
-import { whereOf } from './provenance.ts';
+import { locationOf } from './provenance.ts';
 import { findShortName, readSourceKind, resolveKey, type SourceKind } from './short-names.ts';
 import type { Statement } from './statement.ts';
-import { systemDefaults } from './system-defaults.ts';
+import { collectSystemDefaults } from './system-defaults.ts';
 import { type Assignment, findSpelledStore, resolveSystemAlias } from './system-names.ts';
 import { familyOf, firstOf } from './reconcile.ts';
 
@@ -49,7 +49,7 @@ export function listPathsSet(key: string, profile: Profile): readonly [string, .
 
 /** The kind of source that is stated, or else that of the named system. */
 export function findSourceKind(find: (path: string) => ResolvedInput | undefined): SourceKind {
-  const { layers } = systemDefaults((path) => {
+  const { layers } = collectSystemDefaults((path) => {
     const input = find(path);
     return input && { ...input, place: path };
   });
@@ -58,7 +58,7 @@ export function findSourceKind(find: (path: string) => ResolvedInput | undefined
 }
 
 export const describeRepeat = (later: Statement, earlier: Statement): Fault => ({
-  ...whereOf(later),
+  ...locationOf(later),
   message: `${later.written} ${later.written === earlier.written ? 'repeats' : 'conflicts with'} ${earlier.written} (${earlier.place}); both keys set the same input`,
   expected: 'only one of them',
 });

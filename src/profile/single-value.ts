@@ -10,7 +10,7 @@ import {
   type QuantityRange,
   type Unit,
 } from '../units/index.ts';
-import { type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
+import { type Scalar, describeNodeKind, type SourcePosition, type Tree, printTree } from './tree.ts';
 import type { ShortNameId } from './short-names.ts';
 
 /** A validation error in one value. The caller adds the file or flag and the key. */
@@ -28,15 +28,15 @@ export interface ValueProblem {
 }
 
 /** The result of parsing a value: the value in base units with its original text (`written`), or all its errors. */
-export type ValueReading<Value = InputValue> =
+export type ValueResult<Value = InputValue> =
   | { readonly ok: true; readonly value: Value; readonly range?: QuantityRange; readonly written: string }
   | { readonly ok: false; readonly problems: readonly ValueProblem[] };
 
-export function accepted<Value>(value: Value, text: string): ValueReading<Value> {
+export function acceptValue<Value>(value: Value, text: string): ValueResult<Value> {
   return { ok: true, value, written: text };
 }
 
-export function refused(...problems: ValueProblem[]): { readonly ok: false; readonly problems: ValueProblem[] } {
+export function rejectValue(...problems: ValueProblem[]): { readonly ok: false; readonly problems: ValueProblem[] } {
   return { ok: false, problems };
 }
 
@@ -44,15 +44,21 @@ export function refused(...problems: ValueProblem[]): { readonly ok: false; read
 export function readSingle<Value>(
   tree: Tree,
   expected: string,
-  read: (node: Scalar) => ValueReading<Value>,
-): ValueReading<Value> {
+  read: (node: Scalar) => ValueResult<Value>,
+): ValueResult<Value> {
   if (tree.kind === 'scalar') return read(tree);
-  const message = tree.kind === 'empty' ? 'has no value' : `is ${shapeName(tree)}, not a single value`;
-  return refused({ ...at(tree), message, expected, ...(tree.kind !== 'empty' && { given: written(tree) }) });
+  const message = tree.kind === 'empty' ? 'has no value' : `is ${describeNodeKind(tree)}, not a single value`;
+  return rejectValue({
+    ...positionOf(tree),
+    message,
+    expected,
+    ...(tree.kind !== 'empty' && { given: printTree(tree) }),
+  });
 }
 
 /** The position of a node, for spreading into a `ValueProblem`. */
-export const at = ({ position }: Tree): { position?: SourcePosition } => (position === undefined ? {} : { position });
+export const positionOf = ({ position }: Tree): { position?: SourcePosition } =>
+  position === undefined ? {} : { position };
 
 export const suggest = (suggestion: string | undefined): { suggestion?: string } =>
   suggestion === undefined ? {} : { suggestion: `"${suggestion}"` };
@@ -69,33 +75,33 @@ export function readQuantity(
   { unit, positive, whole, example }: NumberRules,
   node: Scalar,
   impliedUnit?: string,
-): ValueReading<number> {
+): ValueResult<number> {
   if (typeof node.value === 'number') return checkNumber(node.value, { unit, positive, whole }, node);
   const text = String(node.value);
   const textWithUnit = impliedUnit !== undefined && /^\s*\d+\s*$/.test(text) ? `${text} ${impliedUnit}` : text;
   const parsed = parseQuantity(textWithUnit, unit);
   if (parsed.ok) {
     if (positive && parsed.value === 0) {
-      return refused({
-        ...at(node),
+      return rejectValue({
+        ...positionOf(node),
         given: text,
         message: 'is zero',
-        expected: `${expectedQuantity(unit)} above zero`,
+        expected: `${describeExpectedQuantity(unit)} above zero`,
       });
     }
     if (whole && !Number.isInteger(parsed.value)) {
-      return refused({
-        ...at(node),
+      return rejectValue({
+        ...positionOf(node),
         given: text,
         message: `"${text}" is not a whole number`,
         expected: 'a whole number',
       });
     }
-    return accepted(parsed.value, text);
+    return acceptValue(parsed.value, text);
   }
   const { reason, expected, suggestion } = parsed.problem;
-  return refused({
-    ...at(node),
+  return rejectValue({
+    ...positionOf(node),
     given: text,
     message: reason,
     expected: positive ? `${expected} above zero` : expected,
@@ -112,28 +118,28 @@ function appendExampleUnit(text: string, example = ''): string | undefined {
 }
 
 /** Validates a number that was passed to the library, which is already in base units. */
-function checkNumber(value: number, { unit, positive, whole }: NumberRules, node: Scalar): ValueReading<number> {
-  const reject = (message: string): ValueReading<number> =>
-    refused({
-      ...at(node),
+function checkNumber(value: number, { unit, positive, whole }: NumberRules, node: Scalar): ValueResult<number> {
+  const reject = (message: string): ValueResult<number> =>
+    rejectValue({
+      ...positionOf(node),
       given: String(value),
       message,
-      expected: `${expectedQuantity(unit)} as a number in ${unit}`,
+      expected: `${describeExpectedQuantity(unit)} as a number in ${unit}`,
     });
   if (!Number.isFinite(value)) return reject(`${value} is not a finite number`);
   if (value < 0) return reject(`${value} is negative`);
   if (positive && value === 0) return reject('is zero');
   if (whole && !Number.isInteger(value)) return reject(`${value} is not a whole number`);
   if (unit === 'share' && value > 1) return reject(`${value} is above 1 (100%)`);
-  return accepted(value, printExact(value, unit));
+  return acceptValue(value, printExact(value, unit));
 }
 
-export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueReading<string> {
+export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueResult<string> {
   const word = String(node.value).trim();
-  if (choices.includes(word)) return accepted(word, word);
+  if (choices.includes(word)) return acceptValue(word, word);
   const intended = findClosestMatch(word, [...choices, ...Object.keys(synonyms)]);
-  return refused({
-    ...at(node),
+  return rejectValue({
+    ...positionOf(node),
     given: word,
     message: `"${word}" is not a valid choice`,
     expected: `one of ${choices.join(', ')}`,
@@ -144,12 +150,12 @@ export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar
 const YES = ['true', 'yes', 'on'];
 const NO = ['false', 'no', 'off'];
 
-export function readSwitch(node: Scalar): ValueReading<boolean> {
+export function readSwitch(node: Scalar): ValueResult<boolean> {
   const word = String(node.value).trim();
-  if (YES.includes(word.toLowerCase())) return accepted(true, word);
-  if (NO.includes(word.toLowerCase())) return accepted(false, word);
-  return refused({
-    ...at(node),
+  if (YES.includes(word.toLowerCase())) return acceptValue(true, word);
+  if (NO.includes(word.toLowerCase())) return acceptValue(false, word);
+  return rejectValue({
+    ...positionOf(node),
     given: word,
     message: `"${word}" is not a boolean`,
     expected: 'true or false',
@@ -159,10 +165,10 @@ export function readSwitch(node: Scalar): ValueReading<boolean> {
 
 const MAX_TEXT_LENGTH = 2000;
 
-export function readText({ pattern }: Pick<TextInput, 'pattern'>, node: Scalar): ValueReading<string> {
+export function readText({ pattern }: Pick<TextInput, 'pattern'>, node: Scalar): ValueResult<string> {
   const text = String(node.value).trim();
-  const reject = (message: string, expected: string): ValueReading<string> =>
-    refused({ ...at(node), given: text, message, expected });
+  const reject = (message: string, expected: string): ValueResult<string> =>
+    rejectValue({ ...positionOf(node), given: text, message, expected });
   if (text === '') return reject('is empty', 'a short string');
   if (text.length > MAX_TEXT_LENGTH) return reject('is too long', `at most ${MAX_TEXT_LENGTH} characters`);
   // Reports print this text unescaped, so it must not contain terminal controls or bidirectional overrides.
@@ -173,11 +179,11 @@ export function readText({ pattern }: Pick<TextInput, 'pattern'>, node: Scalar):
   if (pattern !== undefined && !pattern.test(text)) {
     return reject(`"${text}" has an invalid format`, 'the format shown in the example');
   }
-  return accepted(text, text);
+  return acceptValue(text, text);
 }
 
 /** Reads an ISO 8601 date, optionally followed by a time or a remark. */
-export function readDate(node: Scalar): ValueReading<string> {
+export function readDate(node: Scalar): ValueResult<string> {
   const result = readText({}, node);
   if (!result.ok) return result;
   const [, day, time = '00:00'] =
@@ -186,11 +192,11 @@ export function readDate(node: Scalar): ValueReading<string> {
   // Date.parse turns 30 February into March, so the result is compared with the input.
   if (Number.isFinite(instant) && new Date(instant).toISOString().slice(0, 10) === day) return result;
   const message = `"${result.value}" is not a valid date`;
-  return refused({ ...at(node), given: result.value, message, expected: 'a date as YYYY-MM-DD' });
+  return rejectValue({ ...positionOf(node), given: result.value, message, expected: 'a date as YYYY-MM-DD' });
 }
 
 /** Describes a valid quantity in this unit, such as `a duration`, with the same wording as the quantity parser. */
-export const expectedQuantity = (unit: Unit): string => EXPECTATIONS[unit].expected;
+export const describeExpectedQuantity = (unit: Unit): string => EXPECTATIONS[unit].expected;
 
 /**
  * Parses a quantity or a range: `low..high` or `low..likely..high`. The value of a range is its likely value, or else
@@ -200,17 +206,17 @@ export function readRangeOrQuantity(
   declaration: Pick<QuantityInput, 'unit' | 'positive' | 'whole'>,
   node: Scalar,
   impliedUnit?: string,
-): ValueReading<number> {
+): ValueResult<number> {
   if (typeof node.value !== 'string') return readQuantity(declaration, node, impliedUnit);
   if (isRangeText(node.value)) return readRange(declaration, node, node.value, impliedUnit);
   const result = readQuantity(declaration, node, impliedUnit);
   const intended = result.ok ? undefined : suggestRange(node.value, declaration.unit);
   if (result.ok || intended === undefined) return result;
-  return refused({
-    ...at(node),
+  return rejectValue({
+    ...positionOf(node),
     given: node.value,
     message: `"${node.value}" looks like a range; separate the bounds with two dots`,
-    expected: `${expectedQuantity(declaration.unit)}, or a range low..high`,
+    expected: `${describeExpectedQuantity(declaration.unit)}, or a range low..high`,
     suggestion: `"${intended}"`,
   });
 }
@@ -220,21 +226,21 @@ function readRange(
   node: Scalar,
   text: string,
   impliedUnit: string | undefined,
-): ValueReading<number> {
+): ValueResult<number> {
   const parsed = parseRange(withUnit(text, impliedUnit), unit);
   if (!parsed.ok) {
     const { reason, expected, suggestion } = parsed.problem;
     const suggested = suggestion === undefined ? {} : { suggestion: `"${suggestion}"` };
-    return refused({ ...at(node), given: text, message: reason, expected, ...suggested });
+    return rejectValue({ ...positionOf(node), given: text, message: reason, expected, ...suggested });
   }
   const { range } = parsed;
   if (positive && range.low === 0) {
-    const expected = `a range of ${expectedQuantity(unit)} above zero`;
-    return refused({ ...at(node), given: text, message: `"${text}" has a lower bound of zero`, expected });
+    const expected = `a range of ${describeExpectedQuantity(unit)} above zero`;
+    return rejectValue({ ...positionOf(node), given: text, message: `"${text}" has a lower bound of zero`, expected });
   }
   if (whole && ![range.low, range.likely ?? 0, range.high].every(Number.isInteger)) {
-    return refused({
-      ...at(node),
+    return rejectValue({
+      ...positionOf(node),
       given: text,
       message: `"${text}" contains a fraction`,
       expected: 'whole numbers',
@@ -242,7 +248,7 @@ function readRange(
   }
   const middle = (range.low + range.high) / 2;
   const value = range.likely ?? (whole ? Math.round(middle) : middle);
-  if (range.low === range.high) return accepted(value, text);
+  if (range.low === range.high) return acceptValue(value, text);
   return { ok: true, value, range, written: text };
 }
 

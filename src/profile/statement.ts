@@ -1,10 +1,10 @@
 import type { Growth, InputValue, Origin, ResolvedInput } from '../model/inputs.ts';
 import type { QuantityRange } from '../units/index.ts';
-import type { Where } from './provenance.ts';
+import type { ValueLocation } from './provenance.ts';
 import type { ShortName } from './short-names.ts';
 
 /** The value of one input as given by one source, such as a flag or a file, with its location. */
-export interface Statement extends Where, Pick<ResolvedInput, 'excerpts' | 'hides'> {
+export interface Statement extends ValueLocation, Pick<ResolvedInput, 'excerpts' | 'hides'> {
   /** The dotted path of the input, such as `inbox.window`. */
   readonly path: string;
   /** In base units, such as seconds or bytes. */

@@ -1,12 +1,20 @@
 import { inputAt, type InputDeclaration, inputs } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
-import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { firstWord, type Heading, isHeading, isProfileKey, keysOf, sections, splitAtKnownSection } from './keys.ts';
-import { type Entry, type Scalar, shapeName, type SourcePosition, type Tree, written } from './tree.ts';
-import type { Provenance, Where } from './provenance.ts';
-import { accepted, readSingle, readText, type ValueProblem } from './single-value.ts';
-import { acceptsValue, exampleOf, expectedOf, readValue } from './value.ts';
+import { type FaultList, MAX_FAULTS } from './fault-list.ts';
+import {
+  firstSegment,
+  type MetadataKey,
+  isMetadataKey,
+  isProfileKey,
+  keysOf,
+  sections,
+  splitAtKnownSection,
+} from './keys.ts';
+import { type Entry, type Scalar, describeNodeKind, type SourcePosition, type Tree, printTree } from './tree.ts';
+import type { Provenance, ValueLocation } from './provenance.ts';
+import { acceptValue, readSingle, readText, type ValueProblem } from './single-value.ts';
+import { acceptsValue, exampleOf, describeExpected, readValue } from './value.ts';
 import { type Deprecation, findDeprecations, migratePath } from './migration.ts';
 import { resemblesKey, suggestPaths } from './suggestions.ts';
 import { findShortName, resolveKey, type ShortName } from './short-names.ts';
@@ -17,7 +25,7 @@ import { readMultiple } from './preset-capacities.ts';
 import type { Statement } from './statement.ts';
 
 /** The value of a metadata key (`name`, `description`, `extends` or `from`), or one item if the value is a list. */
-export interface ProfileHeading extends Where {
+export interface MetadataEntry extends ValueLocation {
   readonly text: string;
 }
 
@@ -26,7 +34,7 @@ export interface Statements {
   /** The input values, by dotted path. */
   readonly byPath: ReadonlyMap<string, Statement>;
   /** The metadata, by key. */
-  readonly headings: ReadonlyMap<string, readonly ProfileHeading[]>;
+  readonly metadata: ReadonlyMap<string, readonly MetadataEntry[]>;
   readonly deprecations: readonly Deprecation[];
 }
 
@@ -40,7 +48,7 @@ export function readStatements(tree: Tree, path: string, provenance: Provenance,
   return reader.statements();
 }
 
-const metadataFormats: Readonly<Record<Heading, { expected: string; example: string; takesList?: true }>> = {
+const metadataFormats: Readonly<Record<MetadataKey, { expected: string; example: string; takesList?: true }>> = {
   name: { expected: 'a name', example: 'payments-ledger' },
   description: { expected: 'a sentence', example: 'payments-ledger' },
   extends: { expected: 'a preset or a file', example: 'payments-ledger', takesList: true },
@@ -55,7 +63,7 @@ class StatementReader {
    * `#byPath`: `source: queue` names `source.system`, but sets `source.kind`.
    */
   readonly #byKey = new Map<string, Statement>();
-  readonly #headings = new Map<string, readonly ProfileHeading[]>();
+  readonly #headings = new Map<string, readonly MetadataEntry[]>();
   readonly #deprecations: Deprecation[] = [];
   readonly #faults: FaultList;
   /** No top-level key resembles a profile key, so the file is probably not a profile. */
@@ -67,7 +75,7 @@ class StatementReader {
   }
 
   statements(): Statements {
-    return { byPath: this.#byPath, headings: this.#headings, deprecations: this.#deprecations };
+    return { byPath: this.#byPath, metadata: this.#headings, deprecations: this.#deprecations };
   }
 
   read(tree: Tree, path: string, keyPosition: SourcePosition | undefined = tree.position): void {
@@ -77,7 +85,7 @@ class StatementReader {
       sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
     if (short !== undefined) this.#readShortName(tree, path, short);
     else if (declaration !== undefined) this.#readInput(tree, path, declaration);
-    else if (isHeading(path)) this.#readMetadata(tree, path);
+    else if (isMetadataKey(path)) this.#readMetadata(tree, path);
     else if (path.endsWith('.key') && sections.has(path) && tree.kind === 'list') this.read(tree, `${path}.columns`);
     else if (path === '' || sections.has(path)) this.#readSection(tree, path);
     else this.#rejectUnknownKey(path, keyPosition, tree);
@@ -96,8 +104,8 @@ class StatementReader {
     this.#faults.add(tree.position, () => ({
       ...where,
       // Do not echo a whole file. It was probably passed by mistake, and may contain secrets.
-      ...(tree.kind !== 'empty' && path !== '' && { given: written(tree) }),
-      message: path === '' ? describeNonProfile(tree) : `must be a mapping, but found ${shapeName(tree)}`,
+      ...(tree.kind !== 'empty' && path !== '' && { given: printTree(tree) }),
+      message: path === '' ? describeNonProfile(tree) : `must be a mapping, but found ${describeNodeKind(tree)}`,
       expected: `a mapping with the keys ${keys.join(', ')}`,
       example: printSectionExample(path, keys, this.#provenance),
       ...this.#suggestFromFlag(where),
@@ -105,7 +113,7 @@ class StatementReader {
   }
 
   /** Suggests `--from` for a YAML file that is not a profile, since it is most likely the service's configuration. */
-  #suggestFromFlag({ position }: Where): Pick<Fault, 'suggestion'> {
+  #suggestFromFlag({ position }: ValueLocation): Pick<Fault, 'suggestion'> {
     return this.#isNotProfile && position !== undefined
       ? { suggestion: `--from ${quoteForShell(position.file)}, which reads the configuration of a service` }
       : {};
@@ -127,7 +135,7 @@ class StatementReader {
       given: key,
       message: `dotted key "${key}" is not the full path of an input`,
       expected: 'nested keys, or a full path at the top level',
-      example: printNested(path, written(value)),
+      example: printNested(path, printTree(value)),
     }));
   }
 
@@ -137,13 +145,13 @@ class StatementReader {
    */
   #readShortName(tree: Tree, key: string, short: ShortName): void {
     const declaration = inputs[short.path];
-    const isUrl = written(tree).includes('://');
+    const isUrl = printTree(tree).includes('://');
     if (tree.kind !== 'mapping' && tree.kind !== 'list' && !isUrl)
       return this.#readInput(tree, key, declaration, short);
-    const expected = /\.(?:system|store)$/.test(short.path) ? 'the name of a system' : expectedOf(declaration);
+    const expected = /\.(?:system|store)$/.test(short.path) ? 'the name of a system' : describeExpected(declaration);
     this.#faults.add(tree.position, () => ({
       ...this.#provenance.where(tree.position, key),
-      message: `takes ${expected} here, not ${tree.kind === 'scalar' ? 'a URL' : shapeName(tree)}`,
+      message: `takes ${expected} here, not ${tree.kind === 'scalar' ? 'a URL' : describeNodeKind(tree)}`,
       example: this.#provenance.example(key, exampleOf(declaration)),
     }));
   }
@@ -155,21 +163,21 @@ class StatementReader {
     // Some values depend on other inputs, and are resolved after all sources are read. A peak given as a rate gets the
     // placeholder 1 until the throughput is known. A short name with `onLog` means one input on a log and another on a
     // queue, so it is stored under the name itself until the kind of source is known.
-    const isPeakRate = short?.name === 'peak' && readRate(written(tree)) !== undefined;
+    const isPeakRate = short?.name === 'peak' && readRate(printTree(tree)) !== undefined;
     const target = short?.onLog === undefined ? current : short.name;
     // A multiple of the throughput, such as `3x`, is also converted to a rate later.
-    const factor = readMultiple(current, written(tree));
-    const result = isPeakRate || factor ? accepted(1, written(tree)) : readValue(current, declaration, tree);
+    const factor = readMultiple(current, printTree(tree));
+    const result = isPeakRate || factor ? acceptValue(1, printTree(tree)) : readValue(current, declaration, tree);
     if (result.ok) {
       const { value, range } = result;
       // In profiles saved by version 0.4.0, `at-least-once` can mean that calls carry an idempotency key. Its synonyms
       // always mean no dedup, so their text is recorded as `none` to keep the two apart.
-      const isNone = current === 'design' && value === 'at-least-once' && written(given).trim() !== value;
+      const isNone = current === 'design' && value === 'at-least-once' && printTree(given).trim() !== value;
       const text = isNone ? 'none' : result.written;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(
-        ...(declaration.kind === 'ties' ? findDeprecatedTies(tree) : findDeprecations(path, written(given))),
+        ...(declaration.kind === 'ties' ? findDeprecatedTies(tree) : findDeprecations(path, printTree(given))),
       );
       const statement = {
         ...where,
@@ -206,7 +214,7 @@ class StatementReader {
     this.#byKey.set(key, statement);
   }
 
-  #readMetadata(tree: Tree, path: Heading): void {
+  #readMetadata(tree: Tree, path: MetadataKey): void {
     const { expected, example, takesList } = metadataFormats[path];
     const items = (takesList && tree.kind === 'list' ? tree.items : [tree]).flatMap((item) => {
       const result = readSingle(item, expected, (given: Scalar) => readText({}, given));
@@ -243,7 +251,7 @@ class StatementReader {
   #rejectUnknownKey(path: string, keyPosition: SourcePosition | undefined, value: Tree): void {
     this.#faults.add(keyPosition, () => {
       const { section, rest } = splitAtKnownSection(path);
-      const key = firstWord(rest);
+      const key = firstSegment(rest);
       const keys = keysOf(section);
       const where = this.#provenance.where(keyPosition, path);
       if (keys.includes(key) && key !== rest) {
@@ -264,7 +272,7 @@ class StatementReader {
       // For a typo inside a section of a file, suggest the path in that section instead of a top-level short name.
       const staysNested = section !== '' && this.#provenance.origin(undefined).kind !== 'flag';
       const name = (each: string): string =>
-        staysNested && firstWord(each) === firstWord(section) ? each : nameKey(each);
+        staysNested && firstSegment(each) === firstSegment(section) ? each : nameKey(each);
       return {
         ...where,
         given: key,
@@ -295,7 +303,7 @@ function resolveNames(
 /** `ties` lists groups of correlated inputs by path. A leading `-` marks an inverse correlation. */
 function findDeprecatedTies(tree: Tree): Deprecation[] {
   if (tree.kind === 'list') return tree.items.flatMap(findDeprecatedTies);
-  return findDeprecations(written(tree).trim().replace(/^-\s*/, ''));
+  return findDeprecations(printTree(tree).trim().replace(/^-\s*/, ''));
 }
 
 /** Whether a document is clearly not a profile: it is not a mapping, or none of its keys resembles a profile key. */
@@ -309,13 +317,13 @@ function isNotProfile(tree: Tree): boolean {
       ({ key, value }, index) =>
         known.includes(key) ||
         (value.kind === 'scalar' && isProfileKey(key)) ||
-        (index < MOST_KEPT && resemblesKey(key, value.kind === 'mapping')),
+        (index < MAX_FAULTS && resemblesKey(key, value.kind === 'mapping')),
     )
   );
 }
 
 const describeNonProfile = (tree: Tree): string =>
-  tree.kind === 'mapping' ? 'contains no profile keys' : `is ${shapeName(tree)}, not a profile`;
+  tree.kind === 'mapping' ? 'contains no profile keys' : `is ${describeNodeKind(tree)}, not a profile`;
 
 function printKeyExample(intended: string | undefined, value: Tree, provenance: Provenance): string | undefined {
   const declaration = intended === undefined ? undefined : inputAt(resolveKey(intended));

@@ -1,6 +1,6 @@
 import { inputPaths } from '../model/inputs.ts';
 import { findClosestMatch } from '../units/index.ts';
-import { firstWord, HEADINGS, keysOf, lastWord, sections, splitAtKnownSection } from './keys.ts';
+import { firstSegment, METADATA_KEYS, keysOf, lastSegment, sections, splitAtKnownSection } from './keys.ts';
 import { findInputsNamed, searchNames, suggestByMeaning } from './search.ts';
 import { findShortName, listSpellings, shortNames } from './short-names.ts';
 
@@ -24,7 +24,8 @@ const sides: readonly (readonly string[])[] = [
   ['consumer', 'effect', 'inbox'],
 ];
 
-const findSide = (path: string): readonly string[] | undefined => sides.find((side) => side.includes(firstWord(path)));
+const findSide = (path: string): readonly string[] | undefined =>
+  sides.find((side) => side.includes(firstSegment(path)));
 
 /** Suggests up to three known paths for an unknown one, by spelling and by meaning. Keys of its own section come first. */
 export function suggestPaths(path: string): string[] {
@@ -48,10 +49,10 @@ export function suggestPaths(path: string): string[] {
   };
   const candidates = [
     // `consumer.replicas` may mean `consumer.instances`, or be a misplaced `source.replicas`: offer both.
-    [...new Set([...findInputsNamed(rest).exact.filter(isInSection), ...findByLastWord(rest, firstWord(path))])],
+    [...new Set([...findInputsNamed(rest).exact.filter(isInSection), ...findByLastWord(rest, firstSegment(path))])],
     findByMeaning(rest),
-    findByLastWord(findClosestMatch(lastWord(path), knownPaths.map(lastWord)), firstWord(path)),
-    findByMeaning(lastWord(path)),
+    findByLastWord(findClosestMatch(lastSegment(path), knownPaths.map(lastSegment)), firstSegment(path)),
+    findByMeaning(lastSegment(path)),
   ];
   const found = candidates.map((paths) => paths.filter(isOnSide)).find((paths) => paths.length > 0);
   return (found ?? []).slice(0, maxSuggestions);
@@ -61,7 +62,7 @@ export function suggestPaths(path: string): string[] {
 export function resemblesKey(key: string, isSection: boolean): boolean {
   // The `services` section of a Compose file is not a misspelling of the input `cost.service`.
   const paths = isSection ? [...sections] : knownPaths;
-  return findClosestMatch(lastWord(key), [...HEADINGS, ...paths.map(lastWord)]) !== undefined;
+  return findClosestMatch(lastSegment(key), [...METADATA_KEYS, ...paths.map(lastSegment)]) !== undefined;
 }
 
 /** Corrects each part on its own. Comparing whole paths would let a shared prefix make unrelated keys look alike. */
@@ -69,7 +70,7 @@ function correctPath(path: string): string | undefined {
   let corrected = '';
   for (const word of path.split('.')) {
     const keys = keysOf(corrected);
-    const isKeyElsewhere = !keys.includes(word) && inputPaths.some((known) => lastWord(known) === word);
+    const isKeyElsewhere = !keys.includes(word) && inputPaths.some((known) => lastSegment(known) === word);
     const key =
       keys.find((known) => known === sectionAliases.get(word)) ??
       (isKeyElsewhere ? undefined : findClosestMatch(word, keys));
@@ -80,16 +81,16 @@ function correctPath(path: string): string | undefined {
 }
 
 function findByLastWord(word: string | undefined, preferredSection?: string): string[] {
-  const paths = knownPaths.filter((path) => lastWord(path) === word);
-  const preferred = paths.filter((path) => firstWord(path) === preferredSection);
+  const paths = knownPaths.filter((path) => lastSegment(path) === word);
+  const preferred = paths.filter((path) => firstSegment(path) === preferredSection);
   return preferred.length > 0 ? preferred : paths;
 }
 
 /** Suggests one of `ids` (metrics or inputs) for an unknown id: a typo first, then the closest meaning. */
 export function suggestId(id: string, ids: readonly string[]): string | undefined {
-  const section = firstWord(id);
-  const similar = ids.filter((known) => findClosestMatch(lastWord(id), [lastWord(known)]) !== undefined);
+  const section = firstSegment(id);
+  const similar = ids.filter((known) => findClosestMatch(lastSegment(id), [lastSegment(known)]) !== undefined);
   const findByMeaning = (query: string): string | undefined =>
     searchNames(query, { section }).find((match) => ids.includes(match.id))?.id;
-  return findClosestMatch(id, similar) ?? findByMeaning(id) ?? findByMeaning(lastWord(id)) ?? similar[0];
+  return findClosestMatch(id, similar) ?? findByMeaning(id) ?? findByMeaning(lastSegment(id)) ?? similar[0];
 }

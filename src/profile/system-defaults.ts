@@ -10,12 +10,12 @@ import {
 } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { FaultList } from './fault-list.ts';
-import { flagTree } from './given-tree.ts';
+import { parseFlagValue } from './input-tree.ts';
 import { describeMisplacedLibrary } from './library-defaults.ts';
 import { merge } from './merge.ts';
-import type { ValueReading } from './single-value.ts';
+import type { ValueResult } from './single-value.ts';
 import type { Statement } from './statement.ts';
-import { byDefault, inSystem } from './provenance.ts';
+import { defaultProvenance, systemProvenance } from './provenance.ts';
 import { systemRoles } from './system-names.ts';
 import { describeUnlistedSystem } from './unlisted-system.ts';
 import { readValue } from './value.ts';
@@ -49,7 +49,7 @@ function listImplied(source: Statement | undefined): ReadonlyMap<string, Stateme
 }
 
 /** Collects the defaults of the named systems. `findStated` looks up the stated value of an input by its path. */
-export function systemDefaults(findStated: (path: string) => Statement | undefined): SystemDefaults {
+export function collectSystemDefaults(findStated: (path: string) => Statement | undefined): SystemDefaults {
   const implied = listImplied(findStated('source.system'));
   const findInput = (path: string): Statement | undefined => findStated(path) ?? implied.get(path);
   const layers = [implied];
@@ -136,9 +136,9 @@ const publishLimits = new Set(['producer.ceiling', 'producer.batchedCeiling', 'p
 /**
  * Parses a default from the catalogue, which uses the syntax of a flag value. Undefined if the path is not an input.
  */
-export function readDefault(path: string, value: string): ValueReading | undefined {
+export function readDefault(path: string, value: string): ValueResult | undefined {
   const declaration = inputAt(path);
-  const tree = flagTree(value, declaration, byDefault, new FaultList());
+  const tree = parseFlagValue(value, declaration, defaultProvenance, new FaultList());
   return declaration && tree && readValue(path, declaration, tree);
 }
 
@@ -148,7 +148,7 @@ function toDefaultStatement(
 ): Statement {
   const result = readDefault(path, value);
   if (result?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
-  const provenance = inSystem(
+  const provenance = systemProvenance(
     id,
     fact,
     facts.find((candidate) => candidate.id === fact)?.source ?? 'the name of the source',

@@ -11,7 +11,7 @@ import {
   valuePatterns,
 } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
-import { whereOf } from './provenance.ts';
+import { locationOf } from './provenance.ts';
 
 type FieldCheck = readonly [isValid: (text: string) => boolean, expected: string];
 
@@ -46,7 +46,7 @@ function checkTable(merged: Layer, role: TableSection): Fault[] {
     const records: readonly Fields[] = typeof value === 'string' ? [{ name: value }] : listRecords(value);
     return records.flatMap((record, position): Fault[] => {
       const { name = '', type } = record;
-      const where = whereOf(statement);
+      const where = locationOf(statement);
       if (part === 'columns' && type === undefined) return [{ ...where, message: `column ${name} has no type` }];
       if (part === 'columns' && names.indexOf(name) < position)
         return [{ ...where, message: `column ${name} is listed twice` }];

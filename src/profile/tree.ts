@@ -43,21 +43,21 @@ export interface Mapping {
 export type Tree = Scalar | Empty | List | Mapping;
 
 /** Prints the tree on one line, in YAML flow style. */
-export function written(tree: Tree): string {
+export function printTree(tree: Tree): string {
   switch (tree.kind) {
     case 'scalar':
       return String(tree.value);
     case 'empty':
       return '';
     case 'list':
-      return `[${tree.items.map(written).join(', ')}]`;
+      return `[${tree.items.map(printTree).join(', ')}]`;
     default:
-      return `{${tree.entries.map(({ key, value }) => `${key}: ${written(value)}`).join(', ')}}`;
+      return `{${tree.entries.map(({ key, value }) => `${key}: ${printTree(value)}`).join(', ')}}`;
   }
 }
 
 /** The kind of node in words, for an error message: `a list`. */
-export function shapeName(tree: Tree): string {
+export function describeNodeKind(tree: Tree): string {
   return { scalar: 'a single value', empty: 'nothing', list: 'a list', mapping: 'a mapping' }[tree.kind];
 }
 
@@ -66,4 +66,4 @@ export function scalar(value: string | number | boolean, position?: SourcePositi
 }
 
 /** The prefix of the comment that the `observe` command writes next to each value that it puts in a profile. */
-export const countedComment = 'observe, ';
+export const observeCommentPrefix = 'observe, ';

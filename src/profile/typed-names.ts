@@ -1,5 +1,5 @@
 import type { NamedSystems, NativeSetting } from '../model/inputs.ts';
-import type { FlagValue } from './given-tree.ts';
+import type { FlagValue } from './input-tree.ts';
 
 /** Makes advice name the source's settings as `--set` spelled them, since each tool has its own spelling. */
 export function withTypedNames(systems: NamedSystems, flags: readonly FlagValue[]): NamedSystems {

@@ -11,18 +11,18 @@ import { findSystem, listNames } from '../systems/index.ts';
 import { libraries } from '../systems/libraries.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import {
-  accepted,
-  at,
-  expectedQuantity,
+  acceptValue,
+  positionOf,
+  describeExpectedQuantity,
   readChoice,
   readDate,
   readRangeOrQuantity,
   readSingle,
   readSwitch,
   readText,
-  refused,
+  rejectValue,
   type ValueProblem,
-  type ValueReading,
+  type ValueResult,
 } from './single-value.ts';
 import type { Scalar, Tree } from './tree.ts';
 import { migrateValue } from './migration.ts';
@@ -40,16 +40,16 @@ import { resolveKey } from './short-names.ts';
 import { listSystemsNamed } from './system-names.ts';
 
 /** Parses and validates a value according to the declaration of its input. Returns problems instead of throwing. */
-export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueReading {
+export function readValue(path: string, declaration: InputDeclaration, tree: Tree): ValueResult {
   switch (declaration.kind) {
     case 'quantity':
-      return readSingle(tree, expectedOf(declaration), (node) => readNumber(path, declaration, node));
+      return readSingle(tree, describeExpected(declaration), (node) => readNumber(path, declaration, node));
     case 'choice':
-      return readSingle(tree, expectedOf(declaration), (node) => readChoiceInput(path, declaration, node));
+      return readSingle(tree, describeExpected(declaration), (node) => readChoiceInput(path, declaration, node));
     case 'switch':
-      return readSingle(tree, expectedOf(declaration), readSwitch);
+      return readSingle(tree, describeExpected(declaration), readSwitch);
     case 'text':
-      return readSingle(tree, expectedOf(declaration), (node) =>
+      return readSingle(tree, describeExpected(declaration), (node) =>
         DATE_INPUTS.has(path) ? readDate(node) : readText(declaration, node),
       );
     case 'quantities':
@@ -107,23 +107,23 @@ export function findMisplacedChoice(
   };
 }
 
-function readChoiceInput(path: string, declaration: ChoiceInput, node: Scalar): ValueReading<string> {
+function readChoiceInput(path: string, declaration: ChoiceInput, node: Scalar): ValueResult<string> {
   const word = normalizeChoice(path, String(node.value));
   const misplaced = findMisplacedChoice(path, word);
   if (misplaced === undefined) return readChoice(declaration, { ...node, value: word });
-  return refused({ ...at(node), given: word, expected: expectedOf(declaration), ...misplaced });
+  return rejectValue({ ...positionOf(node), given: word, expected: describeExpected(declaration), ...misplaced });
 }
 
-function readNumber(path: string, declaration: QuantityInput, node: Scalar): ValueReading<number> {
+function readNumber(path: string, declaration: QuantityInput, node: Scalar): ValueResult<number> {
   const text = String(node.value);
-  if (declaration.none && /^\s*none\s*$/i.test(text)) return accepted(0, 'none');
+  if (declaration.none && /^\s*none\s*$/i.test(text)) return acceptValue(0, 'none');
   const instead = UNLIMITED_ALTERNATIVES.get(path);
   if (instead !== undefined && /^\s*(?:forever|never|none|unlimited|permanent|inf(?:inite|inity)?)\s*$/i.test(text))
-    return refused({
-      ...at(node),
+    return rejectValue({
+      ...positionOf(node),
       given: text,
       message: `"${text}" is not a duration`,
-      expected: expectedOf(declaration),
+      expected: describeExpected(declaration),
       instead,
     });
   const result = readRangeOrQuantity(declaration, node, IMPLIED_UNITS.get(path));
@@ -134,10 +134,10 @@ function readNumber(path: string, declaration: QuantityInput, node: Scalar): Val
 }
 
 /** Describes the valid values of an input, for an error message: `a duration above zero`, `one of log, queue`. */
-export function expectedOf(declaration: InputDeclaration): string {
+export function describeExpected(declaration: InputDeclaration): string {
   switch (declaration.kind) {
     case 'quantity': {
-      const expected = expectedQuantity(declaration.unit);
+      const expected = describeExpectedQuantity(declaration.unit);
       if (declaration.none) return `${expected}, or none`;
       return declaration.positive ? `${expected} above zero` : expected;
     }
@@ -148,7 +148,7 @@ export function expectedOf(declaration: InputDeclaration): string {
     case 'text':
       return 'a short string';
     case 'quantities':
-      return `a list, each item ${expectedQuantity(declaration.unit)}`;
+      return `a list, each item ${describeExpectedQuantity(declaration.unit)}`;
     case 'texts':
       return 'a list of strings';
     case 'columns':
@@ -189,7 +189,7 @@ const IMPLIED_UNITS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Whether the input accepts a number without a unit. */
-export function mayBeBare(path: string, unit: Unit): boolean {
+export function acceptsPlainNumber(path: string, unit: Unit): boolean {
   return IMPLIED_UNITS.has(path) || parseQuantity('1', unit).ok;
 }
 
@@ -197,7 +197,7 @@ export function mayBeBare(path: string, unit: Unit): boolean {
  * The known values of an input, for completion and suggestions: its choices, or the names of libraries, stores or
  * systems. Some inputs, such as the store, also accept names that are not listed.
  */
-export function knownWords(path: string): readonly string[] {
+export function listKnownValues(path: string): readonly string[] {
   const declaration = inputAt(path);
   if (declaration?.kind === 'choice') return declaration.choices;
   if (declaration?.kind === 'switch') return ['true', 'false'];

@@ -2,7 +2,7 @@ import { type Document, isMap, isPair, isScalar, isSeq, type Pair, parseDocument
 import { InputError } from '../errors/input-error.ts';
 import { findFormerPath } from './migration.ts';
 import { findShortNameOf, resolveKey, type SourceKind } from './short-names.ts';
-import { firstWord, sections } from './keys.ts';
+import { firstSegment, sections } from './keys.ts';
 import { resolveAssignment } from './short-values.ts';
 import { findSystem } from '../systems/index.ts';
 
@@ -14,7 +14,7 @@ export interface WrittenValue {
   /** A trailing comment that says where the value comes from. It is omitted in JSON and in `{...}` mappings. */
   readonly comment: string;
   /** The prefix of the comments that this command writes. An old comment with it is replaced, and any other is kept. */
-  readonly kind: string;
+  readonly commentPrefix: string;
 }
 
 /**
@@ -64,7 +64,7 @@ function findKeysToWrite(
     return (alias !== undefined && text === value) || findSystem(text)?.clientOf === value;
   };
   if (existingKeys.length > 0 || isImplied) return existingKeys.filter((keys) => !namesProduct(keys));
-  if (topLevelAssignments.length === 0 || isMap(document.get(firstWord(path)))) return [path.split('.')];
+  if (topLevelAssignments.length === 0 || isMap(document.get(firstSegment(path)))) return [path.split('.')];
   // Avoid the short name `window`, because it can also set the dedup table's window.
   return [[path === 'inbox.window' ? path : (findShortNameOf(path, sourceKind)?.name ?? path)]];
 }
@@ -168,7 +168,7 @@ function replaceValue(text: string, from: number, to: number, map: YAMLMap, upda
   const lineEnd = text.indexOf('\n', to) === -1 ? text.length : text.indexOf('\n', to);
   const comment = text.slice(to, lineEnd).trim();
   const start = text.lastIndexOf('\n', from - 1) + 1;
-  const isOurs = comment === '' || comment.startsWith(`# ${update.kind}`);
+  const isOurs = comment === '' || comment.startsWith(`# ${update.commentPrefix}`);
   const above = isOurs ? '' : `${' '.repeat(indentAt(text, from))}${comment}\n`;
   return `${text.slice(0, start)}${above}${text.slice(start, from)}${printValueWithComment(update)}${text.slice(lineEnd)}`;
 }

@@ -15,8 +15,8 @@ import {
   type YAMLMap,
 } from 'yaml';
 import type { Fault } from '../errors/input-error.ts';
-import { type FaultList, MOST_KEPT } from './fault-list.ts';
-import { countedComment, type Entry, scalar, type SourcePosition, type Tree } from './tree.ts';
+import { type FaultList, MAX_FAULTS } from './fault-list.ts';
+import { observeCommentPrefix, type Entry, scalar, type SourcePosition, type Tree } from './tree.ts';
 import type { Provenance } from './provenance.ts';
 import { findMistake } from './yaml-mistakes.ts';
 import { findShortName } from './short-names.ts';
@@ -105,7 +105,7 @@ export function readYaml(
     const { line, col } = lineCounter.linePos(offset);
     return { line: Math.max(line, 1), column: Math.max(col, 1) };
   };
-  for (const { code, message, pos } of document.errors.slice(0, MOST_KEPT + 1)) {
+  for (const { code, message, pos } of document.errors.slice(0, MAX_FAULTS + 1)) {
     const position = positionAt(pos[0]);
     // Below a list item, the parser reports the token after a tab instead of the tab itself. Report the tab, unless the
     // text is JSON, which allows tabs.
@@ -195,7 +195,7 @@ class TreeBuilder {
 function readOriginComment({ comment }: Node): Pick<SourcePosition, 'counted' | 'measured'> {
   const text = comment?.trim() ?? '';
   if (/^measured \d{4}-\d{2}-\d{2} on /.test(text)) return { measured: text.slice(0, MAX_COMMENT_LENGTH) };
-  return text.startsWith(countedComment) ? { counted: text.slice(0, MAX_COMMENT_LENGTH) } : {};
+  return text.startsWith(observeCommentPrefix) ? { counted: text.slice(0, MAX_COMMENT_LENGTH) } : {};
 }
 
 function checkBeforeParsing(text: string): { position?: SourcePosition; message: string } | undefined {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect } from 'vitest';
 import { renderDdl } from '../../src/ddl/index.ts';
-import type { ProfileValues } from '../../src/profile/given-tree.ts';
+import type { ProfileValues } from '../../src/profile/input-tree.ts';
 import { type Database, install } from './database.ts';
 import { servers, testOn } from './servers.ts';
 import type { Session } from './session.ts';

@@ -2,7 +2,7 @@ import { loadProfile as loadPreset } from '../../src/index.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';
-import type { ProfileValues } from '../../src/profile/given-tree.ts';
+import type { ProfileValues } from '../../src/profile/input-tree.ts';
 import { sourcesOf } from '../profile/sources.ts';
 
 /** The plan of some values over a workload of 2,000 messages a second. */

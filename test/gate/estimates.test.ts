@@ -4,14 +4,14 @@ import { evaluateDesign } from '../../src/model/cost/quote.ts';
 import { contextOf } from '../../src/model/evaluation/evaluation.ts';
 import { allDesigns, evaluateProfile, measureHeadline } from '../../src/model/index.ts';
 import { withValues } from '../../src/model/inputs.ts';
-import { loadProfile, noSources, readSetting } from '../../src/profile/index.ts';
+import { loadProfile, noSources, readSetArgument } from '../../src/profile/index.ts';
 import { runInMemory } from '../cli/program.ts';
 import { workloadFor } from '../model/agreement/combinations.ts';
 import type { Given } from '../model/given.ts';
 import { profileWith } from '../model/stores/inbox-of.ts';
 
 async function judge(given: Given, ...budgets: string[]) {
-  const flags = Object.entries(given).map((entry) => readSetting(entry.join('=')));
+  const flags = Object.entries(given).map((entry) => readSetArgument(entry.join('=')));
   return (await check(plan(loadProfile({ flags }, noSources)), { budgets })).budgets;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { InputDeclaration } from '../../src/model/inputs/input.ts';
 import { inputs } from '../../src/model/inputs/index.ts';
-import { readSetting } from '../../src/profile/index.ts';
+import { readSetArgument } from '../../src/profile/index.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
 import { load } from './sources.ts';
 
@@ -15,7 +15,7 @@ describe('declarations', () => {
   it.each(withExample)('%s: its example %s is accepted in a flag and kept as written', (path, example) => {
     const { inputs: resolved } = load(
       text,
-      { flags: [readSetting(`${path}=${example}`)] },
+      { flags: [readSetArgument(`${path}=${example}`)] },
       { files: { 'prices.yaml': 'discount: 0.1' } },
     );
     expect(resolved.get(path)?.origin).toEqual({ kind: 'flag', flag: `--set ${path}` });
@@ -30,7 +30,7 @@ describe('declarations', () => {
   it.each(systemIds)('system %s has valid defaults in each of its roles', (id) => {
     const roles = findSystem(id)?.roles ?? [];
     for (const role of roles) {
-      const flags = [readSetting(`${role}.system=${id}`), readSetting('consumer.rebalanceRate=1/day')];
+      const flags = [readSetArgument(`${role}.system=${id}`), readSetArgument('consumer.rebalanceRate=1/day')];
       expect(load('workload: {throughput: 1/s}', { flags }).inputs.get(`${role}.system`)?.value).toBe(id);
     }
   });

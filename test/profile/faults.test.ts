@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { InputError, type ProfileValues, readSetting } from '../../src/profile/index.ts';
+import { InputError, type ProfileValues, readSetArgument } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load } from './sources.ts';
 
 const suggestionFor = (text: string): string | undefined => faultsOf(text)[0]?.suggestion;
@@ -16,7 +16,7 @@ describe('input errors', () => {
       '  partitions: 24',
       'effect: 5',
     ].join('\n');
-    const flags = [{ flag: '--row-size', path: 'inbox.rowSize', text: '120' }, readSetting('inbox.windw=7d')];
+    const flags = [{ flag: '--row-size', path: 'inbox.rowSize', text: '120' }, readSetArgument('inbox.windw=7d')];
     expect(faultsOf(text, { flags }).map(({ place }) => place)).toEqual([
       'service.yaml:2:3 workload.troughput',
       'service.yaml:3:13 workload.handlers',
@@ -42,7 +42,7 @@ describe('input errors', () => {
   it('give an example in the syntax of the flag that has the error', () => {
     const flags = [
       { flag: '--throughput', path: 'workload.throughput', text: 'fast' },
-      readSetting('inbox.window=0 s'),
+      readSetArgument('inbox.window=0 s'),
     ];
     expect(faultsOf(complete, { flags }).map(({ example }) => example)).toEqual([
       "--throughput '2000 msg/s'",

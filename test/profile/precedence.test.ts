@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { inputAt, inputPaths } from '../../src/model/inputs/index.ts';
 import { plan } from '../../src/model/plan/plan.ts';
-import { loadProfile, readSetting } from '../../src/profile/index.ts';
+import { loadProfile, readSetArgument } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load, sourcesOf } from './sources.ts';
 import { sampleCases } from '../sample-cases.ts';
 
@@ -24,17 +24,17 @@ describe('a value comes from the source with the highest precedence', () => {
     const texts = {
       presets: { preset: `${complete}${window('1 d')}`, base: window('2 d') },
     };
-    const windowOf = (text: string, flags: ReturnType<typeof readSetting>[] = []): unknown =>
+    const windowOf = (text: string, flags: ReturnType<typeof readSetArgument>[] = []): unknown =>
       load(text, { preset: 'preset', flags }, texts).inputs.get('inbox.window')?.value;
     expect(windowOf('name: a')).toBe(86_400);
     expect(windowOf('extends: base')).toBe(2 * 86_400);
     expect(windowOf(`extends: base\n${window('3 d')}`)).toBe(3 * 86_400);
-    expect(windowOf(`extends: base\n${window('3 d')}`, [readSetting('inbox.window=4 d')])).toBe(4 * 86_400);
+    expect(windowOf(`extends: base\n${window('3 d')}`, [readSetArgument('inbox.window=4 d')])).toBe(4 * 86_400);
   });
 
   it('ranks library values above the file and below the flags', () => {
     const values = { inbox: { window: 60, rowSize: '1 kB' } };
-    const { inputs } = load(`${complete}${window('3 d')}`, { values, flags: [readSetting('inbox.rowSize=2 kB')] });
+    const { inputs } = load(`${complete}${window('3 d')}`, { values, flags: [readSetArgument('inbox.rowSize=2 kB')] });
     expect(inputs.get('inbox.window')?.value).toBe(60);
     expect(inputs.get('inbox.window')?.origin).toEqual({ kind: 'program' });
     expect(inputs.get('inbox.rowSize')?.value).toBe(2000);
@@ -55,7 +55,7 @@ describe('a value comes from the source with the highest precedence', () => {
   });
 
   it('uses the last flag that sets an input', () => {
-    const flags = [{ flag: '--window', path: 'inbox.window', text: '1 d' }, readSetting('inbox.window=2 d')];
+    const flags = [{ flag: '--window', path: 'inbox.window', text: '1 d' }, readSetArgument('inbox.window=2 d')];
     expect(load(complete, { flags }).inputs.get('inbox.window')?.origin).toEqual({
       kind: 'flag',
       flag: '--set inbox.window',
@@ -113,7 +113,7 @@ describe('alternative inputs for the same setting', () => {
 
   it('a flag replaces the alternative that the file uses', () => {
     const text = `${complete}horizons: {retryDelays: [1 s, 2 s]}`;
-    const { inputs } = load(text, { flags: [readSetting('horizons.producerRetry=2 min')] });
+    const { inputs } = load(text, { flags: [readSetArgument('horizons.producerRetry=2 min')] });
     expect(inputs.get('horizons.producerRetry')?.value).toBe(120);
     expect(inputs.has('horizons.retryDelays')).toBe(false);
   });
@@ -132,7 +132,7 @@ describe('alternative inputs for the same setting', () => {
   });
 
   it('two alternatives in flags are an error', () => {
-    const flags = [readSetting('horizons.producerRetry=1 min'), readSetting('horizons.retryDelays=1 s, 2 s')];
+    const flags = [readSetArgument('horizons.producerRetry=1 min'), readSetArgument('horizons.retryDelays=1 s, 2 s')];
     expect(faultsOf(complete, { flags }).map(({ place }) => place)).toEqual(['--set horizons.retryDelays']);
   });
 

@@ -74,7 +74,9 @@ test.each([
   ['batch-size: 1', 'consumer.batch', '9', 'batch-size: 9 # new'],
   ['{"source": "sqs"}', 'source.lease', '9 s', '{"ack-timeout": "9 s", "source": "sqs"}'],
 ])('--write keeps the style of %j when it sets %s', (text, path, value, expected) => {
-  expect(writeValue('a', `${text}\n`, { path, value, comment: 'new', kind: 'new' }, 'queue')).toBe(`${expected}\n`);
+  expect(writeValue('a', `${text}\n`, { path, value, comment: 'new', commentPrefix: 'new' }, 'queue')).toBe(
+    `${expected}\n`,
+  );
 });
 
 test('only complete input paths in a message are replaced by their flags', () => {

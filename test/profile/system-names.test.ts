@@ -6,7 +6,7 @@ import { runInMemory } from '../cli/program.ts';
 import { planQuickly } from '../model/soundness/matrix.ts';
 import { systemNames } from '../../src/model/inputs.ts';
 import { findSystem, systemIds } from '../../src/systems/index.ts';
-import { knownWords } from '../../src/profile/value.ts';
+import { listKnownValues } from '../../src/profile/value.ts';
 import { listProfileFiles } from '../../src/report/plan/profile-files.ts';
 import { parseEmbeddedData, replan } from '../../src/page/replan.ts';
 import { faultsOf } from './sources.ts';
@@ -75,7 +75,7 @@ test.each(inRoles)('$id as the $role has the same metrics as $system', (entry) =
     const { systems } = loadProfile({ values: { [path]: word.toUpperCase() } });
     expect(systems?.[role]?.name).toBe(name ?? findSystem(system ?? '', role)?.name);
   }
-  expect(knownWords(path)).toContain(name ? id : system);
+  expect(listKnownValues(path)).toContain(name ? id : system);
 });
 
 test('no product has the id of a system or of another product', () => {

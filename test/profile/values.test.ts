@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { InputValue } from '../../src/model/inputs/profile.ts';
-import { InputError, type ProfileValues, readSetting } from '../../src/profile/index.ts';
+import { InputError, type ProfileValues, readSetArgument } from '../../src/profile/index.ts';
 import { complete, faultsOf, inputErrorOf, load } from './sources.ts';
 
 const queue = 'workload: {throughput: 1/s}\nsource: {kind: queue}\n';
 
 const valueOf = (path: string, text: string): InputValue | undefined => load(`${queue}${text}`).inputs.get(path)?.value;
 const setTo = (path: string, text: string): InputValue | undefined =>
-  load(queue, { flags: [readSetting(`${path}=${text}`)] }).inputs.get(path)?.value;
+  load(queue, { flags: [readSetArgument(`${path}=${text}`)] }).inputs.get(path)?.value;
 
 describe('a value in a profile file', () => {
   it('is read in the unit of its key and kept as it was written', () => {
@@ -141,7 +141,7 @@ describe('a flag', () => {
   });
 
   it('accepts a section as a YAML mapping in braces', () => {
-    const { inputs } = load(queue, { flags: [readSetting('inbox.key={type: bytes, length: 16}')] });
+    const { inputs } = load(queue, { flags: [readSetArgument('inbox.key={type: bytes, length: 16}')] });
     expect(inputs.get('inbox.key.type')?.value).toBe('bytes');
     expect(inputs.get('inbox.key.length')).toMatchObject({
       value: 16,
@@ -150,18 +150,18 @@ describe('a flag', () => {
   });
 
   it('sets the name', () => {
-    expect(load(queue, { flags: [readSetting('name=mine')] }).name).toBe('mine');
+    expect(load(queue, { flags: [readSetArgument('name=mine')] }).name).toBe('mine');
   });
 
   it.each(['inbox.window', '=7d', ''])('is rejected unless it has the format KEY=VALUE: "%s"', (argument) => {
-    const { faults } = inputErrorOf(() => readSetting(argument));
+    const { faults } = inputErrorOf(() => readSetArgument(argument));
     expect(faults[0]).toMatchObject({ place: '--set', example: '--set window=24h' });
   });
 
   it.each(['inbox.window=', 'inbox.key=[', 'inbox={', 'inbox.key=[[[', 'inbox=7', '.=1', 'inbox..window=1 d'])(
     'is named in its error: --set %s',
     (argument) => {
-      const [fault] = faultsOf(complete, { flags: [readSetting(argument)] });
+      const [fault] = faultsOf(complete, { flags: [readSetArgument(argument)] });
       expect(fault?.place).toBe(`--set ${argument.split('=')[0]}`);
     },
   );

@@ -61,7 +61,7 @@ describe.each([
 
   test('is updated in place by --write', () => {
     for (const before of [toYaml(old, text), toYaml(old, text) + toYaml(current, text)]) {
-      const after = writeValue('a.yaml', before, { path: current, value: other, comment: 'new', kind: 'new' });
+      const after = writeValue('a.yaml', before, { path: current, value: other, comment: 'new', commentPrefix: 'new' });
       expect(loadProfile({ text: after }).inputs.get(current)?.written).toBe(other);
     }
   });

@@ -15,7 +15,7 @@ import { listPublicIds } from '../../src/model/plan/known-figures.ts';
 import { fromFragment } from '../../src/page/link.ts';
 import { replan } from '../../src/page/replan.ts';
 import { profileJsonSchema } from '../../src/profile/json-schema.ts';
-import { HEADINGS, sections } from '../../src/profile/keys.ts';
+import { METADATA_KEYS, sections } from '../../src/profile/keys.ts';
 import { findShortName, readSourceKind, resolveKey } from '../../src/profile/short-names.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listFields } from './keys.ts';
@@ -36,7 +36,7 @@ const publicIds = new Set(listPublicIds());
 const ajv = new Ajv2020({ strict: false });
 const validateProfile = ajv.compile(profileJsonSchema());
 const validatePlan = ajv.compile(library.planJsonSchema());
-const isHeading = (key: string): boolean => HEADINGS.some((heading) => heading === key);
+const isHeading = (key: string): boolean => METADATA_KEYS.some((heading) => heading === key);
 
 function listKeys(value: unknown, path = ''): string[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return [path];

@@ -3,7 +3,7 @@ import { Chalk } from 'chalk';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { loadProfile, readSetting } from '../../src/profile/index.ts';
+import { loadProfile, readSetArgument } from '../../src/profile/index.ts';
 import { renderSystemsJson } from '../../src/report/reference/catalogue.ts';
 import { findSystem, systemIds, listSystems } from '../../src/systems/index.ts';
 import { sourcesOf } from '../profile/sources.ts';
@@ -45,7 +45,7 @@ test('traits are in the loaded profile, but not in the JSON report', () => {
   expect(kafka.map(({ id }) => id)).toEqual(expect.arrayContaining(['kafka', 'librdkafka', 'flink-kafka-sink']));
   const layout = { width: 80, color: new Chalk({ level: 0 }), version: '1.0.0' };
   for (const system of kafka) expect(renderSystemsJson(system, layout)).not.toContain('traits');
-  const flags = ['workload.throughput=1/s', 'source.system=kafkajs'].map(readSetting);
+  const flags = ['workload.throughput=1/s', 'source.system=kafkajs'].map(readSetArgument);
   expect(loadProfile({ flags }, sourcesOf({})).systems?.source?.traits).toContain('kafka-protocol');
 });
 

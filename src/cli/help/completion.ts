@@ -1,6 +1,6 @@
 import { inputAt, inputPaths, roles } from '../../model/inputs.ts';
 import { headlineIds, listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
-import { knownWords } from '../../profile/value.ts';
+import { listKnownValues } from '../../profile/value.ts';
 import type { Command, Flag, Positional } from '../command.ts';
 import { commands, type CommandEntry } from '../commands/index.ts';
 import { expandShorthand, listShorthands } from '../parsing/shorthands.ts';
@@ -83,7 +83,7 @@ function completeFlagValue(
     const before = current.slice(0, current.lastIndexOf(',') + 1);
     return (words ?? listMetricIds()).map((id) => `${before}${id}`);
   }
-  const known = path === undefined ? choices.map(String) : knownWords(path);
+  const known = path === undefined ? choices.map(String) : listKnownValues(path);
   // Synonyms would clutter the list, so they are offered only if no regular choice matches.
   return known.some((word) => word.startsWith(current)) ? known : Object.keys(synonyms);
 }
@@ -96,7 +96,7 @@ function completeAssignment(current: string): readonly string[] {
   const [path = '', value] = current.split('=');
   return value === undefined
     ? inputKeys.map((known) => `${known}=`)
-    : knownWords(resolveKey(path)).map((word) => `${path}=${word}`);
+    : listKnownValues(resolveKey(path)).map((word) => `${path}=${word}`);
 }
 
 const listMetricIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
@@ -111,7 +111,7 @@ function completePositional(
   if (command === 'presets' && name === 'show') return [name, ...presetNames()];
   if (command === 'presets') return first === 'show' ? presetNames() : [];
   if (command === 'systems' && name === 'NAME')
-    return [...new Set(roles.flatMap((role) => knownWords(`${role}.system`)))];
+    return [...new Set(roles.flatMap((role) => listKnownValues(`${role}.system`)))];
   if (name === 'ID') return ruleCatalogue.map(({ id }) => id);
   if (name === 'INPUT') return inputKeys.filter((key) => inputAt(resolveKey(key))?.kind === 'quantity');
   return choices.map(String);

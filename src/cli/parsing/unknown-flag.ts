@@ -4,7 +4,7 @@ import { inputAt, inputPaths } from '../../model/inputs.ts';
 import { migratePath } from '../../profile/migration.ts';
 import { findInputsNamed } from '../../profile/search.ts';
 import { scalar } from '../../profile/tree.ts';
-import { acceptsValue, knownWords } from '../../profile/value.ts';
+import { acceptsValue, listKnownValues } from '../../profile/value.ts';
 import { findClosestMatch } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
 import { listShorthands } from './shorthands.ts';
@@ -78,5 +78,5 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
 }
 
 function listValues({ choices = [], synonyms = {}, path }: Partial<Flag> = {}): readonly unknown[] {
-  return [...choices, ...Object.keys(synonyms), ...knownWords(path ?? '')];
+  return [...choices, ...Object.keys(synonyms), ...listKnownValues(path ?? '')];
 }

@@ -5,7 +5,7 @@ import { listFromPaths, readFileChain } from '../../profile/layers.ts';
 import type { ProfileSettings } from '../../tools/settings/files/profile-settings.ts';
 import type { SettingsSources } from '../../tools/settings/files/settings-sources.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
-import type { ProfileHeading } from '../../profile/statements.ts';
+import type { MetadataEntry } from '../../profile/statements.ts';
 import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
 import { describeIgnoredQueues } from '../../report/sections/ignored-queues.ts';
@@ -99,7 +99,7 @@ export class Configuration {
   }
 
   /** The first entry of the profile's `from` key, which may be inherited through `extends`. */
-  #findFromKey({ profile }: ProfileRequest): ProfileHeading | undefined {
+  #findFromKey({ profile }: ProfileRequest): MetadataEntry | undefined {
     return profile && listFromPaths(readFileChain(profile, this.#sources))[0];
   }
 

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { FaultList } from '../fault-list.ts';
 import type { ProfileText } from '../layers.ts';
-import { inFile } from '../provenance.ts';
+import { fileProvenance } from '../provenance.ts';
 import type { Tree } from '../tree.ts';
 import { readYaml } from '../yaml-tree.ts';
 import { createPriceSchema, type PriceFile } from './schema.ts';
@@ -16,7 +16,7 @@ export interface PriceSource {
 
 /** @throws InputError with the line and column of each invalid value. */
 export function readPriceFile({ name, text }: ProfileText): PriceSource {
-  const provenance = inFile(name);
+  const provenance = fileProvenance(name);
   const syntax = new FaultList();
   const tree = readYaml(text, provenance, syntax, {
     expected: 'a price file in YAML or JSON',

@@ -4,7 +4,7 @@ import { isDatabaseServer, listMeanings, type Profile, type Service } from '../.
 import { findClosestMatch } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';
-import { byDefault, whereOf } from '../provenance.ts';
+import { defaultProvenance, locationOf } from '../provenance.ts';
 import type { Statement } from '../statement.ts';
 import { buildCatalog } from './catalog.ts';
 import { readPriceFile } from './read.ts';
@@ -89,7 +89,7 @@ function loadPriceText(path: Statement, sources: ProfileSources, base: Profile |
     if (!(error instanceof InputError)) throw error;
     throw new InputError(
       error.faults.map(({ place, message }) => ({
-        ...whereOf(path),
+        ...locationOf(path),
         message: `${place}: ${message}`,
         expected: 'a price file in YAML or JSON',
       })),
@@ -103,8 +103,8 @@ function defaultStoreOf({ stores: [store = ''] }: Service): Statement {
     path,
     value: store,
     written: store,
-    origin: byDefault.origin(undefined),
-    ...byDefault.where(undefined, path),
+    origin: defaultProvenance.origin(undefined),
+    ...defaultProvenance.where(undefined, path),
   };
 }
 
@@ -120,7 +120,7 @@ function unknownName(statement: Statement, kind: string, names: readonly string[
   const { written } = statement;
   const meant = names.find((name) => name.endsWith(`-${written}`)) ?? findClosestMatch(written, names);
   return {
-    ...whereOf(statement),
+    ...locationOf(statement),
     given: written,
     message: `unknown ${kind} "${written}"`,
     expected: `one of ${names.join(', ')}, or one defined with --prices`,
@@ -132,7 +132,7 @@ function wrongStore(named: Statement, merged: Layer, store: Statement, catalog: 
   const { place } = store.origin.kind === 'default' ? (merged.get('effect.system') ?? store) : store;
   const fitting = findServiceFor(catalog, store.written);
   return {
-    ...whereOf(named),
+    ...locationOf(named),
     given: named.written,
     message: `${named.written} does not run the dedup store ${store.written} in the price list (${place})`,
     expected: `a service that runs ${store.written}, another --store, or your own service defined with --prices`,

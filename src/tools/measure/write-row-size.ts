@@ -23,7 +23,7 @@ export const writeRowSize = (file: string, text: string, { bytesPerRow, provenan
     value: `${bytesPerRow.toFixed(1)} B`,
     comment: provenance,
     // An existing comment with this prefix is from an earlier measurement, and is replaced.
-    kind: 'measured ',
+    commentPrefix: 'measured ',
   });
 
 export interface Calibration extends RowSizeNote {

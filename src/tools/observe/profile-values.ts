@@ -2,7 +2,7 @@ import type { ObserveDocument } from './document.ts';
 import type { WrittenValue } from '../../profile/written-value.ts';
 import { printSignificant, type Unit } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
-import { countedComment } from '../../profile/tree.ts';
+import { observeCommentPrefix } from '../../profile/tree.ts';
 
 const hoursPerDay = 24;
 
@@ -12,7 +12,7 @@ const hoursPerDay = 24;
  */
 export function profileValues(document: ObserveDocument): readonly WrittenValue[] {
   const { events, from, to, duplicates, throughput, key, longestDelay } = document;
-  const comment = `${countedComment}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
+  const comment = `${observeCommentPrefix}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
   const printRange = (values: readonly number[], unit: Unit): string => {
     const texts = values.map((value) => printSignificant(value, unit, 3));
     // `low..likely..high` keeps all three numbers even if two are equal, because `low..high` would imply a likely value
@@ -40,7 +40,7 @@ export function profileValues(document: ObserveDocument): readonly WrittenValue[
     'inbox.key.jitter': key.order === 'time-ordered' ? String(key.jitter) : undefined,
   };
   return Object.entries(values).flatMap(([path, value]) =>
-    value === undefined ? [] : [{ path, value, comment, kind: countedComment }],
+    value === undefined ? [] : [{ path, value, comment, commentPrefix: observeCommentPrefix }],
   );
 }
 

@@ -26,7 +26,7 @@ import {
 import { findFramework, selectSource } from '../../systems/clients.ts';
 import { printExact } from '../../units/index.ts';
 import type { SettingsValue } from '../../profile/index.ts';
-import { systemDefaults } from '../../profile/system-defaults.ts';
+import { collectSystemDefaults } from '../../profile/system-defaults.ts';
 import { findSettingNames, findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
 import { filledBy } from './links.ts';
@@ -202,7 +202,7 @@ function addClientDefaults(layer: SettingsLayer): SettingsLayer {
   const lease = source?.traits?.includes('five-minute-lock') === true ? [] : ['source.lease'];
   if (layer.has('practices.sourceRead'))
     withoutDefault.push(...lease, 'source.retention', 'source.deliveries', 'source.transactionMaximum');
-  const { layers } = systemDefaults((path) => {
+  const { layers } = collectSystemDefaults((path) => {
     const input = layer.get(path);
     return input && { ...input, place: path };
   });

@@ -1,5 +1,5 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { type Where, whereOf } from '../../profile/provenance.ts';
+import { type ValueLocation, locationOf } from '../../profile/provenance.ts';
 import type { SettingsReading, SettingsVariant, ShownQuestion } from './index.ts';
 import { findSharedVariant } from './shared-variant.ts';
 
@@ -8,7 +8,7 @@ import { findSharedVariant } from './shared-variant.ts';
  * @param key the place of `from`, if a profile named the files
  * @throws InputError if the files describe several unrelated queues or consumers and none is selected.
  */
-export function selectVariant({ questions, variants }: SettingsReading, key?: Where): SettingsVariant {
+export function selectVariant({ questions, variants }: SettingsReading, key?: ValueLocation): SettingsVariant {
   const choices = questions.filter(({ among }) => among !== undefined);
   const [variant, rival] = variants.filter(({ isSecondary }) => isSecondary !== true);
   const isClear = choices.length === 0 || (rival === undefined && variants.length > 1);
@@ -17,8 +17,8 @@ export function selectVariant({ questions, variants }: SettingsReading, key?: Wh
   return selected;
 }
 
-const unchosen = ({ place, among = [], example }: ShownQuestion, key: Where | undefined): Fault => ({
-  ...(key ? whereOf(key) : { place: `--from ${place.file}` }),
+const unchosen = ({ place, among = [], example }: ShownQuestion, key: ValueLocation | undefined): Fault => ({
+  ...(key ? locationOf(key) : { place: `--from ${place.file}` }),
   message: `describes several queues or clients: ${among.join(', ')}`,
   expected: 'one of these names, appended to the path as #NAME',
   ...(example !== undefined && key === undefined && { example }),

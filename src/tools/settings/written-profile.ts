@@ -60,7 +60,7 @@ export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsR
       return writeValue(
         name,
         profileText,
-        { path, value, comment: describeSource(input) ?? written, kind },
+        { path, value, comment: describeSource(input) ?? written, commentPrefix: kind },
         sourceKind,
       );
     }, text);

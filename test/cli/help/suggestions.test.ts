@@ -5,8 +5,8 @@ import { commands, type CommandEntry } from '../../../src/cli/commands/index.ts'
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { presetTexts } from '../../../src/generated/presets.ts';
 import { inputAt, inputPaths } from '../../../src/model/inputs.ts';
-import { inFlag } from '../../../src/profile/provenance.ts';
-import { InputError, loadProfile, readSetting } from '../../../src/profile/index.ts';
+import { flagProvenance } from '../../../src/profile/provenance.ts';
+import { InputError, loadProfile, readSetArgument } from '../../../src/profile/index.ts';
 import { exampleOf } from '../../../src/profile/value.ts';
 import { folderWith } from '../folder.ts';
 import { malformedFlags } from '../parsing/malformed/flags.ts';
@@ -81,12 +81,12 @@ test.each(lines.filter(isParsedOnly))('%s has only flags of its command', (line)
 test('the --set example of every input is one argument with a valid value', () => {
   const examples = inputPaths.flatMap((path) => {
     const declaration = inputAt(path);
-    return declaration === undefined ? [] : inFlag('--set', path).example(path, exampleOf(declaration));
+    return declaration === undefined ? [] : flagProvenance('--set', path).example(path, exampleOf(declaration));
   });
   const settings = splitAsShell(examples.join(' '), folderWith()).filter((word) => word !== '--set');
   expect(settings).toHaveLength(inputPaths.length);
   const rejected = settings.flatMap((setting) => {
-    const flag = readSetting(setting);
+    const flag = readSetArgument(setting);
     try {
       loadProfile({ flags: [flag] }, profileSources('.'));
       return [];

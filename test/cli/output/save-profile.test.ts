@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { presetNames, profileSources, readProfile } from '../../../src/files/profile-files.ts';
 import { plan, type Plan, readHeadline } from '../../../src/model/index.ts';
 import { isStated } from '../../../src/model/inputs.ts';
-import { loadProfile, type ProfileRequest, readSetting } from '../../../src/profile/index.ts';
+import { loadProfile, type ProfileRequest, readSetArgument } from '../../../src/profile/index.ts';
 import { listPins } from '../../../src/profile/pins.ts';
 import { byEffort } from '../../effort.ts';
 import { drawService } from '../../model/soundness/services.ts';
@@ -64,7 +64,7 @@ test.each(Array.from({ length: byEffort(12, 300) }, (_, seed) => seed))(
   async (seed) => {
     const settings = Object.entries(drawService(seed).given).map((entry) => entry.join('='));
     const args = settings.flatMap((setting) => ['--set', setting]);
-    expect(await roundTrip(args, { flags: settings.map(readSetting) })).toEqual([]);
+    expect(await roundTrip(args, { flags: settings.map(readSetArgument) })).toEqual([]);
   },
 );
 
@@ -175,7 +175,7 @@ test.each([
   '--source sqs --database redis --effect call',
 ])('a profile saved for %s leaves nothing to choose at a higher load', async (service) => {
   const { cwd } = await save(`${service} --throughput 200/s`.split(' '));
-  const request = { profile: readProfile(file, cwd), flags: [readSetting('workload.throughput=300000/s')] };
+  const request = { profile: readProfile(file, cwd), flags: [readSetArgument('workload.throughput=300000/s')] };
   const { decisions } = plan(loadProfile(request, profileSources(cwd)), { details: false });
   // The cleanup method is a part of the design.
   expect(decisions.filter(({ kind, input }) => kind === 'chosen' && input !== 'inbox.retention.kind')).toEqual([]);

@@ -1,6 +1,6 @@
 import { type MathNode, parse } from 'mathjs/number';
 import { expect, test } from 'vitest';
-import { namesIn, translateValue } from '../../../scripts/generate/translate.ts';
+import { listReferencedNames, translateValue } from '../../../scripts/generate/translate.ts';
 import type { Sheet, SheetFigure } from '../../../src/model/formula/compile.ts';
 import { constants } from '../../../src/model/formula/constants.ts';
 import { unaryVocabulary, vocabulary } from '../../../src/model/formula/vocabulary.ts';
@@ -71,7 +71,7 @@ function judge(subject: Subject, equivalences: readonly Equivalence[]) {
     // A sample that exposed one mutant usually exposes the next, so these are tried first.
     const killers: number[] = [];
     const prepare = (tree: MathNode) => {
-      const names = namesIn(tree);
+      const names = listReferencedNames(tree);
       const [evaluate, columns, slot] = [compile(tree, names), names.map(columnOf), names.indexOf(placeholder)];
       const differs = (at: number): boolean => {
         const value = evaluate(columns, at);

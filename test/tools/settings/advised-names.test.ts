@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { inputAt, type Profile } from '../../../src/model/inputs.ts';
-import { readSetting } from '../../../src/profile/index.ts';
+import { readSetArgument } from '../../../src/profile/index.ts';
 import { findSettingNames, findSystem, systemIds } from '../../../src/systems/index.ts';
 import { sourcesOf } from '../../profile/sources.ts';
 
 const load = (...settings: readonly string[]): Promise<Profile> =>
   loadWithNativeSettings(
-    { flags: ['workload.throughput=1/s', ...settings].map(readSetting) },
+    { flags: ['workload.throughput=1/s', ...settings].map(readSetArgument) },
     sourcesOf({}),
     () => undefined,
   );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadWithNativeSettings } from '../../../src/cli/profile/native-settings.ts';
 import { plan } from '../../../src/model/index.ts';
-import { readSetting } from '../../../src/profile/index.ts';
+import { readSetArgument } from '../../../src/profile/index.ts';
 import type { Setting, SettingsKind, SettingUnit } from '../../../src/systems/setting.ts';
 import { settingsKinds } from '../../../src/systems/settings-registry.ts';
 import { sourcesOf } from '../../profile/sources.ts';
@@ -76,7 +76,9 @@ test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ na
   const { names, measure, reads = [], defaults } = setting;
   const [text = words[names[0] ?? ''] ?? defaults?.[0]?.value, value] =
     /(?:requeue-rejected|failure_or_timeout)$/i.test(name) ? ['false'] : (samples[measure] ?? []);
-  const flags = ['workload.throughput=100/s', ...describeContext(kind, setting), `${name}=${text}`].map(readSetting);
+  const flags = ['workload.throughput=100/s', ...describeContext(kind, setting), `${name}=${text}`].map(
+    readSetArgument,
+  );
   const profile = await loadWithNativeSettings({ flags }, sourcesOf({}), () => undefined);
   const set = [...profile.inputs.values()].filter(
     ({ origin }) => origin.kind === 'flag' && origin.flag === `--set ${name}`,

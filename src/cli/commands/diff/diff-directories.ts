@@ -10,7 +10,7 @@ import {
 import type { DirectoryDiff, FleetFault, PlanSnapshot, ProfileChange } from '../../../model/index.ts';
 import { FaultList } from '../../../profile/fault-list.ts';
 import { InputError, isProfile, type ProfileText } from '../../../profile/index.ts';
-import { inFile } from '../../../profile/provenance.ts';
+import { fileProvenance } from '../../../profile/provenance.ts';
 import { readYaml } from '../../../profile/yaml-tree.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
@@ -92,7 +92,7 @@ function isBrokenByChange(old: Side, { text }: Side): boolean {
   if (old.snapshot !== undefined) return true;
   if (text === undefined) return old.error === undefined;
   if (text.text === old.text?.text) return false;
-  return isProfile(text) || readYaml(text.text, inFile(text.name), new FaultList()) === undefined;
+  return isProfile(text) || readYaml(text.text, fileProvenance(text.name), new FaultList()) === undefined;
 }
 
 /** The valid profiles that only one of two directories has. */

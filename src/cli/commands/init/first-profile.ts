@@ -1,7 +1,7 @@
 import { plan } from '../../../model/index.ts';
 import { inputAt, lowerFirst } from '../../../model/inputs.ts';
 import { commonInputs } from '../../../profile/common-inputs.ts';
-import { profileText, type WrittenInput } from '../../../profile/profile-text.ts';
+import { printProfileYaml, type WrittenInput } from '../../../profile/profile-text.ts';
 import { exampleOf } from '../../../profile/value.ts';
 import { findSystem } from '../../../systems/index.ts';
 import type { Answers } from './interview.ts';
@@ -32,7 +32,7 @@ export function writeFirstProfile(
   const open = [...derived, ...missing].filter(
     ({ path }) => profile.inputs.get(path)?.origin.kind !== 'preset' && !isAnswered(path),
   );
-  return profileText(name, preset, [...answered, ...open], profile);
+  return printProfileYaml(name, preset, [...answered, ...open], profile);
 }
 
 /** What a choice or a system stands for, or else what the input means. */

@@ -4,8 +4,8 @@ import { displayName } from '../../../files/profile-files.ts';
 import { findRepository, isInRepository, resolveLinks } from '../../../files/repository.ts';
 import { type ProfileRequest, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { isSelector, listFromPaths, readFileChain } from '../../../profile/layers.ts';
-import { whereOf } from '../../../profile/provenance.ts';
-import type { ProfileHeading } from '../../../profile/statements.ts';
+import { locationOf } from '../../../profile/provenance.ts';
+import type { MetadataEntry } from '../../../profile/statements.ts';
 import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { Cache } from '../cache.ts';
 import { isStageName } from '../environments.ts';
@@ -14,8 +14,8 @@ import { partsOf } from './search.ts';
 import { FileCache } from './settings-files.ts';
 import { readSettingsSources, type SettingsSources, type SourceContext } from './settings-sources.ts';
 
-const reject = (heading: ProfileHeading, message: string): InputError =>
-  new InputError([{ ...whereOf(heading), message }]);
+const reject = (heading: MetadataEntry, message: string): InputError =>
+  new InputError([{ ...locationOf(heading), message }]);
 
 function removeStages(name = ''): string | undefined {
   const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));
@@ -68,7 +68,7 @@ export class ProfileSettings {
             const entry = paths.find((each) => isSelector(each) && fault.place.endsWith(each.text)) ?? key;
             return fault.position
               ? fault
-              : { ...fault, ...whereOf(entry), message: `${fault.place}: ${fault.message}` };
+              : { ...fault, ...locationOf(entry), message: `${fault.place}: ${fault.message}` };
           }),
         );
       });
@@ -81,9 +81,9 @@ export class ProfileSettings {
   }
 
   /** An entry that selects an environment replaces the one that the paths select. */
-  #listOperands(entries: readonly ProfileHeading[], profile: string): readonly string[] {
+  #listOperands(entries: readonly MetadataEntry[], profile: string): readonly string[] {
     const [paths, selectors] = [entries.filter((entry) => !isSelector(entry)), entries.filter(isSelector)];
-    const toOperand = (path: ProfileHeading, select?: (name: string | undefined) => string | undefined): string =>
+    const toOperand = (path: MetadataEntry, select?: (name: string | undefined) => string | undefined): string =>
       this.#toOperand(path, findRepository(profile, this.#cwd), select);
     const [[first], [selector]] = [paths, selectors];
     if (selector === undefined) return paths.map((path) => toOperand(path));
@@ -100,7 +100,7 @@ export class ProfileSettings {
    * a pull request can write this path, and reports quote the files that it leads to.
    */
   #toOperand(
-    heading: ProfileHeading,
+    heading: MetadataEntry,
     root: string,
     select = (name: string | undefined): string | undefined => name,
   ): string {

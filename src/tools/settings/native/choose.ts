@@ -1,5 +1,5 @@
 import type { Fault, FlagValue } from '../../../profile/index.ts';
-import { isProfileKey, lastWord } from '../../../profile/keys.ts';
+import { isProfileKey, lastSegment } from '../../../profile/keys.ts';
 import { suggestPaths } from '../../../profile/suggestions.ts';
 import { findBroker } from '../../../systems/brokers.ts';
 import { type Candidate, findCandidates } from './candidates.ts';
@@ -59,7 +59,7 @@ function listMeanings(typed: FlagValue, stated: SystemInputs): readonly Candidat
 
 /** A word of the planner's own, such as `partitions`, implies no system. */
 export const isOwnWord = (candidate: Candidate): boolean =>
-  listInputs(candidate).some((path) => lastWord(path) === candidate.typed.path);
+  listInputs(candidate).some((path) => lastSegment(path) === candidate.typed.path);
 
 /** The systems that a setting adds to a profile. */
 export function listImplied(candidate: Candidate, inputs: SystemInputs, others: readonly Candidate[]): SystemInputs {

@@ -2,7 +2,7 @@ import { findStore } from '../../../model/index.ts';
 import { inputAt, isDuration } from '../../../model/inputs.ts';
 import type { Fault, FlagValue } from '../../../profile/index.ts';
 import { suggestPaths } from '../../../profile/suggestions.ts';
-import { inFlag } from '../../../profile/provenance.ts';
+import { flagProvenance } from '../../../profile/provenance.ts';
 import { exampleOf } from '../../../profile/value.ts';
 import { findSystem, systemIds } from '../../../systems/index.ts';
 import { settingsKinds } from '../../../systems/settings-registry.ts';
@@ -19,7 +19,8 @@ import { nameFlagOrKey, nameKey } from '../../../profile/input-names.ts';
 
 const locate = ({ path }: FlagValue): string => `--set ${path}`;
 
-const printAssignment = (path: string, text: string): string => inFlag('--set', path).example(nameKey(path), text);
+const printAssignment = (path: string, text: string): string =>
+  flagProvenance('--set', path).example(nameKey(path), text);
 
 /** The same value under its profile key, which works with any system. */
 function printAsProfileKey(candidate: Candidate | undefined): Pick<Fault, 'example'> {

@@ -1,5 +1,5 @@
 import { inputAt } from '../../../model/inputs.ts';
-import { isHeading } from '../../../profile/keys.ts';
+import { isMetadataKey } from '../../../profile/keys.ts';
 import { entriesOf, type Node } from '../tree.ts';
 
 /**
@@ -8,7 +8,7 @@ import { entriesOf, type Node } from '../tree.ts';
  */
 export const isOwnProfile = (document: Node): boolean =>
   areInputs(
-    entriesOf(document).filter(({ key }) => !isHeading(key)),
+    entriesOf(document).filter(({ key }) => !isMetadataKey(key)),
     '',
   );
 

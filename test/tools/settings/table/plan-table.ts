@@ -1,4 +1,4 @@
-import { loadProfile, readSetting } from '../../../../src/profile/index.ts';
+import { loadProfile, readSetArgument } from '../../../../src/profile/index.ts';
 import { profileSources } from '../../../../src/files/profile-files.ts';
 import { FileCache } from '../../../../src/tools/settings/files/settings-files.ts';
 import { readSettingsSources } from '../../../../src/tools/settings/files/settings-sources.ts';
@@ -24,7 +24,7 @@ export async function planTable(
     store,
   });
   const flags = [...(reading.layer.has('workload.throughput') ? [] : ['workload.throughput=1000/s']), ...set].map(
-    readSetting,
+    readSetArgument,
   );
   const result = plan(loadProfile({ settings: reading.layer, flags }, profileSources(cwd, filesRead)));
   const findings = result.findings.filter(({ rule }) => rule.startsWith('table.') && rule !== 'table.message-key');

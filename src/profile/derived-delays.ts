@@ -7,7 +7,7 @@ import { isUserEntered, type Profile, precedenceOf } from '../model/inputs.ts';
  *
  * The delay is kept if those inputs give no result, or only a lower bound.
  */
-export function withoutOutdated(profile: Profile): Profile {
+export function withoutOutdatedDelays(profile: Profile): Profile {
   return inputDelays.reduce((current, { id, input: path, metric, alternatives = [], settings = [] }) => {
     const sourceInputs = [...alternatives, ...settings];
     const precedence = precedenceOf(current, path);

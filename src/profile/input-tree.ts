@@ -27,7 +27,7 @@ export interface FlagValue {
 }
 
 /** Splits the argument of `--set`, `path=value`. Throws an InputError when there is no `=` or no path before it. */
-export const readSetting = (argument: string): FlagValue => readAssignment('--set', argument, 'window=24h');
+export const readSetArgument = (argument: string): FlagValue => readAssignment('--set', argument, 'window=24h');
 
 /** Splits the `path=value` argument of any flag. `example` is a valid argument for the error message. */
 export function readAssignment(flag: string, argument: string, example: string): FlagValue {
@@ -51,7 +51,7 @@ export function readAssignment(flag: string, argument: string, example: string):
  * Parses the value of a flag. Lists and sections may be written as YAML (`[30 s, 5 min]`, `{type: uuid}`), and lists
  * also as comma-separated items. For invalid YAML, adds the error to `faults` and returns undefined.
  */
-export function flagTree(
+export function parseFlagValue(
   text: string,
   declaration: InputDeclaration | undefined,
   provenance: Provenance,
@@ -118,15 +118,15 @@ const MAX_DEPTH = 32;
  * Converts library values to a tree. Undefined properties are skipped. A circular or too deeply nested object becomes
  * an empty node.
  */
-export function programTree(value: ProfileValue, ancestors: readonly object[] = []): Tree {
+export function valuesToTree(value: ProfileValue, ancestors: readonly object[] = []): Tree {
   if (value === null || value === undefined) return { kind: 'empty' };
   if (typeof value !== 'object') return scalar(value);
   if (ancestors.length > MAX_DEPTH || ancestors.includes(value)) return { kind: 'empty' };
   const lineage = [...ancestors, value];
-  if (isList(value)) return { kind: 'list', items: value.map((item) => programTree(item, lineage)) };
+  if (isList(value)) return { kind: 'list', items: value.map((item) => valuesToTree(item, lineage)) };
   const entries: Entry[] = Object.entries(value)
     .filter(([, entry]) => entry !== undefined)
-    .map(([key, entry]) => ({ key, value: programTree(entry, lineage) }));
+    .map(([key, entry]) => ({ key, value: valuesToTree(entry, lineage) }));
   return { kind: 'mapping', entries };
 }
 
