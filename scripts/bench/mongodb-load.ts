@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Binary, type Collection, type Db, type Document, type IndexDescription, Long, UUID } from 'mongodb';
 import * as v from 'valibot';
 import { joinNames, type MeasuredColumn, type RowShape } from '../../src/tools/measure/row-shape.ts';
-import { moment, rowSource } from '../../src/tools/measure/row-source.ts';
+import { parseTimestamp, createRowSource } from '../../src/tools/measure/row-source.ts';
 
 /** Bytes per document in the collection, the _id index and all other indexes. */
 export type Parts = readonly [documents: number, key: number, others: number];
@@ -21,7 +21,7 @@ const steps = 12;
 const future = 100 * 365 * 86_400_000;
 
 function toBson({ type }: MeasuredColumn, text: string): unknown {
-  if (type === 'timestamp') return new Date(moment(text) + future);
+  if (type === 'timestamp') return new Date(parseTimestamp(text) + future);
   if (type === 'uuid') return new UUID(text);
   if (type === 'bytes') return Binary.createFromHexString(text);
   if (type === 'bigint') return Long.fromString(text);
@@ -75,7 +75,7 @@ export async function readSizes(collection: Collection, rows: number): Promise<S
  */
 export async function loadCollection(db: Db, shape: RowShape, rows: number): Promise<readonly [Sizes, Sizes]> {
   const [admin, collection, batch] = [db.admin(), db.collection('inbox'), Math.ceil(rows / steps)];
-  const source = rowSource(shape, 2 * steps * batch + 1);
+  const source = createRowSource(shape, 2 * steps * batch + 1);
   const keepHistory = (seconds: number): Promise<Document> =>
     admin.command({ setParameter: 1, minSnapshotHistoryWindowInSeconds: seconds });
   const runSteps = async (from: number, to: number): Promise<Sizes> => {

@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { test, vi } from 'vitest';
 import { planSchema } from '../../src/documents/plan.ts';
 import { parseBroker } from '../../src/tools/drill/brokers/address.ts';
-import { type Broker, groups } from '../../src/tools/drill/brokers/broker.ts';
+import { type Broker, consumerGroups } from '../../src/tools/drill/brokers/broker.ts';
 import { openBroker } from '../../src/tools/drill/brokers/index.ts';
 import { estimateMean } from '../../src/tools/drill/statistics.ts';
 import { runInMemory } from '../cli/program.ts';
@@ -93,7 +93,7 @@ async function copyWithKills(settings: readonly string[], kills: readonly Kill[]
     output,
     `bootstrap.servers=${host}`,
     // `backlog` reads the offsets of this group.
-    `application.id=${input}_${groups.main}`,
+    `application.id=${input}_${consumerGroups.main}`,
     // A static member replaces its killed predecessor without waiting for the session timeout of 45 s.
     'group.instance.id=only',
     ...settings,

@@ -1,5 +1,5 @@
 import { measure as measureStore, type Measurement, type MeasureRequest } from '../../tools/measure/measure.ts';
-import { type Churn, rowsNeeded } from '../../tools/measure/churn.ts';
+import { type Churn, countRowsNeeded } from '../../tools/measure/churn.ts';
 import { clean } from '../../tools/measure/clean.ts';
 import { calibrateRowSize, type Calibration, writeRowSize } from '../../tools/measure/write-row-size.ts';
 import { compare } from '../../tools/measure/comparison.ts';
@@ -162,7 +162,7 @@ type Request = Omit<MeasureRequest, 'signal' | 'onProgress'>;
 
 /** Runs the measurement with a progress line, and cancels it on a signal such as Ctrl-C. */
 async function measureWithProgress(request: Request, io: Io): Promise<Measurement> {
-  const progress = new Progress(rowsNeeded(request.rows, request.churn), io, 'rows');
+  const progress = new Progress(countRowsNeeded(request.rows, request.churn), io, 'rows');
   const cancel = createCancelSignal(io);
   try {
     return await measureStore({ ...request, signal: cancel.signal, onProgress: (done) => progress.at(done) });

@@ -60,7 +60,7 @@ export function messageOf(error: unknown): string {
  * Given an error converter and then a server address, returns a function that runs an action and rethrows its errors as
  * StoreErrors.
  */
-export function translatingBy<Address>(translate: (error: unknown, address: Address) => StoreError) {
+export function createErrorTranslator<Address>(translate: (error: unknown, address: Address) => StoreError) {
   return (address: Address) =>
     async <Result>(action: () => Result | Promise<Result>): Promise<Result> => {
       try {

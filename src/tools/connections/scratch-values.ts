@@ -22,7 +22,7 @@ function scatter(index: number, bits: number): bigint {
 const multipliers = [0xbf58476d1ce4e5b9n, 0x94d049bb133111ebn, 0xff51afd7ed558ccdn, 0xc4ceb9fe1a85ec53n];
 
 /** A seeded generator (mulberry32) of integers from 0 to 2³² − 1, for values that need not be unique. */
-export function noise(seed: number): () => number {
+export function createRandom(seed: number): () => number {
   let state = Math.imul(seed + 1, 0x9e3779b1) >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -37,7 +37,7 @@ const alphabet = '0123456789abcdefghijklmnopqrstuv';
 const bitsPerLetter = 5;
 
 /** The timestamp of row 0, in milliseconds since 1970. It is fixed so that every run loads the same rows. */
-export const firstMoment = Date.UTC(2026, 0, 1);
+export const firstTimestamp = Date.UTC(2026, 0, 1);
 
 export const hexDigits = (column: Column): number => 2 * lengthOf(column);
 
@@ -50,13 +50,13 @@ export function randomKey(column: Column, index: number): string {
     case 'text': {
       const letters = Math.min(lengthOf(column), 12);
       const bits = letters * bitsPerLetter;
-      fitting(column, index, 2 ** bits);
-      return lettersOf(scatter(index, bits), letters) + filler(index, lengthOf(column) - letters);
+      requireCapacity(column, index, 2 ** bits);
+      return encodeBase32(scatter(index, bits), letters) + randomText(index, lengthOf(column) - letters);
     }
     case 'bytes': {
       const digits = Math.min(hexDigits(column), 16);
-      fitting(column, index, 2 ** (digits * 4));
-      return encodeHex(scatter(index, digits * 4), digits) + hexFiller(index, hexDigits(column) - digits);
+      requireCapacity(column, index, 2 ** (digits * 4));
+      return encodeHex(scatter(index, digits * 4), digits) + randomHex(index, hexDigits(column) - digits);
     }
     case 'uuid':
       return uuid(encodeHex(scatter(index, 48), 12), '4', index);
@@ -75,27 +75,27 @@ export function randomKey(column: Column, index: number): string {
 
 /** The SQL timestamp that is `position` milliseconds after that of row 0. */
 export function timestamp(position: number): string {
-  return new Date(firstMoment + position).toISOString().replace('T', ' ').replace('Z', '');
+  return new Date(firstTimestamp + position).toISOString().replace('T', ' ').replace('Z', '');
 }
 
 /** Pseudorandom text, which a database cannot compress. The same seed always gives the same text. */
-export function filler(seed: number, length: number): string {
-  const next = noise(seed);
+export function randomText(seed: number, length: number): string {
+  const next = createRandom(seed);
   let text = '';
-  while (text.length < length) text += lettersOf(BigInt(next()), 6);
+  while (text.length < length) text += encodeBase32(BigInt(next()), 6);
   return text.slice(0, Math.max(0, length));
 }
 
 /** Pseudorandom bytes in hexadecimal, which a database cannot compress. */
-export function hexFiller(seed: number, digits: number): string {
-  const next = noise(seed);
+export function randomHex(seed: number, digits: number): string {
+  const next = createRandom(seed);
   let text = '';
   while (text.length < digits) text += next().toString(16).padStart(8, '0');
   return text.slice(0, Math.max(0, digits));
 }
 
 /** Encodes a value in base 32, with a fixed number of digits. */
-export function lettersOf(value: bigint, letters: number): string {
+export function encodeBase32(value: bigint, letters: number): string {
   let text = '';
   for (let letter = letters - 1; letter >= 0; letter -= 1) {
     text += alphabet[Number((value >> BigInt(letter * bitsPerLetter)) & 31n)] ?? '';
@@ -107,12 +107,12 @@ const encodeHex = (value: bigint, digits: number): string => value.toString(16).
 
 /** A UUID of the given version that starts with the 12 hexadecimal digits in `first`. The rest is pseudorandom. */
 export function uuid(first: string, version: string, seed: number): string {
-  const rest = hexFiller(seed, 18);
+  const rest = randomHex(seed, 18);
   return `${first.slice(0, 8)}-${first.slice(8)}-${version}${rest.slice(0, 3)}-a${rest.slice(3, 6)}-${rest.slice(6)}`;
 }
 
 /** @throws StoreError unless `value` is below `capacity`, the number of distinct values that the column can hold. */
-export function fitting(column: Column, value: number, capacity: number): void {
+export function requireCapacity(column: Column, value: number, capacity: number): void {
   if (value < capacity) return;
   const typeName = isVariable(column) ? `${column.type} of ${lengthOf(column)} B` : column.type;
   throw new StoreError(

@@ -1,5 +1,5 @@
 import { StoreError } from '../connections/driver.ts';
-import { groups } from './brokers/broker.ts';
+import { consumerGroups } from './brokers/broker.ts';
 import type { ConsumerProcess } from './consumer/process.ts';
 import { Load } from './load.ts';
 import type { Outcome, Scenario } from './scenario.ts';
@@ -47,7 +47,7 @@ export async function runScenario(space: DrillSpace, scenario: Scenario, signal?
     const successors = Array.from({ length: repetitions }, () =>
       fault === 'cut' || fault === 'none'
         ? undefined
-        : supervisor.spawn(fault === 'second-owner' ? groups.second : groups.main),
+        : supervisor.spawn(fault === 'second-owner' ? consumerGroups.second : consumerGroups.main),
     );
     if (rate === undefined) await load.run();
     await supervisor.expect(supervisor.alive, 'prepare');

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cancelled, StoreError } from '../connections/driver.ts';
 import { SplitMix64 } from '../../model/explore.ts';
-import { groups } from './brokers/broker.ts';
+import { consumerGroups } from './brokers/broker.ts';
 import type { Action, Counters, Milestone } from './consumer/messages.ts';
 import { ConsumerProcess } from './consumer/process.ts';
 import { EmbeddedHost } from './embedded/host.ts';
@@ -38,7 +38,7 @@ export class Supervisor {
     return this.#processes.reduce((total, { counters }) => total + counters[counter], 0);
   }
 
-  spawn(group: string = groups.main): ConsumerProcess {
+  spawn(group: string = consumerGroups.main): ConsumerProcess {
     const { name, servers, broker, database } = this.#space;
     const { program, queue, handler, application, trigger } = this.#scenario;
     const { first, queues } = this.#lanes;

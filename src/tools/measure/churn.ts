@@ -20,7 +20,7 @@ export interface Churn {
 export const autovacuum = { rows: 50, share: 0.2 };
 
 /** The total number of rows that a run inserts: the initial load and all replacements. */
-export const rowsNeeded = (rows: number, churn: Churn | undefined): number =>
+export const countRowsNeeded = (rows: number, churn: Churn | undefined): number =>
   rows + (churn === undefined ? 0 : countBatches(rows, churn) * countBatchRows(rows, churn));
 
 const countBatchRows = (rows: number, { batchShare }: Churn): number => Math.max(1, Math.round(rows * batchShare));
@@ -32,7 +32,7 @@ const countBatches = (rows: number, churn: Churn): number =>
  * Repeatedly inserts a batch of new rows and deletes the oldest batch, vacuuming as `churn` specifies.
  * @param insert inserts the rows numbered `from` (inclusive) to `to` (exclusive)
  */
-export async function turnOver(
+export async function applyChurn(
   space: Space,
   rows: number,
   churn: Churn,

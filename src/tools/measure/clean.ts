@@ -4,7 +4,7 @@ import { openStore } from './open-store.ts';
 import { createdAt, type SpaceName } from '../connections/scratch-name.ts';
 
 /** The result of `measure --clean`. */
-export interface Cleaned {
+export interface CleanResult {
   readonly server: string;
   readonly removed: readonly CleanedSpace[];
   /** Scratch spaces that could not be removed, each with the error message. */
@@ -24,14 +24,14 @@ export interface CleanedSpace {
  * and the ownership marker that `measure` stores with them.
  * @throws StoreError if connecting to the store or listing its scratch spaces fails.
  */
-export async function clean(address: StoreAddress, limits: Limits): Promise<Cleaned> {
+export async function clean(address: StoreAddress, limits: Limits): Promise<CleanResult> {
   const store = await openStore(address, limits);
   try {
     const leftovers = await store.leftovers();
     const listSpaces = (inUse: boolean): readonly CleanedSpace[] =>
       leftovers.filter((space) => space.inUse === inUse).map(({ name }) => ({ name, created: createdAt(name) }));
     const removed: CleanedSpace[] = [];
-    const kept: Cleaned['kept'][number][] = [];
+    const kept: CleanResult['kept'][number][] = [];
     for (const space of listSpaces(false)) {
       try {
         await store.drop(space.name);

@@ -8,10 +8,10 @@ import {
   type StoreErrorKind,
   waitFor,
 } from '../connections/driver.ts';
-import { type Churn, rowsNeeded, turnOver } from './churn.ts';
+import { type Churn, countRowsNeeded, applyChurn } from './churn.ts';
 import { openStore } from './open-store.ts';
 import type { RowShape } from './row-shape.ts';
-import { rowSource } from './row-source.ts';
+import { createRowSource } from './row-source.ts';
 import type { StoreAddress, StoreKind } from '../connections/store-url.ts';
 import { newSpaceName, type SpaceName } from '../connections/scratch-name.ts';
 import type { Sizes, Store } from './store.ts';
@@ -71,8 +71,8 @@ export async function measure(request: MeasureRequest): Promise<Measurement> {
 
 async function load(request: MeasureRequest, store: Store, name: SpaceName): Promise<Measurement> {
   const { address, shape, rows, churn, signal, onProgress } = request;
-  const total = rowsNeeded(rows, churn);
-  const space = await store.create(name, rowSource(shape, total));
+  const total = countRowsNeeded(rows, churn);
+  const space = await store.create(name, createRowSource(shape, total));
   const insert = async (from: number, to: number): Promise<void> => {
     for (let start = from; start < to; start += store.batchRows) {
       // An in-process store does no asynchronous I/O, so yield to the event loop to let signal handlers run.
@@ -84,7 +84,7 @@ async function load(request: MeasureRequest, store: Store, name: SpaceName): Pro
     }
   };
   await insert(0, rows);
-  if (churn !== undefined) await turnOver(space, rows, churn, insert, store.batchRows);
+  if (churn !== undefined) await applyChurn(space, rows, churn, insert, store.batchRows);
   stopIfCancelled(signal);
   const sizes = await space.sizes();
   stopIfCancelled(signal);

@@ -4,7 +4,7 @@ import { markdownBlock, markdownText } from '../../report/markdown/blocks.ts';
 import { renderBlocks } from '../../report/text/blocks.ts';
 import type { ReportLayout } from '../../report/text/wrap.ts';
 import type { ComparedPart, Comparison } from './comparison.ts';
-import { listSecondary, shapeWords } from './row-shape.ts';
+import { listSecondary, describeRowShape } from './row-shape.ts';
 import type { Column } from '../../model/inputs.ts';
 import { printJson } from '../../report/json.ts';
 import { printMeasuredPercent } from '../../units/index.ts';
@@ -56,7 +56,7 @@ const partDocument = ({ part, modelled, measured, error, fill }: ComparedPart): 
 
 /** The title of the report: the server, the row count and the table. */
 function measurementTitle({ measurement }: Comparison): string {
-  return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, ${shapeWords(measurement.shape)}`;
+  return `${measurement.server}: ${measurement.rows.toLocaleString('en')} rows, ${describeRowShape(measurement.shape)}`;
 }
 
 /** The body of the report: how the rows were loaded, the estimated and measured sizes, and any caveats. */

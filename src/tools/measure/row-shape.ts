@@ -64,7 +64,7 @@ export interface TableShape {
 }
 
 /** The column that is NULL in a claim until it is completed. */
-export const completion = 'completed_at';
+export const completionColumn = 'completed_at';
 
 export const joinNames = (columns: readonly MeasuredColumn[]): string => columns.map(({ name }) => name).join(', ');
 
@@ -75,7 +75,7 @@ export const listSecondary = ({ indexes }: RowShape): readonly MeasuredIndex[] =
   indexes.filter(({ use }) => use === 'secondary');
 
 /** A short description of the table, such as `inbox table, key text 30, random`. */
-export function shapeWords(shape: RowShape): string {
+export function describeRowShape(shape: RowShape): string {
   const { label, keyColumns, order, streams, jitter, valueColumns } = shape;
   return [
     label,

@@ -1,12 +1,12 @@
 import {
-  filler,
-  firstMoment,
-  fitting,
+  randomText,
+  firstTimestamp,
+  requireCapacity,
   hexDigits,
-  hexFiller,
+  randomHex,
   lengthOf,
-  lettersOf,
-  noise,
+  encodeBase32,
+  createRandom,
   randomKey,
   timestamp,
   uuid,
@@ -31,16 +31,16 @@ export interface RowSource {
 export type Value = string | null;
 
 /** Parses a generated timestamp into milliseconds since 1970. */
-export const moment = (text: string): number => Date.parse(`${text.replace(' ', 'T')}Z`);
+export const parseTimestamp = (text: string): number => Date.parse(`${text.replace(' ', 'T')}Z`);
 
 /** Creates a generator of up to `count` rows. */
-export function rowSource(shape: RowShape, count: number): RowSource {
+export function createRowSource(shape: RowShape, count: number): RowSource {
   const { columns, handlers, order, jitter } = shape;
   const positionOf = createArrivalOrder(Math.ceil(count / handlers), order === 'random' ? 0 : jitter / handlers);
   const valueOf = (column: MeasuredColumn, at: number, arrival: number): Value => {
     const seed = arrival * columns.length + at;
     const { nulls = 0, uniquePrefix } = column;
-    if (nulls > 0 && noise(~seed)() < nulls * 2 ** 32) return null;
+    if (nulls > 0 && createRandom(~seed)() < nulls * 2 ** 32) return null;
     const row = { arrival, message: positionOf(Math.floor(arrival / handlers)), seed, count };
     if (uniquePrefix === undefined) return generateValue(shape, column, row);
     const prefix = generateValue(shape, { ...column, length: uniquePrefix }, row);
@@ -78,7 +78,7 @@ function generateValue(
   const column: Column = declared.type === 'jsonb' ? { ...declared, type: 'text' } : declared;
   const nth = (position: number): string => ascendingKey(column, position, 0, 1);
   const isDistinct = declared.isDistinct === true;
-  if (isDistinct) fitting(column, arrival, countValues(column));
+  if (isDistinct) requireCapacity(column, arrival, countValues(column));
   switch (declared.values) {
     case 'key':
       return keyValue(shape, column, message, isDistinct);
@@ -136,17 +136,17 @@ function ascendingKey(column: Column, position: number, stream: number, streams:
     case 'bytes': {
       const prefix = hasStreams ? stream.toString(16).padStart(streams > 256 ? 4 : 2, '0') : '';
       const digits = hexDigits(column) - prefix.length;
-      fitting(column, position, 2 ** (4 * Math.min(digits, 13)));
+      requireCapacity(column, position, 2 ** (4 * Math.min(digits, 13)));
       return prefix + position.toString(16).padStart(digits, '0');
     }
     case 'uuid':
       return hasStreams
         ? uuid(stream.toString(16).padStart(4, '0') + (position >>> 8).toString(16).padStart(8, '0'), '8', position)
-        : uuid((firstMoment + position).toString(16).padStart(12, '0'), '7', position);
+        : uuid((firstTimestamp + position).toString(16).padStart(12, '0'), '7', position);
     case 'bigint':
       return String(firstBigint + (BigInt(stream) << 40n) + BigInt(position));
     case 'int':
-      fitting(column, position, (2 ** 31 - firstInt) / streams);
+      requireCapacity(column, position, (2 ** 31 - firstInt) / streams);
       return String(firstInt + stream * Math.floor((2 ** 31 - firstInt) / streams) + position);
     case 'smallint':
     case 'boolean':
@@ -161,13 +161,13 @@ function timeOrderedKey(column: Column, position: number): string {
   if (column.type === 'bigint') return String(BigInt(position) << 22n);
   const letters = 9;
   if (column.type === 'text' && lengthOf(column) > letters) {
-    return lettersOf(BigInt(firstMoment + position), letters) + filler(position, lengthOf(column) - letters);
+    return encodeBase32(BigInt(firstTimestamp + position), letters) + randomText(position, lengthOf(column) - letters);
   }
   return ascendingKey(column, position, 0, 1);
 }
 
 function encodeBase36(column: Column, value: number, digits: number): string {
-  fitting(column, value, digits < 1 ? 0 : 36 ** Math.min(digits, 10));
+  requireCapacity(column, value, digits < 1 ? 0 : 36 ** Math.min(digits, 10));
   return value.toString(36).padStart(digits, '0');
 }
 
@@ -175,9 +175,9 @@ function encodeBase36(column: Column, value: number, digits: number): string {
 function randomValue(column: Column, seed: number): string {
   switch (column.type) {
     case 'text':
-      return filler(seed, lengthOf(column));
+      return randomText(seed, lengthOf(column));
     case 'bytes':
-      return hexFiller(seed, 2 * lengthOf(column));
+      return randomHex(seed, 2 * lengthOf(column));
     default:
       return randomKey(column, seed);
   }
@@ -186,7 +186,7 @@ function randomValue(column: Column, seed: number): string {
 /** Returns a function from arrival order to key order, in which each key arrives up to `jitter` rows late. */
 function createArrivalOrder(count: number, jitter: number): (arrival: number) => number {
   if (jitter <= 0) return (arrival) => arrival;
-  const next = noise(20_260_101);
+  const next = createRandom(20_260_101);
   const arrivalTimes = Float64Array.from({ length: count }, (_, position) => position + (next() / 2 ** 32) * jitter);
   const order = Uint32Array.from({ length: count }, (_, position) => position).toSorted(
     (a, b) => (arrivalTimes[a] ?? 0) - (arrivalTimes[b] ?? 0),

@@ -3,7 +3,7 @@ import { withValues } from '../../model/inputs.ts';
 import { writeValue } from '../../profile/written-value.ts';
 import type { Comparison } from './comparison.ts';
 import { estimateRowSize } from './estimate.ts';
-import { shapeWords } from './row-shape.ts';
+import { describeRowShape } from './row-shape.ts';
 import { type MeasuredTable, selectTable } from './table.ts';
 
 /** A row size to write into a profile. */
@@ -47,7 +47,7 @@ export function calibrateRowSize(table: MeasuredTable, { measurement, total }: C
   const derivation = `planned ${planned.toFixed(1)} B × ${ratio.toFixed(3)} (measured ÷ estimated)`;
   return {
     bytesPerRow,
-    provenance: `measured ${day} on ${server}: ${rows.toLocaleString('en')} rows, ${shapeWords(shape)}, ${state}; ${derivation}`,
+    provenance: `measured ${day} on ${server}: ${rows.toLocaleString('en')} rows, ${describeRowShape(shape)}, ${state}; ${derivation}`,
     derivation,
     warnings: listWarnings(table, bytesPerRow),
   };

@@ -1,7 +1,7 @@
 import jstat from 'jstat';
 
 /** An estimate (`likely`) with the bounds of its 95% confidence interval. */
-export interface Band {
+export interface IntervalEstimate {
   readonly low: number;
   readonly likely: number;
   readonly high: number;
@@ -26,7 +26,7 @@ const minBlocks = 8;
  * @param sums the duplicates in each of a series of equal time intervals
  * @param traffic the messages in the same intervals. Duplicates that are proportional to traffic add no variance.
  */
-export function varianceOf(sums: readonly number[], traffic: readonly number[]): number {
+export function estimateVariance(sums: readonly number[], traffic: readonly number[]): number {
   const total = sumOf(sums);
   const messages = sumOf(traffic);
   const residuals = sums.map((sum, index) => sum - (messages === 0 ? 0 : (total * (traffic[index] ?? 0)) / messages));
@@ -42,7 +42,8 @@ export function varianceOf(sums: readonly number[], traffic: readonly number[]):
 }
 
 /** The effective number of bursts: how many independent bursts of equal size would give this total and variance. */
-export const burstsOf = (likely: number, variance: number): number => (variance > 0 ? likely ** 2 / variance : 0);
+export const countEffectiveBursts = (likely: number, variance: number): number =>
+  variance > 0 ? likely ** 2 / variance : 0;
 
 /**
  * The 95% confidence interval of a duplicate rate, given that duplicates arrive in bursts. It is a gamma interval (Fay
@@ -50,9 +51,9 @@ export const burstsOf = (likely: number, variance: number): number => (variance 
  * logs where an interval that assumes independent duplicates would contain the true rate only one time in five.
  * @param nextBurst what one more burst would add to the rate. The upper bound allows for one that the log missed.
  */
-export function bandOf(likely: number, variance: number, nextBurst: number): Band {
+export function computeGammaInterval(likely: number, variance: number, nextBurst: number): IntervalEstimate {
   if (likely <= 0) return { low: 0, likely: 0, high: Math.min(1, ruleOfThree * nextBurst) };
-  const bursts = burstsOf(likely, variance);
+  const bursts = countEffectiveBursts(likely, variance);
   const upperShape = (likely + nextBurst) ** 2 / (variance + nextBurst ** 2);
   return {
     low: Math.min(likely, (likely / bursts) * gammaQuantile(-zScore95, bursts)),

@@ -163,11 +163,11 @@ export const dialects = {
 /** The values of `--sql`, in the order in which the help lists them. */
 export const dialectNames = Object.keys(dialects);
 
-export const dialectNamed = (name: string): QueryDialect | undefined =>
+export const findQueryDialect = (name: string): QueryDialect | undefined =>
   Object.entries(dialects).find(([known]) => known === name)?.[1];
 
 /** Quotes an identifier. */
-export function quoted(name: string, { quote, escapes, folds }: QueryDialect): string {
+export function quoteIdentifier(name: string, { quote, escapes, folds }: QueryDialect): string {
   const storedName = folds === 'upper' && /^[a-z_][a-z0-9_]*$/i.test(name) ? name.toUpperCase() : name;
   const escapedName = escapes
     ? storedName.replaceAll(/[\\`]/g, (character) => `\\${character}`)
@@ -176,8 +176,8 @@ export function quoted(name: string, { quote, escapes, folds }: QueryDialect): s
 }
 
 /** Quotes a qualified table name. A part that contains a dot must be given in double quotes. */
-export function quotedTable(name: string, dialect: QueryDialect): string {
+export function quoteTableName(name: string, dialect: QueryDialect): string {
   const parts = name.match(/"(?:[^"]|"")*"|[^."]+/g) ?? [name];
   const unquote = (part: string): string => (part.startsWith('"') ? part.slice(1, -1).replaceAll('""', '"') : part);
-  return parts.map((part) => quoted(unquote(part), dialect)).join('.');
+  return parts.map((part) => quoteIdentifier(unquote(part), dialect)).join('.');
 }

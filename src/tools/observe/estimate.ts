@@ -1,12 +1,12 @@
 import type { ObserveDocument, ObservedWindow } from './document.ts';
 import { sumOf } from './bursts.ts';
 import { listFindings } from './findings.ts';
-import { keyOrderOf } from './key-order.ts';
-import { doublings, LateCurve, laterThan } from './late-curve.ts';
+import { classifyKeyOrder } from './key-order.ts';
+import { listDoublingWindows, DelayCurve, fractionLaterThan } from './delay-curve.ts';
 import { isWithin, listNotes } from './notes.ts';
 import { type Repeats, splitRepeats } from './repeats.ts';
 import { listSetAside } from './set-aside.ts';
-import { countEvents, type Minute, type Summary, type UnreadFiles, usualWindows } from './summary.ts';
+import { countEvents, type Minute, type Summary, type UnreadFiles, standardWindows } from './summary.ts';
 
 const day = 86_400;
 
@@ -32,13 +32,13 @@ export interface EstimateOptions {
  * standard windows, which every query includes.
  */
 export const findQueryWindow = ({ windows }: Summary): number | undefined =>
-  windows.find((window) => !usualWindows.includes(window));
+  windows.find((window) => !standardWindows.includes(window));
 
 /**
  * Estimates duplicate rates, delays and traffic from the aggregated counts of an event log. The result is the same to
  * the last digit, whichever SQL engine produced the counts.
  */
-export function observationOf(summary: Summary, options: EstimateOptions): ObserveDocument {
+export function estimateDuplicates(summary: Summary, options: EstimateOptions): ObserveDocument {
   const { version, notes = [], countsRepeats = false } = options;
   const window = options.window ?? findQueryWindow(summary);
   const repeats = splitRepeats(summary, countsRepeats);
@@ -47,20 +47,20 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
   const seconds = Math.max(to - from, 1);
   const reportedWindows = [
     ...new Set([
-      ...usualWindows.filter((usual) => isWithin(usual, seconds)),
+      ...standardWindows.filter((usual) => isWithin(usual, seconds)),
       ...(window === undefined ? [] : [window]),
     ]),
   ].toSorted((one, other) => one - other);
-  const curve = new LateCurve(span, reportedWindows);
+  const curve = new DelayCurve(span, reportedWindows);
   const reused = countEvents(repeats.setAside.filter(({ isStray }) => !isStray));
   const { messages } = curve.exposure;
   const events = sumOf(summary.traffic.map((minute) => minute.events)) || summary.events;
   // Scaling up a sample can give more messages than the log has events, so the event count is the limit.
   const mean = Math.min(summary.sample * messages, events) / seconds;
   const peakMinute = Math.max(countBusiestMinute(summary, minutes) / 60, mean);
-  const { bursts, ...share } = curve.all();
-  const redelivered = curve.band(({ kind, byGap }) => (kind === 'redelivered' ? byGap : 0)).likely;
-  const steps = curve.steps();
+  const { bursts, ...share } = curve.estimateTotalRate();
+  const redelivered = curve.estimateRate(({ kind, gapWeight: byGap }) => (kind === 'redelivered' ? byGap : 0)).likely;
+  const steps = curve.listSteps();
   const longestDelay = steps.at(-1)?.seconds ?? null;
   const perDay = (value: number): number => value * mean * day;
   const keys = summary.keys.reduce((sum, key) => sum + key.keys, 0);
@@ -83,8 +83,8 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
     },
     window: window ?? null,
     windows: reportedWindows.map((length) => estimateWindow(curve, length)),
-    curve: doublings(seconds).map((step) => {
-      const { low, likely, high } = curve.escaping(step);
+    curve: listDoublingWindows(seconds).map((step) => {
+      const { low, likely, high } = curve.estimateMissedRate(step);
       return { seconds: step, escaping: { low, likely, high } };
     }),
     smallestWindows: catchTargets.flatMap((caught) => {
@@ -94,13 +94,13 @@ export function observationOf(summary: Summary, options: EstimateOptions): Obser
         {
           caught,
           seconds: step.seconds,
-          rows: Math.ceil(summary.sample * curve.exposure.mostWithin(step.seconds)),
+          rows: Math.ceil(summary.sample * curve.exposure.countPeak(step.seconds)),
         },
       ];
     }),
     longestDelay,
-    beyondLongestDelay: curve.escaping(longestDelay ?? 0).high,
-    largestBurst: Math.round(summary.sample * curve.burst),
+    beyondLongestDelay: curve.estimateMissedRate(longestDelay ?? 0).high,
+    largestBurst: Math.round(summary.sample * curve.largestBurst),
     reused: { likely: reused / messages },
     throughput: { mean, peakMinute, peakFactor: peakMinute / mean },
     key: {
@@ -133,14 +133,14 @@ function countBusiestMinute({ events, traffic }: Summary, minutes: readonly Minu
  * The rates of duplicates that a window catches and misses (`escaping`). `sliding` is the rate that it would miss if
  * every event of a key restarted the window.
  */
-function estimateWindow(curve: LateCurve, seconds: number): ObservedWindow {
-  const { bursts, ...escaping } = curve.escaping(seconds);
+function estimateWindow(curve: DelayCurve, seconds: number): ObservedWindow {
+  const { bursts, ...escaping } = curve.estimateMissedRate(seconds);
   return {
     seconds,
-    caught: curve.caught(seconds),
+    caught: curve.estimateCaughtRate(seconds),
     escaping,
     bursts: Math.round(bursts),
-    sliding: curve.band(({ gap, byGap }) => laterThan(seconds, gap) * byGap).likely,
+    sliding: curve.estimateRate(({ gap, gapWeight: byGap }) => fractionLaterThan(seconds, gap) * byGap).likely,
   };
 }
 
@@ -157,7 +157,7 @@ function inferKeyOrder({
   shapes,
   sample,
 }: Summary): Pick<ObserveDocument['key'], 'order' | 'streams' | 'jitter'> {
-  const keyOrder = keyOrderOf(ranks);
+  const keyOrder = classifyKeyOrder(ranks);
   const isVersion7 = shapes.every((shape) => shape === 'uuid7');
   // A UUIDv7 ends in random digits, so such keys are only time-ordered, even if the earliest ones happen to ascend.
   const order = isVersion7 && keyOrder.order === 'ascending' ? 'time-ordered' : keyOrder.order;

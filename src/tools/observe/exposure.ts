@@ -1,4 +1,4 @@
-import type { CountedCell, Minute } from './summary.ts';
+import type { DelayRange, Minute } from './summary.ts';
 
 /**
  * Counts the messages that are "at risk" of a duplicate, as in survival analysis. An event log can show a duplicate
@@ -32,12 +32,12 @@ export class Exposure {
   }
 
   /** The number of messages that arrived at least `seconds` before the end of the log. */
-  withAhead(seconds: number): number {
-    return this.until(this.#end - seconds);
+  countAtRisk(seconds: number): number {
+    return this.countUntil(this.#end - seconds);
   }
 
   /** The number of messages that arrived up to a time, in seconds since 1970. */
-  until(seconds: number): number {
+  countUntil(seconds: number): number {
     if (seconds >= this.#end) return this.messages;
     const index = this.#findMinuteIndex(seconds / 60);
     const before = this.#cumulative[index] ?? this.messages;
@@ -51,18 +51,18 @@ export class Exposure {
   }
 
   /** The number of messages at risk, averaged over a range of delays in seconds by Simpson's rule. */
-  over({ from, to }: CountedCell): number {
+  averageAtRisk({ from, to }: DelayRange): number {
     const middle = (from + to) / 2;
-    return (this.withAhead(from) + 4 * this.withAhead(middle) + this.withAhead(to)) / 6;
+    return (this.countAtRisk(from) + 4 * this.countAtRisk(middle) + this.countAtRisk(to)) / 6;
   }
 
   /** The peak number of messages in any period of this length. A period longer than the log uses the mean rate. */
-  mostWithin(seconds: number): number {
+  countPeak(seconds: number): number {
     const first = (this.#minutes[0] ?? 0) * 60;
     const length = this.#end - first;
     if (seconds >= length) return length <= 0 ? this.messages : (this.messages * seconds) / length;
     return this.#minutes.reduce(
-      (peak, minute) => Math.max(peak, this.until(minute * 60 + seconds) - this.until(minute * 60)),
+      (peak, minute) => Math.max(peak, this.countUntil(minute * 60 + seconds) - this.countUntil(minute * 60)),
       0,
     );
   }

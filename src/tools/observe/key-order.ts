@@ -26,7 +26,7 @@ const maxDisplacement = 0.1;
  * Classifies the order in which keys arrive.
  * @param ranks the rank by value of each key, in order of arrival
  */
-export function keyOrderOf(ranks: readonly number[]): KeyOrder {
+export function classifyKeyOrder(ranks: readonly number[]): KeyOrder {
   if (ranks.length < minKeys) return { order: null, streams: 1, jitter: 0 };
   const distances = renumber(ranks).map((keyRank, index) => Math.abs(keyRank - index));
   const orderedRanks = ranks.filter((_, index) => (distances[index] ?? 0) <= maxDisplacement * ranks.length);

@@ -3,8 +3,8 @@ import { printQuantity, printSignificant } from '../../units/index.ts';
 import { sumOf } from './bursts.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from './repeated-lines.ts';
 import type { ActiveSpan } from './span.ts';
-import { Cells, countEvents, type LateCopies, type Summary } from './summary.ts';
-import type { Correction } from './weighted-copies.ts';
+import { DelayCells, countEvents, type RepeatGroup, type Summary } from './summary.ts';
+import type { Correction } from './duplicate-weights.ts';
 
 export const assumedUtcNote =
   'Timestamps have no UTC offset and were read as UTC. Use --zone to set another time zone.';
@@ -15,8 +15,8 @@ export const isWithin = (window: number, seconds: number): boolean => window <= 
 export const printCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
-function listImmediate({ late, windows }: Summary): readonly LateCopies[] {
-  const cells = new Cells(windows);
+function listImmediate({ late, windows }: Summary): readonly RepeatGroup[] {
+  const cells = new DelayCells(windows);
   return late.filter(({ gap }) => cells.at(gap).to === 0);
 }
 

@@ -3,11 +3,11 @@ import { connectPostgres } from '../connections/postgres.ts';
 import { parseStore } from '../connections/store-url.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { type Columns, describeMissingField, findRootColumn, listFields, splitColumnLists } from './columns.ts';
-import { dialects, literal, type QueryDialect, quoted, quotedTable } from './dialects.ts';
+import { dialects, literal, type QueryDialect, quoteIdentifier, quoteTableName } from './dialects.ts';
 import { convertEpoch } from './event-values.ts';
 import { assumedUtcNote } from './notes.ts';
 import { type QueryOptions, summaryQuery } from './query.ts';
-import { type LogReading, summaryOf } from './summary.ts';
+import { type SummaryWithNotes, buildSummary } from './summary.ts';
 
 export interface TableRequest {
   readonly address: string;
@@ -31,7 +31,7 @@ type ColumnTypes = ReadonlyMap<string, string>;
  * session state.
  * @throws InputError for a missing table or column, StoreError, Cancelled.
  */
-export async function readTable(request: TableRequest): Promise<LogReading> {
+export async function readTable(request: TableRequest): Promise<SummaryWithNotes> {
   const { table, options, zone, signal } = request;
   const address = parseStore(request.address, request.env, 'LOG');
   const limits = { ...defaultLimits, statementMilliseconds: Math.ceil(request.timeoutMilliseconds) };
@@ -42,7 +42,7 @@ export async function readTable(request: TableRequest): Promise<LogReading> {
         const catalog = await query(
           `SELECT attname AS name, pg_catalog.format_type(atttypid, NULL) AS type FROM pg_catalog.pg_attribute
            WHERE attrelid = pg_catalog.to_regclass($1) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
-          [quotedTable(table, dialects.postgres)],
+          [quoteTableName(table, dialects.postgres)],
         );
         if (catalog.rows.length === 0) throw new InputError([describeMissingTable(table, address.label)]);
         const types = new Map(catalog.rows.map((row) => [replyText(row['name']), replyText(row['type'])]));
@@ -51,7 +51,7 @@ export async function readTable(request: TableRequest): Promise<LogReading> {
         const { time, notes } = chooseTimeExpression(columns.time, types, zone);
         const dialect: QueryDialect = { ...dialects.postgres, column: (path) => selectPath(path, types) };
         const { rows } = await query(summaryQuery(table, columns, options, dialect, time));
-        return { summary: summaryOf(rows), notes };
+        return { summary: buildSummary(rows), notes };
       },
       { readOnly: true },
     );
@@ -88,7 +88,7 @@ function checkColumns(columns: Columns, types: ColumnTypes, table: string): void
 
 function selectPath(path: string, types: ColumnTypes): string {
   const root = findRootColumn(path, [...types.keys()]) ?? path;
-  const column = quoted(root, dialects.postgres);
+  const column = quoteIdentifier(root, dialects.postgres);
   if (root === path) return column;
   const steps = path
     .slice(root.length + 1)
@@ -107,7 +107,7 @@ function chooseTimeExpression(
     .map((name) => types.get(name) ?? 'json')
     .toSorted()
     .join(' + ');
-  const value = `(${names.map((name) => quoted(name, dialects.postgres)).join(' + ')})`;
+  const value = `(${names.map((name) => quoteIdentifier(name, dialects.postgres)).join(' + ')})`;
   const toEpoch = (timestamp: string): string => `FLOOR(EXTRACT(EPOCH FROM ${timestamp}) * 1000)`;
   if (/^(?:timestamp|date \+ time) with time zone$/.test(type)) return { time: toEpoch(value), notes: [] };
   if (/^(?:timestamp|date \+ time) without time zone$/.test(type)) {

@@ -1,8 +1,8 @@
 // Generates the SQL that reduces an event log to a small summary. An event is one row of the log: one delivery of a
 // message. A repeat is any event of a key after its first. Times and delays in the SQL are in milliseconds.
-import { cellsPerOctave, mostCopies } from './summary.ts';
+import { cellsPerOctave, maxOccurrenceBucket } from './summary.ts';
 import type { Columns } from './columns.ts';
-import { literal, type QueryDialect, quoted, quotedTable } from './dialects.ts';
+import { literal, type QueryDialect, quoteIdentifier, quoteTableName } from './dialects.ts';
 import { convertEpoch, isPlausibleTime, missingValueMarkers, nilIds } from './event-values.ts';
 import { selectMatches } from './row-filter.ts';
 
@@ -14,7 +14,7 @@ export interface QueryOptions {
 }
 
 /** Key order is inferred from this many of the earliest events. */
-export const orderedEvents = 2048;
+export const keyOrderSampleSize = 2048;
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -24,7 +24,8 @@ const dayMs = 24 * hourMs;
 const integerPattern = '^(0|[1-9][0-9]{0,17}|[1-8][0-9]{18})$';
 const numberPattern = '^-?[0-9]+([.][0-9]+)?([eE][+]?[0-9]{1,2})?$';
 
-const selectColumn = (name: string, dialect: QueryDialect): string => dialect.column?.(name) ?? quoted(name, dialect);
+const selectColumn = (name: string, dialect: QueryDialect): string =>
+  dialect.column?.(name) ?? quoteIdentifier(name, dialect);
 
 /** Epoch milliseconds from a timestamp, a number, or a date and a time column. */
 function selectTime(names: readonly string[], dialect: QueryDialect): string {
@@ -58,7 +59,7 @@ function selectRecords(table: string, { key, position, where }: Columns, time: s
   return `(
     SELECT
       ${selectList.join(',\n      ')}
-    FROM ${quotedTable(table, dialect)}
+    FROM ${quoteTableName(table, dialect)}
   ) AS records`;
 }
 
@@ -108,18 +109,18 @@ export function summaryQuery(
   FROM ${records}
   WHERE ${isEvent}${isSample ? ` AND MOD(${dialect.hash('dp_key')}, ${options.sample}) = 0` : ''}
 )`,
-    copies('dp_events', position !== undefined, options.windows, dialect),
-    order('dp_events', dialect),
+    printClassifyCtes('dp_events', position !== undefined, options.windows, dialect),
+    printKeyOrderCtes('dp_events', dialect),
   ];
   const selects = [
-    totals,
-    places,
+    aggregateQuery,
+    keyRankQuery,
     `SELECT 'skipped', NULL, NULL, NULL, outcome, n, NULL FROM dp_accounting WHERE outcome <> 'read'`,
     ...(isSample
       ? [`SELECT 'traffic', in_minute, NULL, NULL, NULL, n, NULL FROM dp_accounting WHERE outcome = 'read'`]
       : []),
     ...(position ? [`SELECT 'no-offset', NULL, NULL, NULL, NULL, COUNT(*), NULL FROM dp_events WHERE o IS NULL`] : []),
-    ...settings(options, position !== undefined).map(
+    ...listOptionRows(options, position !== undefined).map(
       ([part, slot]) => `SELECT '${part}', ${slot}, NULL, NULL, NULL, NULL, NULL`,
     ),
   ];
@@ -146,7 +147,7 @@ export function summaryQuery(
  * @param events a table with key `k`, time `t` and key length `b`, and with partition `p` and offset `o` if
  * `hasPosition`
  */
-export function copies(
+export function printClassifyCtes(
   events: string,
   hasPosition: boolean,
   windows: readonly number[],
@@ -208,7 +209,7 @@ classified AS (
     CASE WHEN copy > 1 THEN sort END AS late_sort,
     CASE WHEN copy > 1 THEN ${cell('gap')} END AS gap_cell,
     CASE WHEN copy > 1 THEN ${cell('since_first')} END AS age_cell,
-    CASE WHEN copy < copies THEN NULL WHEN copies > ${mostCopies} THEN ${mostCopies} ELSE copies END AS all_copies,
+    CASE WHEN copy < copies THEN NULL WHEN copies > ${maxOccurrenceBucket} THEN ${maxOccurrenceBucket} ELSE copies END AS all_copies,
     CASE WHEN copy = 1 THEN b END AS key_bytes,
     CASE WHEN sort IN ('first', 'reused') THEN 1 ELSE 0 END AS is_message
   FROM schedules
@@ -216,7 +217,7 @@ classified AS (
 }
 
 /** Aggregates `classified`. The filter is outside because Spark rejects GROUPING() in HAVING for unselected columns. */
-export const totals = `SELECT * FROM (SELECT
+export const aggregateQuery = `SELECT * FROM (SELECT
   CASE
     WHEN GROUPING(in_minute) = 0 THEN 'minute'
     WHEN GROUPING(in_hour) = 0 THEN 'late'
@@ -247,11 +248,11 @@ GROUP BY GROUPING SETS ((in_minute), (in_hour, gap_cell, age_cell, late_sort), (
  * returned, so no key leaves the database. If all keys end in a counter, it is compared as a number, so that p3-10
  * follows p3-9: keys sort by `stem` (the key without its counter), then by `digits` (the key's length), then as text.
  */
-export function order(events: string, dialect: QueryDialect): string {
+export function printKeyOrderCtes(events: string, dialect: QueryDialect): string {
   const byBytes = dialect.byBytes ?? ((text: string) => text);
   return `earliest AS (
   SELECT k, MIN(t) AS t
-  FROM (SELECT k, t FROM ${events} ORDER BY t, ${byBytes('k')} LIMIT ${orderedEvents}) AS head
+  FROM (SELECT k, t FROM ${events} ORDER BY t, ${byBytes('k')} LIMIT ${keyOrderSampleSize}) AS head
   GROUP BY k
 ),
 shapes AS (
@@ -274,14 +275,14 @@ sortable AS (
 }
 
 /** Ranks the keys of `sortable` by arrival and by value. */
-export const places = `SELECT 'order', ROW_NUMBER() OVER (ORDER BY t, stem, digits, k), NULL, NULL, shape, ROW_NUMBER() OVER (ORDER BY stem, digits, k), NULL
+export const keyRankQuery = `SELECT 'order', ROW_NUMBER() OVER (ORDER BY t, stem, digits, k), NULL, NULL, shape, ROW_NUMBER() OVER (ORDER BY stem, digits, k), NULL
 FROM sortable`;
 
 /**
  * The summary rows that record the query's options, as pairs of `part` and `slot`: each window in milliseconds, the
  * sampling divisor, and `position`, which is 1 if partition and offset columns were given.
  */
-export function settings({ windows, sample }: QueryOptions, hasPosition: boolean): (readonly [string, number])[] {
+export function listOptionRows({ windows, sample }: QueryOptions, hasPosition: boolean): (readonly [string, number])[] {
   return [
     ...windows.map((window) => ['window', Math.round(window * 1000)] as const),
     ['sample', sample],

@@ -9,7 +9,7 @@ import { findFiles, findOtherFiles } from './files/find-files.ts';
 import { type FileGroup, prepareFiles } from './files/prepare-files.ts';
 import { openWorkspace } from './files/workspace.ts';
 import type { QueryOptions } from './query.ts';
-import type { LogReading } from './summary.ts';
+import type { SummaryWithNotes } from './summary.ts';
 
 export interface FilesRequest {
   /** Files, directories, globs, or `-` for standard input. */
@@ -34,7 +34,7 @@ const parsingFraction = 0.6;
  * Summarizes event files. Intermediate data goes to a temporary directory that is removed afterwards.
  * @throws InputError for bad files or columns, StoreError without DuckDB or disk space, Cancelled.
  */
-export async function readFiles(request: FilesRequest): Promise<LogReading> {
+export async function readFiles(request: FilesRequest): Promise<SummaryWithNotes> {
   const { operands, columns, options, zone, memory, signal } = request;
   const inputs = operands.flatMap((operand) => (operand === '-' ? [] : findFiles(operand, request.cwd)));
   const paths = inputs.map(({ path }) => path);

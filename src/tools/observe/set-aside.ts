@@ -3,7 +3,7 @@ import { printSignificant } from '../../units/index.ts';
 import { sumOf } from './bursts.ts';
 import { printCount } from './notes.ts';
 import type { Repeats } from './repeats.ts';
-import { countEvents, type LateCopies, type Summary, type UnreadFiles } from './summary.ts';
+import { countEvents, type RepeatGroup, type Summary, type UnreadFiles } from './summary.ts';
 
 const skipDescriptions: Readonly<Record<SkipReason, readonly [noun: string, reason: string]>> = {
   preamble: ['line', 'text above the header'],
@@ -50,7 +50,7 @@ export function listSetAside(
     count,
     message: `Excluded ${printCount(count, noun)} from the rates: ${text}.`,
   });
-  const repeats = (reason: SetAsideReason, isIncluded: (row: LateCopies) => boolean, text: string): SetAside =>
+  const repeats = (reason: SetAsideReason, isIncluded: (row: RepeatGroup) => boolean, text: string): SetAside =>
     entry(reason, Math.round(countEvents(setAside.filter(isIncluded))), 'repeat', text);
   return [
     repeats(

@@ -1,6 +1,13 @@
 import { sumOf } from './bursts.ts';
-import { Cells, countEvents, type LateCopies, type Minute, mostCopies, type Summary } from './summary.ts';
-import type { Span } from './weighted-copies.ts';
+import {
+  DelayCells,
+  countEvents,
+  type RepeatGroup,
+  type Minute,
+  maxOccurrenceBucket,
+  type Summary,
+} from './summary.ts';
+import type { Span } from './duplicate-weights.ts';
 
 /** The part of a log that rates are computed from. */
 export interface ActiveSpan extends Span {
@@ -58,9 +65,9 @@ export function findActiveSpan(summary: Summary): ActiveSpan {
   const minutes = summary.minutes.filter(({ minute }) => minute >= first * 60 && minute < (last + 1) * 60);
   const start = summary.start / 1000;
   const from = Math.max(start, (minutes[0]?.minute ?? 0) * 60);
-  const cells = new Cells(summary.windows);
-  const copies = summary.copies.at(-1)?.copies ?? mostCopies;
-  const isOutside = ({ hour }: LateCopies): boolean => hour < first || hour > last;
+  const cells = new DelayCells(summary.windows);
+  const copies = summary.copies.at(-1)?.copies ?? maxOccurrenceBucket;
+  const isOutside = ({ hour }: RepeatGroup): boolean => hour < first || hour > last;
   return {
     from,
     to: Math.min(start + summary.length / 1000, ((minutes.at(-1)?.minute ?? 0) + 1) * 60),
@@ -69,7 +76,7 @@ export function findActiveSpan(summary: Summary): ActiveSpan {
       isOutside(row) || cells.at(row.age).from > (row.hour + 1) * 3600 - from ? { ...row, isStray: true } : row,
     ),
     windows: summary.windows,
-    maxRate: copies < mostCopies ? Math.max(copies - 1, 1) : Infinity,
+    maxRate: copies < maxOccurrenceBucket ? Math.max(copies - 1, 1) : Infinity,
     strayMessages: summary.events - countEvents(minutes) - countEvents(summary.late.filter(isOutside)),
     longestGap:
       60 *

@@ -1,6 +1,6 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { InputError } from '../../errors/input-error.ts';
-import { NoSummary, type Summary, summaryColumns, summaryOf, type SummaryRow } from './summary.ts';
+import { NoSummary, type Summary, summaryColumns, buildSummary, type SummaryRow } from './summary.ts';
 
 /** How SQL clients print NULL, in lower case. */
 const nullMarkers = new Set(['', 'null', '\\n', '<null>', 'none']);
@@ -12,7 +12,7 @@ const nullMarkers = new Set(['', 'null', '\\n', '<null>', 'none']);
  */
 export function readSummary(file: string, text: string): Summary {
   try {
-    return summaryOf(parseRows(text));
+    return buildSummary(parseRows(text));
   } catch (error) {
     if (!(error instanceof NoSummary) && !(error instanceof SyntaxError) && !(error instanceof CsvError)) throw error;
     const message = error instanceof NoSummary ? error.message : 'the file is neither CSV nor JSON';

@@ -1,10 +1,10 @@
 import { type ObserveDocument, skipReasons } from './document.ts';
 
 /** The dedup windows that are counted for every log, in seconds: typical limits of brokers, caches and inboxes. */
-export const usualWindows: readonly number[] = [60, 300, 600, 3600, 21_600, 86_400, 259_200];
+export const standardWindows: readonly number[] = [60, 300, 600, 3600, 21_600, 86_400, 259_200];
 
 /** A cell (bucket) of the histogram of delays. It covers delays above `from`, up to and including `to`, in seconds. */
-export interface CountedCell {
+export interface DelayRange {
   readonly from: number;
   readonly to: number;
 }
@@ -13,7 +13,7 @@ export interface CountedCell {
 export const cellsPerOctave = 8;
 
 /** The last bucket of the histogram of events per key. */
-export const mostCopies = 1000;
+export const maxOccurrenceBucket = 1000;
 
 /** A delay of 0 ms is log2(0 + 0.5) = -1, so the first cell has this number. */
 const firstCell = -cellsPerOctave;
@@ -29,7 +29,7 @@ const octaves = 43;
  * still agree. The second term makes each window a boundary, so the duplicates within a window are counted exactly.
  * @param windows dedup windows in seconds, ascending
  */
-export class Cells {
+export class DelayCells {
   readonly #edges: readonly number[];
 
   constructor(windows: readonly number[]) {
@@ -42,7 +42,7 @@ export class Cells {
   }
 
   /** The range of delays in the cell with this number. */
-  at(number: number): CountedCell {
+  at(number: number): DelayRange {
     const index = number - firstCell;
     const edge = (at: number): number => Math.floor(Math.max(this.#edges[at] ?? Infinity, 0)) / 1000;
     return { from: index <= 0 ? -0.001 : edge(index - 1), to: edge(index) };
@@ -68,17 +68,17 @@ export const summaryColumns = ['part', 'slot', 'gap', 'age', 'kind', 'events', '
  * - beside: like `day`, but 5 to 15 minutes off. This control group shows how many `day` repeats are due to chance.
  * - late: any other repeat.
  */
-export type LateKind = 'late' | 'redelivered' | 'reused' | 'day' | 'beside';
+export type RepeatKind = 'late' | 'redelivered' | 'reused' | 'day' | 'beside';
 
 /** A group of `events` repeats that have the same hour of arrival, kind and delay cells. */
-export interface LateCopies {
+export interface RepeatGroup {
   /** Hours since 1970. */
   readonly hour: number;
   /** The cell number of the delay since the previous event of the key. */
   readonly gap: number;
   /** The cell number of the delay since the first event of the key. */
   readonly age: number;
-  readonly kind: LateKind;
+  readonly kind: RepeatKind;
   readonly events: number;
   /** The key recurs on a schedule, although this repeat may not follow it. */
   readonly isScheduled: boolean;
@@ -115,7 +115,7 @@ export interface Summary {
   readonly windows: readonly number[];
   readonly minutes: readonly Minute[];
   /** The repeats of all kinds. */
-  readonly late: readonly LateCopies[];
+  readonly late: readonly RepeatGroup[];
   /** The repeats of kind `reused` by minute. `minutes` counts them as messages. */
   readonly reused: readonly { readonly minute: number; readonly events: number }[];
   /**
@@ -144,7 +144,7 @@ export interface UnreadFiles {
 }
 
 /** A summary with notes on how the log was read. */
-export interface LogReading {
+export interface SummaryWithNotes {
   readonly summary: Summary;
   readonly notes: readonly string[];
   readonly unreadFiles?: UnreadFiles | undefined;
@@ -155,14 +155,14 @@ export class NoSummary extends Error {
   override readonly name = 'NoSummary';
 }
 
-const repeatKinds: readonly LateKind[] = ['late', 'redelivered', 'reused', 'day', 'beside'];
+const repeatKinds: readonly RepeatKind[] = ['late', 'redelivered', 'reused', 'day', 'beside'];
 
 /**
  * Builds a summary from the result rows of the summary query, in any order. Rows that count the same thing are added
  * up.
  * @throws NoSummary if the rows are malformed or incomplete.
  */
-export function summaryOf(rows: Iterable<SummaryRow>): Summary {
+export function buildSummary(rows: Iterable<SummaryRow>): Summary {
   const parts = new Map<string, SummaryRow[]>();
   for (const row of rows) {
     const name = String(row.part);
@@ -196,11 +196,11 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
   const windows = rowsOfPart('window').map(({ slot }) => parseInteger(slot) / 1000);
   const order = rowsOfPart('order')
     .map(({ slot, events: rank, kind }) => ({
-      place: parseInteger(slot),
+      arrival: parseInteger(slot),
       rank: parseInteger(rank),
       shape: String(kind),
     }))
-    .toSorted((one, other) => one.place - other.place);
+    .toSorted((one, other) => one.arrival - other.arrival);
   return {
     start: events === 0 ? 0 : parseInteger(log.slot),
     length: events === 0 ? 0 : parseInteger(log.age),
@@ -209,7 +209,7 @@ export function summaryOf(rows: Iterable<SummaryRow>): Summary {
     withoutOffset: sumEvents(rowsOfPart('no-offset')),
     sample: Math.max(1, ...rowsOfPart('sample').map(({ slot }) => parseInteger(slot))),
     hasPosition: rowsOfPart('position').some(({ slot }) => parseInteger(slot) === 1),
-    windows: (windows.length === 0 ? usualWindows : windows).toSorted((one, other) => one - other),
+    windows: (windows.length === 0 ? standardWindows : windows).toSorted((one, other) => one - other),
     minutes,
     late,
     reused,
@@ -253,7 +253,7 @@ function sumBySlot(rows: readonly SummaryRow[]): readonly { slot: number; events
 }
 
 /** Splits a `late` row in two. Its `messages` column counts the repeats whose key recurs on a schedule. */
-function parseLateRow({ slot, gap, age, kind, events, messages }: SummaryRow): readonly LateCopies[] {
+function parseLateRow({ slot, gap, age, kind, events, messages }: SummaryRow): readonly RepeatGroup[] {
   const knownKind = repeatKinds.find((name) => name === kind);
   if (knownKind === undefined) throw new NoSummary('a "late" row has an unknown kind');
   const cells = { hour: parseInteger(slot), gap: parseInteger(gap), age: parseInteger(age), kind: knownKind };
@@ -265,7 +265,7 @@ function parseLateRow({ slot, gap, age, kind, events, messages }: SummaryRow): r
 }
 
 /** A fixed order makes results reproducible: floating-point sums depend on order, and engines return rows in any. */
-const compareRepeats = (one: LateCopies, other: LateCopies): number =>
+const compareRepeats = (one: RepeatGroup, other: RepeatGroup): number =>
   one.hour - other.hour ||
   one.age - other.age ||
   one.gap - other.gap ||

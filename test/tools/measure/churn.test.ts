@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Space } from '../../../src/tools/measure/store.ts';
-import { rowsNeeded, turnOver } from '../../../src/tools/measure/churn.ts';
+import { countRowsNeeded, applyChurn } from '../../../src/tools/measure/churn.ts';
 
 /** Counts the rows that are dead when a vacuum comes, for a table of 1,000 rows replaced twice. */
 async function deadAtVacuum(batchShare: number, vacuum: 'after-batch' | 'autovacuum'): Promise<number[]> {
@@ -19,7 +19,7 @@ async function deadAtVacuum(batchShare: number, vacuum: 'after-batch' | 'autovac
       await Promise.resolve();
     },
   };
-  await turnOver(space, 1000, { windows: 2, batchShare, vacuum }, async () => Promise.resolve(), 64);
+  await applyChurn(space, 1000, { windows: 2, batchShare, vacuum }, async () => Promise.resolve(), 64);
   return found;
 }
 
@@ -30,6 +30,6 @@ test('emulated autovacuum runs one batch after dead rows exceed 50 plus 20% of t
 });
 
 test('a run inserts the initial rows, and as many again for each window of churn', () => {
-  expect(rowsNeeded(1000, undefined)).toBe(1000);
-  expect(rowsNeeded(1000, { windows: 2, batchShare: 0.1, vacuum: 'autovacuum' })).toBe(3000);
+  expect(countRowsNeeded(1000, undefined)).toBe(1000);
+  expect(countRowsNeeded(1000, { windows: 2, batchShare: 0.1, vacuum: 'autovacuum' })).toBe(3000);
 });

@@ -3,7 +3,7 @@ import { clean } from '../../../src/tools/measure/clean.ts';
 import { openStore } from '../../../src/tools/measure/open-store.ts';
 import { Cancelled, defaultLimits, StoreError } from '../../../src/tools/connections/driver.ts';
 import { measure, type MeasureRequest } from '../../../src/tools/measure/measure.ts';
-import { rowSource } from '../../../src/tools/measure/row-source.ts';
+import { createRowSource } from '../../../src/tools/measure/row-source.ts';
 import { newSpaceName } from '../../../src/tools/connections/scratch-name.ts';
 import { parseStore } from '../../../src/tools/connections/store-url.ts';
 import { measuredStores, prepareStores } from './measured-stores.ts';
@@ -79,7 +79,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
       try {
         const name = newSpaceName();
         const dying = await openStore(parseStore(address), defaultLimits);
-        const space = await dying.create(name, rowSource(shapeInbox(parseStore(address).kind), 1000));
+        const space = await dying.create(name, createRowSource(shapeInbox(parseStore(address).kind), 1000));
         await space.insert(0, 1000);
         // SQLite tells by the process whether a run is alive, and this one is.
         await dying.close();
@@ -100,7 +100,7 @@ describe.concurrent.each(measuredStores)('$name', ({ address, spaces, lookAlikes
     const name = newSpaceName();
     const running = await openStore(parseStore(address), defaultLimits);
     try {
-      await running.create(name, rowSource(shapeInbox(parseStore(address).kind), 1000));
+      await running.create(name, createRowSource(shapeInbox(parseStore(address).kind), 1000));
       const takeBack = giveAway?.(name);
       const { removed, inUse } = await clean(parseStore(address), defaultLimits);
       takeBack?.();

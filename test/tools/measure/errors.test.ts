@@ -3,19 +3,19 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { translatingBy } from '../../../src/tools/connections/driver.ts';
+import { createErrorTranslator } from '../../../src/tools/connections/driver.ts';
 import { translateMysqlError } from '../../../src/tools/connections/mysql.ts';
 import { translatePostgresError } from '../../../src/tools/connections/postgres.ts';
 import { translateRedisError } from '../../../src/tools/connections/redis.ts';
 import { parseStore } from '../../../src/tools/connections/store-url.ts';
-import { translating as inSqlite } from '../../../src/tools/measure/sqlite/errors.ts';
+import { translateSqliteErrors as inSqlite } from '../../../src/tools/measure/sqlite/errors.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { listen } from '../connections/listen.ts';
 import { failure, password, refusal } from './failure.ts';
 
-const inPostgres = translatingBy(translatePostgresError);
-const inMysql = translatingBy(translateMysqlError);
-const inRedis = translatingBy(translateRedisError);
+const inPostgres = createErrorTranslator(translatePostgresError);
+const inMysql = createErrorTranslator(translateMysqlError);
+const inRedis = createErrorTranslator(translateRedisError);
 
 describe('a store that cannot be reached', () => {
   test.each(['postgres', 'mysql', 'redis'])('%s: the server has stopped', async (scheme) => {

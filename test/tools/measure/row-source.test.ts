@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Column } from '../../../src/model/inputs/input.ts';
 import type { KeyOrder, RowShape } from '../../../src/tools/measure/row-shape.ts';
-import { rowSource } from '../../../src/tools/measure/row-source.ts';
+import { createRowSource } from '../../../src/tools/measure/row-source.ts';
 import { StoreError } from '../../../src/tools/connections/driver.ts';
 import { shapeInbox } from './tables.ts';
 import { byEffort } from '../../effort.ts';
@@ -22,7 +22,7 @@ const toShape = ({
 });
 
 function keys(shape: Partial<Inbox>, count: number): readonly string[] {
-  const source = rowSource(toShape(shape), count);
+  const source = createRowSource(toShape(shape), count);
   const columns = source.shape.keyColumns.length;
   return Array.from({ length: count }, (_, arrival) => source.row(arrival).slice(0, columns).join(' '));
 }
@@ -54,7 +54,7 @@ test('keys are unique, and the same in every run', () => {
 test('text and binary values have exactly the declared length', () => {
   fc.assert(
     fc.property(shape, (any) => {
-      const source = rowSource(toShape(any), 100);
+      const source = createRowSource(toShape(any), 100);
       for (const arrival of [0, 1, 99]) {
         for (const [index, { type, length }] of source.shape.columns.entries()) {
           const value = source.row(arrival)[index] ?? '';

@@ -5,7 +5,7 @@ import { renderDdl } from '../../../src/ddl/index.ts';
 import { withoutRowSize } from '../../../src/tools/measure/estimate.ts';
 import { createTable as createMysqlTable } from '../../../src/tools/measure/mysql/space.ts';
 import { createTable } from '../../../src/tools/measure/postgres/space.ts';
-import { rowSource } from '../../../src/tools/measure/row-source.ts';
+import { createRowSource } from '../../../src/tools/measure/row-source.ts';
 import { newSpaceName } from '../../../src/tools/connections/scratch-name.ts';
 import { prepareTable, selectTable } from '../../../src/tools/measure/table.ts';
 import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
@@ -43,7 +43,7 @@ describe.each(designedTables)('%s (%#)', slow, (label, values) => {
     const [printed, loaded] = [newSpaceName(), newSpaceName()];
     await database.runScript(`CREATE SCHEMA ${printed}; CREATE SCHEMA ${loaded}`);
     await database.runScript(renderDdl(planned, 'postgres', { schema: printed }));
-    await database.runScript(createTable(loaded, rowSource(shape, 1)).join(';'));
+    await database.runScript(createTable(loaded, createRowSource(shape, 1)).join(';'));
     expect(shape.label).toBe(label);
     expect(await readCatalog(`${loaded}.inbox`)).toEqual(await readCatalog(`${printed}.${shape.name}`));
   });
@@ -58,7 +58,7 @@ describe.each(designedTables)('%s (%#)', slow, (label, values) => {
     const body = new RegExp(`CREATE TABLE ${shape.name} \\((.*?)\\n\\)`, 's').exec(script)?.[1] ?? '';
     const indexes = [...script.matchAll(new RegExp(`CREATE INDEX \\w+ ON ${shape.name} (\\(.*\\))`, 'g'))];
     const items = [body.trim().replaceAll(/\s+/g, ' '), ...indexes.map(([, key], at) => `KEY index_${at + 1} ${key}`)];
-    expect(createMysqlTable(newSpaceName(), rowSource(shape, 1))).toContain(`(${items.join(', ')}) ENGINE`);
+    expect(createMysqlTable(newSpaceName(), createRowSource(shape, 1))).toContain(`(${items.join(', ')}) ENGINE`);
   });
 
   test('has the estimated size in SQLite', async () => {
@@ -97,7 +97,7 @@ test('loads an inbox for a design without a key table', () => {
 
 test('gives each message one row per handler, all in one partition', () => {
   const profile = loadValues({ workload: { throughput: '1000/s', handlers: 3 } });
-  const { shape, values } = rowSource(prepareTable(profile, selectTable(profile), 'pglite').shape, 300);
+  const { shape, values } = createRowSource(prepareTable(profile, selectTable(profile), 'pglite').shape, 300);
   const counts = shape.columns.map((column) => [column.name, new Set(values(column, 0, 300)).size]);
   expect(Object.fromEntries(counts)).toEqual({ event_date: 1, handler: 3, message_key: 100, received_at: 300 });
 });

@@ -5,7 +5,7 @@ import { dialects } from '../../../src/tools/observe/dialects.ts';
 import { summaryQuery } from '../../../src/tools/observe/query.ts';
 import { readFiles } from '../../../src/tools/observe/read-files.ts';
 import { parseCondition } from '../../../src/tools/observe/row-filter.ts';
-import { type Summary, summaryOf } from '../../../src/tools/observe/summary.ts';
+import { type Summary, buildSummary } from '../../../src/tools/observe/summary.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { countedSummary } from './counted.ts';
 import { columns, log, options, queryDuckDb, referenceCsv, summarizeReference } from './reference-log.ts';
@@ -26,7 +26,7 @@ async function readDirectory(cwd: string, sample = 1, key = columns.key): Promis
 }
 
 test('the query agrees with an independent count, event by event', async () => {
-  const { start, length, events, minutes, late, reused } = summaryOf(countedSummary(log));
+  const { start, length, events, minutes, late, reused } = buildSummary(countedSummary(log));
   expect(await summarizeReference()).toMatchObject({
     start,
     length,
@@ -66,14 +66,14 @@ test('a log that needs several hash partitions agrees with the query', async () 
     COPY (FROM events OFFSET 1000) TO '${join(cwd, '1.parquet')}';
     COPY (FROM events LIMIT 1000) TO '${join(cwd, '2.parquet')}';
     ${summaryQuery('events', columns, options, dialects.duckdb)}`);
-  expect(await readDirectory(cwd)).toEqual(summaryOf(rows));
+  expect(await readDirectory(cwd)).toEqual(buildSummary(rows));
 });
 
 test('the query skips infinite timestamps', async () => {
   const rows =
     await queryDuckDb(`CREATE TABLE events AS FROM (VALUES ('a', TIMESTAMP '2026-11-01 08:00:00'), ('b', 'infinity')) AS e(k, t);
     ${summaryQuery('events', { key: ['k'], time: ['t'] }, options, dialects.duckdb)}`);
-  expect(summaryOf(rows)).toMatchObject({ events: 1, skipped: [{ reason: 'no-time', count: 1 }], length: 0 });
+  expect(buildSummary(rows)).toMatchObject({ events: 1, skipped: [{ reason: 'no-time', count: 1 }], length: 0 });
 });
 
 test('the BigQuery query avoids the % operator, which BigQuery does not have', () => {

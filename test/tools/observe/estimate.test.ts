@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { observationOf } from '../../../src/tools/observe/estimate.ts';
-import { summaryOf } from '../../../src/tools/observe/summary.ts';
+import { estimateDuplicates } from '../../../src/tools/observe/estimate.ts';
+import { buildSummary } from '../../../src/tools/observe/summary.ts';
 import { countedSummary } from './counted.ts';
 import { generateLog, trueDuplicates } from './generated-log.ts';
 import { fewBatches, naive, observedIn, ours, type Quality, qualityOf, rarelySeen, shapes } from './trials.ts';
@@ -66,8 +66,8 @@ test.each([
   ['an hour', { days: 1 / 24, rate: 0.1, heavyTail: { share: 0.1, exponent: 0.4 } }],
 ])('in %s, caught and missed add up, and a longer window never misses more', (_name, shape) => {
   for (let seed = 1; seed <= 10; seed++) {
-    const summary = summaryOf(countedSummary(generateLog({ ...shape, seed })));
-    const { duplicates, windows } = observationOf(summary, { version: 'test', window: 70_000 });
+    const summary = buildSummary(countedSummary(generateLog({ ...shape, seed })));
+    const { duplicates, windows } = estimateDuplicates(summary, { version: 'test', window: 70_000 });
     let before = { likely: duplicates.share.likely, high: Infinity };
     for (const { caught, escaping, sliding } of windows) {
       expect(caught.likely + escaping.likely).toBeCloseTo(duplicates.share.likely, 12);

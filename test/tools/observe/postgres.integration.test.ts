@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { dialects } from '../../../src/tools/observe/dialects.ts';
-import { observationOf } from '../../../src/tools/observe/estimate.ts';
-import { summaryOf } from '../../../src/tools/observe/summary.ts';
+import { estimateDuplicates } from '../../../src/tools/observe/estimate.ts';
+import { buildSummary } from '../../../src/tools/observe/summary.ts';
 import { type Outcome, runInMemory } from '../../cli/program.ts';
 import { createDecoys, type Decoys } from '../connections/decoys.ts';
 import { referenceCsv, summarizeReference } from './reference-log.ts';
@@ -48,7 +48,7 @@ async function observe(flags: string): Promise<Outcome> {
 }
 
 test.each(queryCases)('the printed query returns the reference summary for $time', async (query) => {
-  await expectReference(summaryOf((await database.query(printQuery(query, dialects.postgres))).rows), query);
+  await expectReference(buildSummary((await database.query(printQuery(query, dialects.postgres))).rows), query);
 });
 
 test.each([
@@ -59,7 +59,11 @@ test.each([
 ])('reads a table with %s', async (flags) => {
   const { stdout, stderr } = await observe(`--table public.events ${flags} --partition part --offset position`);
   expect(stderr).toBe('');
-  const { notes: _notes, version: _version, ...reference } = observationOf(await summarizeReference(), { version: '' });
+  const {
+    notes: _notes,
+    version: _version,
+    ...reference
+  } = estimateDuplicates(await summarizeReference(), { version: '' });
   expect(JSON.parse(stdout)).toMatchObject(reference);
 });
 

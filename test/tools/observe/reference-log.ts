@@ -3,7 +3,7 @@ import { DuckDBInstance } from '@duckdb/node-api';
 import type { Columns } from '../../../src/tools/observe/columns.ts';
 import { dialects } from '../../../src/tools/observe/dialects.ts';
 import { summaryQuery } from '../../../src/tools/observe/query.ts';
-import { type Summary, summaryOf, usualWindows } from '../../../src/tools/observe/summary.ts';
+import { type Summary, buildSummary, standardWindows } from '../../../src/tools/observe/summary.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { csvOf, eventsOf } from './events.ts';
 import { generateLog } from './generated-log.ts';
@@ -26,7 +26,7 @@ export const columns: Columns = {
   time: ['received_at'],
   position: { partition: 'part', offset: 'position' },
 };
-export const options = { windows: usualWindows, sample: 1 };
+export const options = { windows: standardWindows, sample: 1 };
 
 export async function queryDuckDb(sql: string): Promise<readonly Record<string, unknown>[]> {
   const instance = await DuckDBInstance.create(':memory:');
@@ -47,7 +47,7 @@ export async function summarizeReference({
   key = columns.key,
   time = 'make_timestamptz(ms * 1000)',
 } = {}): Promise<Summary> {
-  return summaryOf(
+  return buildSummary(
     await queryDuckDb(`SET TimeZone = 'America/New_York';
       CREATE TABLE events AS SELECT *, ${time} AS received_at FROM read_csv('${writeReferenceCsv()}') AS e(event_id, ms);
       ${summaryQuery('events', { ...columns, key }, { ...options, sample }, dialects.duckdb)}`),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { dialects } from '../../../src/tools/observe/dialects.ts';
 import { summaryQuery } from '../../../src/tools/observe/query.ts';
 import { parseCondition } from '../../../src/tools/observe/row-filter.ts';
-import { summaryOf } from '../../../src/tools/observe/summary.ts';
+import { buildSummary } from '../../../src/tools/observe/summary.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { options, queryDuckDb } from './reference-log.ts';
@@ -43,7 +43,7 @@ test('the printed query applies the filter', async () => {
   const columns = { key: ['id'], time: ['ts'], where: [parseCondition("msg = 'received'")] };
   const query = summaryQuery('log', columns, options, dialects.duckdb);
   const rows = await queryDuckDb(`CREATE TABLE log AS FROM '${path}'; ${query}`);
-  expect(summaryOf(rows)).toMatchObject({ events: 33, skipped });
+  expect(buildSummary(rows)).toMatchObject({ events: 33, skipped });
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import type { ObserveDocument } from '../../../src/tools/observe/document.ts';
-import { observationOf } from '../../../src/tools/observe/estimate.ts';
-import { summaryOf } from '../../../src/tools/observe/summary.ts';
+import { estimateDuplicates } from '../../../src/tools/observe/estimate.ts';
+import { buildSummary } from '../../../src/tools/observe/summary.ts';
 import { countedSummary } from './counted.ts';
 import { type GeneratedLog, generateLog, type LogShape, trueDuplicates } from './generated-log.ts';
 
@@ -16,7 +16,7 @@ export type Estimator = (log: GeneratedLog) => (window: number) => Estimate;
 
 /** The whole of what the tool says. */
 export const observedIn = (log: GeneratedLog): ObserveDocument =>
-  observationOf(summaryOf(countedSummary(log)), { version: 'test' });
+  estimateDuplicates(buildSummary(countedSummary(log)), { version: 'test' });
 
 /** What it says of windows. */
 export const ours: Estimator = (log) => {

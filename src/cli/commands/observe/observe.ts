@@ -3,9 +3,9 @@ import { resolve } from 'node:path';
 import { dateOrders, splitColumnLists } from '../../../tools/observe/columns.ts';
 import { printCount } from '../../../tools/observe/notes.ts';
 import { countRepeatsSetAside, listSkipped } from '../../../tools/observe/set-aside.ts';
-import { type LogReading, usualWindows } from '../../../tools/observe/summary.ts';
-import { dialectNamed, dialectNames } from '../../../tools/observe/dialects.ts';
-import { findQueryWindow, observationOf } from '../../../tools/observe/estimate.ts';
+import { type SummaryWithNotes, standardWindows } from '../../../tools/observe/summary.ts';
+import { findQueryDialect, dialectNames } from '../../../tools/observe/dialects.ts';
+import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/estimate.ts';
 import { profileValues } from '../../../tools/observe/profile-values.ts';
 import { summaryQuery } from '../../../tools/observe/query.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
@@ -143,13 +143,13 @@ export const observe = command({
         : readQuantity(args.window, { name: 'window', unit: 's', least: 0.001, most: maxWindowSeconds });
     const sample = parseSampleFlag(args.sample);
     // The dedup windows, in seconds, for which missed duplicates are counted.
-    const windows = [...new Set([...usualWindows, ...(window === undefined ? [] : [window])])].toSorted(
+    const windows = [...new Set([...standardWindows, ...(window === undefined ? [] : [window])])].toSorted(
       (one, other) => one - other,
     );
     const options = { windows, sample };
     if (args.sql !== undefined) {
       rejectReportFlags(args);
-      const dialect = dialectNamed(args.sql);
+      const dialect = findQueryDialect(args.sql);
       if (dialect === undefined) throw new Error(`unknown SQL engine ${args.sql}`);
       const table = requireFlag('table', args.table, 'the table that holds the log', 'events');
       if (args.zone !== undefined)
@@ -171,7 +171,7 @@ export const observe = command({
           return { write, ...log };
         },
         compute: ({ summary, notes, unreadFiles }) =>
-          observationOf(summary, { version, window, notes, unreadFiles, countsRepeats }),
+          estimateDuplicates(summary, { version, window, notes, unreadFiles, countsRepeats }),
         verdict: (document, { write }) => judge(document, failOn, write?.(document) ?? []),
       },
       args,
@@ -203,7 +203,7 @@ function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, writeM
  * Validates the summary of a log, and adds a note if its timestamps are in the future.
  * @throws InputError if no event was usable, with the reasons.
  */
-function validateLog(log: LogReading): LogReading {
+function validateLog(log: SummaryWithNotes): SummaryWithNotes {
   const { summary, notes } = log;
   if (summary.events === 0) {
     // `traffic` counts events before sampling, so it is non-empty if the log has events but the sample has none.
@@ -238,7 +238,7 @@ async function readLog(
   args: LogArguments,
   options: { readonly windows: readonly number[]; readonly sample: number },
   io: Io,
-): Promise<LogReading> {
+): Promise<SummaryWithNotes> {
   if (args.summary !== undefined) {
     const { readSummary } = await import('../../../tools/observe/summary-file.ts');
     return { summary: readSummary(args.summary, await readSummaryText(args.summary, io)), notes: [] };

@@ -21,7 +21,7 @@ export interface QueueSettings {
  * The names of the consumer groups. `main` is the group under test, whose backlog is measured. `second` reads the same
  * messages independently in the `two-owners` fault, where two consumers process each message at once.
  */
-export const groups = { main: 'drill', second: 'other' } as const;
+export const consumerGroups = { main: 'drill', second: 'other' } as const;
 
 /** The administrative and producing side of a broker. */
 export interface Broker {

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { messageOf } from '../../connections/driver.ts';
 import { spacePrefix } from '../../connections/scratch-name.ts';
-import { type Broker, type BrokerAdapter, groups, type QueueSettings } from './broker.ts';
+import { type Broker, type BrokerAdapter, consumerGroups, type QueueSettings } from './broker.ts';
 import { decodePayload, type Delivery, encodePayload } from './message.ts';
 import { connectNats, type NatsClient, type StreamMessage, watchErrors } from './nats-client.ts';
 
-const durable = groups.main;
+const durable = consumerGroups.main;
 const advisorySchema = v.object({ stream_seq: v.number() });
 
 /** NATS wildcards match whole tokens only, so a fixed first token lets one permission cover every run. */

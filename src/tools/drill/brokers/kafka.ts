@@ -1,7 +1,7 @@
 import { waitFor } from '../../connections/driver.ts';
 import { spacePrefix } from '../../connections/scratch-name.ts';
 import type { BrokerAddress } from './address.ts';
-import { type BrokerAdapter, groups } from './broker.ts';
+import { type BrokerAdapter, consumerGroups } from './broker.ts';
 import { encodePayload, findNextOffsets } from './message.ts';
 import { getSessionMilliseconds, type GroupMember, type KafkaAdmin, type KafkaClient } from './kafka-client.ts';
 import { loadKafkajs } from './kafka-kafkajs.ts';
@@ -25,7 +25,7 @@ const sumOffsets = (offsets: readonly number[]): number =>
  * removes an empty group by itself once its topic is gone.
  */
 async function deleteGroups(admin: KafkaAdmin, topics: readonly string[], sessionMilliseconds: number): Promise<void> {
-  const own = new Set(topics.flatMap((topic) => Object.values(groups).map((group) => nameGroup(topic, group))));
+  const own = new Set(topics.flatMap((topic) => Object.values(consumerGroups).map((group) => nameGroup(topic, group))));
   await waitFor(
     async () => {
       const remaining = (await admin.listGroups()).filter((group) => own.has(group));
@@ -67,7 +67,7 @@ export const kafka: BrokerAdapter = {
       },
       backlog: async (topic) =>
         sumOffsets(await admin.readEndOffsets(topic)) -
-        sumOffsets(await admin.readCommittedOffsets(topic, nameGroup(topic, groups.main))),
+        sumOffsets(await admin.readCommittedOffsets(topic, nameGroup(topic, consumerGroups.main))),
       queues: async () => (await admin.listTopics()).filter((topic) => topic.startsWith(spacePrefix)),
       remove: async (topics) => {
         const existing = (await admin.listTopics()).filter((topic) => topics.includes(topic));

@@ -3,10 +3,16 @@ import { replyText } from '../../connections/driver.ts';
 import { connectRedis, readRedisServer, type RedisConnection } from '../../connections/redis.ts';
 import { spacePrefix } from '../../connections/scratch-name.ts';
 import type { BrokerAddress } from './address.ts';
-import { type BrokerAdapter, groups, type Handler, type SubscribeOptions, type Subscription } from './broker.ts';
+import {
+  type BrokerAdapter,
+  consumerGroups,
+  type Handler,
+  type SubscribeOptions,
+  type Subscription,
+} from './broker.ts';
 import { decodePayload, type Delivery, encodePayload, type Payload } from './message.ts';
 
-const group = groups.main;
+const group = consumerGroups.main;
 const claimMilliseconds = 100;
 const fullBufferMilliseconds = 10;
 

@@ -36,5 +36,5 @@ export interface SchemaCatalog {
  * The text that is stored with a schema to mark it as a drill's. It differs from the marker of the `measure` command,
  * so that neither command removes the other's schemas.
  */
-export const writeMarker = (name: SpaceName): string =>
+export const printDrillMarker = (name: SpaceName): string =>
   JSON.stringify({ tool: 'dedup-planner drill', space: name, created: createdAt(name).toISOString() });

@@ -1,13 +1,13 @@
 import { replyText } from '../../connections/driver.ts';
 import { isSpaceName, spacePrefix } from '../../connections/scratch-name.ts';
-import { type SchemaCatalog, writeMarker } from './database.ts';
+import { type SchemaCatalog, printDrillMarker } from './database.ts';
 
 const markerTable = 'dedup_planner_marker';
 
 export const mysqlCatalog: SchemaCatalog = {
   create: async ({ query }, name) => {
     await query(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
-    await query(`CREATE TABLE ${name}.${markerTable} (id integer PRIMARY KEY) COMMENT = '${writeMarker(name)}'`);
+    await query(`CREATE TABLE ${name}.${markerTable} (id integer PRIMARY KEY) COMMENT = '${printDrillMarker(name)}'`);
   },
   list: async ({ query }) => {
     const { rows } = await query(
@@ -21,7 +21,7 @@ export const mysqlCatalog: SchemaCatalog = {
       const name = replyText(row['name']);
       if (!isSpaceName(name)) return [];
       // DDL is not transactional, so a run may be killed before it creates the marker.
-      return replyText(row['marker']) === writeMarker(name) || Number(row['tables']) === 0 ? [name] : [];
+      return replyText(row['marker']) === printDrillMarker(name) || Number(row['tables']) === 0 ? [name] : [];
     });
   },
   drop: ({ query }, name) => query(`DROP DATABASE IF EXISTS ${name}`),

@@ -1,11 +1,11 @@
 import { isSpaceName, spacePrefix } from '../../connections/scratch-name.ts';
-import { type SchemaCatalog, writeMarker } from './database.ts';
+import { type SchemaCatalog, printDrillMarker } from './database.ts';
 
 export const postgresCatalog: SchemaCatalog = {
   create: (connection, name) =>
     connection.transaction(async (query) => {
       await query(`CREATE SCHEMA ${name}`);
-      await query(`COMMENT ON SCHEMA ${name} IS '${writeMarker(name)}'`);
+      await query(`COMMENT ON SCHEMA ${name} IS '${printDrillMarker(name)}'`);
     }),
   list: async ({ query }) => {
     const { rows } = await query(
@@ -14,7 +14,7 @@ export const postgresCatalog: SchemaCatalog = {
       [`${spacePrefix}%`],
     );
     return rows.flatMap(({ name, marker }) =>
-      typeof name === 'string' && isSpaceName(name) && marker === writeMarker(name) ? [name] : [],
+      typeof name === 'string' && isSpaceName(name) && marker === printDrillMarker(name) ? [name] : [],
     );
   },
   drop: ({ query }, name) => query(`DROP SCHEMA IF EXISTS ${name} CASCADE`),

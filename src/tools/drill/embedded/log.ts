@@ -1,4 +1,4 @@
-import { groups, type QueueSettings } from '../brokers/broker.ts';
+import { consumerGroups, type QueueSettings } from '../brokers/broker.ts';
 import type { Delivery, OutgoingMessage } from '../brokers/message.ts';
 import { LongPoll } from './long-poll.ts';
 import type { EmbeddedResponse, LogRequest } from './protocol.ts';
@@ -25,7 +25,7 @@ export class EmbeddedLog {
   }
 
   get backlog(): number {
-    const { committed } = this.#getGroup(groups.main);
+    const { committed } = this.#getGroup(consumerGroups.main);
     return this.#partitions.reduce((sum, { length }, partition) => sum + length - (committed[partition] ?? 0), 0);
   }
 

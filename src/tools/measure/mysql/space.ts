@@ -1,5 +1,5 @@
 import type { RowSource, Value } from '../row-source.ts';
-import { completion, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
+import { completionColumn, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
 import type { SpaceName } from '../../connections/scratch-name.ts';
 import { describeIndex, type PartSize, type Space } from '../store.ts';
 import { StoreError, waitFor } from '../../connections/driver.ts';
@@ -28,7 +28,7 @@ function toDriverValue({ type, values }: MeasuredColumn, text: Value): Value | B
 }
 
 /** Inserts, deletes and measures the rows of the test table in the run's scratch database. */
-export function mysqlSpace(client: SqlConnection, database: SpaceName, source: RowSource): Space {
+export function createMysqlSpace(client: SqlConnection, database: SpaceName, source: RowSource): Space {
   const { columns, locator, isClaimed } = source.shape;
   return {
     insert: async (from, to) => {
@@ -42,12 +42,14 @@ export function mysqlSpace(client: SqlConnection, database: SpaceName, source: R
       // update through ON DUPLICATE KEY, which avoids a round trip per row.
       const steps = rows.flatMap((row) => [
         row.with(
-          columns.findIndex(({ name }) => name === completion),
+          columns.findIndex(({ name }) => name === completionColumn),
           null,
         ),
         row,
       ]);
-      await client.query(`${insert} ON DUPLICATE KEY UPDATE ${completion} = values(${completion})`, [steps]);
+      await client.query(`${insert} ON DUPLICATE KEY UPDATE ${completionColumn} = values(${completionColumn})`, [
+        steps,
+      ]);
     },
     remove: async (from, to) => {
       const values = source.values(locator, from, to).map((value) => toDriverValue(locator, value));

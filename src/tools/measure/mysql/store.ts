@@ -4,7 +4,7 @@ import { preventReplication } from '../../connections/replication.ts';
 import { readServerVersion, type SqlConnection } from '../../connections/sql-connection.ts';
 import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import type { Store } from '../store.ts';
-import { createTable, mysqlSpace } from './space.ts';
+import { createTable, createMysqlSpace } from './space.ts';
 
 /** MySQL has no database comments, so the marker is the comment of this table. */
 const markerTable = 'dedup_planner_marker';
@@ -24,7 +24,7 @@ export async function createMysqlStore(connection: SqlConnection): Promise<Store
       await query(`CREATE TABLE ${name}.${markerTable} (id int PRIMARY KEY) COMMENT = '${markerText(name)}'`);
       stopHeartbeat = await startHeartbeat(connection, name);
       await query(createTable(name, source));
-      return mysqlSpace(connection, name, source);
+      return createMysqlSpace(connection, name, source);
     },
     leftovers: async () => {
       const names = await findMarked(connection);

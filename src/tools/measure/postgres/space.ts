@@ -1,5 +1,5 @@
 import { laidOut } from '../../../model/index.ts';
-import { completion, joinNames, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
+import { completionColumn, joinNames, type MeasuredColumn, type MeasuredIndex, printColumn } from '../row-shape.ts';
 import type { RowSource } from '../row-source.ts';
 import type { SpaceName } from '../../connections/scratch-name.ts';
 import { describeIndex, type PartSize, type Space } from '../store.ts';
@@ -81,7 +81,7 @@ function printClaims(
   to: number,
 ): string {
   const arrays = columns.map((column) => `'{${JSON.stringify(values(column, from, to)).slice(1, -1)}}'`);
-  const claimed = columns.map(({ name }) => (name === completion ? 'NULL' : `item.${name}`));
+  const claimed = columns.map(({ name }) => (name === completionColumn ? 'NULL' : `item.${name}`));
   const key = indexes
     .flatMap((index) => (index.use === 'key' ? index.columns : []))
     .map(({ name }) => `${name} = item.${name}`);
@@ -91,14 +91,14 @@ function printClaims(
   FOR item IN ${selectRows(columns, (index) => arrays[index] ?? 'NULL')} LOOP
     INSERT INTO ${table} VALUES (${claimed.join(', ')});
     COMMIT; ${isolate}
-    UPDATE ${table} SET ${completion} = item.${completion} WHERE ${key.join(' AND ')};
+    UPDATE ${table} SET ${completionColumn} = item.${completionColumn} WHERE ${key.join(' AND ')};
     COMMIT; ${isolate}
   END LOOP;
 END $$`;
 }
 
 /** Inserts, deletes and measures the rows of the test table in the run's scratch schema. */
-export function postgresSpace(connection: SqlConnection, schema: SpaceName, source: RowSource): Space {
+export function createPostgresSpace(connection: SqlConnection, schema: SpaceName, source: RowSource): Space {
   const run: Query = (sql, values) => runIsolated(connection, (query) => query(sql, values));
   const { columns, indexes, locator, isClaimed } = source.shape;
   return {

@@ -3,7 +3,7 @@ import { findActiveSchemas, startHeartbeat } from '../../connections/heartbeat.t
 import type { SqlConnection } from '../../connections/sql-connection.ts';
 import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import type { Store } from '../store.ts';
-import { createTable, postgresSpace, runIsolated } from './space.ts';
+import { createTable, createPostgresSpace, runIsolated } from './space.ts';
 
 /** PostgreSQL or PGlite. Each run has its own schema. */
 export function createPostgresStore(connection: SqlConnection, server: string): Store {
@@ -19,7 +19,7 @@ export function createPostgresStore(connection: SqlConnection, server: string): 
         for (const statement of createTable(name, source)) await query(statement);
       });
       stopHeartbeat = await startHeartbeat(connection, name);
-      return postgresSpace(connection, name, source);
+      return createPostgresSpace(connection, name, source);
     },
     leftovers: async () => {
       const names = await findMarked(connection);

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { StoreError } from '../../connections/driver.ts';
 import { type Column, countCharacters } from '../../../model/inputs.ts';
 import { listSecondary } from '../row-shape.ts';
-import { moment, type RowSource } from '../row-source.ts';
+import { parseTimestamp, type RowSource } from '../row-source.ts';
 import { randomPart, type SpaceName } from '../../connections/scratch-name.ts';
 
 /** The prefix is short because it counts towards the measured key length. */
@@ -51,6 +51,6 @@ export function describeEntries(name: SpaceName, source: RowSource): Entries {
  * string with the right number of bytes.
  */
 function valueText(type: Column['type'], text: string): string {
-  if (type === 'timestamp') return String(moment(text));
+  if (type === 'timestamp') return String(parseTimestamp(text));
   return type === 'bytes' ? text.slice(0, text.length / 2) : text;
 }

@@ -12,7 +12,7 @@ const expirySeconds = '86400';
 const sampledKeys = 100;
 
 /** Inserts, deletes and measures the test keys. They are written with `SET key value EX`, as a consumer would. */
-export async function redisSpace(
+export async function createRedisSpace(
   client: RedisConnection,
   { prefix, key, value, claim, sets }: Entries,
 ): Promise<Space> {

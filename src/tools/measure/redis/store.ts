@@ -4,7 +4,7 @@ import type { RowSource } from '../row-source.ts';
 import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../connections/scratch-name.ts';
 import type { Leftover, Space, Store } from '../store.ts';
 import { describeEntries, type Entries, keyPrefix } from './entries.ts';
-import { redisSpace, unlinkKeys } from './space.ts';
+import { createRedisSpace, unlinkKeys } from './space.ts';
 
 /** The TTL of the marker key. It outlives the test keys, which expire after one day. */
 const markerSeconds = 2 * 86_400;
@@ -43,7 +43,7 @@ async function create(
   // Capacity is checked before the first write, because even the marker key could evict an existing key.
   await checkCapacity(client, source.count, entries);
   await client.command('SET', name, markerText(name), 'NX', 'EX', String(markerSeconds));
-  return redisSpace(client, entries);
+  return createRedisSpace(client, entries);
 }
 
 /** Whether this run is the earliest one that is still connected to the server. */

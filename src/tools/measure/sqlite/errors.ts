@@ -1,4 +1,4 @@
-import { codeOf, messageOf, StoreError, type StoreErrorKind, translatingBy } from '../../connections/driver.ts';
+import { codeOf, messageOf, StoreError, type StoreErrorKind, createErrorTranslator } from '../../connections/driver.ts';
 
 const problems: readonly (readonly [pattern: RegExp, kind: StoreErrorKind, problem: string])[] = [
   [/ENOSPC|disk is full/i, 'full', 'is out of disk space'],
@@ -11,7 +11,7 @@ const problems: readonly (readonly [pattern: RegExp, kind: StoreErrorKind, probl
  * Given a database's label, returns a function that runs an action and rethrows SQLite and file system errors as
  * StoreErrors.
  */
-export const translating = translatingBy((error, label: string) => {
+export const translateSqliteErrors = createErrorTranslator((error, label: string) => {
   const message = messageOf(error);
   const match = problems.find(([pattern]) => pattern.test(`${codeOf(error)} ${message}`));
   if (match === undefined) return new StoreError('failed', `${label}: ${message}`);

@@ -34,7 +34,7 @@ export interface Folders {
   readonly remove: (name: SpaceName) => void;
 }
 
-export function foldersBeside(file: string): Folders {
+export function locateScratchFolders(file: string): Folders {
   const parent = dirname(resolve(file));
   const folder = (name: SpaceName): string => join(parent, name);
   const markerOf = (name: SpaceName): RunOwner | undefined => readMarker(join(folder(name), 'marker.json'), name);

@@ -1,8 +1,8 @@
 import type { Database } from 'node-sqlite3-wasm';
-import { completion, joinNames, type MeasuredColumn, printColumn } from '../row-shape.ts';
-import { moment, type RowSource, type Value } from '../row-source.ts';
+import { completionColumn, joinNames, type MeasuredColumn, printColumn } from '../row-shape.ts';
+import { parseTimestamp, type RowSource, type Value } from '../row-source.ts';
 import { describeIndex, type Space } from '../store.ts';
-import type { translating } from './errors.ts';
+import type { translateSqliteErrors } from './errors.ts';
 
 export const sqliteTypes: Readonly<Record<MeasuredColumn['type'], string>> = {
   text: 'TEXT',
@@ -47,16 +47,20 @@ function toDriverValues(columns: readonly MeasuredColumn[], row: readonly Value[
       case 'boolean':
         return BigInt(text);
       default:
-        return BigInt(moment(text));
+        return BigInt(parseTimestamp(text));
     }
   });
 }
 
 /** Inserts, deletes and measures the rows of the test table in the run's scratch database. */
-export function sqliteSpace(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
+export function createSqliteSpace(
+  database: Database,
+  source: RowSource,
+  translate: ReturnType<typeof translateSqliteErrors>,
+): Space {
   const { columns, indexes, locator, isClaimed } = source.shape;
-  const completedAt = columns.findIndex(({ name }) => name === completion);
-  const onConflict = isClaimed ? ` ON CONFLICT DO UPDATE SET ${completion} = excluded.${completion}` : '';
+  const completedAt = columns.findIndex(({ name }) => name === completionColumn);
+  const onConflict = isClaimed ? ` ON CONFLICT DO UPDATE SET ${completionColumn} = excluded.${completionColumn}` : '';
   const placeholders = columns.map(() => '?').join(', ');
   return {
     insert: (from, to) =>

@@ -5,9 +5,9 @@ import type { StoreAddress } from '../../connections/store-url.ts';
 import type { RowSource } from '../row-source.ts';
 import type { SpaceName } from '../../connections/scratch-name.ts';
 import type { Space, Store } from '../store.ts';
-import { translating } from './errors.ts';
-import { type Folders, foldersBeside } from './folders.ts';
-import { createTable, sqliteSpace } from './space.ts';
+import { translateSqliteErrors } from './errors.ts';
+import { type Folders, locateScratchFolders } from './folders.ts';
+import { createTable, createSqliteSpace } from './space.ts';
 
 /**
  * Opens an in-process SQLite store. Each run creates its database in a scratch directory next to the file in `address`,
@@ -19,8 +19,8 @@ export async function openSqlite(address: StoreAddress): Promise<Store> {
     const { default: library } = await import('node-sqlite3-wasm');
     return library;
   });
-  const translate = translating(address.label);
-  const folders = foldersBeside(address.url);
+  const translate = translateSqliteErrors(address.label);
+  const folders = locateScratchFolders(address.url);
   const memory = new sqlite.Database();
   const version = replyText(memory.get('SELECT sqlite_version() AS version')?.['version']);
   memory.close();
@@ -44,11 +44,15 @@ export async function openSqlite(address: StoreAddress): Promise<Store> {
   };
 }
 
-function createSpace(database: Database, source: RowSource, translate: ReturnType<typeof translating>): Space {
+function createSpace(
+  database: Database,
+  source: RowSource,
+  translate: ReturnType<typeof translateSqliteErrors>,
+): Space {
   // Only sizes are measured, so commits need not wait for the disk.
   database.exec('PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE');
   for (const statement of createTable(source)) database.exec(statement);
-  return sqliteSpace(database, source, translate);
+  return createSqliteSpace(database, source, translate);
 }
 
 function drop(folders: Folders, name: SpaceName, close: () => void): void {

@@ -1,7 +1,7 @@
 import { messageOf, StoreError } from '../../connections/driver.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import type { FileGroup } from '../files/prepare-files.ts';
-import { diskFull } from '../files/workspace.ts';
+import { createDiskFullError } from '../files/workspace.ts';
 
 /** Whether DuckDB failed because of a file's content. */
 export const isContentError = (error: unknown): boolean =>
@@ -16,7 +16,7 @@ export function translateError(error: unknown, group?: FileGroup): unknown {
     !isContentError(error) &&
     /no space left|EDQUOT|EFBIG|failed to offload|max_temp_directory_size|could not write/i.test(text)
   ) {
-    return diskFull();
+    return createDiskFullError();
   }
   if (kind === 'Out of Memory') {
     return new StoreError(

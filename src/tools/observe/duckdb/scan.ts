@@ -1,6 +1,6 @@
 import { InputError } from '../../../errors/input-error.ts';
 import { type Columns, describeMissingField, findRootColumn, listFields, type RequestedField } from '../columns.ts';
-import { dialects, literal, quoted } from '../dialects.ts';
+import { dialects, literal, quoteIdentifier } from '../dialects.ts';
 import type { CsvLayout } from '../files/csv-layout.ts';
 import { maxRecordBytes } from '../files/file-content.ts';
 import { type JsonLayout, listJsonPaths } from '../files/json-layout.ts';
@@ -62,7 +62,7 @@ async function describeParquet(session: Session, paths: string): Promise<Table> 
   const described = await session.query(`DESCRIBE FROM ${relation}`);
   const columns = described.map((row) => {
     const name = String(row['column_name']);
-    return [name, { sql: quoted(name, dialects.duckdb), type: String(row['column_type']) }] as const;
+    return [name, { sql: quoteIdentifier(name, dialects.duckdb), type: String(row['column_type']) }] as const;
   });
   return { relation, columns: new Map(columns) };
 }

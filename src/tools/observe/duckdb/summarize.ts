@@ -1,7 +1,15 @@
 import { dialects } from '../dialects.ts';
 import { printCount } from '../notes.ts';
-import { copies, order, orderedEvents, places, type QueryOptions, settings, totals } from '../query.ts';
-import { type LogReading, summaryOf, type SummaryRow } from '../summary.ts';
+import {
+  printClassifyCtes,
+  printKeyOrderCtes,
+  keyOrderSampleSize,
+  keyRankQuery,
+  type QueryOptions,
+  listOptionRows,
+  aggregateQuery,
+} from '../query.ts';
+import { type SummaryWithNotes, buildSummary, type SummaryRow } from '../summary.ts';
 import { accountForRecords } from './accounting.ts';
 import { listLiteral, type Session } from './session.ts';
 import { isSampled, type StagedGroup } from './stage.ts';
@@ -22,7 +30,7 @@ export async function summarize(
   session: Session,
   groups: readonly StagedGroup[],
   options: SummaryOptions,
-): Promise<LogReading> {
+): Promise<SummaryWithNotes> {
   await session.query(`CREATE VIEW staged AS FROM read_parquet(${listLiteral(groups.map(({ path }) => path))}, hive_partitioning = false);
     CREATE TABLE tally AS SELECT status, t // 60000 AS minute, b, COUNT(*) AS n, MIN(t) AS first_time, MAX(t) AS last_time
       FROM staged GROUP BY ALL`);
@@ -48,10 +56,10 @@ export async function summarize(
   const rows: readonly SummaryRow[] = await session.query(
     'SELECT part, slot, gap, age, kind, SUM(events) AS events, SUM(messages) AS messages FROM summary GROUP BY ALL',
   );
-  const summary = summaryOf([
+  const summary = buildSummary([
     ...rows,
     ...skipped,
-    ...settings(options, options.hasPosition).map(([part, slot]) => ({ part, slot })),
+    ...listOptionRows(options, options.hasPosition).map(([part, slot]) => ({ part, slot })),
   ]);
   return { summary, notes: [...notes, ...(await describeClockJumps(session, options.fileCount))] };
 }
@@ -87,7 +95,7 @@ async function countRepeatedKeys(
   for (let partition = 0; partition < partitions; partition++) {
     const events = `(FROM repeated WHERE k BETWEEN ${startOf(partition)}::UBIGINT AND ${startOf(partition + 1) - 1n}::UBIGINT)`;
     await session.query(
-      `INSERT INTO summary FROM (WITH ${copies(events, hasPosition, windows, dialects.duckdb)} ${totals}) WHERE part <> 'log'`,
+      `INSERT INTO summary FROM (WITH ${printClassifyCtes(events, hasPosition, windows, dialects.duckdb)} ${aggregateQuery}) WHERE part <> 'log'`,
     );
     onProgress(0.7 + (0.3 * (partition + 1)) / partitions);
   }
@@ -101,7 +109,7 @@ async function rankEarliestKeys(
   sample: number,
 ): Promise<void> {
   const [cutoff] = await session.query(`SELECT minute, SUM(SUM(n)) OVER (ORDER BY minute) AS total FROM sampled
-    GROUP BY minute QUALIFY total - SUM(n) < ${orderedEvents} ORDER BY minute DESC LIMIT 1`);
+    GROUP BY minute QUALIFY total - SUM(n) < ${keyOrderSampleSize} ORDER BY minute DESC LIMIT 1`);
   if (cutoff === undefined) return;
   const isEarly = `t < ${(Number(cutoff['minute']) + 1) * 60_000} AND ${isEvent}`;
   await session.query('CREATE TABLE early_events (k VARCHAR, t BIGINT)');
@@ -112,7 +120,7 @@ async function rankEarliestKeys(
     await session.query(`INSERT INTO early_events SELECT k, t FROM (SELECT k, t, status FROM ${relation} LIMIT ${Number(needed?.['n'])})
       WHERE ${isEarly} AND ${isSampled('k', sample)}`);
   }
-  await session.query(`INSERT INTO summary WITH ${order('early_events', dialects.duckdb)} ${places}`);
+  await session.query(`INSERT INTO summary WITH ${printKeyOrderCtes('early_events', dialects.duckdb)} ${keyRankQuery}`);
 }
 
 /** With more than one backward jump per this many events, the files are simply not sorted by time. */

@@ -44,7 +44,7 @@ export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
     writeFileSync(join(folder, markerFile), JSON.stringify({ process: process.pid, host: hostname() }));
   } catch (error) {
     removeFolder(folder);
-    if (codeOf(error) === 'ENOSPC') throw diskFull();
+    if (codeOf(error) === 'ENOSPC') throw createDiskFullError();
     throw new StoreError(
       'refused',
       `cannot write to the temporary directory ${parent}`,
@@ -62,7 +62,7 @@ export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
 }
 
 /** The error for a disk that has no room for the temporary files. */
-export const diskFull = (): StoreError =>
+export const createDiskFullError = (): StoreError =>
   new StoreError(
     'full',
     `the disk is full: cannot write temporary files to ${tmpdir()}`,

@@ -4,7 +4,7 @@ import { printSignificant } from '../../../units/index.ts';
 import { markdownSections } from '../../../report/markdown/blocks.ts';
 import { renderSection } from '../../../report/text/blocks.ts';
 import { type Layout, wrap } from '../../../report/text/wrap.ts';
-import { observeSections, observeTitle } from './review.ts';
+import { observeSections, observeTitle } from './sections.ts';
 import { printJson } from '../../../report/json.ts';
 
 /** The dimensions of the chart, in terminal lines and columns. */

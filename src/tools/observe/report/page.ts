@@ -1,8 +1,8 @@
 import type { ObserveDocument } from '../document.ts';
 import type { Block, Section, Table } from '../../../report/content.ts';
 import { type Html, html, renderHtmlFile } from '../../../report/html/markup.ts';
-import { delayChart, hoursChart, windowChartHtml } from './drawings.ts';
-import { observeSections, observeTitle } from './review.ts';
+import { delayChart, hoursChart, windowChartHtml } from './charts.ts';
+import { observeSections, observeTitle } from './sections.ts';
 import { pageAsset } from '../../../generated/page-asset.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { sumOf } from './bursts.ts';
 import { Exposure } from './exposure.ts';
-import { type CountedCell, Cells, type LateCopies, type Minute } from './summary.ts';
+import { type DelayRange, DelayCells, type RepeatGroup, type Minute } from './summary.ts';
 
 /** The period of an event log from which rates are computed. */
 export interface Span {
@@ -9,7 +9,7 @@ export interface Span {
   readonly to: number;
   readonly minutes: readonly Minute[];
   /** The duplicates, grouped by hour, kind and delay. Each delay is the number of a histogram bucket. */
-  readonly late: readonly LateCopies[];
+  readonly late: readonly RepeatGroup[];
   /** The dedup windows that are bucket boundaries in the histogram of delays, in seconds. */
   readonly windows: readonly number[];
   /** The highest duplicate rate that the counts allow: that of the most frequent key. */
@@ -21,10 +21,10 @@ interface DuplicateGroup {
   /** Hours since the start of the span. */
   readonly hour: number;
   /** The range of delays since the previous event of the key, in seconds. */
-  readonly gap: CountedCell;
+  readonly gap: DelayRange;
   /** The range of delays since the first event of the key, in seconds. */
-  readonly age: CountedCell;
-  readonly kind: LateCopies['kind'];
+  readonly age: DelayRange;
+  readonly kind: RepeatGroup['kind'];
   readonly events: number;
   /** The duplicate or its original is outside the span. */
   readonly isStray: boolean;
@@ -35,9 +35,9 @@ interface DuplicateGroup {
  * delay `gap` and one for `age`. A weight is 1 / the number of messages "at risk": those that arrived early enough for
  * the log to show a duplicate with that delay.
  */
-export interface Weighted extends DuplicateGroup {
-  readonly byGap: number;
-  readonly byAge: number;
+export interface WeightedGroup extends DuplicateGroup {
+  readonly gapWeight: number;
+  readonly ageWeight: number;
 }
 
 /**
@@ -66,13 +66,13 @@ export interface Correction {
  * (`exposure`). A duplicate whose original precedes the log looks like a new message. The number of these is estimated
  * from the observed delays and subtracted from the messages. That changes the weights, so it is done twice.
  */
-export function weightedCopies(span: Span): {
-  readonly copies: readonly Weighted[];
+export function weighDuplicates(span: Span): {
+  readonly copies: readonly WeightedGroup[];
   readonly exposure: Exposure;
   readonly correction: Correction;
 } {
   const { from, to, minutes, late, windows, maxRate } = span;
-  const cells = new Cells(windows);
+  const cells = new DelayCells(windows);
   const firstHour = Math.floor(from / 3600);
   const lastHour = Math.floor(to / 3600);
   const groups = late.map(({ hour, gap, age, kind, events, isStray = false }) => ({
@@ -100,23 +100,28 @@ export function weightedCopies(span: Span): {
   if (isApplied) return { copies, exposure, correction };
   const weight = 1 / messages;
   return {
-    copies: groups.map((group) => ({ byGap: weight, byAge: weight, ...group })),
+    copies: groups.map((group) => ({ gapWeight: weight, ageWeight: weight, ...group })),
     exposure: rawExposure,
     correction,
   };
 }
 
-const rateOf = (groups: readonly Weighted[]): number => sumOf(groups.map(({ events, byGap }) => events * byGap));
+const rateOf = (groups: readonly WeightedGroup[]): number =>
+  sumOf(groups.map(({ events, gapWeight: gapWeight }) => events * gapWeight));
 
-const middleOf = ({ from, to }: CountedCell): number => (Math.max(from, 0) + to) / 2;
+const middleOf = ({ from, to }: DelayRange): number => (Math.max(from, 0) + to) / 2;
 
-function addWeights(groups: readonly DuplicateGroup[], exposure: Exposure): readonly Weighted[] {
+function addWeights(groups: readonly DuplicateGroup[], exposure: Exposure): readonly WeightedGroup[] {
   const minAtRisk = Math.max(minAtRiskFraction * exposure.messages, 1);
   // The span did not limit which stray repeats could be seen, so they need no correction for its ends.
-  const weight = ({ isStray }: DuplicateGroup, delay: CountedCell): number =>
-    1 / Math.max(isStray ? exposure.messages : exposure.over(delay), minAtRisk);
+  const weight = ({ isStray }: DuplicateGroup, delay: DelayRange): number =>
+    1 / Math.max(isStray ? exposure.messages : exposure.averageAtRisk(delay), minAtRisk);
   // With a leading spread, these objects are slow to create and to read on Node 20.
-  return groups.map((group) => ({ byGap: weight(group, group.gap), byAge: weight(group, group.age), ...group }));
+  return groups.map((group) => ({
+    gapWeight: weight(group, group.gap),
+    ageWeight: weight(group, group.age),
+    ...group,
+  }));
 }
 
 /**
@@ -127,7 +132,7 @@ function subtractFalseFirsts(
   minutes: readonly Minute[],
   from: number,
   messages: number,
-  groups: readonly Weighted[],
+  groups: readonly WeightedGroup[],
 ): readonly Pick<Minute, 'minute' | 'messages'>[] {
   const last = minutes.at(-1)?.minute ?? 0;
   const delays = groups.filter(({ isStray }) => !isStray).toSorted((one, other) => one.gap.to - other.gap.to);
@@ -138,7 +143,7 @@ function subtractFalseFirsts(
   let next = 0;
   return minutes.map(({ minute, messages: count }) => {
     for (let group = delays[next]; group !== undefined && group.gap.to <= minute * 60 - from; group = delays[++next]) {
-      laterRate -= group.events * group.byGap;
+      laterRate -= group.events * group.gapWeight;
     }
     return { minute, messages: Math.max(0, count - perMinute * Math.max(laterRate, 0)) };
   });
