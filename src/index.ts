@@ -19,7 +19,7 @@ import { renderPage } from './report/html/page.ts';
 import { renderJson as renderJsonAs } from './report/plan/json.ts';
 import { renderText as renderTextOn } from './report/plan/text.ts';
 import { selectReading, type Settings } from './library/settings.ts';
-import { refuseConflicts, requestSettings } from './tools/settings/apply-variant.ts';
+import { rejectConflicts, requestSettings } from './tools/settings/apply-variant.ts';
 import { selectVariant } from './tools/settings/select-variant.ts';
 import { version } from './version.ts';
 import type { CheckedValues } from './profile/input-tree.ts';
@@ -135,7 +135,7 @@ export function loadProfile<const Values extends ProfileValues>({
     { ...userInputs, ...requestSettings(variant), ...(preset === undefined ? {} : { preset }) },
     sources,
   );
-  if (variant !== undefined) refuseConflicts(variant, loaded);
+  if (variant !== undefined) rejectConflicts(variant, loaded);
   // Programs can still look up a renamed input by its old path.
   return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
 }

@@ -33,11 +33,11 @@ export async function readSettings(
   }: { readonly cwd?: string; readonly tables?: readonly string[]; readonly profile?: string } = {},
 ): Promise<Settings> {
   const { ProfileSettings } = await import('../tools/settings/files/profile-settings.ts');
-  const { settingsDocument } = await import('../tools/settings/report.ts');
+  const { buildSettingsDocument } = await import('../tools/settings/report.ts');
   const { findStatedBroker } = await import('../tools/settings/stated-broker.ts');
   const reader = new ProfileSettings({ cwd, tables, env: process.env, filesRead: new Set() });
   const request = profile === undefined ? {} : { profile: readProfile(profile, cwd) };
   const { reading, forBroker, unread } = await reader.read([paths].flat(), request, profileSources(cwd));
   selectors.set(reading, (stated) => forBroker(findStatedBroker(stated)));
-  return { document: settingsDocument(reading, unread, version), reading };
+  return { document: buildSettingsDocument(reading, unread, version), reading };
 }

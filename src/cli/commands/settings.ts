@@ -2,9 +2,9 @@ import { lstatSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { InputError, isProfile, noSources, type ProfileText } from '../../profile/index.ts';
-import { settingsDocument } from '../../tools/settings/report.ts';
+import { buildSettingsDocument } from '../../tools/settings/report.ts';
 import { findSharedVariant } from '../../tools/settings/shared-variant.ts';
-import { updatedProfile, writtenProfile } from '../../tools/settings/written-profile.ts';
+import { updateProfileText, renderNewProfile } from '../../tools/settings/written-profile.ts';
 import { version } from '../../version.ts';
 import { syntaxTitles } from '../../tools/settings/syntax.ts';
 import { command } from '../command.ts';
@@ -70,11 +70,11 @@ export const settings = command({
           for (const note of settingsFiles.absenceNotes) io.stderr.write(`${note}\n`);
           const settingsToSave = selectCommonSettings(settingsFiles.reading);
           target?.write(
-            profile === undefined ? writtenProfile(settingsToSave) : await updateProfile(profile, settingsToSave, io),
+            profile === undefined ? renderNewProfile(settingsToSave) : await updateProfile(profile, settingsToSave, io),
           );
           return { ...settingsFiles, isUpdated: profile !== undefined };
         },
-        compute: ({ reading, unread }) => settingsDocument(reading, unread, version),
+        compute: ({ reading, unread }) => buildSettingsDocument(reading, unread, version),
         verdict: ({ findings }, { isUpdated, reading }) => {
           const writeMessages = describeNextStep(args.write, isUpdated, reading.layer.has('workload.throughput'));
           const failingFindings = findings.filter(({ level }) =>
@@ -128,7 +128,7 @@ async function updateProfile(profile: ProfileText, reading: SettingsReading, io:
   );
   if (layer.size < reading.layer.size)
     io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key "from".\n`);
-  return updatedProfile(profile, { ...reading, layer });
+  return updateProfileText(profile, { ...reading, layer });
 }
 
 /** Rejects a named pipe as the `--write` target, because opening one blocks until it has a reader. */

@@ -12,7 +12,7 @@ import {
 import { snapshotPlan, snapshotSavedPlan } from '../../report/plan/snapshot.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
-import { refuseConflicts, requestSettings } from '../profile/settings-files.ts';
+import { rejectConflicts, requestSettings } from '../profile/settings-files.ts';
 
 /** What `diff` and `--baseline` take: the text of a profile or saved plan, or a preset. */
 export type OperandText = ProfileText | { readonly name: string; readonly preset: string };
@@ -51,7 +51,7 @@ export async function parseOperand(text: OperandText, options: OperandOptions): 
     const request = { ...written, flags: prices, onDeprecation: io.deprecations.record };
     const variant = await selectSettings(request);
     const profile = loadProfile({ ...request, ...requestSettings(variant) }, sources);
-    if (variant !== undefined) refuseConflicts(variant, profile);
+    if (variant !== undefined) rejectConflicts(variant, profile);
     return snapshotPlan(name, plan(profile, planning));
   }
   if (reading.ok) return reprice(snapshotSavedPlan(name, reading.document), options);

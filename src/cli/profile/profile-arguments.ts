@@ -19,7 +19,7 @@ import { mayBeSameInput } from '../../profile/short-names.ts';
 import {
   Configuration,
   noteUnusedStoreSettings,
-  refuseConflicts,
+  rejectConflicts,
   requestSettings,
   type SettingsArguments,
 } from './settings-files.ts';
@@ -80,7 +80,7 @@ export async function loadProfileFromArguments(
   }
   const profile = loadProfile(resolvedRequest, sources);
   if (settings !== undefined) {
-    refuseConflicts(settings, profile);
+    rejectConflicts(settings, profile);
     noteUnusedStoreSettings(settings, profile, io);
   }
   return profile;

@@ -10,7 +10,7 @@ import type { Io } from '../io.ts';
 import { Progress } from '../output/progress.ts';
 import { describeIgnoredQueues } from '../../report/sections/ignored-queues.ts';
 
-export { refuseConflicts, requestSettings } from '../../tools/settings/apply-variant.ts';
+export { rejectConflicts, requestSettings } from '../../tools/settings/apply-variant.ts';
 
 export interface SettingsArguments {
   readonly from?: readonly string[] | undefined;

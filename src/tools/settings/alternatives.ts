@@ -5,9 +5,9 @@ import { quoteForShell } from '../../errors/shell-word.ts';
 import { isForFailures, type Part } from '../../systems/setting.ts';
 import type { SectionEvaluation, Links } from './evaluate.ts';
 import type { BlockOrigin, SettingsSection } from './section.ts';
-import { countOf, identifySections, listOwnNames, nameDistinctly } from './identity.ts';
+import { countOccurrences, identifySections, listOwnNames, nameDistinctly } from './identity.ts';
 import { isDeadLetter, listPipelines, type Pipeline } from './pipelines.ts';
-import { plain } from './tree.ts';
+import { normalizeSettingName } from './tree.ts';
 import type { UnreadFinder } from './unread.ts';
 
 /** One candidate for a part, such as one of several queues. */
@@ -43,7 +43,7 @@ const planParts: readonly Part[] = ['broker', 'source', 'consumer', 'producer', 
  * Groups evaluated sections by part. Sections for the same queue or client become one alternative.
  * @param requested the names that the user selected with `PATH#NAME`
  */
-export function partsOf(
+export function groupByPart(
   evaluations: readonly SectionEvaluation[],
   links: Links,
   findUnread: UnreadFinder,
@@ -102,8 +102,12 @@ function buildAlternatives(
   const distinctNames = nameDistinctly(sectionsToName);
   // Spring's keys are read in kebab case, but a user selects a binding as the file spells it.
   const respell = (name: string): string =>
-    requested.find((each) => plain(each) === plain(name) && !each.includes('+') && !distinctNames.includes(each)) ??
-    name;
+    requested.find(
+      (each) =>
+        normalizeSettingName(each) === normalizeSettingName(name) &&
+        !each.includes('+') &&
+        !distinctNames.includes(each),
+    ) ?? name;
   const names = new Map(
     distinctNames.map((name, index) => [
       sectionsToName[index],
@@ -179,7 +183,7 @@ function mergeUnnamed(all: readonly Alternative[]): readonly Alternative[] {
   const isNamed = ({ evaluations }: Alternative): boolean =>
     evaluations.some(({ section }) => (section.identity ?? section.name) !== undefined || section.ids.length > 0);
   const kindOf = ({ evaluations }: Alternative): string => evaluations[0]?.section.kind.id ?? '';
-  const sectionsToName = countOf(all.filter(isNamed).map(kindOf));
+  const sectionsToName = countOccurrences(all.filter(isNamed).map(kindOf));
   const staysSeparate = (alternative: Alternative): boolean =>
     isNamed(alternative) || sectionsToName.get(kindOf(alternative)) !== 1;
   const toMerge = all.filter((alternative) => !staysSeparate(alternative));
@@ -262,7 +266,7 @@ export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): 
 type Combination = readonly Alternative[];
 
 /** Limits the combinations, whose number is the product of the unrelated topics, consumers and producers. */
-export const mostCombinations = 1000;
+export const maxCombinations = 1000;
 
 interface Combinations {
   readonly all: readonly Combination[];
@@ -282,7 +286,7 @@ export function combine(parts: Parts, links: Links): Combinations {
     const count = extensions.reduce((sum, { own }) => sum + Math.max(1, own.length), 0);
     const used = new Set<Alternative>();
     all = extensions.flatMap(({ before, own }) => {
-      const kept = own.filter((each, index) => count <= mostCombinations || index === 0 || !used.has(each));
+      const kept = own.filter((each, index) => count <= maxCombinations || index === 0 || !used.has(each));
       for (const each of kept) used.add(each);
       return kept.length === 0 ? [before] : kept.map((each) => [...before, each]);
     });

@@ -19,7 +19,7 @@ export const requestSettings = (variant: SettingsVariant | undefined): ProfileRe
  * file or through the library.
  * @throws InputError with the locations of each conflict.
  */
-export function refuseConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
+export function rejectConflicts({ conflicts }: SettingsVariant, { inputs }: Profile): void {
   const isSetByUser = (input: string): boolean =>
     ['flag', 'file', 'program'].includes(inputs.get(input)?.origin.kind ?? '');
   const dedupEngine = findEngine(String(inputs.get('inbox.store')?.written));

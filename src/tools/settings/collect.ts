@@ -6,13 +6,13 @@ import { Cache } from './cache.ts';
 import { entriesOf, folderOf, type Node, type TextDocument } from './tree.ts';
 import type { SettingsSection, UnreadSetting } from './section.ts';
 import { disable, skipDisabled } from './disabled.ts';
-import { embeddedDocuments } from './embedded.ts';
+import { parseEmbeddedFiles } from './embedded.ts';
 import { disableOutputTopics } from './output-topics.ts';
 import { azureSections, isAzure } from './shapes/azure.ts';
 import { isTerraform, readTerraform } from './shapes/terraform.ts';
 import { callsMessagingModule } from './shapes/terraform-contents.ts';
 import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
-import { avoidEnvironments, countOf, nameContainers } from './identity.ts';
+import { avoidEnvironments, countOccurrences, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
 import {
   applyEnvironments,
@@ -43,13 +43,13 @@ import { deployedProfiles } from './shapes/spring-profiles.ts';
 import { isSpring, springProfiles, springSections, springVariables } from './shapes/spring.ts';
 import { applyStages } from './stages.ts';
 import {
-  holdsSettings,
+  mentionsSettings,
   readSyntax,
-  refuseBicep,
-  refuseUnknown,
+  rejectBicep,
+  rejectUnknownSyntax,
   type SettingsFile,
-  syntaxOf,
-  textOfFile,
+  detectSyntax,
+  decodeFile,
 } from './syntax.ts';
 import { findLocalSource, listBlocks } from './shapes/terraform-modules.ts';
 import { markOverrides } from './variables/overrides.ts';
@@ -106,11 +106,11 @@ export async function collect(
   const contents = new Map<string, string>();
   for (const file of files.toSorted((left, right) => (left.name < right.name ? -1 : 1))) {
     collectFaults(faults, () => {
-      const text = textOfFile(file);
-      refuseBicep(file.name, text);
+      const text = decodeFile(file);
+      rejectBicep(file.name, text);
       if (text.includes('\0')) return;
       contents.set(file.name, text);
-      const syntax = syntaxOf(file.name, text);
+      const syntax = detectSyntax(file.name, text);
       if (syntax !== undefined) texts.set(file.name, { ...file, text, syntax });
     });
   }
@@ -130,7 +130,8 @@ export async function collect(
     }
   }
   for (const [name, text] of contents) {
-    if (!texts.has(name) && !includedContent.files.has(name)) collectFaults(faults, () => refuseUnknown(name, text));
+    if (!texts.has(name) && !includedContent.files.has(name))
+      collectFaults(faults, () => rejectUnknownSyntax(name, text));
   }
   const { documents: stageDocuments, names: stages } = applyStages(
     allDocuments.filter(({ file }) => !includedContent.files.has(file)),
@@ -173,7 +174,7 @@ export async function collect(
     ),
   ];
   const unusedFiles = [
-    ...environmentResult.unused.filter(({ file }) => holdsSettings(contents.get(file) ?? '')),
+    ...environmentResult.unused.filter(({ file }) => mentionsSettings(contents.get(file) ?? '')),
     ...terraform.variables.listUnused().map((file) => ({ file, name: findStage(file) })),
   ];
   const scanned = files.map(({ name }) => name).toSorted();
@@ -243,7 +244,7 @@ function listOverridable(
   documents: readonly TextDocument[],
   spring: ReadonlySet<TextDocument>,
 ): readonly TextDocument[] {
-  const counts = countOf(documents.flatMap(({ file, embedded }) => (embedded === undefined ? file : [])));
+  const counts = countOccurrences(documents.flatMap(({ file, embedded }) => (embedded === undefined ? file : [])));
   return documents.filter((document) => {
     const { file, node, embedded } = document;
     const isDeploymentFile =
@@ -291,7 +292,7 @@ function selectRelevantFiles(texts: readonly SourceFile[]): readonly SourceFile[
     texts.filter(
       ({ text, syntax }) =>
         supportsIncludes(syntax) ||
-        holdsSettings(text) ||
+        mentionsSettings(text) ||
         mentionsBroker(text) ||
         mentionsTable(text) ||
         (syntax === 'hcl' && callsMessagingModule(text)),
@@ -326,8 +327,8 @@ function parseOnce({ name, bytes, text, syntax }: SourceFile): Promise<readonly 
 /** The local `source` paths of the module calls in a Terraform file. An invalid file has none; `collect` reports it. */
 export async function listLocalSources(file: SettingsFile): Promise<readonly string[]> {
   try {
-    const text = textOfFile(file);
-    const syntax = /\bsource"?\s*[=:]\s*"\./.test(text) ? syntaxOf(file.name, text) : undefined;
+    const text = decodeFile(file);
+    const syntax = /\bsource"?\s*[=:]\s*"\./.test(text) ? detectSyntax(file.name, text) : undefined;
     const nodes = syntax === undefined ? [] : await parseOnce({ ...file, text, syntax });
     return nodes.flatMap((node) => listBlocks(node, 'module')).flatMap(({ value }) => findLocalSource(value) ?? []);
   } catch (error) {
@@ -347,7 +348,7 @@ async function parseDocuments(
   const nodes = await parseOnce({ name, bytes, syntax, text: plainText });
   const values = templates.length === 0 ? [] : await readChartValues(name, texts, selectedNames);
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
-  const embedded = syntax === 'yaml' || syntax === 'hcl' ? await embeddedDocuments(documents) : [];
+  const embedded = syntax === 'yaml' || syntax === 'hcl' ? await parseEmbeddedFiles(documents) : [];
   const blocks = values.length === 0 ? [] : listDisabledBlocks(text, values);
   return [...documents, ...embedded].map((document) => ({
     ...document,

@@ -1,6 +1,6 @@
 import { isTemplate } from './shapes/cloudformation.ts';
-import { holdsSettings, readSyntax, syntaxOf } from './syntax.ts';
-import { mappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
+import { mentionsSettings, readSyntax, detectSyntax } from './syntax.ts';
+import { walkMappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
 
 /**
  * The keys that can hold an embedded configuration file in Terraform or CloudFormation. Other multi-line strings in
@@ -10,15 +10,15 @@ const configurationKeys =
   /^(?:server_properties|properties_file_content|ServerProperties|data|Data)$|\.(?:properties|ya?ml|conf)$/;
 
 /** Parses the configuration files that are embedded as strings in other files, such as a ConfigMap or Helm values. */
-export async function embeddedDocuments(documents: readonly TextDocument[]): Promise<readonly TextDocument[]> {
+export async function parseEmbeddedFiles(documents: readonly TextDocument[]): Promise<readonly TextDocument[]> {
   const embeddedFiles: TextDocument[] = [];
   for (const { file, node, syntax: outerSyntax } of documents) {
     const allowedKeys = outerSyntax === 'hcl' || isTemplate(node) ? configurationKeys : undefined;
-    for (const [{ entries }] of mappings(node)) {
+    for (const [{ entries }] of walkMappings(node)) {
       for (const { key, place, value } of entries.flatMap(expandAssignments)) {
         if (allowedKeys?.test(key) === false) continue;
         const text = value.kind === 'scalar' ? String(value.value) : '';
-        const syntax = text.includes('\n') && holdsSettings(text) ? syntaxOf(key, text) : undefined;
+        const syntax = text.includes('\n') && mentionsSettings(text) ? detectSyntax(key, text) : undefined;
         if (syntax === undefined) continue;
         // The leading newlines make the line numbers match those of the outer file.
         const nodes = await readSyntax(syntax, `${'\n'.repeat(place.line)}${text}`, file);

@@ -78,14 +78,14 @@ export const listEnvironmentNames = (names: readonly string[], available: readon
   });
 
 /** Creates the unresolved value for a setting that differs between environments when none is selected. */
-export const leaveOpen = (environment: string, { file, line }: Place, place: Place): Node =>
+export const markEnvironmentDependent = (environment: string, { file, line }: Place, place: Place): Node =>
   unresolved(
     `depends on the environment (${file}:${line}); append #${quoteForShell(environment)} or another environment to the path`,
     place,
   );
 
 /** Serializes a value without its locations and origins, so that it can be compared with another. */
-export const describeValue = (node: Node): string =>
+export const serializeValue = (node: Node): string =>
   JSON.stringify(node, (key, value: unknown) =>
     ['place', 'from', 'defaults', 'sources', 'otherwise'].includes(key) ? undefined : value,
   );
@@ -274,9 +274,12 @@ function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
     );
     return { ...first, items: items.flatMap((item) => item ?? []) };
   }
-  const differs = ({ node }: Outcome): boolean => node === undefined || describeValue(node) !== describeValue(first);
+  const differs = ({ node }: Outcome): boolean => node === undefined || serializeValue(node) !== serializeValue(first);
   if (!outcomes.some(differs)) return first;
   const environmentOutcomes = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
   const other = environmentOutcomes.find(differs) ?? environmentOutcomes[0];
-  return traceUnresolved(leaveOpen(other?.name ?? '', other?.node?.place ?? first.place, first.place), nodes);
+  return traceUnresolved(
+    markEnvironmentDependent(other?.name ?? '', other?.node?.place ?? first.place, first.place),
+    nodes,
+  );
 }

@@ -10,9 +10,9 @@ import type {
   SectionView,
 } from '../../systems/setting.ts';
 import { listExcerpts } from './excerpts.ts';
-import { startsWithDays, valueOf } from './measure.ts';
+import { startsWithDays, parseSettingValue } from './parse-value.ts';
 import type { Line, SettingsSection } from './section.ts';
-import { isEmpty, plain, textOf, type Place } from './tree.ts';
+import { isEmpty, normalizeSettingName, textOf, type Place } from './tree.ts';
 
 /** The value of a profile input, derived from a setting. */
 export interface ReadValue extends Pick<Reads, 'prevails'> {
@@ -161,8 +161,8 @@ export const listOpenInputs = (
 ];
 
 /** Turns out-of-range values into open questions, because profile validation would reject them. */
-export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluation {
-  const outOfRange = evaluation.values.filter(({ input, value }) => !isPossible(input, value));
+export function flagOutOfRange(evaluation: SectionEvaluation): SectionEvaluation {
+  const outOfRange = evaluation.values.filter(({ input, value }) => !isInValidRange(input, value));
   return {
     ...evaluation,
     values: evaluation.values.filter((value) => !outOfRange.includes(value)),
@@ -180,7 +180,7 @@ export function withoutImpossible(evaluation: SectionEvaluation): SectionEvaluat
 }
 
 /** Whether a value is in the valid range of an input. For example, a batch size of 0 or a fraction above 1 is not. */
-export function isPossible(path: string, value: InputValue): boolean {
+export function isInValidRange(path: string, value: InputValue): boolean {
   const declaration = inputAt(path);
   if (declaration?.kind !== 'quantity' || typeof value !== 'number') return true;
   if (!Number.isFinite(value) || value < 0) return false;
@@ -209,7 +209,7 @@ function findOverridden({ kind }: SettingsSection, setting: Setting, lines: read
  */
 function findAliasConflict(setting: Setting, lines: readonly Line[], view: SectionView): ReadValue[] | undefined {
   if (setting.combine === 'least' || ['spring', 'definitions'].includes(view.client ?? '')) return undefined;
-  const aliases = new Map(lines.map((line) => [plain(line.name), line]));
+  const aliases = new Map(lines.map((line) => [normalizeSettingName(line.name), line]));
   if (aliases.size < 2) return undefined;
   const values = [...aliases.values()].flatMap((line) => {
     const value = parseLine(setting, line);
@@ -227,7 +227,7 @@ function flagTimeSpanInDays({ isTimeSpan }: Setting, { node, label, place }: Lin
 }
 
 const findSetting = ({ kind }: SettingsSection, name: string): Setting | undefined =>
-  kind.settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
+  kind.settings.find(({ names }) => names.some((each) => normalizeSettingName(each) === normalizeSettingName(name)));
 
 /** The lines that set a setting. An empty value counts as absent, and so does a 0 that means "use the default". */
 const listLines = (section: SettingsSection, setting: Setting): readonly Line[] =>
@@ -235,7 +235,7 @@ const listLines = (section: SettingsSection, setting: Setting): readonly Line[] 
     ({ setting: lineSetting, node }) =>
       lineSetting === setting &&
       !(node.kind === 'scalar' && (node.value === null || node.value === '')) &&
-      !(setting.zero === 'default' && valueOf(node, setting.measure) === 0),
+      !(setting.zero === 'default' && parseSettingValue(node, setting.measure) === 0),
   );
 
 interface LineValue {
@@ -265,7 +265,7 @@ function selectLine(setting: Setting, lines: readonly Line[]): LineValue | undef
 function parseLine(setting: Setting, { node }: Line): SettingValue | undefined {
   if (node.kind === 'unresolved') return setting.fromVariables?.(node.variables);
   if (node.kind === 'resource' && setting.fromResource) return setting.fromResource(node.id);
-  const value = valueOf(node, setting.measure);
+  const value = parseSettingValue(node, setting.measure);
   return value === 0 && typeof setting.zero === 'number' ? setting.zero : value;
 }
 

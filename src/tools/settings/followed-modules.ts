@@ -2,7 +2,7 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Alternative, findCall, narrow, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
-import { familiesIn, readersIn } from './families.ts';
+import { listBrokersOf, listSourcesAndConsumers } from './broker-filter.ts';
 import type { UnreadSetting } from './section.ts';
 import { listOf } from './tree.ts';
 
@@ -11,7 +11,7 @@ const isIncidental = ({ name, heads }: Alternative, names: ReadonlySet<string>):
 
 /** Whether the paths themselves declare no queue or consumer, and the names select none. */
 export const hasOnlyFollowed = (parts: Parts, names: ReadonlySet<string>): boolean =>
-  readersIn(parts).every((each) => isIncidental(each, names));
+  listSourcesAndConsumers(parts).every((each) => isIncidental(each, names));
 
 /** Leaves out the queues of followed modules if the paths themselves declare only those of other brokers. */
 export function keepDeclaredBrokers(
@@ -19,10 +19,10 @@ export function keepDeclaredBrokers(
   names: ReadonlySet<string>,
   links: Links,
 ): { readonly parts: Parts; readonly unread: readonly UnreadSetting[] } {
-  const selected = narrow(readersIn(parts), names);
+  const selected = narrow(listSourcesAndConsumers(parts), names);
   const incidental = selected.filter((each) => isIncidental(each, names));
-  const declared = new Set(selected.flatMap((each) => (isIncidental(each, names) ? [] : familiesIn(each, links))));
-  const isForeign = (each: Alternative): boolean => familiesIn(each, links).some((family) => !declared.has(family));
+  const declared = new Set(selected.flatMap((each) => (isIncidental(each, names) ? [] : listBrokersOf(each, links))));
+  const isForeign = (each: Alternative): boolean => listBrokersOf(each, links).some((family) => !declared.has(family));
   const foreign = new Set(declared.size === 0 ? [] : incidental.filter(isForeign));
   const [first] = foreign;
   const call = first && findCall(first);

@@ -2,7 +2,7 @@
 // user selects one by appending its name to a path, as in `infra#orders`.
 import { isEnvironment } from './environments.ts';
 import type { Links } from './evaluate.ts';
-import { familyOf } from './links.ts';
+import { findSectionBroker } from './links.ts';
 import { safeName, type SettingsSection } from './section.ts';
 import { folderOf, type Place } from './tree.ts';
 
@@ -27,7 +27,7 @@ export function identifySections(
   const applications = new Map<string, Set<string>>();
   const entries = sections.map((section) => {
     // An application that consumes from two brokers counts as two consumers.
-    const broker = section.kind.part === 'consumer' ? familyOf(section, links) : '';
+    const broker = section.kind.part === 'consumer' ? findSectionBroker(section, links) : '';
     // Spring runs a Kafka Streams topology separately from its listeners, even if they have the same name.
     const isTopology = section.client === 'spring' && section.kind.id === 'kafka-streams';
     const key = [
@@ -102,7 +102,7 @@ export function nameDistinctly(sections: readonly SettingsSection[]): readonly s
     const isTaken = resourceNames.has(name) && !block.labels.includes(name);
     return qualify(isTaken ? formatFullAddress(section) : name, kind.id, block.call.place);
   });
-  const counts = countOf(candidates.flat());
+  const counts = countOccurrences(candidates.flat());
   // The instances of a Terraform `for_each` have the same line, so a number is appended if no candidate is unique.
   return candidates.map(
     (names, index) => names.find((name) => counts.get(name) === 1) ?? `${names.at(-1)}.${index + 1}`,
@@ -121,7 +121,7 @@ export function nameContainers(sections: readonly SettingsSection[]): readonly S
   });
 }
 
-export function countOf(texts: readonly string[]): ReadonlyMap<string, number> {
+export function countOccurrences(texts: readonly string[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
   return counts;

@@ -14,10 +14,10 @@ import {
   choose,
   combine,
   findCall,
-  mostCombinations,
+  maxCombinations,
   narrow,
   type Parts,
-  partsOf,
+  groupByPart,
   reportFailureQueues,
   sectionsIn,
 } from './alternatives.ts';
@@ -31,26 +31,33 @@ import {
   type Links,
   type OpenQuestion,
   type ReadValue,
-  withoutImpossible,
+  flagOutOfRange,
 } from './evaluate.ts';
 import { hashFiles } from './excerpts.ts';
-import { besidesBrokers, familiesOf, readersIn, serversApart, withinFamily, withOwnNames } from './families.ts';
+import {
+  omitBrokerParts,
+  listSelectedBrokers,
+  listSourcesAndConsumers,
+  listUnusedServers,
+  restrictToBroker,
+  disambiguateNames,
+} from './broker-filter.ts';
 import {
   declaresSource,
   limitToStore,
   emptyLayer,
-  findingsOf,
+  checkSettings,
   repeatFindings,
-  layerOf,
-  misspelledFindings,
+  buildLayer,
+  reportMisspellings,
   type SettingsFinding,
   type SettingsLayer,
 } from './profile-layer.ts';
 import { hasOnlyFollowed, keepDeclaredBrokers } from './followed-modules.ts';
 import { joinSelected, keepJoined, suggestJoins } from './joins.ts';
-import { linksOf } from './links.ts';
+import { indexLinks } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
-import { type Misspelled, misspelledIn } from './misspelled.ts';
+import { type Misspelling, findMisspellings } from './misspelled.ts';
 import { leaveConflictsOpen, type Provenance, traceProvenance } from './module-instances.ts';
 import { listSecondary, markRead } from './secondary.ts';
 import { keepBroker, markQueued, type StatedBroker } from './stated-broker.ts';
@@ -61,7 +68,7 @@ import type { Place } from './tree.ts';
 import { UnlinkedConsumers } from './unlinked-consumers.ts';
 import { createUnreadFinder, listSilent, type UnreadFinder } from './unread.ts';
 
-export { mostBytes } from './tree.ts';
+export { maxFileBytes } from './tree.ts';
 export type { SettingsFile } from './syntax.ts';
 export type { SettingsFinding } from './profile-layer.ts';
 export type { SettingsLayer } from './profile-layer.ts';
@@ -252,21 +259,21 @@ interface GroupedSections {
   readonly findUnread: UnreadFinder;
   /** Reports consumers that may read a queue, although no reference connects them to it. */
   readonly unlinked: UnlinkedConsumers;
-  readonly misspelled: readonly Misspelled[];
+  readonly misspelled: readonly Misspelling[];
   readonly skipped: readonly Fault[];
 }
 
 function groupIntoParts(sections: Collection['sections'], names: readonly string[]): GroupedSections {
-  const links = linksOf(sections);
-  const evaluations = sections.map((section) => withoutImpossible(evaluate(section, links)));
+  const links = indexLinks(sections);
+  const evaluations = sections.map((section) => flagOutOfRange(evaluate(section, links)));
   const findUnread = createUnreadFinder(sections, links);
-  const parts = withOwnNames(leaveConflictsOpen(partsOf(evaluations, links, findUnread, names)), links);
+  const parts = disambiguateNames(leaveConflictsOpen(groupByPart(evaluations, links, findUnread, names)), links);
   return {
     parts,
     links,
     findUnread,
     unlinked: new UnlinkedConsumers(parts, links),
-    misspelled: misspelledIn(sections),
+    misspelled: findMisspellings(sections),
     skipped: reportFailureQueues(evaluations, parts, links),
   };
 }
@@ -283,16 +290,16 @@ function buildReading(
   paths: readonly string[],
   empty: SettingsLayer | undefined,
 ): SettingsReading {
-  const families = familiesOf(parts, names, links);
+  const families = listSelectedBrokers(parts, names, links);
   const isSingleBroker = families.length < 2;
-  const brokerParts = isSingleBroker ? withinFamily(parts, families[0], links) : besidesBrokers(parts);
+  const brokerParts = isSingleBroker ? restrictToBroker(parts, families[0], links) : omitBrokerParts(parts);
   const choice = choose(brokerParts, names, links);
   const { chosen } = choice;
   const openChoices = isSingleBroker
     ? choice.open
-    : [{ part: 'source' as const, among: readersIn(parts) }, ...choice.open];
+    : [{ part: 'source' as const, among: listSourcesAndConsumers(parts) }, ...choice.open];
   const merged = merge(chosen);
-  const unusedServers = serversApart(parts, families, links).map((server) => ({
+  const unusedServers = listUnusedServers(parts, families, links).map((server) => ({
     server,
     serverSettings: merge([server]),
   }));
@@ -309,7 +316,7 @@ function buildReading(
   const evaluations = [...chosen, ...servers, ...candidates].flatMap((alternative) => alternative.evaluations);
   const choices = new Map([...parts].map(([part]) => [part, listCandidates(part, parts, chosen, names)]));
   const combinationsByBroker = (isSingleBroker ? [families[0]] : families).map((family) =>
-    combine(withinFamily(choices, family, links), links),
+    combine(restrictToBroker(choices, family, links), links),
   );
   const combinations = combinationsByBroker.flatMap(({ all }) => all);
   const example = suggestSelection(combinations, candidates, {
@@ -317,7 +324,7 @@ function buildReading(
     names: [...names].filter((name) => !name.includes('+')),
   });
   const secondaryConsumers = listSecondary(
-    readersIn(parts).filter((each) => candidates.includes(each)),
+    listSourcesAndConsumers(parts).filter((each) => candidates.includes(each)),
     findUnread,
   );
   const queues = (choices.get('source') ?? []).map(({ name }) => name);
@@ -325,7 +332,7 @@ function buildReading(
     const variantSettings = merge(all);
     const typos = misspelled.filter(({ section }) => sectionsIn(all).includes(section));
     const isSecondary = all.some((each) => secondaryConsumers.has(each));
-    const baseLayer = layerOf(variantSettings, all, links, typos);
+    const baseLayer = buildLayer(variantSettings, all, links, typos);
     const layer = isSecondary ? markRead(baseLayer) : baseLayer;
     const provenance = traceProvenance(all, links);
     const chosenNames = all.filter((alternative) => candidates.includes(alternative)).map(({ name }) => name);
@@ -344,7 +351,7 @@ function buildReading(
         incompleteCalls: collection.incompleteCalls,
         unread: [...traceWithoutWarning(all), ...unlinked.trace(all)],
       },
-      findings: sortFindings([...misspelledFindings(typos), ...repeatFindings(findingsOf(layer), variantSettings)]),
+      findings: sortFindings([...reportMisspellings(typos), ...repeatFindings(checkSettings(layer), variantSettings)]),
     };
     const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
       variantSettings.overridden.every(({ place }) => place !== defaultAt);
@@ -369,10 +376,10 @@ function buildReading(
     ].toSorted(byPlace),
     conflicts: [...merged.conflicts, ...candidateSettings.flatMap((each) => each.merged.conflicts)],
     findings: sortFindings([
-      ...misspelledFindings(misspelled),
+      ...reportMisspellings(misspelled),
       ...variants.flatMap(({ findings }) => findings),
       ...unusedServers.flatMap(({ server, serverSettings }) =>
-        repeatFindings(findingsOf(layerOf(serverSettings, [server], links, [])), serverSettings),
+        repeatFindings(checkSettings(buildLayer(serverSettings, [server], links, [])), serverSettings),
       ),
     ]),
     faults: collection.faults,
@@ -401,7 +408,7 @@ const locate = ([first]: readonly Alternative[]): Place =>
 const reportUnchecked = (among: readonly Alternative[]): UnreadSetting => ({
   setting: 'other combinations',
   place: locate(among),
-  reason: `the queues and clients form more than ${mostCombinations.toLocaleString('en')} combinations. Each was checked, but not with all others. Pass one service at a time`,
+  reason: `the queues and clients form more than ${maxCombinations.toLocaleString('en')} combinations. Each was checked, but not with all others. Pass one service at a time`,
 });
 
 const listValues = ({ values, repeats }: Merged): readonly ReadValue[] => [...values.values(), ...repeats];

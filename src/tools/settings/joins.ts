@@ -3,10 +3,10 @@ import type { Fault } from '../../errors/input-error.ts';
 import { kinesisKind, lambdaMappingKind, sqsQueueKind } from '../../systems/sqs-settings.ts';
 import { type Alternative, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
-import { familyOf, filledBy } from './links.ts';
+import { findSectionBroker, inferSectionInputs } from './links.ts';
 import type { SettingsSection } from './section.ts';
 import { type Selection, writeSelection } from './suggestion.ts';
-import { plain } from './tree.ts';
+import { normalizeSettingName } from './tree.ts';
 
 interface Named {
   /** What a selector calls it. */
@@ -30,9 +30,11 @@ const listSources = (alternatives: readonly Alternative[] = []): readonly Named[
 const isEventSource = ({ section }: Named): boolean => section.kind === lambdaMappingKind;
 
 function canRead(consumer: SettingsSection, { kind }: SettingsSection, links: Links): boolean {
-  const family = familyOf(consumer, links);
+  const family = findSectionBroker(consumer, links);
   if (family !== undefined) return family === 'sqs' && kind === sqsQueueKind;
-  return kind === kinesisKind && consumer.client !== 'log' && filledBy(consumer, links)['source.kind'] === 'log';
+  return (
+    kind === kinesisKind && consumer.client !== 'log' && inferSectionInputs(consumer, links)['source.kind'] === 'log'
+  );
 }
 
 /** The one section that the names select, from the first list in which they select any. */
@@ -97,8 +99,9 @@ function guessQueue({ name, section }: Named, queues: readonly Named[], links: L
   const variables = section.lines.flatMap(({ setting, node }) =>
     setting?.refers === 'queue' && node.kind === 'unresolved' ? node.variables : [],
   );
-  const mentioned = plain([name, links.target(section, 'queue'), ...variables].join(''));
-  const rate = ({ section: { name: own = '' } }: Named): number => (mentioned.includes(plain(own)) ? own.length : 0);
+  const mentioned = normalizeSettingName([name, links.target(section, 'queue'), ...variables].join(''));
+  const rate = ({ section: { name: own = '' } }: Named): number =>
+    mentioned.includes(normalizeSettingName(own)) ? own.length : 0;
   return queues.toSorted((left, right) => rate(right) - rate(left))[0];
 }
 

@@ -18,7 +18,7 @@ interface Link {
  * Indexes the references between sections in both directions. The reverse of a relation has the suffix ` of`: if A has
  * the `dead letter` B, then B is the `dead letter of` A.
  */
-export function linksOf(sections: readonly SettingsSection[]): Links {
+export function indexLinks(sections: readonly SettingsSection[]): Links {
   const byId = new Map<string, SettingsSection>();
   for (const section of sections) for (const id of section.ids) if (!byId.has(id)) byId.set(id, section);
   const links = sections.flatMap((from): Link[] => [
@@ -125,7 +125,7 @@ type ImpliedInputs = ReturnType<NonNullable<SettingsSection['kind']['fills']>>;
 const impliedInputsCache = new WeakMap<SettingsSection, ImpliedInputs>();
 
 /** The profile inputs that the kind of a section implies. For example, an SQS queue implies `source.system`. */
-export function filledBy(section: SettingsSection, links: Links): ImpliedInputs {
+export function inferSectionInputs(section: SettingsSection, links: Links): ImpliedInputs {
   const inputs = impliedInputsCache.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
   impliedInputsCache.set(section, inputs);
   return inputs;
@@ -135,7 +135,7 @@ export function filledBy(section: SettingsSection, links: Links): ImpliedInputs 
  * The id of the broker that a section configures. It is undefined if the section implies no broker, as for a framework
  * that supports several. Callers treat such a section as compatible with any broker.
  */
-export function familyOf(section: SettingsSection, links: Links): string | undefined {
-  const system = filledBy(section, links)['source.system'];
+export function findSectionBroker(section: SettingsSection, links: Links): string | undefined {
+  const system = inferSectionInputs(section, links)['source.system'];
   return system === undefined ? undefined : findBroker(system);
 }

@@ -1,10 +1,10 @@
 import type { SettingsKind } from '../../systems/setting.ts';
 import { editDistance } from '../../units/expectation.ts';
 import type { Line, SettingsSection } from './section.ts';
-import { type Place, plain } from './tree.ts';
+import { type Place, normalizeSettingName } from './tree.ts';
 
 /** A key that has no effect because it is misspelled or in the wrong place. */
-export interface Misspelled {
+export interface Misspelling {
   readonly setting: string;
   /** The key that the author probably intended. */
   readonly meant: string;
@@ -18,7 +18,7 @@ const minNameLength = 8;
 const maxEditDistance = 2;
 
 /** Finds the keys that are misplaced, or are unknown but resemble a known setting. Each is reported once. */
-export function misspelledIn(sections: readonly SettingsSection[]): readonly Misspelled[] {
+export function findMisspellings(sections: readonly SettingsSection[]): readonly Misspelling[] {
   // `kind.others` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
   const checkableSections = sections.filter(({ kind }) => kind.others !== undefined);
   const validKeys = new Set(
@@ -27,12 +27,12 @@ export function misspelledIn(sections: readonly SettingsSection[]): readonly Mis
     ),
   );
   const misplaced = sections.flatMap((section) =>
-    section.lines.flatMap(({ label, place, belongs }): Misspelled[] =>
+    section.lines.flatMap(({ label, place, belongs }): Misspelling[] =>
       belongs === undefined ? [] : [{ setting: label, meant: belongs, place, section }],
     ),
   );
   const typos = checkableSections.flatMap((section) =>
-    section.lines.flatMap(({ setting, name, label, place }): Misspelled[] => {
+    section.lines.flatMap(({ setting, name, label, place }): Misspelling[] => {
       if (setting !== undefined || validKeys.has(keyOf(place, label))) return [];
       const meant = findNearestSetting(section.kind, name);
       return meant === undefined ? [] : [{ setting: label, meant, place, section }];
@@ -50,9 +50,9 @@ const ignoredKeysByKind = new Map<SettingsKind, ReadonlySet<string>>();
 /** Whether a key is valid for the configured program, even if the planner does not use it. */
 function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
   if (setting !== undefined) return true;
-  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.others ?? []).map(plain));
+  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.others ?? []).map(normalizeSettingName));
   ignoredKeysByKind.set(kind, ignoredKeys);
-  return ignoredKeys.has(plain(name));
+  return ignoredKeys.has(normalizeSettingName(name));
 }
 
 function isNear(name: string, candidate: string): boolean {

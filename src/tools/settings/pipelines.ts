@@ -1,5 +1,5 @@
 import type { SettingInput } from '../../systems/setting.ts';
-import { evaluate, type Links, type SectionEvaluation, withoutImpossible } from './evaluate.ts';
+import { evaluate, type Links, type SectionEvaluation, flagOutOfRange } from './evaluate.ts';
 import type { SettingsSection } from './section.ts';
 
 /** A source with what it refers to, and at most one of the functions that consume it. */
@@ -54,7 +54,7 @@ export function listPipelines(
     const topics = follow(own, 'topic');
     const deadLetters = follow(own, 'dead letter');
     const evaluations = new Set([
-      isDeadLetter(section, links) ? withoutImpossible(evaluateAsSource(section, links)) : source,
+      isDeadLetter(section, links) ? flagOutOfRange(evaluateAsSource(section, links)) : source,
       ...own.slice(1).flatMap((each) => bySection.get(each) ?? []),
       ...follow(own, 'function'),
       ...topics,

@@ -29,10 +29,10 @@ import type { SettingsValue } from '../../profile/index.ts';
 import { collectSystemDefaults } from '../../profile/system-defaults.ts';
 import { findSettingNames, findSystem } from '../../systems/index.ts';
 import type { Alternative } from './alternatives.ts';
-import { filledBy } from './links.ts';
+import { inferSectionInputs } from './links.ts';
 import type { Merged } from './merge.ts';
-import type { Misspelled } from './misspelled.ts';
-import { isPossible, type Links, listOpenInputs } from './evaluate.ts';
+import type { Misspelling } from './misspelled.ts';
+import { isInValidRange, type Links, listOpenInputs } from './evaluate.ts';
 import { type SettingsSection } from './section.ts';
 
 /** The profile inputs that come from configuration files, by input path. */
@@ -42,11 +42,11 @@ export type SettingsLayer = ReadonlyMap<string, SettingsValue>;
  * Builds the layer from the merged values of the chosen queues and clients. Each input records its setting and line.
  * The layer also has the inputs that the sections imply, such as `source.system`.
  */
-export function layerOf(
+export function buildLayer(
   merged: Merged,
   chosen: readonly Alternative[],
   links: Links,
-  misspelled: readonly Misspelled[],
+  misspelled: readonly Misspelling[],
 ): SettingsLayer {
   const layer = new Map<string, SettingsValue>();
   for (const { input, value, setting, place, isDefault, store, excerpts = [] } of merged.values.values()) {
@@ -105,7 +105,7 @@ interface ImpliedInput {
  */
 function listImplied(chosen: readonly Alternative[], links: Links): readonly ImpliedInput[] {
   const rank = (section: SettingsSection): number =>
-    'consumer.framework' in filledBy(section, links) ? 2 : Number(section.kind.part !== 'consumer');
+    'consumer.framework' in inferSectionInputs(section, links) ? 2 : Number(section.kind.part !== 'consumer');
   return (
     chosen
       .flatMap(({ evaluations }) => evaluations)
@@ -113,7 +113,7 @@ function listImplied(chosen: readonly Alternative[], links: Links): readonly Imp
       .flatMap(({ section, isDeadLetter }) => (isDeadLetter === true ? [] : section))
       .toSorted((one, other) => rank(one) - rank(other))
       .flatMap((section) =>
-        Object.entries(filledBy(section, links)).map(([path, word]): ImpliedInput => ({
+        Object.entries(inferSectionInputs(section, links)).map(([path, word]): ImpliedInput => ({
           path,
           word,
           origin: { kind: 'setting', setting: section.kind.name, ...section.place },
@@ -130,11 +130,12 @@ function setInput(
   origin: Origin,
   details: Pick<SettingsValue, 'onlyWhen' | 'excerpts'> = {},
 ): void {
-  if (isPossible(path, value)) layer.set(path, { path, value, written: writtenAs(path, value), origin, ...details });
+  if (isInValidRange(path, value))
+    layer.set(path, { path, value, written: formatInputValue(path, value), origin, ...details });
 }
 
 /** Formats a value as it would be written in a profile, such as `30 s`. */
-export function writtenAs(path: string, value: InputValue): string {
+export function formatInputValue(path: string, value: InputValue): string {
   const declaration = inputAt(path);
   if (typeof value === 'number')
     return declaration?.kind === 'quantity' ? printExact(value, declaration.unit) : String(value);
@@ -177,7 +178,7 @@ const planRules = rules.filter(({ id }) => planRuleIds.has(id));
 const misspelledRule: RuleId = 'settings.misspelled';
 
 /** Creates a finding for each misspelled or misplaced key. */
-export function misspelledFindings(misspelled: readonly Misspelled[]): readonly SettingsFinding[] {
+export function reportMisspellings(misspelled: readonly Misspelling[]): readonly SettingsFinding[] {
   const level = settingsRules.find(({ id }) => id === misspelledRule)?.level ?? 'warning';
   return misspelled.map(({ setting, meant, place }) => ({
     rule: misspelledRule,
@@ -240,7 +241,7 @@ const frameworkRule: SettingsRule = {
 };
 
 /** Runs the rules that need only settings. Rules that need computed metrics are left to the plan. */
-export function findingsOf(layer: SettingsLayer): readonly SettingsFinding[] {
+export function checkSettings(layer: SettingsLayer): readonly SettingsFinding[] {
   const rulesForSettings = settingsRules.filter(({ id }) => id !== misspelledRule);
   const accessedInputs: ResolvedInput[] = [];
   const layerWithDefaults = addClientDefaults(layer);

@@ -20,7 +20,7 @@ interface UnreadSource {
 }
 
 /** Converts the result of reading configuration files to the JSON document from which every format is rendered. */
-export function settingsDocument(
+export function buildSettingsDocument(
   reading: SettingsReading,
   unread: readonly UnreadSource[],
   version: string,
@@ -71,7 +71,7 @@ const toJsonValue = (
 const maxRows = 200;
 
 /** The one-line summary, such as `4 files: 12 settings read, 2 questions, 1 without effect, 3 findings`. */
-export function settingsTitle({
+export function summarizeSettings({
   files,
   values,
   questions,
@@ -104,7 +104,7 @@ interface SourcePosition {
 const formatPosition = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
 
 /** The sections of the text and Markdown reports. */
-export function settingsReview(document: SettingsDocument): Section[] {
+export function buildSettingsSections(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
   return omitUndefined([
     findings.length === 0 ? describeChecked(document) : { title: 'Findings', blocks: groupByRule(findings) },
@@ -245,10 +245,10 @@ const noteOmittedRows = (count: number): readonly Block[] =>
 
 /** Renders the report as text for a terminal or a CI log. */
 export const renderSettingsText = (document: SettingsDocument, layout: Layout): string =>
-  renderSections(settingsTitle(document), settingsReview(document), layout);
+  renderSections(summarizeSettings(document), buildSettingsSections(document), layout);
 
 export const renderSettingsMarkdown = (document: SettingsDocument): string =>
-  markdownSections(`Settings: ${settingsTitle(document)}`, settingsReview(document));
+  markdownSections(`Settings: ${summarizeSettings(document)}`, buildSettingsSections(document));
 
 export const renderSettingsSarif = (document: SettingsDocument): string =>
   renderSarif(document.findings, document.version);
@@ -265,5 +265,5 @@ export function renderSettingsGithub(document: SettingsDocument): string {
       text: message,
     }),
   );
-  return `${[...annotations, settingsTitle(document)].join('\n')}\n`;
+  return `${[...annotations, summarizeSettings(document)].join('\n')}\n`;
 }

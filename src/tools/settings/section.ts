@@ -11,9 +11,9 @@ import {
   type SettingMapping,
   type Node,
   type Place,
-  plain,
+  normalizeSettingName,
   scalar,
-  deepest,
+  maxNestingDepth,
   unresolved,
 } from './tree.ts';
 import { inheritDefaults } from './variables/defaults.ts';
@@ -127,7 +127,7 @@ export interface SettingsSection {
 }
 
 /** The optional properties of a new section. See `SettingsSection` for their meaning. */
-export interface SectionParts {
+export interface SectionOptions {
   readonly name?: string | undefined;
   readonly ids?: readonly string[];
   readonly client?: string | undefined;
@@ -141,12 +141,14 @@ export interface SectionParts {
 const settingsByName = new Map<SettingsKind, ReadonlyMap<string, Setting>>();
 
 /** Finds the definition of a setting by any of its names, ignoring case and separators. */
-export function settingNamed(kind: SettingsKind, name: string): Setting | undefined {
+export function findSettingByName(kind: SettingsKind, name: string): Setting | undefined {
   const byName =
     settingsByName.get(kind) ??
-    new Map(kind.settings.flatMap((setting) => setting.names.map((each) => [plain(each), setting] as const)));
+    new Map(
+      kind.settings.flatMap((setting) => setting.names.map((each) => [normalizeSettingName(each), setting] as const)),
+    );
   settingsByName.set(kind, byName);
-  return byName.get(plain(name));
+  return byName.get(normalizeSettingName(name));
 }
 
 const kindsByResource = new Map(
@@ -161,12 +163,12 @@ export const kindOfResource = (type: string): SettingsKind | undefined => kindsB
 export const kindById = (id: string): SettingsKind | undefined => settingsKinds.find((kind) => kind.id === id);
 
 /** Creates a section from the mapping that holds its settings. */
-export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionParts = {}): SettingsSection {
+export function sectionOf(kind: SettingsKind, body: SettingMapping, parts: SectionOptions = {}): SettingsSection {
   const { name, client, keyCase, links } = parts;
   const label = parts.label ?? ((path) => stripBrackets(path.at(-1) ?? ''));
   const lines = listLeaves(body, []).map(({ path, labelPath, node, place }): Line => {
     const inside = stripGroupPrefix(path, kind.groups ?? []);
-    return { setting: settingNamed(kind, inside), name: inside, label: label(labelPath), node, place };
+    return { setting: findSettingByName(kind, inside), name: inside, label: label(labelPath), node, place };
   });
   const printableName = name === undefined ? undefined : safeName(name);
   return {
@@ -217,7 +219,7 @@ function parseEmbeddedJson(node: Node): Node {
 function convertJsonValue(value: unknown, place: Place, depth: number): Node {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return scalar(value, place);
   if (value === null || typeof value !== 'object') return scalar(null, place);
-  if (depth > deepest) return unresolved(`nests deeper than ${deepest} levels`, place);
+  if (depth > maxNestingDepth) return unresolved(`nests deeper than ${maxNestingDepth} levels`, place);
   if (Array.isArray(value)) {
     return { kind: 'list', items: value.map((item: unknown) => convertJsonValue(item, place, depth + 1)), place };
   }
@@ -263,7 +265,7 @@ export const safeName = (name: string): string | undefined =>
   /^[\w.$/ -]{1,120}$/.test(name) && !/pass|secret|token|credential/i.test(name) ? name : undefined;
 
 /** Keeps the entries whose key starts with `prefix`, and removes that prefix. Returns undefined if there are none. */
-export function below(body: Node, prefix: string): SettingMapping | undefined {
+export function extractPrefixedEntries(body: Node, prefix: string): SettingMapping | undefined {
   const entries = entriesOf(body).filter(({ key }) => key.startsWith(prefix) && key.length > prefix.length);
   if (entries.length === 0 || body.kind !== 'mapping') return undefined;
   return mapping(

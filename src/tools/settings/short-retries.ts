@@ -1,7 +1,7 @@
 // Recognizes in-process retries that end within seconds. The plan decides whether its window makes them irrelevant.
-import { valueOf } from './measure.ts';
+import { parseSettingValue } from './parse-value.ts';
 import type { Line, SettingsSection } from './section.ts';
-import { plain } from './tree.ts';
+import { normalizeSettingName } from './tree.ts';
 
 /** The defaults of Spring Cloud Stream's ConsumerProperties and Spring Boot's RabbitProperties. Times are in seconds. */
 const usual = { attempts: 3, first: 1, cap: 10 };
@@ -23,14 +23,16 @@ export function findShortRetry(
   const schedule = schedules[section.kind.id];
   if (schedule === undefined) return undefined;
   const findKey = ({ name }: Line): string =>
-    schedule.prefix.test(plain(name)) ? plain(name).replace(schedule.prefix, '') : '';
+    schedule.prefix.test(normalizeSettingName(name)) ? normalizeSettingName(name).replace(schedule.prefix, '') : '';
   // A deployment can override part of a packaged schedule, so the largest value of each key counts.
   const lines = all
     .filter((other) => other === section || (other.kind === section.kind && other.isDeployed !== section.isDeployed))
     .flatMap(({ otherLines = [] }) => otherLines)
     .filter((line) => keys.has(findKey(line)));
   const read = (key: string, unit: 'ms' | 'share', fallback: number): number => {
-    const values = lines.filter((line) => findKey(line) === key).map(({ node }) => Number(valueOf(node, unit)));
+    const values = lines
+      .filter((line) => findKey(line) === key)
+      .map(({ node }) => Number(parseSettingValue(node, unit)));
     return values.length === 0 ? fallback : Math.max(...values);
   };
   const attempts = Math.max(read('maxattempts', 'share', usual.attempts), read('maxretries', 'share', -1) + 1);

@@ -1,5 +1,5 @@
 // One file can describe several environments, and tell them apart by a variable. Its default is usually for development.
-import { chooseEnvironment, isForDevelopment, isStageName, leaveOpen } from './environments.ts';
+import { chooseEnvironment, isForDevelopment, isStageName, markEnvironmentDependent } from './environments.ts';
 import { folderOf, type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
 
 function listWords(node: Node): readonly string[] {
@@ -28,7 +28,7 @@ export function chooseStage(
   const [open] = possible;
   return open === undefined
     ? scalar(active[0] ?? requested.find(isStageName) ?? usual, place)
-    : leaveOpen(open, place, place);
+    : markEnvironmentDependent(open, place, place);
 }
 
 function replaceAt(node: Node, [step, ...rest]: readonly RegExp[], replace: (found: Node) => Node): Node {

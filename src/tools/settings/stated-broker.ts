@@ -4,8 +4,8 @@ import { canDeliverTo, findBroker, findSourceKind, pushesIntoQueues } from '../.
 import { findSystem } from '../../systems/index.ts';
 import { type Alternative, narrow, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
-import { readersIn } from './families.ts';
-import { familyOf, filledBy } from './links.ts';
+import { listSourcesAndConsumers } from './broker-filter.ts';
+import { findSectionBroker, inferSectionInputs } from './links.ts';
 import type { SettingsLayer } from './profile-layer.ts';
 import type { SettingsSection } from './section.ts';
 
@@ -29,7 +29,11 @@ export function findStatedBroker(stated: Layer): StatedBroker | undefined {
 }
 
 function isForeign(section: SettingsSection, { system, producer }: StatedBroker, links: Links): boolean {
-  const { 'source.system': source, 'source.kind': kind, 'producer.system': client } = filledBy(section, links);
+  const {
+    'source.system': source,
+    'source.kind': kind,
+    'producer.system': client,
+  } = inferSectionInputs(section, links);
   const isOnPath = (other: string): boolean =>
     findBroker(other) === findBroker(system) || canDeliverTo(system, { system: other, kind });
   if (section.kind.part === 'producer') {
@@ -47,7 +51,9 @@ const listFrameworkBrokers = (
   links: Links,
 ): readonly string[] =>
   sectionsIn(readers).flatMap((section) =>
-    filledBy(section, links)['consumer.framework'] === system ? (familyOf(section, links) ?? []) : [],
+    inferSectionInputs(section, links)['consumer.framework'] === system
+      ? (findSectionBroker(section, links) ?? [])
+      : [],
   );
 
 export interface OwnParts {
@@ -60,11 +66,11 @@ export interface OwnParts {
 
 /** Removes the queues, clients and servers of other brokers. Tables and the settings of a database remain. */
 export function keepBroker(parts: Parts, broker: StatedBroker, names: ReadonlySet<string>, links: Links): OwnParts {
-  const selected = narrow(readersIn(parts), names);
+  const selected = narrow(listSourcesAndConsumers(parts), names);
   const brokers = listFrameworkBrokers(broker, selected, links);
   const applies = (section: SettingsSection): boolean =>
     !isForeign(section, broker, links) &&
-    (brokers.length === 0 || [undefined, ...brokers].includes(familyOf(section, links)));
+    (brokers.length === 0 || [undefined, ...brokers].includes(findSectionBroker(section, links)));
   // A stream can have a dead-letter queue on another broker.
   const findForeign = ({ evaluations }: Alternative): SettingsSection | undefined =>
     evaluations.find(({ section, isDeadLetter }) => isDeadLetter !== true && !applies(section))?.section;

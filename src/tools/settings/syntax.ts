@@ -1,7 +1,7 @@
 // Decodes a configuration file, detects its syntax, and calls the parser for that syntax.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { settingsKinds } from '../../systems/settings-registry.ts';
-import { mostBytes, type Node, refuse } from './tree.ts';
+import { maxFileBytes, type Node, rejectFile } from './tree.ts';
 import { decodeUnicode } from '../../files/unicode.ts';
 
 /** A configuration file. `name` is its path as messages print it. */
@@ -23,11 +23,11 @@ export interface SettingsFile {
  * Decodes a file as UTF-8 or UTF-16, or as Latin-1 if its format allows that, and converts line endings to `\n`.
  * @throws InputError if the file is too large or has an unsupported encoding.
  */
-export function textOfFile({ name, bytes }: SettingsFile): string {
-  if (bytes.length > mostBytes) {
-    refuse(
+export function decodeFile({ name, bytes }: SettingsFile): string {
+  if (bytes.length > maxFileBytes) {
+    rejectFile(
       { file: name, line: 1 },
-      `is larger than ${mostBytes / 1024 / 1024} MiB, the limit for a configuration file`,
+      `is larger than ${maxFileBytes / 1024 / 1024} MiB, the limit for a configuration file`,
     );
   }
   const text = decodeUnicode(bytes);
@@ -35,7 +35,7 @@ export function textOfFile({ name, bytes }: SettingsFile): string {
   if (latin1Files.test(name)) return normalizeNewlines(new TextDecoder('latin1').decode(bytes));
   const validPrefix = new TextDecoder().decode(bytes).split('\uFFFD', 1).join('');
   const line = normalizeNewlines(validPrefix).split('\n').length;
-  return refuse({ file: name, line }, 'is not valid UTF-8', 'UTF-8, or UTF-16 with a byte order mark');
+  return rejectFile({ file: name, line }, 'is not valid UTF-8', 'UTF-8, or UTF-16 with a byte order mark');
 }
 
 /**
@@ -143,7 +143,7 @@ export const syntaxTitles: readonly string[] = Object.values(syntaxes).map(({ ti
  * Returns the id of a file's syntax, or undefined if none matches. Unmistakable content is checked first, then the file
  * extension, then the heuristics.
  */
-export function syntaxOf(name: string, text: string): string | undefined {
+export function detectSyntax(name: string, text: string): string | undefined {
   const base = name.slice(name.lastIndexOf('/') + 1).toLowerCase();
   let significantLines: readonly string[] | undefined;
   const sample: FileSample = {
@@ -175,7 +175,7 @@ export const readSyntax = async (syntax: string, text: string, file: string): Pr
  * Builds a regular expression that allows any separator, or none, between the words of a name. For example, the pattern
  * for `max.poll.records` also matches `max_poll_records` and `maxpollrecords`.
  */
-export const anySeparator = (name: string): string =>
+export const toLoosePattern = (name: string): string =>
   name
     .split(/[^A-Za-z0-9]+/)
     .filter(Boolean)
@@ -201,7 +201,7 @@ const settingsMarkers = new RegExp(
         ...resources.map((resource) =>
           resource.includes('/') ? (resource.split('/')[0] ?? '').replaceAll('.', '\\.') : resource,
         ),
-        ...[...identifyingKeys, ...below].map(anySeparator),
+        ...[...identifyingKeys, ...below].map(toLoosePattern),
       ]),
     ),
   ].join('|'),
@@ -209,24 +209,24 @@ const settingsMarkers = new RegExp(
 );
 
 /** Whether a text may contain relevant settings. Most files in a repository do not, and need not be parsed. */
-export const holdsSettings = (text: string): boolean => settingsMarkers.test(text);
+export const mentionsSettings = (text: string): boolean => settingsMarkers.test(text);
 
 /**
  * Rejects a file of unknown syntax if it mentions relevant settings. If the file were skipped silently, the user would
  * take the absence of findings to mean that it has no problems.
  */
-export function refuseUnknown(name: string, text: string): void {
-  if (!holdsSettings(text)) return;
-  refuse({ file: name, line: findFirstMarkerLine(text) }, 'has an unsupported syntax', syntaxTitles.join(', '));
+export function rejectUnknownSyntax(name: string, text: string): void {
+  if (!mentionsSettings(text)) return;
+  rejectFile({ file: name, line: findFirstMarkerLine(text) }, 'has an unsupported syntax', syntaxTitles.join(', '));
 }
 
 const findFirstMarkerLine = (text: string): number =>
   text.slice(0, settingsMarkers.exec(text)?.index).split('\n').length;
 
 /** Rejects a Bicep file with relevant settings. Bicep is not parsed, but the JSON that its compiler emits is. */
-export function refuseBicep(name: string, text: string): void {
-  if (!name.endsWith('.bicep') || !holdsSettings(text)) return;
-  refuse(
+export function rejectBicep(name: string, text: string): void {
+  if (!name.endsWith('.bicep') || !mentionsSettings(text)) return;
+  rejectFile(
     { file: name, line: findFirstMarkerLine(text) },
     'is a Bicep file, which must be compiled first',
     `the JSON output of \`bicep build ${quoteForShell(name)}\``,

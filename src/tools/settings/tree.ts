@@ -150,17 +150,17 @@ export function at(node: Node | undefined, ...path: readonly string[]): Node | u
 }
 
 /** Returns the value at a path of keys, ignoring case and separators: `QueueName` matches `queue_name`. */
-export function loosely(node: Node | undefined, ...path: readonly string[]): Node | undefined {
+export function findIgnoringCase(node: Node | undefined, ...path: readonly string[]): Node | undefined {
   let current = node;
   for (const key of path) {
     if (current?.kind !== 'mapping') return undefined;
-    current = current.entries.findLast((entry) => plain(entry.key) === plain(key))?.value;
+    current = current.entries.findLast((entry) => normalizeSettingName(entry.key) === normalizeSettingName(key))?.value;
   }
   return current;
 }
 
 /** Converts a name to lower case and removes its separators, so that its different spellings compare equal. */
-export const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+export const normalizeSettingName = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
 
 export const textOf = (node: Node | undefined): string | undefined =>
   node?.kind === 'scalar' && node.value !== null ? String(node.value) : undefined;
@@ -175,28 +175,28 @@ export const itemsOf = (node: Node | undefined): readonly Node[] => {
 };
 
 /** Yields every mapping in a tree, parents first, with its key path and the location of its key or list item. */
-export function* mappings(
+export function* walkMappings(
   node: Node,
   keyPath: readonly string[] = [],
   place: Place = node.place,
 ): Generator<readonly [SettingMapping, readonly string[], Place]> {
   if (node.kind === 'list') {
-    for (const item of node.items) yield* mappings(item, keyPath, item.place);
+    for (const item of node.items) yield* walkMappings(item, keyPath, item.place);
   }
   if (node.kind !== 'mapping') return;
   yield [node, keyPath, place];
-  for (const entry of node.entries) yield* mappings(entry.value, [...keyPath, entry.key], entry.place);
+  for (const entry of node.entries) yield* walkMappings(entry.value, [...keyPath, entry.key], entry.place);
 }
 
 /** The maximum file size. It is far above that of a hand-written configuration, and larger files are rejected. */
-export const mostBytes = 4 * 1024 * 1024;
+export const maxFileBytes = 4 * 1024 * 1024;
 /** The maximum number of keys and list items in a file, after YAML aliases are expanded. */
 const maxNodes = 100_000;
 /** The maximum nesting depth of mappings, lists and expressions. */
-export const deepest = 64;
+export const maxNestingDepth = 64;
 
 /** Throws an `InputError` for a location. The message must not quote the file, which may contain a password. */
-export function refuse(place: Place, message: string, expected = 'a valid configuration file'): never {
+export function rejectFile(place: Place, message: string, expected = 'a valid configuration file'): never {
   throw new InputError([{ place: `${place.file}:${place.line}`, position: place, message, expected }]);
 }
 
@@ -213,8 +213,8 @@ export class NodeLimit {
 
   spend(line: number, depth: number): void {
     this.#nodes += 1;
-    if (this.#nodes > maxNodes) refuse({ file: this.#file, line }, `has more than ${maxNodes} values`);
-    if (depth > deepest) refuse({ file: this.#file, line }, `nests deeper than ${deepest} levels`);
+    if (this.#nodes > maxNodes) rejectFile({ file: this.#file, line }, `has more than ${maxNodes} values`);
+    if (depth > maxNestingDepth) rejectFile({ file: this.#file, line }, `nests deeper than ${maxNestingDepth} levels`);
   }
 }
 

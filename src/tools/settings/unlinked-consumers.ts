@@ -4,7 +4,7 @@ import { lambdaMappingKind, sqsQueueKind } from '../../systems/sqs-settings.ts';
 import { toTrace } from './add-unread.ts';
 import { type Alternative, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
-import { familyOf } from './links.ts';
+import { findSectionBroker } from './links.ts';
 import type { UnreadSetting } from './section.ts';
 import { entriesOf, listOf, type Node } from './tree.ts';
 
@@ -31,7 +31,7 @@ export class UnlinkedConsumers {
       const [head] = alternative.heads;
       const line = head?.lines.find(({ setting }) => setting?.refers === 'queue');
       if (head?.kind !== lambdaMappingKind || !head.block || !line || line.node.kind === 'scalar') return [];
-      if (familyOf(head, links) !== 'sqs') return [];
+      if (findSectionBroker(head, links) !== 'sqs') return [];
       const values = sectionsIn([alternative]).flatMap(({ lines }) => lines.filter(({ setting }) => setting));
       const entry = {
         setting: line.label,

@@ -3,12 +3,12 @@ import { findAffectedInput, findOnlyConsequence } from '../../systems/delivery-k
 import type { SettingInput } from '../../systems/setting.ts';
 import { printQuantity } from '../../units/index.ts';
 import { type Links, type SectionEvaluation, viewOf } from './evaluate.ts';
-import { filledBy } from './links.ts';
-import { misspelledIn } from './misspelled.ts';
+import { inferSectionInputs } from './links.ts';
+import { findMisspellings } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { nameOnly } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
-import { isEmpty, listOf, type Node, plain, textOf } from './tree.ts';
+import { isEmpty, listOf, type Node, normalizeSettingName, textOf } from './tree.ts';
 import { listOtherwise } from './variables/defaults.ts';
 
 /** The variables of a process are those of all its libraries. */
@@ -21,9 +21,9 @@ function listUnknownKeys({ kind, lines, otherLines = [] }: SettingsSection, know
   const disabled = unknown.flatMap(({ name, node }) =>
     textOf(node) === 'false' ? (/^(.+\.)enabled$/i.exec(name)?.[1] ?? []) : [],
   );
-  const groups = kind.part === 'store' ? [] : (kind.groups ?? []).map(plain);
+  const groups = kind.part === 'store' ? [] : (kind.groups ?? []).map(normalizeSettingName);
   return unknown.flatMap(({ name, label, node, place }): UnreadSetting[] => {
-    if (node.kind === 'unresolved' && groups.includes(plain(name)))
+    if (node.kind === 'unresolved' && groups.includes(normalizeSettingName(name)))
       return [{ setting: label, place, reason: node.why }];
     const input = isEmpty(node) ? undefined : findAffectedInput(kind, name, textOf(node));
     if (input === undefined || disabled.some((prefix) => name.startsWith(prefix))) return [];
@@ -136,7 +136,7 @@ const listUnresolved = ({ section, questions }: SectionEvaluation): UnreadSettin
 /** A plan takes the replay delay of a log from its retention, and no input can say that it has none. */
 const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Links): UnreadSetting[] =>
   unlimited
-    .filter(({ input }) => input === 'source.retention' && filledBy(section, links)['source.kind'] === 'log')
+    .filter(({ input }) => input === 'source.retention' && inferSectionInputs(section, links)['source.kind'] === 'log')
     .map(({ setting, place }) => ({
       setting,
       place,
@@ -172,7 +172,7 @@ export function listSilent({ section, questions, values }: SectionEvaluation): r
 export type UnreadFinder = (evaluation: SectionEvaluation) => readonly UnreadSetting[];
 
 export function createUnreadFinder(sections: readonly SettingsSection[], links: Links): UnreadFinder {
-  const misspelled = new Set(misspelledIn(sections).map(({ place }) => place));
+  const misspelled = new Set(findMisspellings(sections).map(({ place }) => place));
   const known = new Set(
     sections.flatMap(({ lines }) =>
       lines.flatMap(({ setting, node, place }) => (setting !== undefined || misspelled.has(place) ? node : [])),

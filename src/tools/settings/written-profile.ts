@@ -17,7 +17,7 @@ const headerComment = ` A dedup-planner profile generated from configuration fil
  * Renders a new YAML profile. Comments give the setting and location of each value, and list the open questions. The
  * profile gives the same plan as the configuration files do.
  */
-export function writtenProfile({ layer, questions, conflicts }: SettingsReading): string {
+export function renderNewProfile({ layer, questions, conflicts }: SettingsReading): string {
   const root = new YAMLMap();
   const inputs = listDeclaredInputs(layer);
   for (const input of inputs) if (applies(layer, input.path)) insertValue(root, input.path.split('.'), input);
@@ -43,7 +43,7 @@ export function writtenProfile({ layer, questions, conflicts }: SettingsReading)
 }
 
 /** Updates an existing profile with the values from configuration files. The rest of its text is unchanged. */
-export function updatedProfile({ name, text }: ProfileText, { layer }: SettingsReading): string {
+export function updateProfileText({ name, text }: ProfileText, { layer }: SettingsReading): string {
   const sourceKind = findSourceKind((path) => layer.get(path));
   // A new key is inserted at the top of its YAML mapping, so the inputs are written in reverse order.
   return listDeclaredInputs(layer)

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { planSchema } from '../../../src/documents/plan.ts';
-import { writtenAs } from '../../../src/tools/settings/profile-layer.ts';
+import { formatInputValue } from '../../../src/tools/settings/profile-layer.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { sampleCases } from '../../sample-cases.ts';
@@ -55,7 +55,7 @@ async function listFixes(files: Files): Promise<readonly (readonly string[])[]> 
   const { findings } = v.parse(planSchema, JSON.parse(stdout));
   return findings
     .flatMap(({ fix }) => fix?.options.slice(0, 1) ?? [])
-    .map((option) => option.map(({ input, value }) => `--set=${input}=${writtenAs(input, value)}`));
+    .map((option) => option.map(({ input, value }) => `--set=${input}=${formatInputValue(input, value)}`));
 }
 
 describe('following our advice is no regression', () => {
@@ -145,7 +145,7 @@ describe('the review comment names the edited file', () => {
     'for the setting $name, which the profile overrides',
     async (sample) => {
       const { input, value } = sample;
-      const line = `${input}: ${writtenAs(input, value)}`;
+      const line = `${input}: ${formatInputValue(input, value)}`;
       const [text = ''] = listOtherTexts(sample);
       const { comment } = await review(addToProfile(sample.files, line), addToProfile(sample.write(text), line));
       expect(comment).toContain(sample.file);

@@ -3,7 +3,7 @@ import { inputAt } from '../../../src/model/inputs/index.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { InputValue, Profile, ResolvedInput } from '../../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
-import { plain } from '../../../src/tools/settings/tree.ts';
+import { normalizeSettingName } from '../../../src/tools/settings/tree.ts';
 import type { Setting, SettingsKind } from '../../../src/systems/setting.ts';
 import { settingsKinds } from '../../../src/systems/settings-registry.ts';
 import { type Given, nothing, profileOf } from '../../model/given.ts';
@@ -141,7 +141,11 @@ function* filesWith(kind: SettingsKind, name: string, value: string): Generator<
 
 /** A label may leave out what stands above a name, or say more of it. */
 const isNamed = ({ names }: Setting, label: string): boolean =>
-  names.some((name) => plain(label).endsWith(plain(name)) || plain(name).endsWith(plain(label)));
+  names.some(
+    (name) =>
+      normalizeSettingName(label).endsWith(normalizeSettingName(name)) ||
+      normalizeSettingName(name).endsWith(normalizeSettingName(label)),
+  );
 
 async function isFilled(kind: SettingsKind, setting: Setting, input: string): Promise<boolean> {
   for (const name of setting.names) {

@@ -4,7 +4,7 @@ import { applies } from '../../../src/model/inputs/profile.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { loadProfile, type ProfileRequest, type ProfileSources } from '../../../src/profile/index.ts';
 import { type SettingsFile } from '../../../src/tools/settings/index.ts';
-import { writtenProfile } from '../../../src/tools/settings/written-profile.ts';
+import { renderNewProfile } from '../../../src/tools/settings/written-profile.ts';
 import { caseNames, filesOfCase } from './read-files.ts';
 import { readSettings } from './read-settings.ts';
 import { cloudSpellings } from './spellings/cloud.ts';
@@ -52,7 +52,7 @@ const all: readonly (readonly [name: string, files: readonly SettingsFile[]])[] 
 describe('a written profile gives the same plan as the files that it was generated from', () => {
   test.each(sampleCases(all, 3))('%s', async (_name, files) => {
     const reading = await readSettings(files);
-    const text = writtenProfile(reading);
+    const text = renderNewProfile(reading);
     // A profile of only comments cannot be loaded. Its settings must then leave the plan unchanged.
     // Files that name no broker rule out stored offsets, whereas a profile without one is taken to describe a log.
     const flags =

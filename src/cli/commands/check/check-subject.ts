@@ -33,7 +33,7 @@ import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
-import { type Configuration, refuseConflicts, requestSettings } from '../../profile/settings-files.ts';
+import { type Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
@@ -169,7 +169,7 @@ async function planSubject(
     checker.sources,
     (note) => checker.notes.add(note),
   );
-  if (variant !== undefined) refuseConflicts(variant, profile);
+  if (variant !== undefined) rejectConflicts(variant, profile);
   return plan(profile, { comparison: false });
 }
 

@@ -12,7 +12,7 @@ import { costFlags, fromFlag, fullFlag, type CostArguments, readCostFlags, repor
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
-import { Configuration, refuseConflicts, requestSettings } from '../../profile/settings-files.ts';
+import { Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { runReport } from '../../report-steps.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
 
@@ -135,7 +135,7 @@ async function readPlans(
     'preset' in text ? {} : basePlan.savedBy === undefined ? { profile: text } : { base: basePlan.profile };
   const variant = await new Configuration(args, io, sources).selectVariant(baseRequest);
   const profile = loadProfile({ ...requestSettings(variant), base: basePlan.profile }, sources);
-  if (variant !== undefined) refuseConflicts(variant, profile);
+  if (variant !== undefined) rejectConflicts(variant, profile);
   const name = `${basePlan.name} with ${args.from.map(labelSource).join(', ')}`;
   return { base: basePlan, head: snapshotPlan(name, plan(profile)) };
 }

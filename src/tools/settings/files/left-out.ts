@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import type { Fault } from '../../../errors/input-error.ts';
 import { findEnvironment } from '../environments.ts';
 import { mentionsBroker } from '../shapes/connections.ts';
-import { holdsSettings, type SettingsFile } from '../syntax.ts';
+import { mentionsSettings, type SettingsFile } from '../syntax.ts';
 import { classifyCopy } from './copies.ts';
 
 const fixtures = /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\//;
@@ -75,7 +75,7 @@ export function leaveOut(
     (looksLikeCompose(path, text) ? 'Compose' : isForTests ? 'test' : undefined);
   if (what === undefined) return undefined;
   const message = `a ${what} file may not describe production. To read it, pass its path`;
-  return holdsSettings(text) || mentionsBroker(text) ? [{ place: name, message }] : [];
+  return mentionsSettings(text) || mentionsBroker(text) ? [{ place: name, message }] : [];
 }
 
 /** The same for a backup or an example below `root`. */
@@ -84,6 +84,6 @@ export function leaveOutCopy({ name, bytes }: SettingsFile, path: string, root: 
   if (what === undefined) return undefined;
   const text = new TextDecoder().decode(bytes);
   const isRelevant =
-    holdsSettings(text) || mentionsBroker(text) || /\b(?:create|alter) table\b/i.test(text) || name.includes('.tf');
+    mentionsSettings(text) || mentionsBroker(text) || /\b(?:create|alter) table\b/i.test(text) || name.includes('.tf');
   return isRelevant ? [{ place: name, message: `looks like ${what}. To read it, pass its path` }] : [];
 }

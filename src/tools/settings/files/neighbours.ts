@@ -4,8 +4,8 @@ import { basename, dirname, extname, join } from 'node:path';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { isLoaded } from '../shapes/terraform-variables.ts';
-import { mostBytes } from '../tree.ts';
-import { noSettings } from './search.ts';
+import { maxFileBytes } from '../tree.ts';
+import { nonConfigurationFiles } from './search.ts';
 
 /** A file that can override another one, and the environment in which it does. */
 export interface Neighbour {
@@ -38,10 +38,10 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
 export function listNeighbours(path: string): readonly Neighbour[] {
   try {
     const status = lstatSync(path);
-    if (!status.isFile() || status.size > mostBytes) return [];
+    if (!status.isFile() || status.size > maxFileBytes) return [];
     const text = readFileSync(path, 'utf8');
     return readdirSync(dirname(path), { withFileTypes: true })
-      .filter((entry) => entry.isFile() && !noSettings.test(entry.name))
+      .filter((entry) => entry.isFile() && !nonConfigurationFiles.test(entry.name))
       .flatMap(({ name }) => {
         const neighbour = describeNeighbour(basename(path), text, name);
         return neighbour === undefined ? [] : { ...neighbour, path: join(dirname(path), name) };

@@ -10,7 +10,7 @@ import { isDatabaseUrl } from '../../connections/database-url.ts';
 import { Cache } from '../cache.ts';
 import { isStageName } from '../environments.ts';
 import { findStatedBroker } from '../stated-broker.ts';
-import { partsOf } from './search.ts';
+import { splitOperand } from './search.ts';
 import { FileCache } from './settings-files.ts';
 import { readSettingsSources, type SettingsSources, type SourceContext } from './settings-sources.ts';
 
@@ -108,7 +108,7 @@ export class ProfileSettings {
     const directory = dirname(resolve(this.#cwd, heading.position?.file ?? '.'));
     if (isDatabaseUrl(heading.text) || heading.text === '-' || /\p{Cc}/u.test(heading.text))
       throw reject(heading, 'takes only paths. To read a database or standard input, use --from');
-    const { path, name: written } = partsOf(heading.text, directory);
+    const { path, name: written } = splitOperand(heading.text, directory);
     const name = select(written);
     // A baseline would otherwise read the files of the change.
     if (isAbsolute(path)) throw reject(heading, 'must be relative to this file');
@@ -116,7 +116,7 @@ export class ProfileSettings {
     const shown = target === start ? '.' : displayName(target, start);
     const operand = shown === '-' || isDatabaseUrl(shown) ? `./${shown}` : shown;
     const selection = name === undefined ? operand : `${operand}#${name}`;
-    const { path: searched } = partsOf(selection, cwd);
+    const { path: searched } = splitOperand(selection, cwd);
     const isOwn = (file: string): boolean => isInRepository(resolveLinks(file), root);
     const { isConfined } = this.#confined.get([searched, root], () => ({
       isConfined: isOwn(resolve(cwd, searched)) && cache.listFiles(searched, cwd).every((file) => isOwn(file.path)),

@@ -1,8 +1,8 @@
 // Decides whether a file that could not be parsed can change a plan. This is stricter than the test of what to parse.
 import { settingsKinds } from '../../../systems/settings-registry.ts';
-import { settingNamed } from '../section.ts';
-import { anySeparator, type SettingsFile } from '../syntax.ts';
-import { mostBytes } from '../tree.ts';
+import { findSettingByName } from '../section.ts';
+import { toLoosePattern, type SettingsFile } from '../syntax.ts';
+import { maxFileBytes } from '../tree.ts';
 import { removeComments } from '../variables/assignments.ts';
 import { decodeUnicode } from '../../../files/unicode.ts';
 
@@ -12,10 +12,10 @@ const configurationNames =
 
 const keys = settingsKinds.flatMap((kind) =>
   (kind.identifyingKeys ?? []).map((key) => ({
-    pattern: anySeparator(key),
+    pattern: toLoosePattern(key),
     // `applicationId` and `isolationLevel` occur in all kinds of data.
     isCommon:
-      kind.commonKeys?.includes(key) === true || (/^\w+\.\w+$/.test(key) && settingNamed(kind, key) === undefined),
+      kind.commonKeys?.includes(key) === true || (/^\w+\.\w+$/.test(key) && findSettingByName(kind, key) === undefined),
   })),
 );
 
@@ -39,7 +39,7 @@ const brokers = /kafka|rabbit|amqp|service.?bus|mass.?transit|pub.?sub|pulsar|bi
 
 export function couldAffectPlan({ name, bytes }: SettingsFile): boolean {
   // Of a file that is too large only the start is known, which is enough to tell JSON data.
-  if (configurationNames.test(name) || (bytes.length > mostBytes && !name.endsWith('.json'))) return true;
+  if (configurationNames.test(name) || (bytes.length > maxFileBytes && !name.endsWith('.json'))) return true;
   const text = removeComments(decodeUnicode(bytes) ?? new TextDecoder().decode(bytes));
   return declarations.test(text) || (commonKeys.test(text) && brokers.test(text));
 }

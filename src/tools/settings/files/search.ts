@@ -8,7 +8,7 @@ import { marksProgram } from './left-out.ts';
 import { displayName } from '../../../files/profile-files.ts';
 
 /** File types that are not configuration. A directory search skips them, but they are read if passed by their path. */
-export const noSettings = new RegExp(
+export const nonConfigurationFiles = new RegExp(
   `\\.(?:${[
     'lock|log|map|md|mdx|rst|adoc|txt|csv|tsv|proto|xsd|xml|html?|s?css|less|svg|png|jpe?g|gif|webp|ico|pdf|woff2?',
     '[cm]?[jt]sx?|vue|svelte|java|kts?|scala|groovy|gradle|go|rs|py|rb|php|cs|fs|vb|c|h|cc|cpp|hpp|m|swift|sh|ps1|bat',
@@ -54,7 +54,7 @@ const isTestFile = (path: string): boolean =>
 /** A directory with more files than this is probably a mistake, such as the root of a disk. */
 const maxFiles = 200_000;
 
-export interface Found {
+export interface FoundFile {
   readonly path: string;
   /** The user passed the path of this file, rather than a directory or glob. Failing to read it is then an error. */
   readonly isNamed: boolean;
@@ -63,7 +63,7 @@ export interface Found {
 }
 
 /** Splits an argument such as `main.tf#orders` into a path and a name, unless a file with that whole name exists. */
-export function partsOf(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
+export function splitOperand(operand: string, cwd: string): { readonly path: string; readonly name?: string } {
   const hashIndex = operand.lastIndexOf('#');
   if (hashIndex <= 0 || existsSync(resolve(cwd, operand))) return { path: operand };
   return { path: operand.slice(0, hashIndex), name: operand.slice(hashIndex + 1) };
@@ -73,7 +73,7 @@ const globOptions = { dot: true, ignore: excludedDirectories, followSymbolicLink
 const directoryOptions = { ...globOptions, pattern: '**/*', ignore: [...excludedDirectories, ...buildAndTestPaths] };
 
 /** Lists the files for one command-line argument, which is a file, a directory or a glob. */
-export function filesOf(operand: string, cwd: string): readonly Found[] {
+export function listOperandFiles(operand: string, cwd: string): readonly FoundFile[] {
   const expansion = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });
   if (expansion.kind === 'file') return [{ path: expansion.path, isNamed: true }];
   const { kind, root, paths } = expansion;
@@ -88,7 +88,7 @@ export function filesOf(operand: string, cwd: string): readonly Found[] {
   }
   const isCandidate = (file: string): boolean =>
     // Infrastructure code, such as a CDK project, and migrations written in code are kept to be reported as not read.
-    (!noSettings.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
+    (!nonConfigurationFiles.test(file) || marksProgram(file) || isCodeMigration(displayName(file, cwd))) &&
     !isTestFile(relative(root, file));
   const realRoot = realpathSync(root);
   return paths

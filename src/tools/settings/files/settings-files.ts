@@ -5,7 +5,7 @@ import { dirname, relative } from 'node:path';
 import { type Fault, InputError } from '../../../profile/index.ts';
 import { Cache } from '../cache.ts';
 import {
-  mostBytes,
+  maxFileBytes,
   openSettings,
   type ReadingForBroker,
   type SettingsFile,
@@ -26,7 +26,7 @@ import { couldAffectPlan } from './relevance.ts';
 import { findClosestMatch } from '../../../units/index.ts';
 import { readBoundedBytes } from '../../../files/bounded-bytes.ts';
 import { readBoundedText, displayName, recordFileRead, describeReadError } from '../../../files/profile-files.ts';
-import { filesOf, type Found, noSettings, partsOf } from './search.ts';
+import { listOperandFiles, type FoundFile, nonConfigurationFiles, splitOperand } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
 import { hashFiles } from '../excerpts.ts';
 import { findNamedEnvironment, isProduction, isStageName } from '../environments.ts';
@@ -56,14 +56,14 @@ const maxCachedFileSets = 8;
 
 /** Caches directory listings, file contents and parse results for one run of the program. */
 export class FileCache {
-  readonly #listings = new Cache<readonly Found[]>();
+  readonly #listings = new Cache<readonly FoundFile[]>();
   readonly #neighbours = new Cache<readonly Neighbour[]>();
   readonly contents = new Cache<Promise<Uint8Array>>();
   readonly opened = new Cache<Promise<OpenedFiles>>(maxCachedFileSets);
   readonly tables = new Cache<Promise<FoundTables>>();
 
-  listFiles(path: string, cwd: string): readonly Found[] {
-    return this.#listings.get([path, cwd], () => filesOf(path, cwd));
+  listFiles(path: string, cwd: string): readonly FoundFile[] {
+    return this.#listings.get([path, cwd], () => listOperandFiles(path, cwd));
   }
 
   /**
@@ -133,12 +133,12 @@ async function openFiles(
   const faults: Fault[] = [];
   const unread: Fault[] = [];
   const skipped: Fault[] = [];
-  const filesByPath = new Map<string, Found>();
+  const filesByPath = new Map<string, FoundFile>();
   const loadedFiles: SettingsFile[] = [];
   const codeMigrations: string[] = [];
   const open = async (path: string, name: string, isNamed = false): Promise<SettingsFile | undefined> => {
     try {
-      const bytes = await cache.contents.get(path, () => Promise.resolve(readBoundedBytes(path, mostBytes)));
+      const bytes = await cache.contents.get(path, () => Promise.resolve(readBoundedBytes(path, maxFileBytes)));
       recordFileRead(path, io.cwd, io.filesRead);
       return { name, bytes, isNamed };
     } catch (error) {
@@ -149,7 +149,7 @@ async function openFiles(
   for (const path of paths) {
     if (path === '-' && openStdin !== undefined) {
       const bytes = await cache.contents.get(path, async () =>
-        new TextEncoder().encode(await readBoundedText(openStdin(), mostBytes)),
+        new TextEncoder().encode(await readBoundedText(openStdin(), maxFileBytes)),
       );
       loadedFiles.push({ name: 'standard input', bytes });
       continue;
@@ -166,11 +166,11 @@ async function openFiles(
     // A file such as `cdk.json` shows that infrastructure is declared in code, which is reported as not read.
     if (marksProgram(path) && existsSync(path)) {
       skipped.push(...reportProgram(displayName(path, io.cwd)));
-      if (noSettings.test(path)) continue;
+      if (nonConfigurationFiles.test(path)) continue;
     }
     if (isCodeMigration(displayName(path, io.cwd)) && existsSync(path)) {
       codeMigrations.push(displayName(path, io.cwd));
-      if (noSettings.test(path)) continue;
+      if (nonConfigurationFiles.test(path)) continue;
     }
     const file = await open(path, displayName(path, io.cwd), isNamed);
     if (file === undefined) continue;
@@ -206,7 +206,7 @@ async function openFiles(
  * no file.
  */
 export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
-  const parts = operands.map((operand) => ({ operand, ...partsOf(operand, io.cwd) }));
+  const parts = operands.map((operand) => ({ operand, ...splitOperand(operand, io.cwd) }));
   const paths = [...new Set(parts.map(({ path }) => path))];
   const names = new Map(parts.flatMap(({ name, operand }) => (name === undefined ? [] : [[name, operand] as const])));
   const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];

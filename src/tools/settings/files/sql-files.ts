@@ -8,7 +8,7 @@ import type { SqlFile } from '../table/migration-order.ts';
 import { type History, readMigrations } from '../table/migrations.ts';
 import { findPrintedDesign, reportNoInbox, selectTables } from '../table/select-tables.ts';
 import { listInputs } from '../table/table-inputs.ts';
-import { mostBytes } from '../tree.ts';
+import { maxFileBytes } from '../tree.ts';
 import { decodeUnicode } from '../../../files/unicode.ts';
 
 interface SqlRequest {
@@ -82,14 +82,14 @@ export async function readSqlFiles(
   { tables: requests, isRequired, store, declarations }: SqlRequest,
 ): Promise<FoundTables> {
   const oversized = files
-    .filter(({ bytes }) => bytes.length > mostBytes)
+    .filter(({ bytes }) => bytes.length > maxFileBytes)
     .map(({ name }): Fault => ({
       place: name,
-      message: `is larger than ${mostBytes / 2 ** 20} MiB`,
+      message: `is larger than ${maxFileBytes / 2 ** 20} MiB`,
       expected: 'a dump without data: pg_dump --schema-only or mysqldump --no-data',
     }));
   const dialect = findDatabase(store)?.dialect;
-  const scripts = files.filter(({ bytes }) => bytes.length <= mostBytes).map(decode);
+  const scripts = files.filter(({ bytes }) => bytes.length <= maxFileBytes).map(decode);
   const histories = await readMigrations(scripts, declarations.map(decode), dialect);
   const unread = histories.flatMap((history) => history.unread);
   const foreign = histories.flatMap((history) => history.unsupported ?? []);

@@ -7,7 +7,7 @@ import { findFramework, selectSource } from '../../../systems/clients.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { lambdaMappingKind } from '../../../systems/sqs-settings.ts';
 import { isInvalidValue, listOpenInputs, type SectionEvaluation } from '../evaluate.ts';
-import { valueOf } from '../measure.ts';
+import { parseSettingValue } from '../parse-value.ts';
 import type { Candidate } from './candidates.ts';
 import { chooseMeanings, isOwnWord, listImplied } from './choose.ts';
 import { evaluateCandidate, findImpliedInputs, listUnread } from './evaluate.ts';
@@ -142,7 +142,7 @@ function findInvalid({ candidate, evaluation, values }: Reading): readonly Fault
   // In a file, an empty value and a bad value of a setting without inputs are passed over.
   const { path, text } = candidate.typed;
   const isValid = candidate.lines.every(
-    ({ setting, node }) => setting !== undefined && valueOf(node, setting.measure) !== undefined,
+    ({ setting, node }) => setting !== undefined && parseSettingValue(node, setting.measure) !== undefined,
   );
   if (text !== '' && isValid) return [];
   return [

@@ -9,7 +9,7 @@ import { settingsKinds } from '../../../systems/settings-registry.ts';
 import { findClosestMatch } from '../../../units/index.ts';
 import type { OpenQuestion } from '../evaluate.ts';
 import { findNearestSetting } from '../misspelled.ts';
-import { plain } from '../tree.ts';
+import { normalizeSettingName } from '../tree.ts';
 import type { Candidate } from './candidates.ts';
 import { findImpliedInputs } from './evaluate.ts';
 import { findStorePath, judgeFit, type SystemInputs } from './fit.ts';
@@ -91,7 +91,11 @@ export function describeUnknown(typed: FlagValue): Fault | undefined {
   const names = settingsKinds.flatMap(({ settings }) => settings.flatMap((setting) => setting.names));
   const meant =
     findClosestMatch(typed.path, near) ?? (key === undefined ? findClosestMatch(typed.path, names) : undefined);
-  if (meant === undefined || plain(meant) === plain(typed.path) || key?.endsWith(`.${meant}`) === true)
+  if (
+    meant === undefined ||
+    normalizeSettingName(meant) === normalizeSettingName(typed.path) ||
+    key?.endsWith(`.${meant}`) === true
+  )
     return undefined;
   return {
     place: locate(typed),

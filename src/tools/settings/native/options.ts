@@ -12,7 +12,7 @@ import {
   type SettingValue,
   timeSpan,
 } from '../../../systems/setting.ts';
-import { plain, scalar } from '../tree.ts';
+import { normalizeSettingName, scalar } from '../tree.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
 import type { SystemInputs } from './fit.ts';
 
@@ -58,7 +58,9 @@ function findAmong(
   settings: readonly Setting[],
 ): Candidate | undefined {
   const { path: name, text } = typed;
-  const setting = settings.find(({ names }) => names.some((each) => plain(each) === plain(name)));
+  const setting = settings.find(({ names }) =>
+    names.some((each) => normalizeSettingName(each) === normalizeSettingName(name)),
+  );
   if (setting === undefined) return undefined;
   const kind: SettingsKind = { id, name: product, system: id, part: 'consumer', settings: [setting] };
   const line = { setting, name, label: name, node: scalar(text, flagPlace), place: flagPlace };

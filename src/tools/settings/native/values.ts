@@ -1,8 +1,8 @@
 import { inputAt } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { isRangeText } from '../../../units/index.ts';
-import { valueOf } from '../measure.ts';
-import { writtenAs } from '../profile-layer.ts';
+import { parseSettingValue } from '../parse-value.ts';
+import { formatInputValue } from '../profile-layer.ts';
 import { scalar, textOf } from '../tree.ts';
 import type { Candidate } from './candidates.ts';
 import { evaluateCandidate } from './evaluate.ts';
@@ -20,13 +20,13 @@ export function readInputs(candidate: Candidate, others: readonly Candidate[]): 
   const bounds = splitRange(candidate).map((bound) => evaluateCandidate(bound, others).values);
   return (bounds[0] ?? []).flatMap(({ input, value: first }): FlagValue[] => {
     const texts = bounds.flatMap((values) =>
-      values.filter((each) => each.input === input).map(({ value }) => writtenAs(input, value)),
+      values.filter((each) => each.input === input).map(({ value }) => formatInputValue(input, value)),
     );
     if (texts.length < bounds.length || inputAt(input) === undefined) return [];
     const flag = deriveFlag(candidate, input, [...new Set(texts)].join('..'));
     const [line] = candidate.lines;
     const unit = line?.setting?.measure;
-    const isSame = line !== undefined && unit !== undefined && valueOf(line.node, unit) === first;
+    const isSame = line !== undefined && unit !== undefined && parseSettingValue(line.node, unit) === first;
     return [isSame ? { ...flag, sameValue: { unit } } : flag];
   });
 }

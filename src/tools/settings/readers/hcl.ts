@@ -7,7 +7,7 @@ import {
   mapping,
   type Node,
   type Place,
-  refuse,
+  rejectFile,
   scalar,
   textOf,
 } from '../tree.ts';
@@ -21,7 +21,7 @@ export async function readHcl(text: string, file: string): Promise<readonly Node
   const tree = parser.parse(text);
   if (tree === null) return [];
   try {
-    if (tree.rootNode.hasError) refuse({ file, line: findErrorLine(tree.rootNode) }, 'is not valid HCL');
+    if (tree.rootNode.hasError) rejectFile({ file, line: findErrorLine(tree.rootNode) }, 'is not valid HCL');
     const body = tree.rootNode.namedChildren.find((child) => child?.type === 'body');
     const builder = new TreeBuilder(file);
     return body === undefined || body === null ? [] : [builder.readBody(body, 0)];

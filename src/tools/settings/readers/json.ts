@@ -1,5 +1,14 @@
 import { type Node as Parsed, type ParseError, parseTree } from 'jsonc-parser';
-import { NodeLimit, deepest, type SettingEntry, LineStarts, mapping, type Node, refuse, scalar } from '../tree.ts';
+import {
+  NodeLimit,
+  maxNestingDepth,
+  type SettingEntry,
+  LineStarts,
+  mapping,
+  type Node,
+  rejectFile,
+  scalar,
+} from '../tree.ts';
 
 /** Parses JSON. Comments and trailing commas are allowed. */
 export function readJson(text: string, file: string): readonly Node[] {
@@ -8,7 +17,7 @@ export function readJson(text: string, file: string): readonly Node[] {
   const errors: ParseError[] = [];
   const root = parseTree(text, errors, { allowTrailingComma: true, disallowComments: false });
   const [first] = errors;
-  if (first !== undefined) refuse({ file, line: lines.lineAt(first.offset) }, 'is not valid JSON');
+  if (first !== undefined) rejectFile({ file, line: lines.lineAt(first.offset) }, 'is not valid JSON');
   if (root === undefined) return [];
   const nodeLimit = new NodeLimit(file);
   return [convertNode(root, file, lines, nodeLimit, 0)];
@@ -53,6 +62,6 @@ function rejectDeepNesting(text: string, file: string): void {
     else if (character === '"') isInString = !isInString;
     else if (!isInString && (character === '[' || character === '{')) depth += 1;
     else if (!isInString && (character === ']' || character === '}')) depth -= 1;
-    if (depth > deepest) refuse({ file, line }, `nests deeper than ${deepest} levels`);
+    if (depth > maxNestingDepth) rejectFile({ file, line }, `nests deeper than ${maxNestingDepth} levels`);
   }
 }

@@ -1,4 +1,4 @@
-import { NodeLimit, type SettingEntry, mapping, type Node, refuse, scalar } from '../tree.ts';
+import { NodeLimit, type SettingEntry, mapping, type Node, rejectFile, scalar } from '../tree.ts';
 
 /** Parses the `NAME=value` lines of a `.env` file. Quoted values and a leading `export` are allowed. */
 export function readEnvironment(text: string, file: string): readonly Node[] {
@@ -74,7 +74,7 @@ function readEntries(
     const pair = read(line, place.line);
     if (pair === undefined) return [];
     nodeLimit.spend(place.line, 1);
-    if (line.length > 1_000_000) refuse(place, 'has a line longer than a million characters');
+    if (line.length > 1_000_000) rejectFile(place, 'has a line longer than a million characters');
     return [{ key: pair[0], place, value: scalar(pair[1], place) }];
   });
   return entries.length === 0 ? [] : [mapping(entries, { file, line: entries[0]?.place.line ?? 1 })];

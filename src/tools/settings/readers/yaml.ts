@@ -8,7 +8,16 @@ import {
   type Node as Parsed,
   parseAllDocuments,
 } from 'yaml';
-import { NodeLimit, deepest, type SettingEntry, mapping, type Node, type Place, refuse, scalar } from '../tree.ts';
+import {
+  NodeLimit,
+  maxNestingDepth,
+  type SettingEntry,
+  mapping,
+  type Node,
+  type Place,
+  rejectFile,
+  scalar,
+} from '../tree.ts';
 
 const fenceMessage = 'contains a Markdown code fence; keep only the lines inside it';
 
@@ -31,8 +40,8 @@ export function readYaml(text: string, file: string): readonly Node[] {
     const error = document.errors.find(({ code }) => code !== 'BAD_SCALAR_START');
     if (error !== undefined) {
       const fence = text.search(/^(?:```|~~~)/m);
-      if (fence >= 0) refuse({ file, line: lineCounter.linePos(fence).line }, fenceMessage);
-      refuse(
+      if (fence >= 0) rejectFile({ file, line: lineCounter.linePos(fence).line }, fenceMessage);
+      rejectFile(
         { file, line: lineCounter.linePos(error.pos[0]).line },
         error.code === 'TAB_AS_INDENT' ? 'is indented with a tab; YAML requires spaces' : 'is not valid YAML',
       );
@@ -81,7 +90,7 @@ class TreeBuilder {
     if (!isScalar(parsed)) return scalar(null, place);
     const { value, source } = parsed;
     if (parsed.type === 'PLAIN' && /^[a-z][\w.-]*:\u00A0\S+$/.test(source ?? ''))
-      refuse(place, 'has a no-break space after a key; replace it with a space');
+      rejectFile(place, 'has a no-break space after a key; replace it with a space');
     if (typeof value === 'bigint') return scalar(Number(value), place);
     // Most programs still read YAML 1.1, where 1_000 is a number.
     if (parsed.type === 'PLAIN' && /^[-+]?\d+(?:_\d+)+$/.test(source ?? ''))
@@ -120,12 +129,12 @@ function rejectDeepNesting(text: string, file: string): void {
     const dashes = /^[\s-]*/.exec(line)?.[0] ?? '';
     brackets += (line.match(/[[{]/g)?.length ?? 0) - (line.match(/[\]}]/g)?.length ?? 0);
     const indents = dashes.replaceAll(/[^-]/g, '').length;
-    if (indents > deepest && !/^-{3,}\s*$/.test(line.trim()))
-      refuse({ file, line: index + 1 }, `nests deeper than ${deepest} levels`);
-    if (dashes.length > 20 * deepest || brackets > deepest) {
-      refuse({ file, line: index + 1 }, `nests deeper than ${deepest} levels`);
+    if (indents > maxNestingDepth && !/^-{3,}\s*$/.test(line.trim()))
+      rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
+    if (dashes.length > 20 * maxNestingDepth || brackets > maxNestingDepth) {
+      rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
     }
     const flow = line.match(/^[\s[{]*/)?.[0].replaceAll(/\s/g, '').length ?? 0;
-    if (flow > deepest) refuse({ file, line: index + 1 }, `nests deeper than ${deepest} levels`);
+    if (flow > maxNestingDepth) rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
   }
 }

@@ -4,8 +4,8 @@ import { findSystem } from '../../../systems/index.ts';
 import { kafkaConsumerKind } from '../../../systems/kafka-consumers-settings.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { findBroker } from '../../../systems/brokers.ts';
-import { type Line, settingNamed, type SettingsSection } from '../section.ts';
-import { at, itemsOf, mappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
+import { type Line, findSettingByName, type SettingsSection } from '../section.ts';
+import { at, itemsOf, walkMappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
 import { nameOnly } from './placeholders.ts';
 
 const connection = (system: string, name: string, source: 'queue' | 'log'): SettingsKind => ({
@@ -84,7 +84,7 @@ export function connectionSections(
       .flatMap((section) => [section, ...section.lines].map(({ place }) => place.file)),
   );
   const found = new Map<SettingsKind, SettingsSection>();
-  const all = documents.flatMap(({ node }) => [...mappings(node)]);
+  const all = documents.flatMap(({ node }) => [...walkMappings(node)]);
   for (const { text, place } of all.flatMap(([body, path]) => listAssignments(body, path))) {
     const kind = findConnection(text);
     if (kind === undefined || found.has(kind) || !addsSource(kind, text, sources)) continue;
@@ -136,10 +136,10 @@ export function reportUnusedKeys(
   const read = new Set(sections.flatMap(({ lines }) => lines.map(({ place }) => place.file)));
   const variables = documents
     .filter(({ file, disabled }) => !read.has(file) && disabled === undefined)
-    .flatMap(({ node }) => [...mappings(node)].flatMap(([body, path]) => listAssignments(body, path)))
+    .flatMap(({ node }) => [...walkMappings(node)].flatMap(([body, path]) => listAssignments(body, path)))
     .flatMap(({ text, place }) => {
       const [, label, key = ''] = /^[^=]*?\b(KAFKA_(?:CONSUMER_)?(\w+))=/.exec(text) ?? [];
-      return label === undefined || settingNamed(kafkaConsumerKind, key) === undefined ? [] : { label, place };
+      return label === undefined || findSettingByName(kafkaConsumerKind, key) === undefined ? [] : { label, place };
     });
   return [...listeners, ...variables].map(({ label, place }) => ({
     place: `${place.file}:${place.line}`,

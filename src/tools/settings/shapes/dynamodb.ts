@@ -1,6 +1,6 @@
 import type { Fault } from '../../../errors/input-error.ts';
 import { isInboxName } from '../table/select-tables.ts';
-import { at, entriesOf, mappings, type SettingEntry, type TextDocument, textOf } from '../tree.ts';
+import { at, entriesOf, walkMappings, type SettingEntry, type TextDocument, textOf } from '../tree.ts';
 import { nameOnly } from './placeholders.ts';
 
 const tableTypes =
@@ -16,7 +16,7 @@ const isForKeys = ({ key, value }: SettingEntry): boolean =>
 
 /** DynamoDB tables that are named like a dedup store. The application computes their TTL, so no file has the window. */
 export const reportDedupTables = ({ node }: TextDocument): readonly Fault[] =>
-  [...mappings(node)].flatMap(([body, path]) =>
+  [...walkMappings(node)].flatMap(([body, path]) =>
     entriesOf(body)
       .filter(({ value }) => mentionsTable(textOf(at(value, 'Type') ?? at(value, 'source')) ?? path.at(-1) ?? ''))
       .filter(isForKeys)

@@ -3,16 +3,16 @@
 import { findAffectedInput } from '../../../systems/delivery-keys.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { librdkafkaNames } from '../../../systems/kafka-consumers-settings.ts';
-import { below, type SettingsSection, sectionOf, settingNamed } from '../section.ts';
+import { extractPrefixedEntries, type SettingsSection, sectionOf, findSettingByName } from '../section.ts';
 import {
   type SettingEntry,
-  deepest,
+  maxNestingDepth,
   entriesOf,
-  loosely,
+  findIgnoringCase,
   type SettingMapping,
-  mappings,
+  walkMappings,
   type Node,
-  plain,
+  normalizeSettingName,
   textOf,
   unresolved,
 } from '../tree.ts';
@@ -41,7 +41,7 @@ export function flatSections(
   const client = clientOf(document) ?? defaultClient;
   const resolvedDocument = expandPlaceholders(withoutSpring(document), environment ?? new Map());
   const mappingSections = dropNestedDuplicates(
-    [...mappings(resolvedDocument)].flatMap(([body, path, place]) =>
+    [...walkMappings(resolvedDocument)].flatMap(([body, path, place]) =>
       findSections({ ...body, place }, path.join('.'), client, name ?? nameAbove(path)),
     ),
   );
@@ -57,12 +57,14 @@ const withoutSpring = (node: Node): Node =>
 /** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
 export function prefixedSections(body: SettingMapping, { client, name }: DocumentContext): readonly SettingsSection[] {
   const prefixes = body.entries.flatMap(({ key }) => {
-    const words = key.split('.', deepest);
-    const start = words.findIndex((_word, index) => allIdentifyingKeys.has(plain(words.slice(index).join(''))));
+    const words = key.split('.', maxNestingDepth);
+    const start = words.findIndex((_word, index) =>
+      allIdentifyingKeys.has(normalizeSettingName(words.slice(index).join(''))),
+    );
     return start > 0 ? [words.slice(0, start).join('.')] : [];
   });
   return [...new Set(prefixes)].flatMap((prefix) => {
-    const prefixedBody = below(body, `${prefix}.`);
+    const prefixedBody = extractPrefixedEntries(body, `${prefix}.`);
     if (prefixedBody === undefined) return [];
     const sections = findSections(
       { ...prefixedBody, place: prefixedBody.entries[0]?.place ?? prefixedBody.place },
@@ -100,7 +102,8 @@ function findSections(
 ): readonly SettingsSection[] {
   // Most mappings contain no identifying key or prefix, so skip them before trying each kind.
   const hasCandidateKey = body.entries.some(
-    ({ key }) => allIdentifyingKeys.has(plain(key)) || allPrefixes.some((prefix) => key.startsWith(prefix)),
+    ({ key }) =>
+      allIdentifyingKeys.has(normalizeSettingName(key)) || allPrefixes.some((prefix) => key.startsWith(prefix)),
   );
   if (!hasCandidateKey) return [];
   const sectionName = ownName(body) ?? name;
@@ -128,7 +131,10 @@ const keepBestMatches = (sections: readonly SettingsSection[]): readonly Setting
 const collectKnownNodes = ({ kind, lines }: SettingsSection): ReadonlySet<Node> =>
   new Set(
     lines.flatMap(({ setting, name, node }) =>
-      setting !== undefined || kind.identifyingKeys?.some((key) => plain(key) === plain(name)) ? [node] : [],
+      setting !== undefined ||
+      kind.identifyingKeys?.some((key) => normalizeSettingName(key) === normalizeSettingName(name))
+        ? [node]
+        : [],
     ),
   );
 
@@ -152,7 +158,9 @@ function matchKinds(
     // images accept both. In a file, keys without a prefix take precedence and the prefixed keys are not read as
     // settings.
     const prefixedBody =
-      prefix === undefined || (unprefixedBody !== undefined && !prefix.endsWith('_')) ? undefined : below(body, prefix);
+      prefix === undefined || (unprefixedBody !== undefined && !prefix.endsWith('_'))
+        ? undefined
+        : extractPrefixedEntries(body, prefix);
     if (prefixedBody === undefined)
       return unprefixedBody === undefined
         ? []
@@ -203,25 +211,28 @@ function isIdentified(
   { kind, identifyingKeys, others }: Known,
 ): boolean {
   const relevantEntries = entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
-  const names = relevantEntries.map(({ key }) => plain(key));
+  const names = relevantEntries.map(({ key }) => normalizeSettingName(key));
   if (!names.some((name) => identifyingKeys.has(name))) return false;
   const knownNames = names.filter((name) => identifyingKeys.has(name) || others.has(name));
-  const ambiguousKeys = kind.commonBelow?.test(parentPath) === true ? [] : (kind.commonKeys ?? []).map(plain);
-  const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(plain(key)));
+  const ambiguousKeys =
+    kind.commonBelow?.test(parentPath) === true ? [] : (kind.commonKeys ?? []).map(normalizeSettingName);
+  const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(normalizeSettingName(key)));
   return (
     knownNames.length > 1 ||
-    specificEntries.some(({ key }) => settingNamed(kind, key) !== undefined || canContainSettings(kind, key))
+    specificEntries.some(({ key }) => findSettingByName(kind, key) !== undefined || canContainSettings(kind, key))
   );
 }
 
 /** Finds the prefix of a key that declares a consumer but sets no input, such as `kafka-streams.application-id`. */
 const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKeys }: Known): string | undefined =>
   (kind.part === 'consumer' ? kind.prefixes : undefined)?.find((prefix) =>
-    entries.some(({ key }) => key.startsWith(prefix) && identifyingKeys.has(plain(key.slice(prefix.length)))),
+    entries.some(
+      ({ key }) => key.startsWith(prefix) && identifyingKeys.has(normalizeSettingName(key.slice(prefix.length))),
+    ),
   );
 
 const prefixesKnownSetting = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
-  entries.some(({ key }) => key.startsWith(prefix) && settingNamed(kind, key.slice(prefix.length)) !== undefined);
+  entries.some(({ key }) => key.startsWith(prefix) && findSettingByName(kind, key.slice(prefix.length)) !== undefined);
 
 /** Expands `${name}` placeholders from the document's own keys, else the environment, else their defaults. */
 function expandPlaceholders(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
@@ -272,11 +283,15 @@ function dropUnrelatedBlocks(body: SettingMapping, kind: SettingsKind): SettingM
 const canContainSettings = (kind: SettingsKind, key: string): boolean =>
   kind.groups?.includes(key) === true ||
   kind.settings.some(({ names }) =>
-    names.some((name) => plain(name).startsWith(plain(key)) && plain(name) !== plain(key)),
+    names.some(
+      (name) =>
+        normalizeSettingName(name).startsWith(normalizeSettingName(key)) &&
+        normalizeSettingName(name) !== normalizeSettingName(key),
+    ),
   );
 
 const idsOf = (body: SettingMapping): readonly string[] => {
-  const name = textOf(loosely(body, 'name'));
+  const name = textOf(findIgnoringCase(body, 'name'));
   return name === undefined ? [] : [name];
 };
 
@@ -294,7 +309,7 @@ const javaKeys = new Set([
 /** The Kafka client library that a document's keys indicate, if any. */
 export function clientOf(document: Node): string | undefined {
   if (entriesOf(document).some(({ key }) => /^spring[._]kafka[._]/i.test(key))) return 'spring-kafka';
-  for (const [body] of mappings(document)) {
+  for (const [body] of walkMappings(document)) {
     for (const { key } of body.entries) {
       const settingName = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
       if (javaKeys.has(settingName)) return 'java';

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { readPostgresConf, readRedisConf } from '../readers/lines.ts';
 import {
-  deepest,
+  maxNestingDepth,
   entriesOf,
   folderOf,
   mapping,
@@ -48,7 +48,7 @@ export class Includes {
         if (names.length === 0)
           return this.#report(entry, 'the included file was not provided, and it can override any earlier setting');
         return names.flatMap((name) =>
-          seen.has(name) || depth > deepest
+          seen.has(name) || depth > maxNestingDepth
             ? this.#report(entry, 'not followed, because the include is repeated, circular or nested too deeply')
             : read(name, depth),
         );

@@ -8,7 +8,7 @@ import {
   itemsOf,
   type SettingMapping,
   mapping,
-  mappings,
+  walkMappings,
   type Node,
   scalar,
   type TextDocument,
@@ -41,7 +41,7 @@ export function kubernetesSections(
   const kind = kindOfResource(`${group}/${type}`);
   const spec = at(node, 'spec');
   if (kind !== undefined && spec?.kind === 'mapping') return readCustomResource(kind.id, node, spec, name);
-  const containers = [...mappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
+  const containers = [...walkMappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
   return [...containers, ...springVariables(readSingleLineData(node)), ...flatSections(node, { name })];
 }
 

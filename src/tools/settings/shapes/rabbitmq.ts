@@ -1,5 +1,5 @@
 // Reads a RabbitMQ definitions export. Each queue becomes a section, which holds the settings that apply to it.
-import { valueOf } from '../measure.ts';
+import { parseSettingValue } from '../parse-value.ts';
 import { kindById, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import { at, entriesOf, itemsOf, mapping, type Node, type SettingEntry, textOf } from '../tree.ts';
 import { type DefinedQueue, findRoutes, readVhost } from './rabbitmq-routes.ts';
@@ -85,7 +85,7 @@ function listTypeEntries(queue: Node, document: Node): readonly SettingEntry[] {
 function addRetryDelay(section: SettingsSection, ttl: SettingEntry | undefined): SettingsSection {
   if (ttl === undefined) return section;
   const { key: setting, place } = ttl;
-  const seconds = valueOf(ttl.value, 'ms');
+  const seconds = parseSettingValue(ttl.value, 'ms');
   const hasRetryDelay = section.lines.some(({ name }) => name.endsWith('delayed-retry-min'));
   const reason = 'it returns messages to their queue, and only the consumer code limits how often';
   return {

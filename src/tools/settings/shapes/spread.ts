@@ -5,10 +5,10 @@ import { settingsKinds } from '../../../systems/settings-registry.ts';
 import { type SettingsSection, sectionOf } from '../section.ts';
 import {
   entriesOf,
-  loosely,
+  findIgnoringCase,
   mapping,
   type Node,
-  plain,
+  normalizeSettingName,
   type SettingEntry,
   type SettingMapping,
   textOf,
@@ -28,8 +28,8 @@ export const identifiableKinds: readonly Known[] = settingsKinds.flatMap((kind) 
     : [
         {
           kind,
-          identifyingKeys: new Set(kind.identifyingKeys.map(plain)),
-          others: new Set((kind.others ?? []).map(plain)),
+          identifyingKeys: new Set(kind.identifyingKeys.map(normalizeSettingName)),
+          others: new Set((kind.others ?? []).map(normalizeSettingName)),
         },
       ],
 );
@@ -37,7 +37,7 @@ export const identifiableKinds: readonly Known[] = settingsKinds.flatMap((kind) 
 /** The name that a section gives itself, such as its group id. A name that contains a variable is skipped. */
 export const ownName = (body: SettingMapping): string | undefined =>
   ['group.id', 'group-id', 'client.id', 'durable_name', 'name']
-    .map((key) => textOf(loosely(body, key)))
+    .map((key) => textOf(findIgnoringCase(body, key)))
     .find((text) => text !== undefined && !text.includes('$'));
 
 /** A name for a section from its parent keys: the last that is not generic, such as `orders` in `orders.consumer`. */
@@ -122,7 +122,7 @@ export function spreadSections(
       name: ownName(body) ?? name ?? groupName,
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
-    const connector = textOf(loosely(body, 'connector'));
+    const connector = textOf(findIgnoringCase(body, 'connector'));
     // Keep a declared Kafka client even if it sets nothing that is read. Skip SmallRye channels of other brokers.
     const isDeclared =
       connector?.includes('kafka') ?? section.lines.some(({ name: key }) => /^topics?$|deserializer$/.test(key));

@@ -2,18 +2,18 @@
 // always means a Spring profile.
 import {
   at,
-  deepest,
-  refuse,
+  maxNestingDepth,
+  rejectFile,
   entriesOf,
   itemsOf,
-  mappings,
+  walkMappings,
   type Node,
   type SettingEntry,
   type TextDocument,
   textOf,
   traceUnresolved,
 } from '../tree.ts';
-import { chooseEnvironment, isForDevelopment, leaveOpen } from '../environments.ts';
+import { chooseEnvironment, isForDevelopment, markEnvironmentDependent } from '../environments.ts';
 import { springText } from './placeholders.ts';
 
 /** One properties file or YAML document of an application, with its keys flattened to dotted kebab-case. */
@@ -113,7 +113,7 @@ function markProfileDependent(
         const unresolvedValue =
           baseEntry?.value.kind === 'unresolved'
             ? baseEntry.value
-            : leaveOpen(profile, entry.place, reportedEntry.place);
+            : markEnvironmentDependent(profile, entry.place, reportedEntry.place);
         values.set(key, { ...reportedEntry, value: traceUnresolved(unresolvedValue, [baseEntry?.value, entry.value]) });
       }
     }
@@ -141,7 +141,7 @@ const activeProfilesVariable = 'SPRING_PROFILES_ACTIVE';
 /** The profiles that containers are started with, except for local development. Empty if the containers disagree. */
 export function deployedProfiles(documents: readonly TextDocument[]): readonly string[] {
   const profileLists = documents.flatMap(({ node }) =>
-    [...mappings(node)].flatMap(([body]) => findActiveProfiles(body)),
+    [...walkMappings(node)].flatMap(([body]) => findActiveProfiles(body)),
   );
   const literalLists = new Set(profileLists.filter((text) => /^[\w,. -]+$/.test(text)));
   const deployedLists = [...literalLists].filter(
@@ -168,8 +168,8 @@ function conditionOf({ values }: SpringDocument): string | undefined {
   const condition = itemsOf(entry.value)
     .map((item) => textOf(item) ?? '')
     .join(' | ');
-  if (condition.replaceAll(/[^(!]/g, '').length > deepest)
-    refuse(entry.place, `has a profile expression with more than ${deepest} parentheses and negations`);
+  if (condition.replaceAll(/[^(!]/g, '').length > maxNestingDepth)
+    rejectFile(entry.place, `has a profile expression with more than ${maxNestingDepth} parentheses and negations`);
   return condition;
 }
 

@@ -2,7 +2,14 @@
 // and its `lines` are its keys with their values. In this file, "profile" always means a Spring profile.
 import { disable } from '../disabled.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
-import { kindById, type Line, type SettingsSection, sectionOf, settingNamed, type UnreadSetting } from '../section.ts';
+import {
+  kindById,
+  type Line,
+  type SettingsSection,
+  sectionOf,
+  findSettingByName,
+  type UnreadSetting,
+} from '../section.ts';
 import {
   at,
   entriesOf,
@@ -11,7 +18,7 @@ import {
   mapping,
   type Node,
   type Place,
-  plain,
+  normalizeSettingName,
   type SettingEntry,
   type SettingMapping,
   type TextDocument,
@@ -324,9 +331,13 @@ function flagMisplaced(line: Line, kind: SettingsKind): Line | undefined {
   const clientRole = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
   if (direct === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))
     return undefined;
-  if (/[._]properties[._[]/i.test(label) || direct.some((each) => plain(each) === plain(name))) return undefined;
+  if (
+    /[._]properties[._[]/i.test(label) ||
+    direct.some((each) => normalizeSettingName(each) === normalizeSettingName(name))
+  )
+    return undefined;
   // The key may omit the `.ms` suffix of the client's setting.
-  const intendedSetting = line.setting ?? settingNamed(kind, `${name}.ms`);
+  const intendedSetting = line.setting ?? findSettingByName(kind, `${name}.ms`);
   if (intendedSetting === undefined) return undefined;
   const clientKey = intendedSetting.names.find((each) => each.includes('.')) ?? name;
   const { setting: _, ...rest } = line;

@@ -6,7 +6,7 @@ import {
   listOf,
   mapping,
   type Node,
-  refuse,
+  rejectFile,
   scalar,
   type SettingEntry,
   textOf,
@@ -83,7 +83,7 @@ export function listInstances(block: Node, resolve: Resolve): readonly Instance[
   const collection = each && resolve(each);
   const isNamed = collection?.kind !== 'list' || collection.items.every(({ kind }) => kind !== 'unresolved');
   const items = (isNamed ? listItems(collection) : undefined) ?? [];
-  if (items.length > mostInstances) refuse(body.place, `has a for_each with more than ${mostInstances} entries`);
+  if (items.length > mostInstances) rejectFile(body.place, `has a for_each with more than ${mostInstances} entries`);
   if (items.length === 0) return [{ body, unevaluated: collection }];
   const rest = omit(body, 'for_each');
   return [...new Map(items.map((item) => [item.key, item])).values()].map((item) => ({

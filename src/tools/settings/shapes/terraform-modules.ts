@@ -2,11 +2,11 @@
 import { posix } from 'node:path';
 import {
   at,
-  deepest,
+  maxNestingDepth,
   entriesOf,
   folderOf,
   type Node,
-  refuse,
+  rejectFile,
   type SettingEntry,
   type TextDocument,
   textOf,
@@ -80,15 +80,19 @@ export function indexModules(
       if (target === undefined || !folders.has(target)) continue;
       if (chain.includes(target)) {
         const cycle = [...chain.slice(chain.indexOf(target)), target].map((each) => each || './').join(' → ');
-        refuse(
+        rejectFile(
           place,
           `the Terraform module "${key}" is part of a cycle: ${cycle}`,
           'modules that do not call themselves',
         );
       }
       const known = modules.get(target);
-      if (chain.length + ((known && heights.get(known)) ?? 0) > deepest)
-        refuse(place, `Terraform modules are nested deeper than ${deepest} levels`, 'fewer levels of modules');
+      if (chain.length + ((known && heights.get(known)) ?? 0) > maxNestingDepth)
+        rejectFile(
+          place,
+          `Terraform modules are nested deeper than ${maxNestingDepth} levels`,
+          'fewer levels of modules',
+        );
       const callee = known ?? index(target, chain);
       callees.set(key, callee);
       height = Math.max(height, 1 + (heights.get(callee) ?? 0));

@@ -1,6 +1,6 @@
 // Every call of a module creates resources with the same labels, so they are named after their calls.
 import { isForFailures } from '../../../systems/setting.ts';
-import { countOf } from '../identity.ts';
+import { countOccurrences } from '../identity.ts';
 import { type BlockOrigin, safeName, type SettingsSection } from '../section.ts';
 import type { SettingEntry } from '../tree.ts';
 import type { Instance } from './terraform-loops.ts';
@@ -53,7 +53,7 @@ export function nameSections(
   const identify = ({ scope }: DeclaredSection, part: string, prefix: string): string =>
     [(scope.listCalls()[0]?.caller ?? scope).module.folder, part, prefix].join('\n');
   const count = (some: readonly DeclaredSection[]): ReadonlyMap<string, number> =>
-    countOf(
+    countOccurrences(
       some.flatMap((each) => listCandidates(each).map((prefix) => identify(each, each.section.kind.part, prefix))),
     );
   // A module that can create either of two queues has only one for each call.

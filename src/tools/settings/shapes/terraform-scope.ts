@@ -8,7 +8,7 @@ import {
   mapping,
   type Node,
   type Place,
-  refuse,
+  rejectFile,
   scalar,
   type SettingEntry,
   textOf,
@@ -38,7 +38,7 @@ export class Effort {
   countInstance(place: Place): number {
     this.#instances += 1;
     if (this.#instances > mostInstances)
-      refuse(
+      rejectFile(
         place,
         `the files have more than ${mostInstances} calls of local Terraform modules, counting each entry of a for_each`,
         limitAdvice,
@@ -49,7 +49,7 @@ export class Effort {
   countStep(place: Place): void {
     this.#steps += 1;
     if (this.#steps > maxSteps)
-      refuse(place, `the Terraform files expand to more than ${maxSteps} values`, limitAdvice);
+      rejectFile(place, `the Terraform files expand to more than ${maxSteps} values`, limitAdvice);
   }
 }
 

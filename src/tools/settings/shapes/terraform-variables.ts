@@ -2,7 +2,7 @@
 // not load automatically, such as `prod.tfvars`. It is taken to describe one environment.
 import { entriesOf, folderOf, type SettingEntry, type TextDocument, traceUnresolved } from '../tree.ts';
 import { markOtherwise } from '../variables/defaults.ts';
-import { chooseEnvironment, describeValue, findStage, leaveOpen } from '../environments.ts';
+import { chooseEnvironment, serializeValue, findStage, markEnvironmentDependent } from '../environments.ts';
 import { listRoots, type TerraformModule } from './terraform-modules.ts';
 
 /** The `.tfvars` files among the documents, and the values that they give the variables of root modules. */
@@ -98,7 +98,7 @@ export class VariableFiles {
     const first = assignments.find((entry) => entry !== undefined);
     if (first === undefined) return undefined;
     if (
-      assignments.every((entry) => entry === undefined || describeValue(entry.value) === describeValue(first.value))
+      assignments.every((entry) => entry === undefined || serializeValue(entry.value) === serializeValue(first.value))
     ) {
       const isSelected = chooseEnvironment(candidates, this.#requested).active.length > 0;
       // If the environment is only a guess, also record the value that would apply without its file.
@@ -106,7 +106,7 @@ export class VariableFiles {
         ? first
         : { ...first, value: markOtherwise(first.value, baseEntry.value) };
     }
-    const unresolvedValue = leaveOpen(candidates[0] ?? '', first.place, first.place);
+    const unresolvedValue = markEnvironmentDependent(candidates[0] ?? '', first.place, first.place);
     return {
       ...first,
       value: traceUnresolved(

@@ -4,7 +4,15 @@ import { disable } from '../disabled.ts';
 import type { Fault } from '../../../errors/input-error.ts';
 import { type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import type { SettingsFile } from '../syntax.ts';
-import { at, listOf, type SettingEntry, type SettingMapping, mappings, type TextDocument, textOf } from '../tree.ts';
+import {
+  at,
+  listOf,
+  type SettingEntry,
+  type SettingMapping,
+  walkMappings,
+  type TextDocument,
+  textOf,
+} from '../tree.ts';
 import { sectionsOfVariables } from './container-variables.ts';
 import { type Contents, ModuleContents } from './terraform-contents.ts';
 import { indexModules, listRoots } from './terraform-modules.ts';
@@ -127,7 +135,7 @@ function declareSections(
 
 /** Turns blocks such as `parameter { name = "x", value = 1 }`, at any depth, into entries such as `x = 1`. */
 function listNameValuePairs(body: SettingMapping): readonly SettingEntry[] {
-  return [...mappings(body)].flatMap(([block]): SettingEntry[] => {
+  return [...walkMappings(body)].flatMap(([block]): SettingEntry[] => {
     const name = block.entries.find(({ key }) => key === 'name');
     const value = at(block, 'value');
     const key = textOf(name?.value);

@@ -1,5 +1,5 @@
 import { InputError } from '../../../errors/input-error.ts';
-import { deepest, type Place } from '../tree.ts';
+import { maxNestingDepth, type Place } from '../tree.ts';
 import type { SqlDialect } from './definition.ts';
 
 export interface Token {
@@ -140,7 +140,7 @@ export function* splitStatements(text: string, start: Place, dialect: SqlDialect
       const token = (isCut ? scanned.split(delimiter)[0] : undefined) ?? scanned;
       const end = /^\\copy .* from stdin/i.test(token) ? findAfter(text, '\n\\.', at, text.length) : at + token.length;
       depth += Number(token === '(' || token === '[') - Number(token === ')' || token === ']');
-      if (depth > deepest) throw fail(`nests deeper than ${deepest} levels`);
+      if (depth > maxNestingDepth) throw fail(`nests deeper than ${maxNestingDepth} levels`);
       const isData = tokens.length === 1 && /^(?:insert|replace)$/i.test(tokens[0]?.text ?? '');
       if (isSql && (!isData || /^(?:create|alter|drop)$/i.test(token))) {
         blocks += countBlocks(token, tokens.at(-1)?.text);

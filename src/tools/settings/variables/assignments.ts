@@ -1,5 +1,5 @@
 // Lists everything in a file that could assign a variable, whichever tool reads the file.
-import { at, entriesOf, loosely, type Node, type Place, scalar, textOf } from '../tree.ts';
+import { at, entriesOf, findIgnoringCase, type Node, type Place, scalar, textOf } from '../tree.ts';
 
 export interface Assignment {
   /** A key of a mapping, an item with a name and a value, or `NAME=value` within a line. */
@@ -18,8 +18,8 @@ export function listAssignments(node: Node, context = ''): readonly Assignment[]
     { form: 'key', name: key, context, value, place },
     ...listAssignments(value, context === '' ? key : `${context}.${key}`),
   ]);
-  const name = textOf(loosely(node, 'name') ?? at(node, 'ParameterKey'));
-  const value = loosely(node, 'value') ?? loosely(node, 'valueFrom') ?? at(node, 'ParameterValue');
+  const name = textOf(findIgnoringCase(node, 'name') ?? at(node, 'ParameterKey'));
+  const value = findIgnoringCase(node, 'value') ?? findIgnoringCase(node, 'valueFrom') ?? at(node, 'ParameterValue');
   return name === undefined || value === undefined
     ? keys
     : [{ form: 'pair', name, context, value, place: node.place }, ...keys];

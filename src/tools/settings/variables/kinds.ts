@@ -1,6 +1,6 @@
 // How each kind of variable is assigned. The name alone is not enough: `timeout` is a key in many unrelated files.
 import { findEnvironment } from '../environments.ts';
-import { folderOf, loosely, plain, type VariableDefault } from '../tree.ts';
+import { folderOf, findIgnoringCase, normalizeSettingName, type VariableDefault } from '../tree.ts';
 import type { Assignment } from './assignments.ts';
 
 interface VariableKind {
@@ -29,7 +29,7 @@ export const variableKinds: Readonly<Record<VariableDefault['kind'], VariableKin
   environment: {
     assigns: (assignment, { name, file }) => {
       // Spring binds APP_ACK_MODE to app.ack-mode.
-      if (!/[a-z]/.test(assignment.name)) return plain(assignment.name) === plain(name);
+      if (!/[a-z]/.test(assignment.name)) return normalizeSettingName(assignment.name) === normalizeSettingName(name);
       return assignment.place.file !== file && joinPath(assignment) === name;
     },
     declares: (text, name, file) =>
@@ -39,7 +39,7 @@ export const variableKinds: Readonly<Record<VariableDefault['kind'], VariableKin
     assigns: ({ form, name, context, value }, variable) =>
       name === variable.name &&
       // A template declares a parameter with a type, or as an item of a list.
-      loosely(value, 'type') === undefined &&
+      findIgnoringCase(value, 'type') === undefined &&
       (form === 'word' || (form === 'key' ? /^$|param[^.]*$/i : /^$|Parameters$/).test(context)),
     declares: (text, name) =>
       [`Ref ${name}`, `Ref: ${name}`, `"Ref": "${name}"`, `parameters('${name}')`].some((use) => text.includes(use)),

@@ -2,7 +2,7 @@
 // that file applies, so the assignment is reported and not used.
 import { chooseEnvironment, findEnvironment, isStageName } from '../environments.ts';
 import type { Line, SettingsSection } from '../section.ts';
-import { at, type Node, plain, scalar, textOf, type VariableDefault } from '../tree.ts';
+import { at, type Node, normalizeSettingName, scalar, textOf, type VariableDefault } from '../tree.ts';
 import { type Assignment, listAssignments, listWords, removeComments } from './assignments.ts';
 import { listDefaults } from './defaults.ts';
 import { findProject, variableKinds } from './kinds.ts';
@@ -29,7 +29,7 @@ interface Candidate {
 }
 
 /** What every spelling of a name contains. */
-const findStem = (name: string): string => plain(name.split('.').at(-1) ?? '');
+const findStem = (name: string): string => normalizeSettingName(name.split('.').at(-1) ?? '');
 
 async function readCandidate(file: string, text: string, { parse }: Repository): Promise<Candidate> {
   const nodes = await parse(file);

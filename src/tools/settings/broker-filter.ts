@@ -3,29 +3,29 @@
 import type { Part } from '../../systems/setting.ts';
 import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
-import { familyOf, filledBy } from './links.ts';
+import { findSectionBroker, inferSectionInputs } from './links.ts';
 
 /** The parts that must belong to the same broker. For example, a Kafka consumer cannot read an SQS queue. */
 const brokerParts: readonly Part[] = ['broker', 'source', 'consumer'];
 const readerParts: readonly Part[] = ['source', 'consumer'];
 
-export const familiesIn = ({ evaluations }: Alternative, links: Links): readonly string[] =>
-  evaluations.flatMap(({ section }) => familyOf(section, links) ?? []);
+export const listBrokersOf = ({ evaluations }: Alternative, links: Links): readonly string[] =>
+  evaluations.flatMap(({ section }) => findSectionBroker(section, links) ?? []);
 
 /**
  * The brokers of the queues and consumers that `names` select, or of all of them if the names select none. If those
  * imply no broker, the result is that of the first compatible server in the files.
  */
-export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
+export function listSelectedBrokers(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
   const all = readerParts.flatMap((part) => parts.get(part) ?? []);
-  const families = new Set(narrow(all, names).flatMap((each) => familiesIn(each, links)));
+  const families = new Set(narrow(all, names).flatMap((each) => listBrokersOf(each, links)));
   if (families.size > 0) return [...families];
   const kinds = listSourceKinds(all, links);
   const servers = (parts.get('broker') ?? []).flatMap(({ evaluations }) => evaluations);
   const compatibleBrokers = servers.flatMap(({ section }) => {
     // `source.kind` says whether the broker provides queues or logs.
-    const kind = filledBy(section, links)['source.kind'];
-    return kinds.length === 0 || kinds.some((each) => each === kind) ? (familyOf(section, links) ?? []) : [];
+    const kind = inferSectionInputs(section, links)['source.kind'];
+    return kinds.length === 0 || kinds.some((each) => each === kind) ? (findSectionBroker(section, links) ?? []) : [];
   });
   // A queue worker such as Celery must not get the settings of a Kafka server in the same files. `none` matches no
   // broker, so it excludes all such servers.
@@ -33,31 +33,33 @@ export function familiesOf(parts: Parts, names: ReadonlySet<string>, links: Link
 }
 
 const listSourceKinds = (all: readonly Alternative[], links: Links): readonly string[] =>
-  all.flatMap(({ evaluations }) => evaluations.flatMap(({ section }) => filledBy(section, links)['source.kind'] ?? []));
+  all.flatMap(({ evaluations }) =>
+    evaluations.flatMap(({ section }) => inferSectionInputs(section, links)['source.kind'] ?? []),
+  );
 
 /** The servers of brokers that are not in `families`. Their settings are reported, but no plan uses them. */
-export function serversApart(parts: Parts, families: readonly string[], links: Links): readonly Alternative[] {
+export function listUnusedServers(parts: Parts, families: readonly string[], links: Links): readonly Alternative[] {
   const servers = parts.get('broker') ?? [];
-  const serverBrokers = new Set(servers.flatMap((server) => familiesIn(server, links)));
+  const serverBrokers = new Set(servers.flatMap((server) => listBrokersOf(server, links)));
   return [...serverBrokers].flatMap((family): readonly Alternative[] =>
     families.includes(family)
       ? []
       : servers.map((server) => ({
           ...server,
-          evaluations: server.evaluations.filter(({ section }) => familyOf(section, links) === family),
+          evaluations: server.evaluations.filter(({ section }) => findSectionBroker(section, links) === family),
         })),
   );
 }
 
 /** Removes the servers, sources and consumers that belong to another broker than `family`. */
-export function withinFamily(parts: Parts, family: string | undefined, links: Links): Parts {
+export function restrictToBroker(parts: Parts, family: string | undefined, links: Links): Parts {
   if (family === undefined) return parts;
   return new Map(
     [...parts].flatMap(([part, alternatives]): [Part, readonly Alternative[]][] => {
       if (!brokerParts.includes(part)) return [[part, alternatives]];
       const remaining = alternatives.flatMap((alternative): Alternative[] => {
         const evaluations = alternative.evaluations.filter(({ section }) =>
-          [undefined, family].includes(familyOf(section, links)),
+          [undefined, family].includes(findSectionBroker(section, links)),
         );
         if (evaluations.length === alternative.evaluations.length) return [alternative];
         // The first section of a source is the queue itself. If that is removed, its Lambda function goes too.
@@ -70,26 +72,27 @@ export function withinFamily(parts: Parts, family: string | undefined, links: Li
 }
 
 /** All sources and consumers, of any broker. */
-export const readersIn = (parts: Parts): readonly Alternative[] => readerParts.flatMap((part) => parts.get(part) ?? []);
+export const listSourcesAndConsumers = (parts: Parts): readonly Alternative[] =>
+  readerParts.flatMap((part) => parts.get(part) ?? []);
 
 /** The parts that do not depend on the source's broker, such as the producer and the dedup store. */
-export const besidesBrokers = (parts: Parts): Parts =>
+export const omitBrokerParts = (parts: Parts): Parts =>
   new Map([...parts].filter(([part]) => !brokerParts.includes(part)));
 
 /** Appends the kind to names that are used with several brokers: `orders.sqs-queue` and `orders.kafka-consumer`. */
-export function withOwnNames(parts: Parts, links: Links): Parts {
+export function disambiguateNames(parts: Parts, links: Links): Parts {
   const listFamilies = (alternatives: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
     const families = new Map<string, Set<string | undefined>>();
     for (const each of alternatives)
       families.set(
         each.name,
-        (families.get(each.name) ?? new Set<string | undefined>()).add(familiesIn(each, links)[0]),
+        (families.get(each.name) ?? new Set<string | undefined>()).add(listBrokersOf(each, links)[0]),
       );
     return families;
   };
-  const all = listFamilies(readersIn(parts));
+  const all = listFamilies(listSourcesAndConsumers(parts));
   // If a resource and a Terraform module call have the same name, only the module call is renamed.
-  const resourceFamilies = listFamilies(readersIn(parts).filter((each) => findCall(each) === undefined));
+  const resourceFamilies = listFamilies(listSourcesAndConsumers(parts).filter((each) => findCall(each) === undefined));
   const disambiguate = (alternative: Alternative): Alternative => {
     const { name, evaluations } = alternative;
     return Number((findCall(alternative) ? all : resourceFamilies).get(name)?.size) > 1

@@ -11,7 +11,7 @@ const bytes = { B: 1, kB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 } as
  * `share` (non-negative decimal), `redis bytes` (size in Redis notation), or `times ns` and `times s` (lists of
  * durations). For a duration or size, it is the unit of a bare number, such as `ms` or `kB`.
  */
-export function valueOf(node: Node, measure: SettingUnit): SettingValue | undefined {
+export function parseSettingValue(node: Node, measure: SettingUnit): SettingValue | undefined {
   if (measure === 'words' || measure === 'times ns' || measure === 'times s') return parseList(node, measure);
   if (node.kind === 'resource') return measure === 'word' ? node.id : undefined;
   if (node.kind !== 'scalar' || node.value === null) return undefined;
@@ -47,7 +47,7 @@ function parseList(node: Node, measure: 'words' | 'times ns' | 'times s'): Setti
   }
   const unit = measure === 'times ns' ? 'ns' : 's';
   const parts = node.kind === 'scalar' ? String(node.value).split(/,\s*|\s+(?=\d)/) : undefined;
-  const times = parts?.map((part) => parseDuration(part, unit)) ?? items.map((item) => valueOf(item, unit));
+  const times = parts?.map((part) => parseDuration(part, unit)) ?? items.map((item) => parseSettingValue(item, unit));
   const durations = times.filter((time) => typeof time === 'number');
   return durations.length === times.length && durations.length > 0 ? durations : undefined;
 }
