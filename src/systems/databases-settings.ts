@@ -1,4 +1,4 @@
-import { deadWhile, plainly, type SettingDefault, type SettingsKind, words } from './setting.ts';
+import { disabledWhen, directSetting, type SettingDefault, type SettingsKind, mapWords } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const postgres = (value: string): readonly SettingDefault[] => [
@@ -27,21 +27,25 @@ export const postgresKind: SettingsKind = {
     'shared_buffers',
   ],
   settings: [
-    { ...plainly('max_slot_wal_keep_size', 'MB', 'outbox.slotCap'), none: [-1], defaults: postgres('-1') },
-    { ...plainly('checkpoint_timeout', 's', 'inbox.checkpointInterval'), defaults: postgres('5min') },
     {
-      ...plainly('autovacuum_vacuum_scale_factor', 'share', 'inbox.retention.vacuumScaleFactor'),
-      dead: deadWhile('autovacuum', false),
+      ...directSetting('max_slot_wal_keep_size', 'MB', 'outbox.slotCap'),
+      noLimitValues: [-1],
+      defaults: postgres('-1'),
+    },
+    { ...directSetting('checkpoint_timeout', 's', 'inbox.checkpointInterval'), defaults: postgres('5min') },
+    {
+      ...directSetting('autovacuum_vacuum_scale_factor', 'share', 'inbox.retention.vacuumScaleFactor'),
+      disabledBy: disabledWhen('autovacuum', false),
       defaults: postgres('0.2'),
     },
     {
-      ...plainly('autovacuum_vacuum_threshold', 'count', 'inbox.retention.vacuumThreshold'),
-      dead: deadWhile('autovacuum', false),
+      ...directSetting('autovacuum_vacuum_threshold', 'count', 'inbox.retention.vacuumThreshold'),
+      disabledBy: disabledWhen('autovacuum', false),
       defaults: postgres('50'),
     },
-    { ...plainly('autovacuum', 'switch', 'inbox.autovacuum'), defaults: postgres('on') },
+    { ...directSetting('autovacuum', 'switch', 'inbox.autovacuum'), defaults: postgres('on') },
     {
-      ...plainly('idle_in_transaction_session_timeout', 'ms', 'inbox.idleTransactionTimeout'),
+      ...directSetting('idle_in_transaction_session_timeout', 'ms', 'inbox.idleTransactionTimeout'),
       defaults: postgres('0'),
     },
   ],
@@ -62,14 +66,14 @@ export const redisKind: SettingsKind = {
   groups: ['redis_configs', 'redis_configuration', 'Properties'],
   identifyingKeys: ['maxmemory', 'maxmemory-policy', 'appendonly', 'appendfsync'],
   settings: [
-    { ...plainly('maxmemory', 'redis bytes', 'inbox.memory'), none: [0] },
+    { ...directSetting('maxmemory', 'redis bytes', 'inbox.memory'), noLimitValues: [0] },
     {
       names: ['maxmemory-policy'],
       measure: 'word',
       reads: [
         {
           input: 'inbox.eviction',
-          as: words(
+          convert: mapWords(
             Object.fromEntries(
               [
                 'noeviction',
@@ -88,14 +92,16 @@ export const redisKind: SettingsKind = {
       defaults: [{ value: 'noeviction', source: sources.redisConf, grade: 'official' }],
     },
     {
-      ...plainly('appendonly', 'switch', 'inbox.appendOnly'),
+      ...directSetting('appendonly', 'switch', 'inbox.appendOnly'),
       defaults: [{ value: 'no', source: sources.redisConf, grade: 'memory' }],
     },
     {
       names: ['appendfsync'],
       measure: 'word',
-      reads: [{ input: 'inbox.fsync', as: words({ always: 'always', everysec: 'everysec', no: 'no', false: 'no' }) }],
-      dead: deadWhile('appendonly', false),
+      reads: [
+        { input: 'inbox.fsync', convert: mapWords({ always: 'always', everysec: 'everysec', no: 'no', false: 'no' }) },
+      ],
+      disabledBy: disabledWhen('appendonly', false),
       defaults: [{ value: 'everysec', source: sources.redisConf, grade: 'memory' }],
     },
   ],

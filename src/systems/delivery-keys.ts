@@ -57,7 +57,8 @@ export function findAffectedInput(
   // The retries and the maximum event age of a function apply to asynchronous calls, not to a queue or stream.
   if (['store', 'function', 'worker'].includes(kind.part) || (kind.part === 'broker' && !ofServers.test(words)))
     return undefined;
-  if (harmless.test(words) || kind.harmless?.test(`${words}=${value?.toLowerCase() ?? '?'}`) === true) return undefined;
+  if (harmless.test(words) || kind.harmlessKeys?.test(`${words}=${value?.toLowerCase() ?? '?'}`) === true)
+    return undefined;
   if (/\backs$/.test(words) && /^(?:all|-1)$/i.test(value ?? '')) return undefined;
   const isOff = /^(?:0[a-z]{0,2}|false|none|never|disabled|P10675199D.*)$/i.test(value ?? '');
   if (kind.part === 'producer' || kind.part === 'outbox') {

@@ -1,25 +1,25 @@
 // Maps Kafka consumer settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
-  deadWhile,
-  idOf,
-  plainly,
+  disabledWhen,
+  classifyInstanceId,
+  directSetting,
   type Setting,
   type SettingDefault,
   type SettingsKind,
   type SettingValue,
-  words,
+  mapWords,
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 /** A default of the Java client. */
-export const java = (value: string): SettingDefault => ({
+export const javaDefault = (value: string): SettingDefault => ({
   value,
   of: 'Java client',
   source: sources.kafka,
   grade: 'official',
 });
 /** A default of librdkafka and of the clients that are built on it. */
-export const librdkafka = (value: string): SettingDefault => ({
+export const librdkafkaDefault = (value: string): SettingDefault => ({
   value,
   of: 'librdkafka',
   source: sources.librdkafka,
@@ -39,7 +39,7 @@ const isolation: Setting = {
   reads: [
     {
       input: 'practices.readers',
-      as: words({
+      convert: mapWords({
         'read-committed': 'read-committed',
         readcommitted: 'read-committed',
         'read-uncommitted': 'read-uncommitted',
@@ -50,7 +50,7 @@ const isolation: Setting = {
       }),
     },
   ],
-  asksWhenAbsent: (view) => {
+  questionWhenAbsent: (view) => {
     const producer = view.client === 'librdkafka' ? undefined : view.linked('producer');
     return producer?.has('transactional.id') === true || producer?.has('transaction-id-prefix') === true
       ? {
@@ -59,7 +59,7 @@ const isolation: Setting = {
         }
       : undefined;
   },
-  defaults: [java('read_uncommitted'), librdkafka('read_committed')],
+  defaults: [javaDefault('read_uncommitted'), librdkafkaDefault('read_committed')],
 };
 
 const offsetReset: Setting = {
@@ -68,10 +68,10 @@ const offsetReset: Setting = {
   reads: [
     {
       input: 'consumer.offsetReset',
-      as: (value) => {
+      convert: (value) => {
         const word = String(value).toLowerCase();
         if (word.startsWith('by_duration')) return 'by-duration';
-        return words({
+        return mapWords({
           earliest: 'earliest',
           smallest: 'earliest',
           beginning: 'earliest',
@@ -88,7 +88,7 @@ const offsetReset: Setting = {
       },
     },
   ],
-  defaults: [java('latest'), librdkafka('largest')],
+  defaults: [javaDefault('latest'), librdkafkaDefault('largest')],
 };
 
 /**
@@ -105,10 +105,10 @@ const classifyMemberId = (variables: readonly string[]): SettingValue | undefine
 const memberId: Setting = {
   names: ['group.instance.id'],
   measure: 'word',
-  reads: [{ input: 'consumer.memberId', as: idOf(classifyMemberId) }],
+  reads: [{ input: 'consumer.memberId', convert: classifyInstanceId(classifyMemberId) }],
   fromVariables: classifyMemberId,
-  asks: (value) =>
-    idOf(classifyMemberId)(value) === undefined
+  question: (value) =>
+    classifyInstanceId(classifyMemberId)(value) === undefined
       ? {
           input: 'consumer.memberId',
           why: 'a fixed value; check that the deployment makes it unique per instance',
@@ -122,56 +122,62 @@ export const consumerSettings: readonly Setting[] = [
     names: ['enable.auto.commit'],
     measure: 'switch',
     reads: [
-      { input: 'consumer.commitBy', as: (value) => (value === true ? 'timer' : undefined) },
-      { input: 'practices.progress', as: (value) => (value === true ? 'auto-commit' : undefined) },
+      { input: 'consumer.commitBy', convert: (value) => (value === true ? 'timer' : undefined) },
+      { input: 'practices.progress', convert: (value) => (value === true ? 'auto-commit' : undefined) },
     ],
-    asks: (value) =>
+    question: (value) =>
       value === false
         ? { input: 'consumer.commitBy', why: 'disabled, so the application code determines when offsets are committed' }
         : undefined,
-    defaults: [java('true'), librdkafka('true')],
+    defaults: [javaDefault('true'), librdkafkaDefault('true')],
   },
   {
     names: ['auto.commit.interval.ms'],
     measure: 'ms',
     reads: [{ input: 'consumer.commitInterval' }],
-    dead: deadWhile('enable.auto.commit', false),
-    defaults: [java('5000'), librdkafka('5000')],
+    disabledBy: disabledWhen('enable.auto.commit', false),
+    defaults: [javaDefault('5000'), librdkafkaDefault('5000')],
   },
-  { ...plainly('max.poll.records', 'count', 'consumer.fetch'), defaults: [java('500')] },
+  { ...directSetting('max.poll.records', 'count', 'consumer.fetch'), defaults: [javaDefault('500')] },
   {
-    ...plainly('max.poll.interval.ms', 'ms', 'consumer.pollInterval'),
-    defaults: [java('300000'), librdkafka('300000')],
+    ...directSetting('max.poll.interval.ms', 'ms', 'consumer.pollInterval'),
+    defaults: [javaDefault('300000'), librdkafkaDefault('300000')],
   },
-  { ...plainly('session.timeout.ms', 'ms', 'consumer.sessionTimeout'), defaults: [java('45000'), librdkafka('45000')] },
-  { ...plainly('heartbeat.interval.ms', 'ms', 'consumer.heartbeat'), defaults: [java('3000'), librdkafka('3000')] },
+  {
+    ...directSetting('session.timeout.ms', 'ms', 'consumer.sessionTimeout'),
+    defaults: [javaDefault('45000'), librdkafkaDefault('45000')],
+  },
+  {
+    ...directSetting('heartbeat.interval.ms', 'ms', 'consumer.heartbeat'),
+    defaults: [javaDefault('3000'), librdkafkaDefault('3000')],
+  },
   offsetReset,
   isolation,
   memberId,
   {
     names: ['partition.assignment.strategy'],
     measure: 'words',
-    reads: [{ input: 'consumer.assignment', as: classifyAssignors }],
-    defaults: [java('RangeAssignor, CooperativeStickyAssignor'), librdkafka('range,roundrobin')],
+    reads: [{ input: 'consumer.assignment', convert: classifyAssignors }],
+    defaults: [javaDefault('RangeAssignor, CooperativeStickyAssignor'), librdkafkaDefault('range,roundrobin')],
   },
   {
     names: ['group.protocol'],
     measure: 'word',
-    reads: [{ input: 'consumer.groupProtocol', as: words({ classic: 'classic', consumer: 'consumer' }) }],
-    defaults: [java('classic'), librdkafka('classic')],
+    reads: [{ input: 'consumer.groupProtocol', convert: mapWords({ classic: 'classic', consumer: 'consumer' }) }],
+    defaults: [javaDefault('classic'), librdkafkaDefault('classic')],
   },
   {
     names: ['enable.auto.offset.store'],
     measure: 'switch',
-    reads: [{ input: 'consumer.storesOffset', as: (value) => (value === true ? 'on-delivery' : 'after-effect') }],
-    defaults: [librdkafka('true')],
+    reads: [{ input: 'consumer.storesOffset', convert: (value) => (value === true ? 'on-delivery' : 'after-effect') }],
+    defaults: [librdkafkaDefault('true')],
   },
-  { names: ['share.acknowledgement.mode'], measure: 'word', defaults: [java('implicit')] },
+  { names: ['share.acknowledgement.mode'], measure: 'word', defaults: [javaDefault('implicit')] },
   { names: ['share.acquire.mode'], measure: 'word' },
 ];
 
 /** Valid settings of Kafka producers and consumers that the planner does not read. */
-export const shared = [
+export const otherClientKeys = [
   'bootstrap.servers client.id client.rack client.dns.lookup connections.max.idle.ms metadata.max.age.ms',
   'receive.buffer.bytes send.buffer.bytes reconnect.backoff.ms reconnect.backoff.max.ms retry.backoff.ms',
   'retry.backoff.max.ms request.timeout.ms security.protocol security.providers sasl.mechanism sasl.mechanisms',
@@ -200,10 +206,10 @@ export const librdkafkaNames: readonly string[] = [
 const failureStrategy: Setting = {
   names: ['failure-strategy'],
   measure: 'word',
-  ignores: /^fail$/i,
+  ignoredValues: /^fail$/i,
   reads: [
-    { input: 'practices.dropsFailedRecords', as: words({ ignore: true }) },
-    { input: 'source.deadLetters', as: words({ 'dead-letter-queue': true }) },
+    { input: 'practices.dropsFailedRecords', convert: mapWords({ ignore: true }) },
+    { input: 'source.deadLetters', convert: mapWords({ 'dead-letter-queue': true }) },
   ],
   modifies: 'practices.progress',
 };
@@ -228,15 +234,15 @@ export const kafkaConsumerKind: SettingsKind = {
   ],
   // Databases have an isolation level too, so this key alone identifies a consumer only at the top level of a file or
   // under a key that mentions Kafka or a consumer.
-  commonKeys: ['isolation.level'],
-  commonBelow: /^$|kafka|consumer/i,
-  below: ['mp.messaging.incoming', 'kafka.consumers'],
+  ambiguousKeys: ['isolation.level'],
+  unambiguousParents: /^$|kafka|consumer/i,
+  parentKeys: ['mp.messaging.incoming', 'kafka.consumers'],
   prefixes: ['consumer.', 'main.consumer.', 'consumer.override.', 'kafka.consumer.', 'kafka.'],
   settings: [...consumerSettings, failureStrategy],
   // Not reported as unread: producer keys in a shared file, and SmallRye's default commit strategy.
-  harmless: /^(?:acks|retries)=|producer |strategy=throttled$/,
-  others: [...shared, ...otherConsumerKeys],
-  fills: ({ client, has }) => {
+  harmlessKeys: /^(?:acks|retries)=|producer |strategy=throttled$/,
+  otherKeys: [...otherClientKeys, ...otherConsumerKeys],
+  impliedInputs: ({ client, has }) => {
     if (has('share.acknowledgement.mode') || has('share.acquire.mode'))
       return { 'source.system': 'kafka-share-group', 'source.kind': 'queue' };
     return {

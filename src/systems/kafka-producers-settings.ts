@@ -1,31 +1,42 @@
 // Maps Kafka producer settings to profile inputs. The fields of these tables are documented in `setting.ts`.
-import { java, librdkafka, shared } from './kafka-consumers-settings.ts';
-import { idOf, number, plainly, type Setting, type SettingsKind, type SettingValue, words } from './setting.ts';
+import { javaDefault, librdkafkaDefault, otherClientKeys } from './kafka-consumers-settings.ts';
+import {
+  classifyInstanceId,
+  asNumber,
+  directSetting,
+  type Setting,
+  type SettingsKind,
+  type SettingValue,
+  mapWords,
+} from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 /**
  * Classifies a transactional id by the names of the variables in it. A host name counts as random, because a container
  * gets a new one at each start.
  */
-export const transactionalIdOf = (variables: readonly string[]): SettingValue | undefined => {
+export const classifyTransactionalId = (variables: readonly string[]): SettingValue | undefined => {
   const names = variables.join(' ');
   if (/random|uuid|rand|host|pid|time|\bts\b/i.test(names)) return 'random-per-start';
   return /ordinal|index|instance|replica|pod/i.test(names) ? 'stable-per-instance' : undefined;
 };
 
 /** Any non-empty transactional id makes the producer transactional. */
-export const isTransactional = {
+export const transactionalMapping = {
   input: 'producer.transactional',
-  as: (value: SettingValue) => (typeof value === 'string' && value !== '' ? true : undefined),
+  convert: (value: SettingValue) => (typeof value === 'string' && value !== '' ? true : undefined),
 } as const;
 
 const transactionalId: Setting = {
   names: ['transactional.id'],
   measure: 'word',
-  reads: [{ input: 'practices.transactionalId', as: idOf(transactionalIdOf) }, isTransactional],
-  fromVariables: transactionalIdOf,
-  asks: (value) =>
-    idOf(transactionalIdOf)(value) !== undefined
+  reads: [
+    { input: 'practices.transactionalId', convert: classifyInstanceId(classifyTransactionalId) },
+    transactionalMapping,
+  ],
+  fromVariables: classifyTransactionalId,
+  question: (value) =>
+    classifyInstanceId(classifyTransactionalId)(value) !== undefined
       ? undefined
       : {
           input: 'practices.transactionalId',
@@ -33,23 +44,23 @@ const transactionalId: Setting = {
         },
 };
 
-const parseAcks = words({ all: 'all', '-1': 'all', '1': 'leader', leader: 'leader', '0': 'none', none: 'none' });
+const parseAcks = mapWords({ all: 'all', '-1': 'all', '1': 'leader', leader: 'leader', '0': 'none', none: 'none' });
 
 export const producerSettings: readonly Setting[] = [
   {
     names: ['acks', 'request.required.acks'],
     measure: 'word',
     reads: [
-      { input: 'practices.acks', as: parseAcks },
+      { input: 'practices.acks', convert: parseAcks },
       {
         input: 'producer.idempotent',
-        as: (value, view) =>
+        convert: (value, view) =>
           !view.has('enable.idempotence') && parseAcks(value, view) !== undefined && parseAcks(value, view) !== 'all'
             ? false
             : undefined,
       },
     ],
-    defaults: [java('all'), librdkafka('-1')],
+    defaults: [javaDefault('all'), librdkafkaDefault('-1')],
   },
   {
     names: ['enable.idempotence'],
@@ -58,16 +69,16 @@ export const producerSettings: readonly Setting[] = [
       { input: 'producer.idempotent' },
       {
         input: 'practices.idempotenceDisabled',
-        as: (value, view) => (value === false && parseAcks(view.value('acks') ?? 'all') !== 'all') || undefined,
+        convert: (value, view) => (value === false && parseAcks(view.value('acks') ?? 'all') !== 'all') || undefined,
       },
     ],
-    absent: (view) =>
+    valueWhenAbsent: (view) =>
       view.client === 'librdkafka' && ['all', '-1', undefined].includes(toLowerCaseText(view.value('acks')))
         ? false
         : undefined,
     defaults: [
-      { ...java('true'), of: 'Java client from 3.0.1, 3.1.1 and 3.2.0', source: sources.kafkaHistory },
-      librdkafka('false'),
+      { ...javaDefault('true'), of: 'Java client from 3.0.1, 3.1.1 and 3.2.0', source: sources.kafkaHistory },
+      librdkafkaDefault('false'),
       { value: 'false', of: 'kafkajs', source: sources.kafkajs, grade: 'official' },
     ],
   },
@@ -78,51 +89,51 @@ export const producerSettings: readonly Setting[] = [
       { input: 'producer.clientRetries' },
       {
         input: 'producer.idempotent',
-        as: (value, view) =>
+        convert: (value, view) =>
           value === 0 && !view.has('enable.idempotence') && view.client !== 'librdkafka' ? false : undefined,
       },
     ],
-    defaults: [java('2147483647'), librdkafka('2147483647')],
+    defaults: [javaDefault('2147483647'), librdkafkaDefault('2147483647')],
   },
   {
-    ...plainly(
+    ...directSetting(
       ['max.in.flight.requests.per.connection', 'max.in.flight', 'max.in.flight.requests'],
       'count',
       'practices.inFlight',
     ),
-    defaults: [java('5'), librdkafka('1000000')],
+    defaults: [javaDefault('5'), librdkafkaDefault('1000000')],
   },
   {
-    ...plainly(['delivery.timeout.ms', 'message.timeout.ms'], 'ms', 'horizons.producerRetry'),
-    none: [0],
-    defaults: [java('120000'), librdkafka('300000')],
+    ...directSetting(['delivery.timeout.ms', 'message.timeout.ms'], 'ms', 'horizons.producerRetry'),
+    noLimitValues: [0],
+    defaults: [javaDefault('120000'), librdkafkaDefault('300000')],
   },
   {
-    ...plainly('request.timeout.ms', 'ms', 'producer.requestTimeout'),
+    ...directSetting('request.timeout.ms', 'ms', 'producer.requestTimeout'),
     // The Java client rejects a delivery timeout that is shorter than the request timeout. To detect that, assume the
     // default of 30 s if the delivery timeout is below it.
-    absent: (view) =>
-      view.client !== 'librdkafka' && (number(view.value('delivery.timeout.ms')) ?? 30) < 30 ? 30 : undefined,
-    defaults: [java('30000'), librdkafka('30000')],
+    valueWhenAbsent: (view) =>
+      view.client !== 'librdkafka' && (asNumber(view.value('delivery.timeout.ms')) ?? 30) < 30 ? 30 : undefined,
+    defaults: [javaDefault('30000'), librdkafkaDefault('30000')],
   },
   {
-    ...plainly(['linger.ms', 'queue.buffering.max.ms'], 'ms', 'producer.linger'),
-    defaults: [{ ...java('5'), of: 'Java client from 4.0; 0 before' }, librdkafka('5')],
+    ...directSetting(['linger.ms', 'queue.buffering.max.ms'], 'ms', 'producer.linger'),
+    defaults: [{ ...javaDefault('5'), of: 'Java client from 4.0; 0 before' }, librdkafkaDefault('5')],
   },
   transactionalId,
   {
-    ...plainly('transaction.timeout.ms', 'ms', 'producer.transactionTimeout'),
-    asks: (value) =>
+    ...directSetting('transaction.timeout.ms', 'ms', 'producer.transactionTimeout'),
+    question: (value) =>
       // 900 s is the broker's default for transaction.max.timeout.ms.
-      (number(value) ?? 0) > 900
+      (asNumber(value) ?? 0) > 900
         ? {
             input: 'source.transactionMaximum',
             why: "above the broker's default limit; check transaction.max.timeout.ms",
           }
         : undefined,
-    defaults: [java('60000'), librdkafka('60000')],
+    defaults: [javaDefault('60000'), librdkafkaDefault('60000')],
   },
-  plainly('transaction.two.phase.commit.enable', 'switch', 'practices.twoPhaseCommit'),
+  directSetting('transaction.two.phase.commit.enable', 'switch', 'practices.twoPhaseCommit'),
 ];
 
 const toLowerCaseText = (value: SettingValue | undefined): string | undefined =>
@@ -154,11 +165,11 @@ export const kafkaProducerKind: SettingsKind = {
     'key.serializer',
     'value.serializer',
   ],
-  below: ['mp.messaging.outgoing', 'kafka.producers'],
+  parentKeys: ['mp.messaging.outgoing', 'kafka.producers'],
   prefixes: ['producer.', 'producer.override.', 'kafka.producer.', 'debezium.sink.kafka.producer.', 'kafka.'],
   settings: producerSettings,
   // Not reported as unread: consumer keys in a shared file.
-  harmless: /consumer /,
-  others: [...shared, ...otherProducerKeys],
-  fills: ({ client }) => ({ 'producer.system': client === 'librdkafka' ? 'librdkafka' : 'kafka' }),
+  harmlessKeys: /consumer /,
+  otherKeys: [...otherClientKeys, ...otherProducerKeys],
+  impliedInputs: ({ client }) => ({ 'producer.system': client === 'librdkafka' ? 'librdkafka' : 'kafka' }),
 };

@@ -1,23 +1,23 @@
 // Maps the settings of Kafka Connect, Kafka Streams and Flink to profile inputs. The fields of these tables are
 // documented in `setting.ts`.
-import { consumerSettings, shared } from './kafka-consumers-settings.ts';
-import { number, plainly, type Setting, type SettingsKind, type SectionView, words } from './setting.ts';
+import { consumerSettings, otherClientKeys } from './kafka-consumers-settings.ts';
+import { asNumber, directSetting, type Setting, type SettingsKind, type SectionView, mapWords } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const exactlyOnceSupport: Setting = {
   names: ['exactly.once.support'],
   measure: 'word',
   reads: [
-    { input: 'outbox.connectorExactlyOnce', as: words({ required: 'required', requested: 'requested' }) },
+    { input: 'outbox.connectorExactlyOnce', convert: mapWords({ required: 'required', requested: 'requested' }) },
     {
       input: 'outbox.exactlyOnce',
-      as: (value, view) =>
+      convert: (value, view) =>
         value === 'required' && view.linked('worker')?.value('exactly.once.source.support') === 'enabled'
           ? true
           : undefined,
     },
   ],
-  asks: (value, view) =>
+  question: (value, view) =>
     value === 'required' && view.linked('worker') === undefined
       ? {
           input: 'outbox.workerExactlyOnce',
@@ -34,8 +34,8 @@ const isEmbedded = (view: SectionView): boolean => view.prefix !== undefined || 
 const workerFlushInterval: Setting = {
   names: ['offset.flush.interval.ms'],
   measure: 'ms',
-  dead: (view) => (isEmbedded(view) ? undefined : 'a setting of the Connect worker, not of a connector'),
-  asks: (_value, view) =>
+  disabledBy: (view) => (isEmbedded(view) ? undefined : 'a setting of the Connect worker, not of a connector'),
+  question: (_value, view) =>
     view.prefix !== undefined || view.linked('worker')?.has('offset.flush.interval.ms') === true
       ? undefined
       : { input: 'outbox.flushInterval', why: 'depends on the worker configuration, which was not provided' },
@@ -52,7 +52,7 @@ export const connectorKind: SettingsKind = {
   groups: ['config', 'spec.config', 'connector_configuration', 'config_nonsensitive'],
   // Not reported as unread: keys for the snapshot, the replication slot, transforms, and the connector's own topics and
   // Kafka clients.
-  harmless: /snapshot|slot |topic creation|schema history|^transforms|^(?:producer|consumer) /,
+  harmlessKeys: /snapshot|slot |topic creation|schema history|^transforms|^(?:producer|consumer) /,
   settings: [
     { names: ['connector.class', 'class'], measure: 'word' },
     exactlyOnceSupport,
@@ -64,7 +64,7 @@ export const connectorKind: SettingsKind = {
       reads: [
         {
           input: 'outbox.transactionBoundary',
-          as: words({ poll: 'poll', connector: 'connector', interval: 'interval' }),
+          convert: mapWords({ poll: 'poll', connector: 'connector', interval: 'interval' }),
         },
       ],
       defaults: [{ value: 'poll', source: sources.kafka, grade: 'official' }],
@@ -73,24 +73,24 @@ export const connectorKind: SettingsKind = {
     {
       names: ['errors.tolerance'],
       measure: 'word',
-      ignores: /^(?:all|none)$/i,
+      ignoredValues: /^(?:all|none)$/i,
       reads: [
         {
           input: 'practices.dropsFailedRecords',
-          as: (value, view) =>
+          convert: (value, view) =>
             (/^all$/i.test(String(value)) && !view.has('errors.deadletterqueue.topic.name')) || undefined,
         },
       ],
     },
-    plainly('slot.drop.on.stop', 'switch', 'outbox.slotDrop'),
+    directSetting('slot.drop.on.stop', 'switch', 'outbox.slotDrop'),
     {
       names: ['snapshot.mode'],
-      ignores: /^(?:initial_only|(?:schema_only_)?recovery|configuration_based|custom|exported)$/i,
+      ignoredValues: /^(?:initial_only|(?:schema_only_)?recovery|configuration_based|custom|exported)$/i,
       measure: 'word',
       reads: [
         {
           input: 'outbox.snapshot',
-          as: words({
+          convert: mapWords({
             initial: 'initial',
             always: 'always',
             'when-needed': 'when_needed',
@@ -103,7 +103,8 @@ export const connectorKind: SettingsKind = {
       defaults: [{ value: 'initial', source: sources.debezium, grade: 'official' }],
     },
   ],
-  fills: ({ value }) => (/debezium/i.test(String(value('connector.class'))) ? { 'producer.system': 'debezium' } : {}),
+  impliedInputs: ({ value }) =>
+    /debezium/i.test(String(value('connector.class'))) ? { 'producer.system': 'debezium' } : {},
 };
 
 export const connectWorkerKind: SettingsKind = {
@@ -123,7 +124,7 @@ export const connectWorkerKind: SettingsKind = {
   groups: ['config'],
   settings: [
     {
-      ...plainly('offset.flush.interval.ms', 'ms', 'outbox.flushInterval'),
+      ...directSetting('offset.flush.interval.ms', 'ms', 'outbox.flushInterval'),
       defaults: [{ value: '60000', source: sources.kafka, grade: 'official' }],
     },
     {
@@ -132,7 +133,7 @@ export const connectWorkerKind: SettingsKind = {
       reads: [
         {
           input: 'outbox.workerExactlyOnce',
-          as: words({ enabled: 'enabled', preparing: 'preparing', disabled: 'disabled' }),
+          convert: mapWords({ enabled: 'enabled', preparing: 'preparing', disabled: 'disabled' }),
         },
       ],
       defaults: [{ value: 'disabled', source: sources.kafka, grade: 'official' }],
@@ -153,7 +154,7 @@ export const kafkaStreamsKind: SettingsKind = {
   name: 'Kafka Streams application',
   system: 'kafka-streams',
   // Not reported as unread: keys that affect only the local state stores.
-  harmless: /state cleanup|windowstore/,
+  harmlessKeys: /state cleanup|windowstore/,
   part: 'consumer',
   identifyingKeys: ['processing.guarantee', 'application.id', 'num.stream.threads', 'state.dir'],
   prefixes: ['kafka-streams.', 'quarkus.kafka-streams.', 'kafka.streams.'],
@@ -169,7 +170,7 @@ export const kafkaStreamsKind: SettingsKind = {
       reads: [
         {
           input: 'practices.streamsGuarantee',
-          as: words({
+          convert: mapWords({
             'exactly-once-v2': 'exactly-once',
             // `removed` marks a value that newer versions of Kafka Streams no longer support.
             'exactly-once': 'removed',
@@ -181,27 +182,32 @@ export const kafkaStreamsKind: SettingsKind = {
       defaults: [{ value: 'at_least_once', source: sources.kafka, grade: 'official' }],
     },
     {
-      ...plainly('commit.interval.ms', 'ms', 'consumer.commitInterval'),
+      ...directSetting('commit.interval.ms', 'ms', 'consumer.commitInterval'),
       defaults: [
         { value: '30000', source: sources.kafka, grade: 'official' },
         { value: '100', of: 'exactly_once_v2', source: sources.kafka, grade: 'official' },
       ],
     },
     {
-      ...plainly(['producer.transaction.timeout.ms', 'transaction.timeout.ms'], 'ms', 'producer.transactionTimeout'),
+      ...directSetting(
+        ['producer.transaction.timeout.ms', 'transaction.timeout.ms'],
+        'ms',
+        'producer.transactionTimeout',
+      ),
       // With exactly_once_v2 the default is 10 s, and Kafka Streams rejects a longer commit interval. To detect that,
       // assume the default if the commit interval exceeds it.
-      absent: (view) =>
-        view.value('processing.guarantee') === 'exactly_once_v2' && (number(view.value('commit.interval.ms')) ?? 0) > 10
+      valueWhenAbsent: (view) =>
+        view.value('processing.guarantee') === 'exactly_once_v2' &&
+        (asNumber(view.value('commit.interval.ms')) ?? 0) > 10
           ? 10
           : undefined,
       defaults: [{ value: '10000', of: 'exactly_once_v2', source: sources.kafka, grade: 'official' }],
     },
-    plainly('num.stream.threads', 'count', 'consumer.concurrency'),
+    directSetting('num.stream.threads', 'count', 'consumer.concurrency'),
     ...streamsConsumerSettings,
   ],
-  others: shared,
-  fills: () => ({ 'source.system': 'kafka-streams', 'source.kind': 'log' }),
+  otherKeys: otherClientKeys,
+  impliedInputs: () => ({ 'source.system': 'kafka-streams', 'source.kind': 'log' }),
 };
 
 /** Flink stores source offsets in its checkpoints, so the checkpoint interval is read as the commit interval. */
@@ -211,7 +217,7 @@ export const flinkKind: SettingsKind = {
   system: 'flink-kafka-sink',
   // Only unknown keys for restarts, the checkpoint timeout and state expiry are reported as unread. Flink's other
   // timeouts do not affect a replay.
-  harmless: /^(?!restart strategy|execution checkpointing timeout|table exec state ttl)/,
+  harmlessKeys: /^(?!restart strategy|execution checkpointing timeout|table exec state ttl)/,
   part: 'consumer',
   resources: ['flink.apache.org/FlinkDeployment'],
   identifyingKeys: [
@@ -226,8 +232,8 @@ export const flinkKind: SettingsKind = {
   groups: ['flinkConfiguration'],
   settings: [
     {
-      ...plainly('execution.checkpointing.interval', 'ms', 'consumer.commitInterval'),
-      asksWhenAbsent: () => ({
+      ...directSetting('execution.checkpointing.interval', 'ms', 'consumer.commitInterval'),
+      questionWhenAbsent: () => ({
         input: 'consumer.commitInterval',
         why: 'not set, so checkpointing is off unless the job enables it in code',
       }),
@@ -238,7 +244,7 @@ export const flinkKind: SettingsKind = {
       reads: [
         {
           input: 'practices.streamsGuarantee',
-          as: words({ 'exactly-once': 'exactly-once', 'at-least-once': 'at-least-once' }),
+          convert: mapWords({ 'exactly-once': 'exactly-once', 'at-least-once': 'at-least-once' }),
         },
       ],
       defaults: [{ value: 'EXACTLY_ONCE', source: sources.flink, grade: 'official' }],
@@ -249,7 +255,7 @@ export const flinkKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.checkpoints',
-          as: words({
+          convert: mapWords({
             'retain-on-cancellation': 'kept',
             'delete-on-cancellation': 'dropped',
             'no-externalized-checkpoints': 'dropped',
@@ -258,5 +264,5 @@ export const flinkKind: SettingsKind = {
       ],
     },
   ],
-  fills: () => ({ 'source.kind': 'log' }),
+  impliedInputs: () => ({ 'source.kind': 'log' }),
 };

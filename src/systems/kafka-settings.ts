@@ -1,6 +1,6 @@
 import {
-  deadBeside,
-  plainly,
+  disabledIfSet,
+  directSetting,
   type SectionView,
   type Setting,
   type SettingDefault,
@@ -9,15 +9,15 @@ import {
 import { sources } from '../generated/sources.ts';
 
 const hours = (input: 'source.retention', names: readonly string[], measure: 'ms' | 'min' | 'h', before: string[]) => ({
-  ...plainly(names, measure, input),
-  none: [-1],
-  dead: deadBeside(...before),
+  ...directSetting(names, measure, input),
+  noLimitValues: [-1],
+  disabledBy: disabledIfSet(...before),
 });
 
 const replicas: readonly Setting[] = [
-  plainly('min.insync.replicas', 'count', 'source.inSyncReplicas'),
-  plainly('default.replication.factor', 'count', 'source.replicas'),
-  plainly('unclean.leader.election.enable', 'switch', 'source.uncleanElection'),
+  directSetting('min.insync.replicas', 'count', 'source.inSyncReplicas'),
+  directSetting('default.replication.factor', 'count', 'source.replicas'),
+  directSetting('unclean.leader.election.enable', 'switch', 'source.uncleanElection'),
 ];
 
 const brokerDefault = (value: string): readonly SettingDefault[] => [
@@ -49,11 +49,11 @@ export const kafkaBrokerKind: SettingsKind = {
     'transaction.state.log.replication.factor',
   ],
   // Applications use these names for the topics that they create.
-  commonKeys: ['num.partitions', 'default.replication.factor'],
+  ambiguousKeys: ['num.partitions', 'default.replication.factor'],
   prefixes: ['KAFKA_', 'KAFKA_CFG_'],
   groups: ['kafka.config', 'config'],
   // With delete in the policy, the retention applies.
-  harmless: /cleanup policy=.*delete/,
+  harmlessKeys: /cleanup policy=.*delete/,
   settings: [
     { ...hours('source.retention', ['log.retention.ms'], 'ms', []) },
     hours('source.retention', ['log.retention.minutes'], 'min', ['log.retention.ms']),
@@ -64,8 +64,8 @@ export const kafkaBrokerKind: SettingsKind = {
     {
       names: ['log.retention.bytes'],
       measure: 'B',
-      none: [-1],
-      asks: () => ({
+      noLimitValues: [-1],
+      question: () => ({
         input: 'source.retentionBytes',
         why: 'applies per partition, and the partition count depends on the topic',
       }),
@@ -73,25 +73,31 @@ export const kafkaBrokerKind: SettingsKind = {
     {
       names: ['num.partitions'],
       measure: 'count',
-      asks: () => ({
+      question: () => ({
         input: 'source.partitions',
         why: "applies only to automatically created topics; check the topic's configuration",
       }),
       defaults: brokerDefault('1'),
     },
     ...replicas,
-    { ...plainly('transaction.max.timeout.ms', 'ms', 'source.transactionMaximum'), defaults: brokerDefault('900000') },
     {
-      ...plainly('producer.id.expiration.ms', 'ms', 'source.producerIdExpiration'),
+      ...directSetting('transaction.max.timeout.ms', 'ms', 'source.transactionMaximum'),
+      defaults: brokerDefault('900000'),
+    },
+    {
+      ...directSetting('producer.id.expiration.ms', 'ms', 'source.producerIdExpiration'),
       defaults: brokerDefault('86400000'),
     },
-    { ...plainly('offsets.retention.minutes', 'min', 'source.offsetsRetention'), defaults: brokerDefault('10080') },
     {
-      ...plainly('transactional.id.expiration.ms', 'ms', 'source.transactionalIdExpiration'),
+      ...directSetting('offsets.retention.minutes', 'min', 'source.offsetsRetention'),
+      defaults: brokerDefault('10080'),
+    },
+    {
+      ...directSetting('transactional.id.expiration.ms', 'ms', 'source.transactionalIdExpiration'),
       defaults: brokerDefault('604800000'),
     },
     {
-      ...plainly(
+      ...directSetting(
         ['transaction.state.log.replication.factor', 'offsets.topic.replication.factor'],
         'count',
         'source.stateReplicas',
@@ -100,16 +106,19 @@ export const kafkaBrokerKind: SettingsKind = {
       defaults: brokerDefault('3'),
     },
     {
-      ...plainly(['group.share.record.lock.duration.ms', 'share.record.lock.duration.ms'], 'ms', 'source.lease'),
+      ...directSetting(['group.share.record.lock.duration.ms', 'share.record.lock.duration.ms'], 'ms', 'source.lease'),
       defaults: brokerDefault('30000'),
     },
-    { ...plainly('group.share.delivery.count.limit', 'count', 'source.deliveries'), defaults: brokerDefault('5') },
     {
-      ...plainly('transaction.partition.verification.enable', 'switch', 'source.partitionVerification'),
+      ...directSetting('group.share.delivery.count.limit', 'count', 'source.deliveries'),
+      defaults: brokerDefault('5'),
+    },
+    {
+      ...directSetting('transaction.partition.verification.enable', 'switch', 'source.partitionVerification'),
       defaults: brokerDefault('true'),
     },
   ],
-  fills: () => ({ 'source.system': 'kafka', 'source.kind': 'log' }),
+  impliedInputs: () => ({ 'source.system': 'kafka', 'source.kind': 'log' }),
 };
 
 /** Without `delete` in its policy, a topic keeps the latest record of each key for ever. */
@@ -132,25 +141,37 @@ export const kafkaTopicKind: SettingsKind = {
     'aiven.io/KafkaTopic',
   ],
   identifyingKeys: ['retention.ms', 'retention.bytes', 'cleanup.policy'],
-  commonKeys: ['cleanup.policy'],
-  commonBelow: /kafka|topic/i,
+  ambiguousKeys: ['cleanup.policy'],
+  unambiguousParents: /kafka|topic/i,
   groups: ['config', 'configs'],
   // Tombstones, deleted segments and the local tier do not extend a replay.
-  harmless: /delete retention|file delete delay|local retention/,
+  harmlessKeys: /delete retention|file delete delay|local retention/,
   settings: [
-    plainly(['partitions', 'partitions_count', 'partitionCount', 'numPartitions'], 'count', 'source.partitions'),
-    plainly(['replicas', 'replication_factor', 'replicationFactor', 'replication'], 'count', 'source.replicas'),
-    { ...plainly('retention.ms', 'ms', 'source.retention'), none: [-1], dead: findCompaction },
+    directSetting(['partitions', 'partitions_count', 'partitionCount', 'numPartitions'], 'count', 'source.partitions'),
+    directSetting(['replicas', 'replication_factor', 'replicationFactor', 'replication'], 'count', 'source.replicas'),
+    { ...directSetting('retention.ms', 'ms', 'source.retention'), noLimitValues: [-1], disabledBy: findCompaction },
     {
       names: ['cleanup.policy'],
       measure: 'words',
       modifies: 'horizons.replay',
-      unlimited: (_value, view) => (findCompaction(view) === undefined ? undefined : 'source.retention'),
+      unlimitedInput: (_value, view) => (findCompaction(view) === undefined ? undefined : 'source.retention'),
     },
     // Both the setting and the input are per partition.
-    { ...plainly('retention.bytes', 'B', 'source.retentionBytes'), none: [-1], zero: 1, dead: findCompaction },
+    {
+      ...directSetting('retention.bytes', 'B', 'source.retentionBytes'),
+      noLimitValues: [-1],
+      zero: 1,
+      disabledBy: findCompaction,
+    },
     ...replicas,
   ],
-  others: ['segment.ms', 'segment.bytes', 'max.message.bytes', 'compression.type', 'delete.retention.ms', 'flush.ms'],
-  fills: () => ({ 'source.system': 'kafka', 'source.kind': 'log' }),
+  otherKeys: [
+    'segment.ms',
+    'segment.bytes',
+    'max.message.bytes',
+    'compression.type',
+    'delete.retention.ms',
+    'flush.ms',
+  ],
+  impliedInputs: () => ({ 'source.system': 'kafka', 'source.kind': 'log' }),
 };

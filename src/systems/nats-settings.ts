@@ -1,14 +1,14 @@
 // Maps NATS JetStream settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
   citeDefaults,
-  deadBeside,
-  deliveriesUnlimited,
-  forEver,
+  disabledIfSet,
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
   type SettingUnit,
-  plainly,
+  directSetting,
   type SettingsKind,
   type SectionView,
-  words,
+  mapWords,
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
@@ -20,38 +20,38 @@ const documentedDefault = citeDefaults(sources.nats);
  */
 const defineStreamKind = (
   durationUnit: SettingUnit,
-  identification: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys' | 'commonKeys'>,
+  identification: Pick<SettingsKind, 'id' | 'resources' | 'identifyingKeys' | 'ambiguousKeys'>,
 ): SettingsKind => ({
   ...identification,
   name: 'JetStream stream',
   system: 'jetstream',
   part: 'source',
   // Not reported as unread, because none of these keys can keep a message beyond max_age.
-  harmless: /^retention=|marker ttl|allow msg ttl=false/,
+  harmlessKeys: /^retention=|marker ttl|allow msg ttl=false/,
   groups: ['config'],
   settings: [
-    { ...plainly('max_age', durationUnit, 'source.retention'), none: [0, -1] },
-    { ...plainly('max_bytes', 'B', 'source.retentionBytes'), none: [0, -1] },
-    { ...plainly('max_msgs', 'count', 'source.retentionCount'), none: [0, -1] },
+    { ...directSetting('max_age', durationUnit, 'source.retention'), noLimitValues: [0, -1] },
+    { ...directSetting('max_bytes', 'B', 'source.retentionBytes'), noLimitValues: [0, -1] },
+    { ...directSetting('max_msgs', 'count', 'source.retentionCount'), noLimitValues: [0, -1] },
     {
-      ...plainly(['duplicate_window', 'duplicates'], durationUnit, 'producer.brokerWindow'),
+      ...directSetting(['duplicate_window', 'duplicates'], durationUnit, 'producer.brokerWindow'),
       zero: 'default',
       defaults: [documentedDefault('2 min')],
     },
-    { ...plainly(['num_replicas', 'replicas'], 'count', 'source.replicas'), zero: 'default' },
+    { ...directSetting(['num_replicas', 'replicas'], 'count', 'source.replicas'), zero: 'default' },
     {
       names: ['mirror.name'],
-      ignores: /./,
+      ignoredValues: /./,
       measure: 'word',
-      reads: [{ input: 'source.mirrors', as: (_value, view) => view.has('duplicate_window') || undefined }],
+      reads: [{ input: 'source.mirrors', convert: (_value, view) => view.has('duplicate_window') || undefined }],
     },
     {
       names: ['no_ack'],
       measure: 'switch',
-      reads: [{ input: 'source.confirmsPublish', as: (value) => (value === true ? false : undefined) }],
+      reads: [{ input: 'source.confirmsPublish', convert: (value) => (value === true ? false : undefined) }],
     },
   ],
-  fills: () => ({ 'source.system': 'jetstream', 'producer.system': 'jetstream', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'jetstream', 'producer.system': 'jetstream', 'source.kind': 'queue' }),
 });
 
 /**
@@ -72,60 +72,63 @@ const defineConsumerKind = (
   system: 'jetstream',
   part: 'consumer',
   // Not reported as unread: the expiry of a fetch request, and the state fields in the output of `consumer info`.
-  harmless: /max (?:request )?expires|^ack floor|^num /,
+  harmlessKeys: /max (?:request )?expires|^ack floor|^num /,
   groups: ['config'],
   settings: [
     {
       names: ['stream_name', 'stream_id', 'stream'],
       measure: 'word',
-      refers: 'stream',
-      ifMissing: () => 'source.retention',
+      relation: 'stream',
+      unknownIfMissing: () => 'source.retention',
     },
     {
-      ...plainly('ack_wait', durationUnit, 'source.lease'),
+      ...directSetting('ack_wait', durationUnit, 'source.lease'),
       zero: 'default',
-      dead: (view) => findDisabledAcks(view) ?? deadBeside('backoff')(view),
+      disabledBy: (view) => findDisabledAcks(view) ?? disabledIfSet('backoff')(view),
       defaults: [documentedDefault('30 s')],
     },
-    plainly('backoff', durationListUnit, 'source.backoff'),
+    directSetting('backoff', durationListUnit, 'source.backoff'),
     {
       names: ['max_deliver', 'max_delivery'],
       measure: 'count',
-      reads: [{ input: 'source.deliveries', as: (value) => (Number(value) > 0 ? value : undefined) }, forEver],
+      reads: [
+        { input: 'source.deliveries', convert: (value) => (Number(value) > 0 ? value : undefined) },
+        endlessRedeliveryMapping,
+      ],
       zero: -1,
-      dead: findDisabledAcks,
-      absent: (view) => (findDisabledAcks(view) === undefined ? -1 : undefined),
-      unlimited: deliveriesUnlimited,
+      disabledBy: findDisabledAcks,
+      valueWhenAbsent: (view) => (findDisabledAcks(view) === undefined ? -1 : undefined),
+      unlimitedInput: findUnlimitedDeliveries,
       defaults: [documentedDefault('-1')],
     },
     {
       names: ['max_ack_pending'],
       measure: 'count',
       // A negative value removes the server's limit. The client's buffer still applies, so the prefetch stays unset.
-      reads: [{ input: 'consumer.prefetch', as: (value) => (Number(value) < 0 ? undefined : value) }],
+      reads: [{ input: 'consumer.prefetch', convert: (value) => (Number(value) < 0 ? undefined : value) }],
       zero: 'default',
-      dead: findDisabledAcks,
+      disabledBy: findDisabledAcks,
       defaults: [documentedDefault('1000')],
     },
     {
       names: ['ack_policy'],
-      ignores: /^(?:explicit|all)$/i,
+      ignoredValues: /^(?:explicit|all)$/i,
       measure: 'word',
-      reads: [{ input: 'practices.progress', as: words({ none: 'on-receipt' }) }],
+      reads: [{ input: 'practices.progress', convert: mapWords({ none: 'on-receipt' }) }],
       // The server's default is `none`, so assume it for raw configuration, which is the kind with identifying keys.
       // Assume nothing for Terraform and Kubernetes resources, whose tools may default to `explicit`.
-      absent: () => (identification.identifyingKeys === undefined ? undefined : 'none'),
+      valueWhenAbsent: () => (identification.identifyingKeys === undefined ? undefined : 'none'),
       defaults: [documentedDefault('none in raw JSON, explicit in most clients')],
     },
   ],
-  fills: () => ({ 'source.system': 'jetstream', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'jetstream', 'source.kind': 'queue' }),
 });
 
 export const jetstreamStreamKind = defineStreamKind('ns', {
   id: 'jetstream-stream',
   resources: ['jetstream.nats.io/Stream'],
   identifyingKeys: ['duplicate_window', 'max_msgs_per_subject', 'num_replicas'],
-  commonKeys: ['num_replicas'],
+  ambiguousKeys: ['num_replicas'],
 });
 
 export const jetstreamConsumerKind = defineConsumerKind('ns', 'times ns', {

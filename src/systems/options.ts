@@ -1,10 +1,20 @@
 import { findOptions } from './index.ts';
-import { deliveriesUnlimited, forEver, plainly, type Reads, type Setting, timeSpan } from './setting.ts';
+import {
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
+  directSetting,
+  type InputMapping,
+  type Setting,
+  timeSpanSetting,
+} from './setting.ts';
 import type { ConvertedOption } from './system.ts';
 
-const retryScope: Reads = { input: 'consumer.retryScope', as: (value) => (value === true ? 'item' : 'batch') };
+const retryScope: InputMapping = {
+  input: 'consumer.retryScope',
+  convert: (value) => (value === true ? 'item' : 'batch'),
+};
 
-const reportsItems = (...reads: readonly Reads[]): Setting => ({
+const reportsItems = (...reads: readonly InputMapping[]): Setting => ({
   names: ['ReportBatchItemFailures'],
   measure: 'switch',
   reads,
@@ -14,23 +24,26 @@ const converted: Readonly<Record<ConvertedOption, Setting>> = {
   'auto-ack': {
     names: ['autoAck', 'noAck'],
     measure: 'switch',
-    reads: [{ input: 'practices.progress', as: (value) => (value === true ? 'on-receipt' : 'after-effect') }],
+    reads: [{ input: 'practices.progress', convert: (value) => (value === true ? 'on-receipt' : 'after-effect') }],
   },
   'delivery-attempts': {
     names: ['max-delivery-attempts'],
     measure: 'count',
-    reads: [{ input: 'source.deliveries', as: (value) => (Number(value) < 0 ? undefined : value) }, forEver],
-    unlimited: deliveriesUnlimited,
+    reads: [
+      { input: 'source.deliveries', convert: (value) => (Number(value) < 0 ? undefined : value) },
+      endlessRedeliveryMapping,
+    ],
+    unlimitedInput: findUnlimitedDeliveries,
   },
-  'function-timeout': { ...timeSpan('functionTimeout', 'consumer.functionTimeout'), none: [-1] },
+  'function-timeout': { ...timeSpanSetting('functionTimeout', 'consumer.functionTimeout'), noLimitValues: [-1] },
   'webhook-retries': {
     names: ['retries'],
     measure: 'count',
-    reads: [{ input: 'source.deliveries', as: (value) => Number(value) + 1 }],
+    reads: [{ input: 'source.deliveries', convert: (value) => Number(value) + 1 }],
   },
   'queue-item-failures': reportsItems(retryScope, {
     input: 'consumer.acknowledge',
-    as: (value) => (value === true ? 'each' : 'batch'),
+    convert: (value) => (value === true ? 'each' : 'batch'),
   }),
   'stream-item-failures': reportsItems(retryScope),
 };
@@ -40,7 +53,7 @@ export const listOptions = (id: string): readonly Setting[] =>
     typeof option === 'string'
       ? converted[option]
       : {
-          ...plainly(option.names, option.measure, option.input),
+          ...directSetting(option.names, option.measure, option.input),
           ...(option.zero !== undefined && { zero: option.zero }),
         },
   );

@@ -1,6 +1,6 @@
 // Maps the settings of MassTransit, NServiceBus and Celery to profile inputs. The fields of these tables are documented
 // in `setting.ts`.
-import { instant, number, plainly, type SettingsKind, timeSpan } from './setting.ts';
+import { nearZeroSeconds, asNumber, directSetting, type SettingsKind, timeSpanSetting } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 export const massTransitKind: SettingsKind = {
@@ -9,11 +9,11 @@ export const massTransitKind: SettingsKind = {
   system: 'masstransit',
   part: 'consumer',
   identifyingKeys: ['ConcurrentMessageLimit', 'PrefetchCount'],
-  commonKeys: ['PrefetchCount'],
-  commonBelow: /mass.?transit|rabbit|amqp|bus(?!i)|queue|consumer|messag|broker/i,
+  ambiguousKeys: ['PrefetchCount'],
+  unambiguousParents: /mass.?transit|rabbit|amqp|bus(?!i)|queue|consumer|messag|broker/i,
   settings: [
-    plainly(['PrefetchCount'], 'count', 'consumer.prefetch'),
-    plainly(['ConcurrentMessageLimit'], 'count', 'consumer.concurrency'),
+    directSetting(['PrefetchCount'], 'count', 'consumer.prefetch'),
+    directSetting(['ConcurrentMessageLimit'], 'count', 'consumer.concurrency'),
   ],
 };
 
@@ -23,20 +23,20 @@ export const massTransitInboxKind: SettingsKind = {
   system: 'masstransit',
   part: 'store',
   identifyingKeys: ['QueryMessageLimit', 'QueryDelay', 'DuplicateDetectionWindow'],
-  commonKeys: ['QueryDelay'],
-  commonBelow: /mass.?transit|inbox|outbox/i,
+  ambiguousKeys: ['QueryDelay'],
+  unambiguousParents: /mass.?transit|inbox|outbox/i,
   settings: [
     {
-      ...timeSpan('DuplicateDetectionWindow', 'inbox.window'),
-      zero: instant,
+      ...timeSpanSetting('DuplicateDetectionWindow', 'inbox.window'),
+      zero: nearZeroSeconds,
       defaults: [{ value: '00:30:00', source: sources.massTransit, grade: 'official' }],
     },
     {
-      ...timeSpan('QueryDelay', 'inbox.retention.interval'),
+      ...timeSpanSetting('QueryDelay', 'inbox.retention.interval'),
       defaults: [{ value: '00:00:10', source: sources.massTransit, grade: 'official' }],
     },
     {
-      ...plainly('QueryMessageLimit', 'count', 'inbox.retention.batch'),
+      ...directSetting('QueryMessageLimit', 'count', 'inbox.retention.batch'),
       defaults: [{ value: '100', source: sources.massTransit, grade: 'official' }],
     },
   ],
@@ -58,15 +58,15 @@ export const nServiceBusKind: SettingsKind = {
   ],
   settings: [
     {
-      ...timeSpan(
+      ...timeSpanSetting(
         ['KeepDeduplicationDataFor', 'TimeToKeepDeduplicationData', 'NServiceBus/Outbox/TimeToKeepDeduplicationData'],
         'inbox.window',
       ),
-      zero: instant,
+      zero: nearZeroSeconds,
       defaults: [{ value: '7.00:00:00', source: sources.nServiceBus, grade: 'official' }],
     },
     {
-      ...timeSpan(
+      ...timeSpanSetting(
         [
           'RunDeduplicationDataCleanupEvery',
           'FrequencyToRunDeduplicationDataCleanup',
@@ -76,7 +76,11 @@ export const nServiceBusKind: SettingsKind = {
       ),
       defaults: [{ value: '00:01:00', source: sources.nServiceBus, grade: 'official' }],
     },
-    plainly(['LimitMessageProcessingConcurrencyTo', 'MessageProcessingConcurrency'], 'count', 'consumer.concurrency'),
+    directSetting(
+      ['LimitMessageProcessingConcurrencyTo', 'MessageProcessingConcurrency'],
+      'count',
+      'consumer.concurrency',
+    ),
   ],
 };
 
@@ -103,7 +107,7 @@ export const celeryKind: SettingsKind = {
   system: 'celery',
   // Not reported as unread: result backend keys, which do not affect messages, and soft time limits, because only the
   // hard limit kills a task.
-  harmless: /result|soft time limit/,
+  harmlessKeys: /result|soft time limit/,
   part: 'consumer',
   identifyingKeys: [
     'CELERY_BROKER_URL',
@@ -124,7 +128,7 @@ export const celeryKind: SettingsKind = {
   ],
   settings: [
     {
-      ...plainly(
+      ...directSetting(
         [
           ...withCeleryPrefix('broker_transport_options.visibility_timeout'),
           'BROKER_TRANSPORT_OPTIONS.visibility_timeout',
@@ -133,17 +137,17 @@ export const celeryKind: SettingsKind = {
         's',
         'source.lease',
       ),
-      zero: instant,
+      zero: nearZeroSeconds,
       defaults: [{ value: '3600', of: 'Celery on Redis', source: sources.celery, grade: 'official' }],
     },
     {
       names: [...withCeleryPrefix('task_acks_late'), 'CELERY_ACKS_LATE'],
       measure: 'switch',
-      reads: [{ input: 'practices.progress', as: (value) => (value === true ? 'after-effect' : 'on-receipt') }],
+      reads: [{ input: 'practices.progress', convert: (value) => (value === true ? 'after-effect' : 'on-receipt') }],
       defaults: [{ value: 'false', source: sources.celery, grade: 'official' }],
     },
     {
-      ...plainly(
+      ...directSetting(
         [...withCeleryPrefix('task_time_limit'), 'CELERYD_TASK_TIME_LIMIT', 'CELERY_TASK_HARD_TIME_LIMIT'],
         's',
         'consumer.timeLimit',
@@ -151,7 +155,11 @@ export const celeryKind: SettingsKind = {
       zero: 'default',
     },
     {
-      ...plainly([...withCeleryPrefix('worker_concurrency'), 'CELERYD_CONCURRENCY'], 'count', 'consumer.concurrency'),
+      ...directSetting(
+        [...withCeleryPrefix('worker_concurrency'), 'CELERYD_CONCURRENCY'],
+        'count',
+        'consumer.concurrency',
+      ),
       zero: 'default',
     },
     {
@@ -160,20 +168,20 @@ export const celeryKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value, view) => {
-            const processes = number(view.value('worker_concurrency'));
+          convert: (value, view) => {
+            const processes = asNumber(view.value('worker_concurrency'));
             if (value === 0) return value;
             return processes === undefined ? undefined : Number(value) * processes;
           },
         },
       ],
-      asks: (value, view) =>
-        value !== 0 && number(view.value('worker_concurrency')) === undefined
+      question: (value, view) =>
+        value !== 0 && asNumber(view.value('worker_concurrency')) === undefined
           ? { input: 'consumer.prefetch', why: 'multiplied by the worker concurrency, which is not set in these files' }
           : undefined,
       defaults: [{ value: '4', source: sources.celery, grade: 'official' }],
     },
-    plainly(
+    directSetting(
       [...withCeleryPrefix('task_reject_on_worker_lost'), 'CELERY_REJECT_ON_WORKER_LOST'],
       'switch',
       'consumer.requeuesKilled',
@@ -182,7 +190,7 @@ export const celeryKind: SettingsKind = {
       names: [...withCeleryPrefix('task_acks_on_failure_or_timeout'), 'CELERY_ACKS_ON_FAILURE_OR_TIMEOUT'],
       measure: 'switch',
       // `true`, the default, leaves the input unset, because each task can still have its own soft time limit.
-      reads: [{ input: 'consumer.onTimeLimit', as: (value) => (value === false ? 'requeue' : undefined) }],
+      reads: [{ input: 'consumer.onTimeLimit', convert: (value) => (value === false ? 'requeue' : undefined) }],
     },
     {
       names: [...withCeleryPrefix('task_soft_time_limit'), 'CELERYD_TASK_SOFT_TIME_LIMIT'],
@@ -190,8 +198,8 @@ export const celeryKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.onTimeLimit',
-          as: (value, view) => {
-            const hardLimit = number(view.value('task_time_limit'));
+          convert: (value, view) => {
+            const hardLimit = asNumber(view.value('task_time_limit'));
             if (view.value('task_acks_on_failure_or_timeout') === false) return 'requeue';
             if (hardLimit === undefined || hardLimit === 0 || value === 0) return undefined;
             return Number(value) < hardLimit ? 'soft-limit' : 'drop';
@@ -201,8 +209,8 @@ export const celeryKind: SettingsKind = {
     },
     { names: withCeleryPrefix('broker_url'), measure: 'word' },
   ],
-  others: withCeleryPrefix('result_backend', 'task_serializer'),
-  fills: ({ value }) => {
+  otherKeys: withCeleryPrefix('result_backend', 'task_serializer'),
+  impliedInputs: ({ value }) => {
     const source = celeryTransports.find(([scheme]) => scheme.test(String(value('broker_url'))))?.[1];
     return { ...(source && { 'source.system': source }), 'source.kind': 'queue', 'consumer.framework': 'celery' };
   },

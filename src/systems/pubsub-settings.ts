@@ -1,10 +1,10 @@
 import {
   citeDefaults,
-  deliveriesUnlimited,
-  forEver,
-  isForFailures,
-  plainly,
-  type Reads,
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
+  isDeadLetterName,
+  directSetting,
+  type InputMapping,
   type SectionView,
   type SettingsKind,
 } from './setting.ts';
@@ -15,19 +15,23 @@ const byDefault = citeDefaults(sources.pubsub);
 const pushed = (...names: readonly string[]) => ({
   names,
   measure: 'word' as const,
-  reads: [{ input: 'source.pushes' as const, as: () => true }],
+  reads: [{ input: 'source.pushes' as const, convert: () => true }],
 });
 
 const holdsDeadLetters = (view: SectionView): boolean =>
   (view.linked('topic') ?? view).linked('dead letter of') !== undefined;
 
 /** A message is available for as long as either its topic or its subscription retains it. */
-const retention: readonly Reads[] = [
-  { input: 'source.retention', prevails: 'most', as: (value, view) => (holdsDeadLetters(view) ? undefined : value) },
+const retention: readonly InputMapping[] = [
+  {
+    input: 'source.retention',
+    prevails: 'most',
+    convert: (value, view) => (holdsDeadLetters(view) ? undefined : value),
+  },
   {
     input: 'source.deadLetterRetention',
     prevails: 'most',
-    as: (value, view) => (holdsDeadLetters(view) ? value : undefined),
+    convert: (value, view) => (holdsDeadLetters(view) ? value : undefined),
   },
 ];
 
@@ -45,55 +49,65 @@ export const pubsubSubscriptionKind: SettingsKind = {
   identifyingKeys: ['ackDeadlineSeconds'],
   settings: [
     {
-      ...plainly(['ack_deadline_seconds', 'ackDeadlineSeconds'], 's', 'source.lease'),
+      ...directSetting(['ack_deadline_seconds', 'ackDeadlineSeconds'], 's', 'source.lease'),
       zero: 'default',
-      absent: (view) => (view.value('enable_exactly_once_delivery') === true ? 60 : undefined),
+      valueWhenAbsent: (view) => (view.value('enable_exactly_once_delivery') === true ? 60 : undefined),
       defaults: [byDefault('10'), { ...byDefault('60', 'exactly-once delivery'), source: sources.pubsubExactlyOnce }],
     },
     {
       names: ['message_retention_duration'],
       measure: 's',
       reads: retention,
-      absent: (view) =>
+      valueWhenAbsent: (view) =>
         holdsDeadLetters(view) || view.linked('topic')?.has('message_retention_duration') === true
           ? 604_800
           : undefined,
       defaults: [byDefault('604800')],
     },
-    plainly(['retain_acked_messages'], 'switch', 'source.retainsAcknowledged'),
+    directSetting(['retain_acked_messages'], 'switch', 'source.retainsAcknowledged'),
     {
       names: ['enable_exactly_once_delivery'],
       measure: 'switch',
-      reads: [{ input: 'source.lateAcknowledgement', as: (value) => (value === true ? 'refused' : undefined) }],
+      reads: [{ input: 'source.lateAcknowledgement', convert: (value) => (value === true ? 'refused' : undefined) }],
       defaults: [byDefault('false')],
     },
-    plainly(['retry_policy.minimum_backoff', 'minimum_backoff'], 's', 'source.backoffLeast'),
-    plainly(['retry_policy.maximum_backoff', 'maximum_backoff'], 's', 'source.backoffMost'),
+    directSetting(['retry_policy.minimum_backoff', 'minimum_backoff'], 's', 'source.backoffLeast'),
+    directSetting(['retry_policy.maximum_backoff', 'maximum_backoff'], 's', 'source.backoffMost'),
     {
       names: ['dead_letter_policy.max_delivery_attempts', 'max_delivery_attempts'],
       measure: 'count',
-      reads: [{ input: 'source.deliveries', as: (value) => (Number(value) > 0 ? value : undefined) }, forEver],
+      reads: [
+        { input: 'source.deliveries', convert: (value) => (Number(value) > 0 ? value : undefined) },
+        endlessRedeliveryMapping,
+      ],
       zero: 5,
-      absent: (view) =>
-        view.has('dead_letter_policy') || view.has('dead_letter_policy.dead_letter_topic') || isForFailures(view.name)
+      valueWhenAbsent: (view) =>
+        view.has('dead_letter_policy') ||
+        view.has('dead_letter_policy.dead_letter_topic') ||
+        isDeadLetterName(view.name)
           ? undefined
           : -1,
-      unlimited: deliveriesUnlimited,
+      unlimitedInput: findUnlimitedDeliveries,
       defaults: [byDefault('5', 'with a dead-letter policy')],
     },
     { names: ['dead_letter_policy'], measure: 'word' },
     {
       names: ['dead_letter_policy.dead_letter_topic', 'dead_letter_topic', 'deadLetterPolicy.deadLetterTopicRef.name'],
       measure: 'word',
-      refers: 'dead letter',
-      ifMissing: () => 'source.deadLetterRetention',
+      relation: 'dead letter',
+      unknownIfMissing: () => 'source.deadLetterRetention',
     },
-    { names: ['topic', 'topicRef.name'], measure: 'word', refers: 'topic', ifMissing: () => 'horizons.replay' },
+    {
+      names: ['topic', 'topicRef.name'],
+      measure: 'word',
+      relation: 'topic',
+      unknownIfMissing: () => 'horizons.replay',
+    },
     pushed('push_config.push_endpoint', 'push_endpoint'),
     pushed('bigquery_config.table'),
     pushed('cloud_storage_config.bucket'),
   ],
-  fills: (view) => ({
+  impliedInputs: (view) => ({
     'source.system': view.value('enable_exactly_once_delivery') === true ? 'pubsub-exactly-once' : 'pubsub',
     'source.kind': 'queue',
   }),
@@ -112,5 +126,5 @@ export const pubsubTopicKind: SettingsKind = {
   settings: [
     { names: ['message_retention_duration', 'topic_message_retention_duration'], measure: 's', reads: retention },
   ],
-  fills: () => ({ 'source.system': 'pubsub', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'pubsub', 'source.kind': 'queue' }),
 };

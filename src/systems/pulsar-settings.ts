@@ -1,5 +1,5 @@
 // Maps Pulsar broker settings to profile inputs. The fields of this table are documented in `setting.ts`.
-import { citeDefaults, deadWhile, plainly, type SettingsKind } from './setting.ts';
+import { citeDefaults, disabledWhen, directSetting, type SettingsKind } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const documentedDefault = citeDefaults(sources.pulsar);
@@ -17,23 +17,23 @@ export const pulsarBrokerKind: SettingsKind = {
   ],
   prefixes: ['PULSAR_PREFIX_'],
   // Not reported as unread: a retention or expiration time of 0, which disables the feature.
-  harmless: /(?:retention|expiration) time.*=0$/,
+  harmlessKeys: /(?:retention|expiration) time.*=0$/,
   settings: [
     {
       names: ['brokerDeduplicationEnabled'],
       measure: 'switch',
-      asks: (value) =>
+      question: (value) =>
         value === false
           ? { input: 'producer.brokerWindow', why: 'disabled on the broker, but a namespace or topic can enable it' }
           : undefined,
       defaults: [documentedDefault('false')],
     },
     {
-      ...plainly('brokerDeduplicationProducerInactivityTimeoutMinutes', 'min', 'producer.brokerWindow'),
-      dead: deadWhile('brokerDeduplicationEnabled', false),
+      ...directSetting('brokerDeduplicationProducerInactivityTimeoutMinutes', 'min', 'producer.brokerWindow'),
+      disabledBy: disabledWhen('brokerDeduplicationEnabled', false),
       defaults: [documentedDefault('360')],
     },
-    { ...plainly('ttlDurationDefaultInSeconds', 's', 'source.retention'), none: [0] },
+    { ...directSetting('ttlDurationDefaultInSeconds', 's', 'source.retention'), noLimitValues: [0] },
   ],
-  fills: () => ({ 'source.system': 'pulsar', 'producer.system': 'pulsar', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'pulsar', 'producer.system': 'pulsar', 'source.kind': 'queue' }),
 };

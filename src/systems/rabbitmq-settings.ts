@@ -1,15 +1,15 @@
 // Maps RabbitMQ and Spring AMQP settings to profile inputs. The fields of these tables are documented in `setting.ts`.
 import {
-  deadWhile,
-  deliveriesUnlimited,
-  forEver,
-  number,
-  plainly,
+  disabledWhen,
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
+  asNumber,
+  directSetting,
   type Setting,
   type SettingsKind,
   type SettingValue,
   type SectionView,
-  words,
+  mapWords,
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
@@ -20,7 +20,7 @@ const queueType: Omit<Setting, 'names'> = {
   reads: [
     {
       input: 'source.queueType',
-      as: words({
+      convert: mapWords({
         classic: 'classic',
         quorum: 'quorum',
         'rabbit-classic-queue': 'classic',
@@ -28,7 +28,7 @@ const queueType: Omit<Setting, 'names'> = {
       }),
     },
   ],
-  ignores: /stream|^undefined$/,
+  ignoredValues: /stream|^undefined$/,
   defaults: [{ value: 'classic', source: sources.rabbitmq, grade: 'official' }],
 };
 
@@ -42,8 +42,8 @@ const maxRetryDelays = 100;
 function listRetryDelays(value: SettingValue, view: SectionView): readonly number[] | undefined {
   const minDelay = Number(value);
   if (minDelay <= 0) return undefined;
-  const maxDelay = Math.max(minDelay, number(view.value('x-delayed-retry-max')) ?? minDelay);
-  const limit = number(view.value('x-delivery-limit')) ?? 20;
+  const maxDelay = Math.max(minDelay, asNumber(view.value('x-delayed-retry-max')) ?? minDelay);
+  const limit = asNumber(view.value('x-delivery-limit')) ?? 20;
   const length = Math.min(Math.ceil(maxDelay / minDelay), limit > 0 ? limit : Infinity);
   return length > maxRetryDelays
     ? [maxDelay]
@@ -57,7 +57,7 @@ const findDisabledRetry = (view: SectionView): string | undefined =>
     : 'x-delayed-retry-type';
 
 /** Queue settings, as arguments (`x-…`) or as policy keys. If both set the same limit, the smaller one applies. */
-export const queueKind: SettingsKind = {
+export const rabbitmqQueueKind: SettingsKind = {
   id: 'rabbitmq-queue',
   name: 'RabbitMQ queue',
   system: 'rabbitmq',
@@ -79,24 +79,24 @@ export const queueKind: SettingsKind = {
       combine: least,
       reads: [
         // The limit counts redeliveries, so add the first delivery.
-        { input: 'source.deliveries', as: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
-        forEver,
+        { input: 'source.deliveries', convert: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
+        endlessRedeliveryMapping,
         {
           // A missing dead-letter exchange is conclusive only in a definitions export, which includes the policies.
           input: 'source.deadLetters',
-          as: (value, view) =>
+          convert: (value, view) =>
             Number(value) >= 0 && view.client === 'definitions' && !view.has('x-dead-letter-exchange')
               ? false
               : undefined,
         },
       ],
-      dead: deadWhile('x-queue-type', 'classic'),
+      disabledBy: disabledWhen('x-queue-type', 'classic'),
       // Before RabbitMQ 4.0, a quorum queue had no delivery limit by default.
-      absent: (view) =>
+      valueWhenAbsent: (view) =>
         view.value('x-queue-type') === 'quorum' && String(view.value('rabbit_version')).startsWith('3.')
           ? -1
           : undefined,
-      unlimited: deliveriesUnlimited,
+      unlimitedInput: findUnlimitedDeliveries,
       defaults: [
         { value: '20', of: 'quorum queues from 4.0; no limit before', source: sources.rabbitmq, grade: 'official' },
       ],
@@ -106,14 +106,14 @@ export const queueKind: SettingsKind = {
     {
       names: ['x-delayed-retry-min', 'delayed-retry-min'],
       measure: 'ms',
-      reads: [{ input: 'source.retryDelays', as: listRetryDelays }],
-      dead: findDisabledRetry,
+      reads: [{ input: 'source.retryDelays', convert: listRetryDelays }],
+      disabledBy: findDisabledRetry,
     },
     {
       names: ['x-delayed-retry-max', 'delayed-retry-max'],
       measure: 'ms',
       modifies: 'horizons.redelivery',
-      dead: findDisabledRetry,
+      disabledBy: findDisabledRetry,
     },
     { names: ['rabbit_version', 'rabbitmq_version'], measure: 'word' },
     {
@@ -125,7 +125,7 @@ export const queueKind: SettingsKind = {
     {
       names: ['x-dead-letter-exchange', 'dead-letter-exchange'],
       measure: 'word',
-      reads: [{ input: 'source.deadLetters', as: () => true }],
+      reads: [{ input: 'source.deadLetters', convert: () => true }],
     },
     {
       names: ['x-dead-letter-strategy', 'dead-letter-strategy'],
@@ -133,7 +133,7 @@ export const queueKind: SettingsKind = {
       reads: [
         {
           input: 'source.deadLetterStrategy',
-          as: words({ 'at-least-once': 'at-least-once', 'at-most-once': 'at-most-once' }),
+          convert: mapWords({ 'at-least-once': 'at-least-once', 'at-most-once': 'at-most-once' }),
         },
       ],
       defaults: [{ value: 'at-most-once', source: sources.rabbitmq, grade: 'official' }],
@@ -144,14 +144,14 @@ export const queueKind: SettingsKind = {
       reads: [
         {
           input: 'source.overflow',
-          as: words({
+          convert: mapWords({
             'drop-head': 'drop-head',
             'reject-publish': 'reject-publish',
             'reject-publish-dlx': 'reject-publish-dlx',
           }),
         },
       ],
-      absent: (view) => (view.value('x-dead-letter-strategy') === 'at-least-once' ? 'drop-head' : undefined),
+      valueWhenAbsent: (view) => (view.value('x-dead-letter-strategy') === 'at-least-once' ? 'drop-head' : undefined),
       defaults: [{ value: 'drop-head', source: sources.rabbitmq, grade: 'memory' }],
     },
     {
@@ -175,7 +175,7 @@ export const queueKind: SettingsKind = {
       defaults: [{ value: '1800000', source: sources.rabbitmq, grade: 'official' }],
     },
   ],
-  fills: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
 };
 
 export const rabbitmqServerKind: SettingsKind = {
@@ -192,14 +192,14 @@ export const rabbitmqServerKind: SettingsKind = {
   settings: [
     { ...queueType, names: ['default_queue_type'] },
     {
-      ...plainly('consumer_timeout', 'ms', 'source.consumerTimeout'),
+      ...directSetting('consumer_timeout', 'ms', 'source.consumerTimeout'),
       defaults: [{ value: '1800000', source: sources.rabbitmq, grade: 'official' }],
     },
   ],
-  fills: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
 };
 
-const parseAcknowledgeMode = words({ auto: 'after-effect', none: 'on-receipt' });
+const parseAcknowledgeMode = mapWords({ auto: 'after-effect', none: 'on-receipt' });
 
 /**
  * The settings of one type of Spring AMQP listener container. They have no effect if the other type is selected. The
@@ -214,40 +214,40 @@ function defineContainerSettings(
     String(view.value('type') ?? 'simple').toLowerCase() === type ? undefined : 'type';
   const qualifyKey = (name: string): string => `${type}.${name}`;
   const countConsumers = (view: SectionView): number =>
-    number(view.value(qualifyKey(maxConsumersKey))) ?? number(view.value(qualifyKey(consumersKey))) ?? 1;
+    asNumber(view.value(qualifyKey(maxConsumersKey))) ?? asNumber(view.value(qualifyKey(consumersKey))) ?? 1;
   return [
     {
       names: [qualifyKey('acknowledge-mode')],
       measure: 'word',
-      reads: [{ input: 'practices.progress', as: parseAcknowledgeMode }],
-      asks: (value) =>
+      reads: [{ input: 'practices.progress', convert: parseAcknowledgeMode }],
+      question: (value) =>
         String(value).toLowerCase() === 'manual'
           ? {
               input: 'practices.progress',
               why: 'manual, so the listener code determines when messages are acknowledged',
             }
           : undefined,
-      dead: findTypeMismatch,
+      disabledBy: findTypeMismatch,
       defaults: [{ value: 'auto', source: sources.springBoot, grade: 'memory' }],
     },
-    { ...plainly(qualifyKey(consumersKey), 'count', 'consumer.concurrency'), dead: findTypeMismatch },
+    { ...directSetting(qualifyKey(consumersKey), 'count', 'consumer.concurrency'), disabledBy: findTypeMismatch },
     ...(maxConsumersKey === consumersKey
       ? []
-      : [{ names: [qualifyKey(maxConsumersKey)], measure: 'count', dead: findTypeMismatch } satisfies Setting]),
+      : [{ names: [qualifyKey(maxConsumersKey)], measure: 'count', disabledBy: findTypeMismatch } satisfies Setting]),
     {
       names: [qualifyKey('prefetch')],
       measure: 'count',
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value: SettingValue, view: SectionView) => {
-            const prefetch = number(value);
+          convert: (value: SettingValue, view: SectionView) => {
+            const prefetch = asNumber(value);
             return prefetch === undefined ? undefined : prefetch * countConsumers(view);
           },
         },
       ],
       // Prefetch limits unacknowledged messages, so it has no effect with `acknowledge-mode: none`.
-      dead: (view) =>
+      disabledBy: (view) =>
         findTypeMismatch(view) ??
         (/^none$/i.test(String(view.value(qualifyKey('acknowledge-mode'))))
           ? qualifyKey('acknowledge-mode')
@@ -257,8 +257,8 @@ function defineContainerSettings(
     {
       names: [qualifyKey('default-requeue-rejected')],
       measure: 'switch',
-      reads: [{ input: 'consumer.retryLimit', as: (value) => (value === false ? 0 : undefined) }],
-      dead: findTypeMismatch,
+      reads: [{ input: 'consumer.retryLimit', convert: (value) => (value === false ? 0 : undefined) }],
+      disabledBy: findTypeMismatch,
     },
     {
       names: [qualifyKey('batch-size')],
@@ -266,12 +266,12 @@ function defineContainerSettings(
       reads: [
         {
           input: 'consumer.batch',
-          as: (value, view) => (view.value(qualifyKey('consumer-batch-enabled')) === true ? value : undefined),
+          convert: (value, view) => (view.value(qualifyKey('consumer-batch-enabled')) === true ? value : undefined),
         },
       ],
-      dead: findTypeMismatch,
+      disabledBy: findTypeMismatch,
     },
-    { names: [qualifyKey('consumer-batch-enabled')], measure: 'switch', dead: findTypeMismatch },
+    { names: [qualifyKey('consumer-batch-enabled')], measure: 'switch', disabledBy: findTypeMismatch },
   ];
 }
 
@@ -287,5 +287,5 @@ export const springRabbitKind: SettingsKind = {
     ...defineContainerSettings('simple', 'concurrency', 'max-concurrency'),
     ...defineContainerSettings('direct', 'consumers-per-queue', 'consumers-per-queue'),
   ],
-  fills: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'rabbitmq', 'source.kind': 'queue' }),
 };

@@ -1,5 +1,5 @@
 // Maps Azure Service Bus settings to profile inputs. The fields of these tables are documented in `setting.ts`.
-import { citeDefaults, plainly, type SettingsKind, type SettingValue, timeSpan } from './setting.ts';
+import { citeDefaults, directSetting, type SettingsKind, type SettingValue, timeSpanSetting } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
 const documentedDefault = citeDefaults(sources.serviceBusTerraform);
@@ -23,20 +23,20 @@ export const serviceBusKind: SettingsKind = {
   groups: ['properties'],
   // Not reported as unread: the `dead_lettering_on_*` switches. The plan already treats the age of a redriven dead
   // letter as unknown.
-  harmless: /^dead lettering on/,
+  harmlessKeys: /^dead lettering on/,
   settings: [
     {
-      ...plainly(['lock_duration', 'lockDuration'], 's', 'source.lease'),
+      ...directSetting(['lock_duration', 'lockDuration'], 's', 'source.lease'),
       defaults: [documentedDefault('PT1M')],
     },
     {
-      ...plainly(['max_delivery_count', 'maxDeliveryCount'], 'count', 'source.deliveries'),
+      ...directSetting(['max_delivery_count', 'maxDeliveryCount'], 'count', 'source.deliveries'),
       defaults: [documentedDefault('10')],
     },
     {
       names: ['default_message_ttl', 'defaultMessageTimeToLive'],
       measure: 's',
-      reads: [{ input: 'source.retention', as: dropUnlimitedTtl, prevails: 'least' }],
+      reads: [{ input: 'source.retention', convert: dropUnlimitedTtl, prevails: 'least' }],
     },
     {
       names: ['requires_duplicate_detection', 'requiresDuplicateDetection'],
@@ -45,7 +45,7 @@ export const serviceBusKind: SettingsKind = {
         { input: 'source.duplicateDetection' },
         {
           input: 'source.detectionUnused',
-          as: (value, view) => (value === false && view.has(windowName) ? true : undefined),
+          convert: (value, view) => (value === false && view.has(windowName) ? true : undefined),
         },
       ],
       defaults: [documentedDefault('false')],
@@ -54,7 +54,7 @@ export const serviceBusKind: SettingsKind = {
       names: [windowName, 'duplicateDetectionHistoryTimeWindow'],
       measure: 's',
       reads: [{ input: 'producer.brokerWindow' }],
-      dead: (view) =>
+      disabledBy: (view) =>
         !view.has('requires_duplicate_detection') || view.value('requires_duplicate_detection') === false
           ? 'requires_duplicate_detection'
           : undefined,
@@ -63,16 +63,16 @@ export const serviceBusKind: SettingsKind = {
         citeDefaults(sources.serviceBusSdk)('PT1M', '.NET client'),
       ],
     },
-    plainly(
+    directSetting(
       ['partitioning_enabled', 'enable_partitioning', 'enablePartitioning'],
       'switch',
       'source.partitionedEntity',
     ),
-    plainly(['express_enabled', 'enable_express', 'enableExpress'], 'switch', 'source.express'),
-    { names: ['namespace_id'], measure: 'word', refers: 'namespace' },
-    { names: ['topic_id'], measure: 'word', refers: 'topic' },
+    directSetting(['express_enabled', 'enable_express', 'enableExpress'], 'switch', 'source.express'),
+    { names: ['namespace_id'], measure: 'word', relation: 'namespace' },
+    { names: ['topic_id'], measure: 'word', relation: 'topic' },
   ],
-  fills: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
 };
 
 /** Duplicate detection is configured on the topic, and applies to the subscriptions that refer to it. */
@@ -93,10 +93,10 @@ export const serviceBusNamespaceKind: SettingsKind = {
   settings: [
     {
       names: ['sku', 'sku.name'],
-      ignores: /^(?:standard|premium)$/i,
+      ignoredValues: /^(?:standard|premium)$/i,
       measure: 'word',
       reads: [
-        { input: 'source.basicTier', as: (value) => (String(value).toLowerCase() === 'basic' ? true : undefined) },
+        { input: 'source.basicTier', convert: (value) => (String(value).toLowerCase() === 'basic' ? true : undefined) },
       ],
     },
   ],
@@ -117,8 +117,8 @@ export const serviceBusProcessorKind: SettingsKind = {
   ],
   // The bulkheads of resilience libraries have this option too, so it alone identifies a processor only at the top
   // level of a file or under a key that suggests messaging.
-  commonKeys: ['maxConcurrentCalls'],
-  commonBelow: /^$|bus|queue|topic|subscription|processor|messag|consumer/i,
+  ambiguousKeys: ['maxConcurrentCalls'],
+  unambiguousParents: /^$|bus|queue|topic|subscription|processor|messag|consumer/i,
   // `messageHandlerOptions` is used by the Azure Functions extension before version 5.
   groups: [
     'messageHandlerOptions',
@@ -126,25 +126,28 @@ export const serviceBusProcessorKind: SettingsKind = {
     'spring.cloud.azure.servicebus.consumer',
   ],
   // Not reported as unread: Spring's `retry.*` keys, which retry one request to the broker, not a message.
-  harmless: /^retry (?:mode|fixed|exponential)/,
+  harmlessKeys: /^retry (?:mode|fixed|exponential)/,
   settings: [
-    plainly('maxConcurrentCalls', 'count', 'consumer.concurrency'),
-    plainly('prefetchCount', 'count', 'consumer.prefetch'),
-    timeSpan(['maxAutoLockRenewalDuration', 'maxAutoRenewDuration', 'autoRenewTimeout'], 'consumer.leaseRenewal'),
-    plainly('max-auto-lock-renew-duration', 'ms', 'consumer.leaseRenewal'),
+    directSetting('maxConcurrentCalls', 'count', 'consumer.concurrency'),
+    directSetting('prefetchCount', 'count', 'consumer.prefetch'),
+    timeSpanSetting(
+      ['maxAutoLockRenewalDuration', 'maxAutoRenewDuration', 'autoRenewTimeout'],
+      'consumer.leaseRenewal',
+    ),
+    directSetting('max-auto-lock-renew-duration', 'ms', 'consumer.leaseRenewal'),
     {
       names: ['receiveMode'],
-      ignores: /^(?:peek.?lock|0)$/i,
+      ignoredValues: /^(?:peek.?lock|0)$/i,
       measure: 'word',
       reads: [
         {
           input: 'practices.progress',
-          as: (value) => (/^(?:receive.?and.?delete|1)$/i.test(String(value)) ? 'on-receipt' : undefined),
+          convert: (value) => (/^(?:receive.?and.?delete|1)$/i.test(String(value)) ? 'on-receipt' : undefined),
         },
       ],
     },
   ],
-  fills: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
+  impliedInputs: () => ({ 'source.system': 'service-bus', 'source.kind': 'queue' }),
 };
 
 /**
@@ -155,6 +158,6 @@ export const functionsHostKind: SettingsKind = {
   ...serviceBusProcessorKind,
   settings: [
     ...serviceBusProcessorKind.settings,
-    { ...timeSpan('functionTimeout', 'consumer.functionTimeout'), none: [-1] },
+    { ...timeSpanSetting('functionTimeout', 'consumer.functionTimeout'), noLimitValues: [-1] },
   ],
 };

@@ -62,10 +62,10 @@ export type SettingInput =
   InputPath | 'outbox.slotCap' | 'outbox.flushInterval' | 'outbox.exactlyOnce' | 'outbox.snapshot' | 'inbox.eviction';
 
 /** Maps a setting to one profile input. */
-export interface Reads {
+export interface InputMapping {
   readonly input: SettingInput;
   /** Converts the setting's value, or returns undefined to leave the input unset. By default, the value is copied. */
-  readonly as?: (value: SettingValue, view: SectionView) => SettingValue | undefined;
+  readonly convert?: (value: SettingValue, view: SectionView) => SettingValue | undefined;
   /** Whether the smaller or the larger value applies if a topic and its subscription both set the input. */
   readonly prevails?: 'least' | 'most';
 }
@@ -96,55 +96,56 @@ export interface Setting {
   /** The name that reports use, followed by its aliases. Matching ignores case, dots, dashes and underscores. */
   readonly names: readonly string[];
   readonly measure: SettingUnit;
-  readonly reads?: readonly Reads[];
+  readonly reads?: readonly InputMapping[];
   /** An input that this setting affects through another setting. It is reported as unknown if this value is unknown. */
   readonly modifies?: SettingInput;
   /** Valid values that set no input. Any other string that sets no input is reported as invalid. */
-  readonly ignores?: RegExp;
+  readonly ignoredValues?: RegExp;
   /** Parsed as a .NET TimeSpan, where a leading number can mean days. */
   readonly isTimeSpan?: true;
   /** Numbers that mean "no limit". */
-  readonly none?: readonly number[];
+  readonly noLimitValues?: readonly number[];
   /** Replaces 0 if the input does not accept it. `default` treats the setting as not set. */
   readonly zero?: 'default' | number;
   /** If this setting has no effect, returns the name of the setting that disables it, or else a reason in words. */
-  readonly dead?: (view: SectionView) => string | undefined;
+  readonly disabledBy?: (view: SectionView) => string | undefined;
   /** Infers a value from the names of the unresolved variables that it contains, such as `HOSTNAME`. */
   readonly fromVariables?: (variables: readonly string[]) => SettingValue | undefined;
   /** Derives a value from the id of the resource that the setting refers to. */
   readonly fromResource?: (id: string) => SettingValue | undefined;
   /** Returns an input that remains undetermined although the setting is set. */
-  readonly asks?: (value: SettingValue, view: SectionView) => SettingQuestion | undefined;
+  readonly question?: (value: SettingValue, view: SectionView) => SettingQuestion | undefined;
   readonly defaults?: readonly SettingDefault[];
   /** Returns the input that is unlimited with this value, or with the setting not set. No default applies to it. */
-  readonly unlimited?: (value: SettingValue | undefined, view: SectionView) => SettingInput | undefined;
+  readonly unlimitedInput?: (value: SettingValue | undefined, view: SectionView) => SettingInput | undefined;
   /** The value to assume if the setting is not set. Returns undefined unless the omission itself affects the plan. */
-  readonly absent?: (view: SectionView) => SettingValue | undefined;
+  readonly valueWhenAbsent?: (view: SectionView) => SettingValue | undefined;
   /** Returns an input that is undetermined if the setting is not set, because another file or the code decides it. */
-  readonly asksWhenAbsent?: (view: SectionView) => SettingQuestion | undefined;
+  readonly questionWhenAbsent?: (view: SectionView) => SettingQuestion | undefined;
   /** With `least`, the smallest value applies if the section sets this several times. By default, the last applies. */
   readonly combine?: 'least';
   /** Marks the value as a reference to another section, and names the relation for `SectionView.linked`. */
-  readonly refers?: string;
+  readonly relation?: string;
   /** Returns the input that is unknown if no file declares the section that this setting refers to. */
-  readonly ifMissing?: (view: SectionView) => SettingInput | undefined;
+  readonly unknownIfMissing?: (view: SectionView) => SettingInput | undefined;
 }
 
 /**
  * The role of a section in a plan. A `worker` is a Kafka Connect worker, and a `function` is a Lambda function. A
  * `link` is a supporting resource that is connected to others by references, such as an event source mapping.
  */
-export type Part = 'producer' | 'source' | 'consumer' | 'outbox' | 'store' | 'broker' | 'worker' | 'function' | 'link';
+export type SectionRole =
+  'producer' | 'source' | 'consumer' | 'outbox' | 'store' | 'broker' | 'worker' | 'function' | 'link';
 
 /** A kind of section in configuration files: a queue, a client, a server. */
 export interface SettingsKind {
   readonly id: string;
   readonly name: string;
   /** Returns the inputs that are undetermined because the section refers to a resource outside the files. */
-  readonly asks?: (view: SectionView) => readonly SettingQuestion[];
+  readonly questions?: (view: SectionView) => readonly SettingQuestion[];
   /** The id of the built-in system that the section configures. */
   readonly system: string;
-  readonly part: Part;
+  readonly part: SectionRole;
   /** For a database, its value of `inbox.store`. Its settings then apply only to plans with that dedup store. */
   readonly store?: string;
   /** The resource types that declare such a section, in Terraform, CloudFormation, ARM or Kubernetes. */
@@ -154,50 +155,50 @@ export interface SettingsKind {
   /** Prefixes of the section's keys in a file that also configures other things: `KAFKA_`, `consumer.`. */
   readonly prefixes?: readonly string[];
   /** Keys under which a framework lists such sections by name, as in `mp.messaging.incoming.NAME`. */
-  readonly below?: readonly string[];
+  readonly parentKeys?: readonly string[];
   /** Nested blocks whose keys are read as if they were directly in the section: `config`, `spec.config`. */
   readonly groups?: readonly string[];
   readonly settings: readonly Setting[];
   /** Keys that Spring Boot accepts directly. Other Kafka client settings take effect only under `properties`. */
-  readonly direct?: readonly string[];
+  readonly directKeys?: readonly string[];
   /** Identifying keys that other programs use too. They count only with another setting of this kind. */
-  readonly commonKeys?: readonly string[];
-  /** If the dotted path of the parent keys matches, one of `commonKeys` is enough to identify the section. */
-  readonly commonBelow?: RegExp;
+  readonly ambiguousKeys?: readonly string[];
+  /** If the dotted path of the parent keys matches, one of `ambiguousKeys` is enough to identify the section. */
+  readonly unambiguousParents?: RegExp;
   /** Valid keys that the planner does not read. They are listed so that they are not reported as misspelled. */
-  readonly others?: readonly string[];
+  readonly otherKeys?: readonly string[];
   /**
    * Matches unknown keys that sound as if they affect delivery but do not, so that they are not reported. The key is
    * split into lower-case words first: `maxAttempts: 1` is tested as `max attempts=1`.
    */
-  readonly harmless?: RegExp;
+  readonly harmlessKeys?: RegExp;
   /** Returns the inputs that the existence of the section implies, such as `source.system`. */
-  readonly fills?: (view: SectionView) => Readonly<Partial<Record<InputPath, string>>>;
+  readonly impliedInputs?: (view: SectionView) => Readonly<Partial<Record<InputPath, string>>>;
 }
 
 /**
  * Returns a converter that looks a value up in `table`, whose keys are in kebab-case. Unknown values give undefined.
  */
-export const words =
+export const mapWords =
   (table: Readonly<Record<string, SettingValue>>) =>
   (value: SettingValue, _view?: SectionView): SettingValue | undefined =>
     table[String(value).toLowerCase().replaceAll(/[_\s]/g, '-')];
 
 /** 1 ms, in seconds. It replaces a timeout or window of 0, because formulas divide by those durations. */
-export const instant = 0.001;
+export const nearZeroSeconds = 0.001;
 
 /** Marks `source.deliveries` as unlimited if the delivery limit is negative. */
-export const deliveriesUnlimited = (value: SettingValue | undefined): SettingInput | undefined =>
+export const findUnlimitedDeliveries = (value: SettingValue | undefined): SettingInput | undefined =>
   Number(value) < 0 ? 'source.deliveries' : undefined;
 
 /** With a negative delivery limit, the broker redelivers a failing message forever. */
-export const forEver: Reads = {
+export const endlessRedeliveryMapping: InputMapping = {
   input: 'source.redeliversForever',
-  as: (value) => (Number(value) < 0 ? true : undefined),
+  convert: (value) => (Number(value) < 0 ? true : undefined),
 };
 
 /** Whether the name of a queue or topic suggests that it holds dead letters. */
-export const isForFailures = (name: string | undefined): boolean =>
+export const isDeadLetterName = (name: string | undefined): boolean =>
   /dlq|dlx|dead.?letter|(?:^|[-_.])(?:dead|failed|failures?|poison|parking)/i.test(name ?? '');
 
 const idClasses = ['random-per-start', 'stable-per-instance'];
@@ -207,35 +208,39 @@ const idClasses = ['random-per-start', 'stable-per-instance'];
  * that is already classified, and otherwise judges by the placeholders in the id, such as `<random.uuid>`. An id
  * without placeholders gives undefined.
  */
-export const idOf =
+export const classifyInstanceId =
   (classifyVariables: (variables: readonly string[]) => SettingValue | undefined) =>
   (value: SettingValue): SettingValue | undefined =>
     idClasses.find((word) => word === value) ?? classifyVariables(String(value).match(/<[^>]*>/g) ?? []);
 
 /** For a setting that has no effect while the setting `name` has this value. */
-export const deadWhile =
+export const disabledWhen =
   (name: string, value: SettingValue) =>
   (view: SectionView): string | undefined =>
     view.value(name) === value ? name : undefined;
 
 /** For a setting that has no effect if any of these settings is set. */
-export const deadBeside =
+export const disabledIfSet =
   (...names: readonly string[]) =>
   (view: SectionView): string | undefined =>
     names.find((name) => view.has(name));
 
-export const number = (value: SettingValue | undefined): number | undefined =>
+export const asNumber = (value: SettingValue | undefined): number | undefined =>
   typeof value === 'number' ? value : undefined;
 
 /** Declares a setting whose parsed value is copied to one input. */
-export const plainly = (name: string | readonly string[], measure: SettingUnit, input: SettingInput): Setting => ({
+export const directSetting = (
+  name: string | readonly string[],
+  measure: SettingUnit,
+  input: SettingInput,
+): Setting => ({
   names: typeof name === 'string' ? [name] : name,
   measure,
   reads: [{ input }],
 });
 
 /** Declares a setting in the format of a .NET TimeSpan, where a bare number means days. */
-export const timeSpan = (name: string | readonly string[], input: SettingInput): Setting => ({
-  ...plainly(name, 'd', input),
+export const timeSpanSetting = (name: string | readonly string[], input: SettingInput): Setting => ({
+  ...directSetting(name, 'd', input),
   isTimeSpan: true,
 });

@@ -15,7 +15,7 @@ import {
 import { celeryKind, massTransitInboxKind, massTransitKind, nServiceBusKind } from './outbox-frameworks-settings.ts';
 import { pulsarBrokerKind } from './pulsar-settings.ts';
 import { pubsubSubscriptionKind, pubsubTopicKind } from './pubsub-settings.ts';
-import { queueKind, rabbitmqServerKind, springRabbitKind } from './rabbitmq-settings.ts';
+import { rabbitmqQueueKind, rabbitmqServerKind, springRabbitKind } from './rabbitmq-settings.ts';
 import {
   serviceBusKind,
   serviceBusNamespaceKind,
@@ -50,7 +50,7 @@ export const settingsKinds: readonly SettingsKind[] = [
   springKafkaProducerKind,
   springCloudStreamKind,
   springRabbitKind,
-  queueKind,
+  rabbitmqQueueKind,
   rabbitmqServerKind,
   sqsQueueKind,
   sqsRedriveKind,
@@ -83,7 +83,7 @@ export const settingsKinds: readonly SettingsKind[] = [
  * The section kinds of a system and of the related systems in its family, such as all Kafka clients and brokers. Of
  * several kinds with the same display name, only the first is returned.
  */
-export function settingsOf(system: string): readonly SettingsKind[] {
+export function listSettingsKinds(system: string): readonly SettingsKind[] {
   const familyKinds = settingsKinds.filter(
     (kind) => kind.settings.length > 0 && findFamily(kind.system) === findFamily(system),
   );

@@ -1,17 +1,17 @@
 // Maps the settings of Spring Kafka and Spring Cloud Stream to profile inputs. The fields of these tables are
 // documented in `setting.ts`.
 import { consumerSettings } from './kafka-consumers-settings.ts';
-import { isTransactional, producerSettings, transactionalIdOf } from './kafka-producers-settings.ts';
+import { transactionalMapping, producerSettings, classifyTransactionalId } from './kafka-producers-settings.ts';
 import {
-  deliveriesUnlimited,
-  forEver,
-  idOf,
-  instant,
-  plainly,
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
+  classifyInstanceId,
+  nearZeroSeconds,
+  directSetting,
   type Setting,
   type SettingsKind,
   type SettingValue,
-  words,
+  mapWords,
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
@@ -26,7 +26,7 @@ const addSpringAliases = (
   });
 
 /** Maps a listener's `ack-mode` to what triggers an offset commit. `fetch` is one commit for each polled batch. */
-const parseAckMode = words({
+const parseAckMode = mapWords({
   record: 'each',
   batch: 'fetch',
   time: 'timer',
@@ -38,8 +38,8 @@ const springAutoCommit: Setting = {
   names: ['enable.auto.commit'],
   measure: 'switch',
   reads: [
-    { input: 'consumer.commitBy', as: (value) => (value === true ? 'timer' : undefined) },
-    { input: 'practices.progress', as: (value) => (value === true ? 'auto-commit' : undefined) },
+    { input: 'consumer.commitBy', convert: (value) => (value === true ? 'timer' : undefined) },
+    { input: 'practices.progress', convert: (value) => (value === true ? 'auto-commit' : undefined) },
   ],
   defaults: [
     { value: 'false', of: 'Spring Kafka, where the container commits', source: sources.springKafka, grade: 'official' },
@@ -66,7 +66,7 @@ export const springKafkaConsumerKind: SettingsKind = {
     'spring.kafka.listener',
     'spring.kafka.consumer',
   ],
-  direct: [
+  directKeys: [
     'auto-commit-interval',
     'auto-offset-reset',
     'enable-auto-commit',
@@ -85,7 +85,7 @@ export const springKafkaConsumerKind: SettingsKind = {
           setting.names.includes('auto.commit.interval.ms')
             ? {
                 ...setting,
-                dead: (view) => (view.value('enable.auto.commit') === true ? undefined : 'enable.auto.commit'),
+                disabledBy: (view) => (view.value('enable.auto.commit') === true ? undefined : 'enable.auto.commit'),
               }
             : setting,
         ),
@@ -98,9 +98,9 @@ export const springKafkaConsumerKind: SettingsKind = {
     {
       names: ['ack-mode'],
       measure: 'word',
-      reads: [{ input: 'consumer.commitBy', as: parseAckMode }],
-      dead: (view) => (view.value('enable.auto.commit') === true ? 'enable.auto.commit' : undefined),
-      asks: (value) =>
+      reads: [{ input: 'consumer.commitBy', convert: parseAckMode }],
+      disabledBy: (view) => (view.value('enable.auto.commit') === true ? 'enable.auto.commit' : undefined),
+      question: (value) =>
         isAckMode(['manual', 'manual_immediate'], value)
           ? {
               input: 'consumer.commitBy',
@@ -110,16 +110,16 @@ export const springKafkaConsumerKind: SettingsKind = {
       defaults: [{ value: 'batch', source: sources.springKafka, grade: 'official' }],
     },
     {
-      ...plainly('ack-count', 'count', 'consumer.commitEvery'),
-      dead: (view) => (isAckMode(['count', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
+      ...directSetting('ack-count', 'count', 'consumer.commitEvery'),
+      disabledBy: (view) => (isAckMode(['count', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
     {
-      ...plainly('ack-time', 'ms', 'consumer.commitInterval'),
-      dead: (view) => (isAckMode(['time', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
+      ...directSetting('ack-time', 'ms', 'consumer.commitInterval'),
+      disabledBy: (view) => (isAckMode(['time', 'count_time'], view.value('ack-mode')) ? undefined : 'ack-mode'),
     },
-    plainly('concurrency', 'count', 'consumer.concurrency'),
+    directSetting('concurrency', 'count', 'consumer.concurrency'),
   ],
-  fills: () => ({ 'source.system': 'spring-kafka', 'source.kind': 'log' }),
+  impliedInputs: () => ({ 'source.system': 'spring-kafka', 'source.kind': 'log' }),
 };
 
 /** `spring.kafka.producer` of Spring Boot. */
@@ -129,16 +129,19 @@ export const springKafkaProducerKind: SettingsKind = {
   system: 'kafka',
   part: 'producer',
   groups: ['spring.kafka.producer.properties', 'spring.kafka.properties', 'spring.kafka.producer'],
-  direct: ['acks', 'retries', 'transaction-id-prefix', 'client-id'],
+  directKeys: ['acks', 'retries', 'transaction-id-prefix', 'client-id'],
   settings: [
     ...producerSettings,
     {
       names: ['transaction-id-prefix'],
       measure: 'word',
-      reads: [{ input: 'practices.transactionalId', as: idOf(transactionalIdOf) }, isTransactional],
-      fromVariables: transactionalIdOf,
-      asks: (value) =>
-        idOf(transactionalIdOf)(value) === undefined
+      reads: [
+        { input: 'practices.transactionalId', convert: classifyInstanceId(classifyTransactionalId) },
+        transactionalMapping,
+      ],
+      fromVariables: classifyTransactionalId,
+      question: (value) =>
+        classifyInstanceId(classifyTransactionalId)(value) === undefined
           ? {
               input: 'practices.transactionalId',
               why: 'all instances that use this file share the prefix, but each needs a unique one',
@@ -146,7 +149,7 @@ export const springKafkaProducerKind: SettingsKind = {
           : undefined,
     },
   ],
-  fills: () => ({ 'producer.system': 'kafka' }),
+  impliedInputs: () => ({ 'producer.system': 'kafka' }),
 };
 
 const streamPrefix = 'spring.cloud.stream';
@@ -158,7 +161,7 @@ export const springCloudStreamKind: SettingsKind = {
   id: 'spring-cloud-stream',
   name: 'Spring Cloud Stream binding',
   // Not reported as unread: `max-attempts=1`, which disables retries, and the binder's producer settings.
-  harmless: /max attempts=1$|required acks|producer properties|^(?:acks|retries)=/,
+  harmlessKeys: /max attempts=1$|required acks|producer properties|^(?:acks|retries)=/,
   system: 'spring-kafka',
   part: 'consumer',
   groups: [
@@ -171,12 +174,12 @@ export const springCloudStreamKind: SettingsKind = {
   ],
   settings: [
     ...consumerSettings,
-    plainly('concurrency', 'count', 'consumer.concurrency'),
+    directSetting('concurrency', 'count', 'consumer.concurrency'),
     {
       names: ['ackMode'],
       measure: 'word',
-      reads: [{ input: 'consumer.commitBy', as: parseAckMode }],
-      asks: (value) =>
+      reads: [{ input: 'consumer.commitBy', convert: parseAckMode }],
+      question: (value) =>
         isAckMode(['manual', 'manual_immediate'], value)
           ? {
               input: 'consumer.commitBy',
@@ -186,18 +189,19 @@ export const springCloudStreamKind: SettingsKind = {
     },
     {
       names: ['acknowledgeMode'],
-      ignores: /^manual$/i,
+      ignoredValues: /^manual$/i,
       measure: 'word',
-      reads: [{ input: 'practices.progress', as: words({ auto: 'after-effect', none: 'on-receipt' }) }],
+      reads: [{ input: 'practices.progress', convert: mapWords({ auto: 'after-effect', none: 'on-receipt' }) }],
     },
     {
       names: ['prefetch'],
-      dead: (view) => (isAckMode(['none'], view.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
+      disabledBy: (view) => (isAckMode(['none'], view.value('acknowledgeMode')) ? 'acknowledgeMode' : undefined),
       measure: 'count',
       reads: [
         {
           input: 'consumer.prefetch',
-          as: (value, view) => Number(value) * Number(view.value('maxConcurrency') ?? view.value('concurrency') ?? 1),
+          convert: (value, view) =>
+            Number(value) * Number(view.value('maxConcurrency') ?? view.value('concurrency') ?? 1),
         },
       ],
     },
@@ -206,7 +210,7 @@ export const springCloudStreamKind: SettingsKind = {
       // `autoCommitOffset=false` is the older way to select manual acknowledgement.
       names: ['autoCommitOffset'],
       measure: 'switch',
-      asks: (value) =>
+      question: (value) =>
         value === false
           ? {
               input: 'consumer.commitBy',
@@ -217,23 +221,23 @@ export const springCloudStreamKind: SettingsKind = {
     {
       names: ['quorum.enabled'],
       measure: 'switch',
-      reads: [{ input: 'source.queueType', as: (value) => (value === true ? 'quorum' : undefined) }],
+      reads: [{ input: 'source.queueType', convert: (value) => (value === true ? 'quorum' : undefined) }],
     },
     {
       names: ['quorum.deliveryLimit'],
       measure: 'count',
       reads: [
         // The limit counts redeliveries, so add the first delivery.
-        { input: 'source.deliveries', as: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
-        forEver,
+        { input: 'source.deliveries', convert: (value) => (Number(value) < 0 ? undefined : Number(value) + 1) },
+        endlessRedeliveryMapping,
       ],
-      unlimited: deliveriesUnlimited,
-      dead: (view) => (view.value('quorum.enabled') === true ? undefined : 'quorum.enabled'),
+      unlimitedInput: findUnlimitedDeliveries,
+      disabledBy: (view) => (view.value('quorum.enabled') === true ? undefined : 'quorum.enabled'),
     },
-    plainly('ttl', 'ms', 'source.retention'),
-    { ...plainly('dlqTtl', 'ms', 'source.deadLetterRetention'), zero: instant },
+    directSetting('ttl', 'ms', 'source.retention'),
+    { ...directSetting('dlqTtl', 'ms', 'source.deadLetterRetention'), zero: nearZeroSeconds },
   ],
-  fills: ({ client }) => {
+  impliedInputs: ({ client }) => {
     if (client === 'rabbit') return { 'source.system': 'rabbitmq', 'source.kind': 'queue' };
     return client === 'kafka' ? { 'source.system': 'spring-kafka', 'source.kind': 'log' } : {};
   },

@@ -4,12 +4,12 @@
 // letter of` exists for a dead-letter queue, and `queue of` for a queue that an event source mapping reads.
 import {
   citeDefaults,
-  deliveriesUnlimited,
-  forEver,
-  instant,
-  isForFailures,
-  number,
-  plainly,
+  findUnlimitedDeliveries,
+  endlessRedeliveryMapping,
+  nearZeroSeconds,
+  isDeadLetterName,
+  asNumber,
+  directSetting,
   type SettingsKind,
   type SectionView,
   type SettingValue,
@@ -34,7 +34,7 @@ const hasRedrive = (view: SectionView): boolean =>
   createsDeadLetterQueue(view) ||
   view.linked('policy queue of') !== undefined ||
   view.linked('dead letter of') !== undefined ||
-  isForFailures(view.name);
+  isDeadLetterName(view.name);
 
 export const sqsQueueKind: SettingsKind = {
   id: 'sqs-queue',
@@ -44,35 +44,35 @@ export const sqsQueueKind: SettingsKind = {
   resources: ['aws_sqs_queue', 'AWS::SQS::Queue', 'terraform-aws-modules/sqs/aws'],
   // Not reported as unread: access policies, the visibility timeout of the dead-letter queue, and the delivery delay,
   // which postpones only the first delivery and counts towards the retention.
-  harmless: /delay seconds=|redrive allow policy|^dlq visibility|^(?:dlq )?(?:queue )?policy /,
+  harmlessKeys: /delay seconds=|redrive allow policy|^dlq visibility|^(?:dlq )?(?:queue )?policy /,
   settings: [
     {
-      ...plainly(['visibility_timeout_seconds', 'VisibilityTimeout'], 's', 'source.lease'),
-      zero: instant,
-      absent: (view) => (view.linked('queue of') === undefined ? undefined : 30),
+      ...directSetting(['visibility_timeout_seconds', 'VisibilityTimeout'], 's', 'source.lease'),
+      zero: nearZeroSeconds,
+      valueWhenAbsent: (view) => (view.linked('queue of') === undefined ? undefined : 30),
       defaults: [documentedDefault('30')],
     },
     {
       names: ['message_retention_seconds', 'MessageRetentionPeriod'],
       measure: 's',
       reads: [
-        { input: 'source.retention', as: (value, view) => (view.linked('dead letter of') ? undefined : value) },
+        { input: 'source.retention', convert: (value, view) => (view.linked('dead letter of') ? undefined : value) },
         {
           input: 'source.deadLetterRetention',
-          as: (value, view) => (view.linked('dead letter of') ? value : undefined),
+          convert: (value, view) => (view.linked('dead letter of') ? value : undefined),
         },
         {
           // A standard dead-letter queue counts a message's age from the original send, so its retention is the maximum
           // delay of a redrive. A FIFO queue resets the age, so the planner computes that delay instead.
           input: 'horizons.deadLetter',
-          as: (value, view) => (view.linked('dead letter of') && !isFifo(view) ? value : undefined),
+          convert: (value, view) => (view.linked('dead letter of') && !isFifo(view) ? value : undefined),
         },
       ],
-      absent: (view) => (view.linked('dead letter of') === undefined ? undefined : fourDays),
+      valueWhenAbsent: (view) => (view.linked('dead letter of') === undefined ? undefined : fourDays),
       defaults: [documentedDefault('345600')],
     },
     {
-      ...plainly(
+      ...directSetting(
         ['redrive_policy.maxReceiveCount', 'redrive_policy.max_receive_count', 'maxReceiveCount'],
         'count',
         'source.deliveries',
@@ -82,35 +82,35 @@ export const sqsQueueKind: SettingsKind = {
     {
       names: ['redrive_policy.deadLetterTargetArn', 'redrive_policy.dead_letter_target_arn', 'deadLetterTargetArn'],
       measure: 'word',
-      refers: 'dead letter',
-      ifMissing: () => 'source.deadLetterRetention',
+      relation: 'dead letter',
+      unknownIfMissing: () => 'source.deadLetterRetention',
     },
     {
       names: ['redrive_policy', 'RedrivePolicy'],
       measure: 'word',
-      reads: [forEver],
-      ignores: /./,
+      reads: [endlessRedeliveryMapping],
+      ignoredValues: /./,
       // Without a redrive policy, deliveries are unlimited (-1).
-      absent: (view) => (hasRedrive(view) ? undefined : -1),
-      unlimited: deliveriesUnlimited,
+      valueWhenAbsent: (view) => (hasRedrive(view) ? undefined : -1),
+      unlimitedInput: findUnlimitedDeliveries,
     },
     // Only a dead-letter queue has a redrive allow policy, so these keys identify one.
     { names: ['redrive_allow_policy', 'redrive_allow_policy.redrivePermission'], measure: 'word' },
     // With this argument, the module terraform-aws-modules/sqs creates a dead-letter queue and the redrive policy.
     { names: ['create_dlq'], measure: 'switch' },
     {
-      ...plainly('dlq_message_retention_seconds', 's', 'source.deadLetterRetention'),
-      dead: (view) => (createsDeadLetterQueue(view) ? undefined : 'create_dlq'),
+      ...directSetting('dlq_message_retention_seconds', 's', 'source.deadLetterRetention'),
+      disabledBy: (view) => (createsDeadLetterQueue(view) ? undefined : 'create_dlq'),
     },
     { names: ['fifo_queue', 'FifoQueue'], measure: 'switch', defaults: [documentedDefault('false')] },
-    plainly(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
+    directSetting(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
     {
       names: ['deduplication_scope', 'DeduplicationScope'],
       measure: 'word',
       reads: [
         {
           input: 'producer.brokerWindowScope',
-          as: (value) => (String(value) === 'messageGroup' ? 'message group' : 'queue'),
+          convert: (value) => (String(value) === 'messageGroup' ? 'message group' : 'queue'),
         },
       ],
       defaults: [{ value: 'queue', source: sources.sqsTerraform, grade: 'official' }],
@@ -118,11 +118,11 @@ export const sqsQueueKind: SettingsKind = {
     {
       names: ['fifo_throughput_limit', 'FifoThroughputLimit'],
       measure: 'word',
-      reads: [{ input: 'source.groupThroughput', as: (value) => value === 'perMessageGroupId' }],
+      reads: [{ input: 'source.groupThroughput', convert: (value) => value === 'perMessageGroupId' }],
       defaults: [{ value: 'perQueue', source: sources.sqsTerraform, grade: 'official' }],
     },
   ],
-  fills: (view) => ({
+  impliedInputs: (view) => ({
     'source.system': isFifo(view) ? 'sqs-fifo' : 'sqs-standard',
     'source.kind': 'queue',
   }),
@@ -136,13 +136,13 @@ export const sqsRedriveKind: SettingsKind = {
   part: 'link',
   resources: ['aws_sqs_queue_redrive_policy'],
   settings: [
-    { names: ['queue_url'], measure: 'word', refers: 'policy queue' },
-    plainly(['redrive_policy.maxReceiveCount'], 'count', 'source.deliveries'),
+    { names: ['queue_url'], measure: 'word', relation: 'policy queue' },
+    directSetting(['redrive_policy.maxReceiveCount'], 'count', 'source.deliveries'),
     {
       names: ['redrive_policy.deadLetterTargetArn'],
       measure: 'word',
-      refers: 'dead letter',
-      ifMissing: () => 'source.deadLetterRetention',
+      relation: 'dead letter',
+      unknownIfMissing: () => 'source.deadLetterRetention',
     },
   ],
 };
@@ -181,7 +181,7 @@ const readsStream = (view: SectionView): boolean =>
 
 const limitsRetries = (view: SectionView): boolean =>
   !readsQueue(view) &&
-  ['maximum_retry_attempts', 'maximum_record_age_in_seconds'].some((name) => (number(view.value(name)) ?? -1) >= 0);
+  ['maximum_retry_attempts', 'maximum_record_age_in_seconds'].some((name) => (asNumber(view.value(name)) ?? -1) >= 0);
 
 const reportsItemFailures = (value: SettingValue): boolean =>
   [value].flat().some((word) => String(word).toLowerCase() === 'reportbatchitemfailures');
@@ -197,10 +197,10 @@ export const lambdaMappingKind: SettingsKind = {
     {
       names: ['event_source_arn', 'EventSourceArn', 'Queue', 'Stream', 'arn'],
       measure: 'word',
-      refers: 'queue',
+      relation: 'queue',
       // Only a missing Kinesis stream or Kafka topic makes the retention unknown. A missing SQS queue has its own
       // finding, and the retention of a DynamoDB stream is fixed.
-      ifMissing: (view) =>
+      unknownIfMissing: (view) =>
         view.client === 'log' || /kinesis|kafka|msk/i.test(view.refersTo('queue') ?? '')
           ? 'source.retention'
           : undefined,
@@ -208,25 +208,25 @@ export const lambdaMappingKind: SettingsKind = {
     {
       names: ['function_name', 'FunctionName'],
       measure: 'word',
-      refers: 'function',
-      ifMissing: () => 'consumer.functionTimeout',
+      relation: 'function',
+      unknownIfMissing: () => 'consumer.functionTimeout',
     },
     {
       names: ['batch_size', 'BatchSize'],
       measure: 'count',
       reads: [
-        { input: 'consumer.batch', as: (value, view) => (readsQueue(view) ? value : undefined) },
-        { input: 'consumer.fetch', as: (value, view) => (readsQueue(view) ? undefined : value) },
+        { input: 'consumer.batch', convert: (value, view) => (readsQueue(view) ? value : undefined) },
+        { input: 'consumer.fetch', convert: (value, view) => (readsQueue(view) ? undefined : value) },
       ],
       defaults: [documentedDefault('10', 'SQS'), documentedDefault('100', 'streams')],
     },
-    plainly(
+    directSetting(
       ['maximum_batching_window_in_seconds', 'MaximumBatchingWindowInSeconds', 'maximumBatchingWindow', 'batchWindow'],
       's',
       'consumer.batchWindow',
     ),
     {
-      ...plainly(['parallelization_factor', 'ParallelizationFactor'], 'count', 'consumer.handlersPerPartition'),
+      ...directSetting(['parallelization_factor', 'ParallelizationFactor'], 'count', 'consumer.handlersPerPartition'),
       defaults: [documentedDefault('1')],
     },
     {
@@ -235,14 +235,14 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.acknowledge',
-          as: (value, view) => (readsQueue(view) ? (reportsItemFailures(value) ? 'each' : 'batch') : undefined),
+          convert: (value, view) => (readsQueue(view) ? (reportsItemFailures(value) ? 'each' : 'batch') : undefined),
         },
         {
           input: 'consumer.retryScope',
-          as: (value, view) => (readsStream(view) ? (reportsItemFailures(value) ? 'item' : 'batch') : undefined),
+          convert: (value, view) => (readsStream(view) ? (reportsItemFailures(value) ? 'item' : 'batch') : undefined),
         },
       ],
-      absent: (view) => (readsQueue(view) ? [] : undefined),
+      valueWhenAbsent: (view) => (readsQueue(view) ? [] : undefined),
     },
     {
       names: ['maximum_retry_attempts', 'MaximumRetryAttempts'],
@@ -250,17 +250,17 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.poisonBatch',
-          as: (_value, view) => {
+          convert: (_value, view) => {
             if (readsQueue(view)) return undefined;
             return limitsRetries(view) ? 'bounded' : 'until-expiry';
           },
         },
         {
           input: 'consumer.retryLimit',
-          as: (value, view) => (readsQueue(view) || Number(value) < 0 ? undefined : value),
+          convert: (value, view) => (readsQueue(view) || Number(value) < 0 ? undefined : value),
         },
       ],
-      absent: (view) => (readsStream(view) ? -1 : undefined),
+      valueWhenAbsent: (view) => (readsStream(view) ? -1 : undefined),
       defaults: [documentedDefault('-1')],
     },
     {
@@ -269,9 +269,9 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'consumer.maximumAge',
-          as: (value, view) => (readsQueue(view) || Number(value) < 0 ? undefined : value),
+          convert: (value, view) => (readsQueue(view) || Number(value) < 0 ? undefined : value),
         },
-        { input: 'consumer.poisonBatch', as: (_value, view) => (limitsRetries(view) ? 'bounded' : undefined) },
+        { input: 'consumer.poisonBatch', convert: (_value, view) => (limitsRetries(view) ? 'bounded' : undefined) },
       ],
       // Terraform stores 0 for a mapping that does not set it.
       zero: 'default',
@@ -289,19 +289,19 @@ export const lambdaMappingKind: SettingsKind = {
       reads: [
         {
           input: 'source.deadLetters',
-          as: (value) =>
+          convert: (value) =>
             value === false ? false : /^(?:arn:[^:]+:s3:|(?:data\.)?aws_s3_bucket\.)/.test(String(value)) || undefined,
         },
       ],
-      ignores: /./,
-      absent: (view) => (limitsRetries(view) && !view.hasKey(/destination/i) ? false : undefined),
+      ignoredValues: /./,
+      valueWhenAbsent: (view) => (limitsRetries(view) && !view.hasKey(/destination/i) ? false : undefined),
     },
 
     { names: ['starting_position'], measure: 'word' },
     { names: ['queues'], measure: 'words' },
     { names: ['topics'], measure: 'words' },
   ],
-  asks: (view) =>
+  questions: (view) =>
     readsQueue(view) && view.linked('queue')?.client !== 'sqs-queue'
       ? [
           { input: 'source.lease', why: 'the queue was not read, so its visibility timeout is unknown' },
@@ -311,7 +311,7 @@ export const lambdaMappingKind: SettingsKind = {
           },
         ]
       : [],
-  fills: (view) => {
+  impliedInputs: (view) => {
     // If the queue is declared in the files, its own section sets the source system.
     if (view.linked('queue')?.client === 'sqs-queue') return {};
     if (readsQueue(view)) {
@@ -336,7 +336,10 @@ export const lambdaFunctionKind: SettingsKind = {
       names: ['timeout', 'Timeout'],
       measure: 's',
       reads: [
-        { input: 'consumer.functionTimeout', as: (value, view) => (view.linked('function of') ? value : undefined) },
+        {
+          input: 'consumer.functionTimeout',
+          convert: (value, view) => (view.linked('function of') ? value : undefined),
+        },
       ],
       defaults: [
         documentedDefault('3'),
@@ -353,7 +356,7 @@ export const lambdaAliasKind: SettingsKind = {
   system: 'sqs-standard',
   part: 'function',
   resources: ['aws_lambda_alias', 'AWS::Lambda::Alias', 'AWS::Lambda::Version'],
-  settings: [{ names: ['function_name', 'FunctionName'], measure: 'word', refers: 'function' }],
+  settings: [{ names: ['function_name', 'FunctionName'], measure: 'word', relation: 'function' }],
 };
 
 export const kinesisKind: SettingsKind = {
@@ -364,12 +367,12 @@ export const kinesisKind: SettingsKind = {
   resources: ['aws_kinesis_stream', 'AWS::Kinesis::Stream'],
   settings: [
     {
-      ...plainly(['retention_period', 'RetentionPeriodHours'], 'h', 'source.retention'),
+      ...directSetting(['retention_period', 'RetentionPeriodHours'], 'h', 'source.retention'),
       defaults: [documentedDefault('24')],
     },
-    plainly(['shard_count', 'ShardCount'], 'count', 'source.partitions'),
+    directSetting(['shard_count', 'ShardCount'], 'count', 'source.partitions'),
   ],
-  fills: () => ({ 'source.system': 'kinesis', 'source.kind': 'log' }),
+  impliedInputs: () => ({ 'source.system': 'kinesis', 'source.kind': 'log' }),
 };
 
 export const snsTopicKind: SettingsKind = {
@@ -379,18 +382,21 @@ export const snsTopicKind: SettingsKind = {
   part: 'producer',
   resources: ['aws_sns_topic', 'AWS::SNS::Topic'],
   // A delivery policy applies to HTTP subscribers.
-  harmless: /^(?:delivery )?policy/,
+  harmlessKeys: /^(?:delivery )?policy/,
   settings: [
     { names: ['fifo_topic', 'FifoTopic'], measure: 'switch', defaults: [documentedDefault('false')] },
-    plainly(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
+    directSetting(['content_based_deduplication', 'ContentBasedDeduplication'], 'switch', 'producer.contentBasedId'),
     {
       names: ['fifo_throughput_scope', 'FifoThroughputScope'],
       measure: 'word',
       reads: [
-        { input: 'producer.brokerWindowScope', as: (value) => (value === 'MessageGroup' ? 'message group' : 'topic') },
+        {
+          input: 'producer.brokerWindowScope',
+          convert: (value) => (value === 'MessageGroup' ? 'message group' : 'topic'),
+        },
       ],
       defaults: [documentedDefault('Topic')],
     },
   ],
-  fills: (view) => (view.value('fifo_topic') === true ? { 'producer.system': 'sns-fifo' } : {}),
+  impliedInputs: (view) => (view.value('fifo_topic') === true ? { 'producer.system': 'sns-fifo' } : {}),
 };

@@ -40,9 +40,9 @@ const additions: readonly Addition[] = [
   },
   {
     file: 'src/systems/paper-settings.ts',
-    text: `import { plainly, type SettingsKind } from './setting.ts';
+    text: `import { directSetting, type SettingsKind } from './setting.ts';
 export const paperReader: SettingsKind = { id: 'paper-reader', name: 'Paper reader', system: 'paper-tape', part: 'store',
-  identifyingKeys: ['holes.per.inch', 'tape.reel'], settings: [plainly('tape.reel', 'MB', 'inbox.memory')] };`,
+  identifyingKeys: ['holes.per.inch', 'tape.reel'], settings: [directSetting('tape.reel', 'MB', 'inbox.memory')] };`,
     lines: [['src/systems/settings-registry.ts', '  postgresKind,\n  redisKind,', '  paperReader,']],
   },
   {

@@ -3,7 +3,7 @@ import type { RuleDescription } from '../../model/index.ts';
 import { describeEvidence, type HopCoverage, systemNames } from '../../model/inputs.ts';
 import type { SettingDefault } from '../../systems/setting.ts';
 import type { Fact, System } from '../../systems/index.ts';
-import { settingsOf } from '../../systems/settings-registry.ts';
+import { listSettingsKinds } from '../../systems/settings-registry.ts';
 import type { Block, Cell, Section, Table } from '../content.ts';
 import { renderSection } from '../text/blocks.ts';
 import { type Layout, toSingleLine, type ReportLayout } from '../text/wrap.ts';
@@ -138,7 +138,7 @@ function renderSystem(system: System, layout: Layout): string {
 
 /** Lists the configuration settings that the tool reads for a system, with the inputs and defaults of each. */
 function settingsSections(id: string): Section[] {
-  return settingsOf(id).map(({ name, settings }) => ({
+  return listSettingsKinds(id).map(({ name, settings }) => ({
     title: `${name} settings`,
     blocks: [
       tableOf(
@@ -260,7 +260,7 @@ const omitInternal = ({
 }: System): System => published;
 
 const settingsDocument = (system: string): NonNullable<SystemsDocument['systems'][number]['settings']> =>
-  settingsOf(system).map(({ id, name, settings }) => ({
+  listSettingsKinds(system).map(({ id, name, settings }) => ({
     id,
     name,
     settings: settings.map(({ names, reads = [], defaults = [] }) => ({

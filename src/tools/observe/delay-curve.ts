@@ -95,7 +95,7 @@ export class DelayCurve {
       },
       Math.max(1, Math.sqrt(exposure.messages) / unseenBurstDivisor),
     );
-    this.#total = this.estimateRate(({ gapWeight: byGap }) => byGap);
+    this.#total = this.estimateRate(({ gapWeight }) => gapWeight);
   }
 
   /**
@@ -202,9 +202,9 @@ export class DelayCurve {
    * window, the weight for its age if only the age does, and otherwise 0.
    */
   #createMissedWeight(seconds: number): (group: WeightedGroup) => number {
-    return ({ gap, age, gapWeight: byGap, ageWeight: byAge }) => {
+    return ({ gap, age, gapWeight, ageWeight }) => {
       const beyondGap = fractionLaterThan(seconds, gap);
-      return beyondGap * byGap + (fractionLaterThan(seconds, age) - beyondGap) * byAge;
+      return beyondGap * gapWeight + (fractionLaterThan(seconds, age) - beyondGap) * ageWeight;
     };
   }
 }

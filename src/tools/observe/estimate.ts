@@ -59,7 +59,7 @@ export function estimateDuplicates(summary: Summary, options: EstimateOptions): 
   const mean = Math.min(summary.sample * messages, events) / seconds;
   const peakMinute = Math.max(countBusiestMinute(summary, minutes) / 60, mean);
   const { bursts, ...share } = curve.estimateTotalRate();
-  const redelivered = curve.estimateRate(({ kind, gapWeight: byGap }) => (kind === 'redelivered' ? byGap : 0)).likely;
+  const redelivered = curve.estimateRate(({ kind, gapWeight }) => (kind === 'redelivered' ? gapWeight : 0)).likely;
   const steps = curve.listSteps();
   const longestDelay = steps.at(-1)?.seconds ?? null;
   const perDay = (value: number): number => value * mean * day;
@@ -140,7 +140,7 @@ function estimateWindow(curve: DelayCurve, seconds: number): ObservedWindow {
     caught: curve.estimateCaughtRate(seconds),
     escaping,
     bursts: Math.round(bursts),
-    sliding: curve.estimateRate(({ gap, gapWeight: byGap }) => fractionLaterThan(seconds, gap) * byGap).likely,
+    sliding: curve.estimateRate(({ gap, gapWeight }) => fractionLaterThan(seconds, gap) * gapWeight).likely,
   };
 }
 

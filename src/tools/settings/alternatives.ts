@@ -2,7 +2,7 @@
 // function, client or server. A part is a role in a plan, such as source, consumer or producer.
 import type { Fault } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { isForFailures, type Part } from '../../systems/setting.ts';
+import { isDeadLetterName, type SectionRole } from '../../systems/setting.ts';
 import type { SectionEvaluation, Links } from './evaluate.ts';
 import type { BlockOrigin, SettingsSection } from './section.ts';
 import { countOccurrences, identifySections, listOwnNames, nameDistinctly } from './identity.ts';
@@ -12,7 +12,7 @@ import type { UnreadFinder } from './unread.ts';
 
 /** One candidate for a part, such as one of several queues. */
 export interface Alternative {
-  readonly part: Part;
+  readonly part: SectionRole;
   readonly name: string;
   /** Set if several consumers read the same source. It is the name of that source, and `name` is the consumer's. */
   readonly sourceName?: string;
@@ -34,10 +34,10 @@ const isNamedBy = ({ name, sourceName = name }: Alternative, names: ReadonlySet<
   names.has(name) || names.has(sourceName);
 
 /** The alternatives for each part that the files describe. */
-export type Parts = ReadonlyMap<Part, readonly Alternative[]>;
+export type Parts = ReadonlyMap<SectionRole, readonly Alternative[]>;
 
 /** `outbox` is a Kafka Connect connector, `worker` a Kafka Connect worker, and `store` a database or cache. */
-const planParts: readonly Part[] = ['broker', 'source', 'consumer', 'producer', 'outbox', 'worker', 'store'];
+const planParts: readonly SectionRole[] = ['broker', 'source', 'consumer', 'producer', 'outbox', 'worker', 'store'];
 
 /**
  * Groups evaluated sections by part. Sections for the same queue or client become one alternative.
@@ -54,8 +54,8 @@ export function groupByPart(
     links,
   );
   const hasStreams = evaluations.some(({ section: { kind } }) => kind.part === 'source' && kind.system === 'jetstream');
-  const parts = new Map<Part, Map<string, Pipeline>>();
-  const add = (part: Part, pipeline: Pipeline): void => {
+  const parts = new Map<SectionRole, Map<string, Pipeline>>();
+  const add = (part: SectionRole, pipeline: Pipeline): void => {
     const groups = parts.get(part) ?? new Map<string, Pipeline>();
     const id = [pipeline.source, pipeline.consumer].map((section) => section && ids.get(section)).join('\n');
     const before = groups.get(id);
@@ -72,7 +72,7 @@ export function groupByPart(
     add(part, { source: section, evaluations: [evaluation] });
   }
   return new Map(
-    planParts.flatMap((part): [Part, readonly Alternative[]][] => {
+    planParts.flatMap((part): [SectionRole, readonly Alternative[]][] => {
       const groups = parts.get(part);
       return groups === undefined
         ? []
@@ -83,14 +83,14 @@ export function groupByPart(
 
 const readsUndeclaredStream = (section: SettingsSection, links: Links): boolean =>
   links.linked(section, 'stream') === undefined &&
-  section.lines.some(({ setting, node }) => setting?.refers === 'stream' && node.kind === 'scalar');
+  section.lines.some(({ setting, node }) => setting?.relation === 'stream' && node.kind === 'scalar');
 
 /**
  * Creates the alternatives for one part. A plan can use several servers, so they are combined into one alternative. It
  * uses only one queue, client or connector, so each of those is a separate alternative.
  */
 function buildAlternatives(
-  part: Part,
+  part: SectionRole,
   groups: readonly Pipeline[],
   links: Links,
   findUnread: UnreadFinder,
@@ -132,7 +132,7 @@ function buildAlternatives(
     ({ name, isConsumed, heads: own }) =>
       part !== 'source' ||
       isConsumed === true ||
-      !isForFailures(name) ||
+      !isDeadLetterName(name) ||
       requested.includes(name) ||
       own.some((section) => isRequested(section, requested)),
   );
@@ -152,7 +152,7 @@ function buildAlternatives(
   // then the rest.
   const rank = ({ name, isConsumed, evaluations: [first] }: Alternative): number =>
     isConsumed === true
-      ? Number(isForFailures(name) || (first !== undefined && isDeadLetter(first.section, links)))
+      ? Number(isDeadLetterName(name) || (first !== undefined && isDeadLetter(first.section, links)))
       : 2;
   return relevant.length > 0 ? relevant.toSorted((left, right) => rank(left) - rank(right)) : all.slice(0, 1);
 }
@@ -166,7 +166,7 @@ export function reportFailureQueues(all: readonly SectionEvaluation[], parts: Pa
       kind.part !== 'source' ||
       planned.has(section) ||
       values.length === 0 ||
-      !isForFailures(name) ||
+      !isDeadLetterName(name) ||
       isDeadLetter(section, links)
     )
       return [];
@@ -215,7 +215,7 @@ export interface Choice {
   /** The alternative of each part that has only one, or for which the user selected one. */
   readonly chosen: readonly Alternative[];
   /** The parts that still have several alternatives. */
-  readonly open: readonly { readonly part: Part; readonly among: readonly Alternative[] }[];
+  readonly open: readonly { readonly part: SectionRole; readonly among: readonly Alternative[] }[];
 }
 
 /** Every section of these alternatives. */
@@ -248,7 +248,7 @@ export const narrow = (all: readonly Alternative[], names: ReadonlySet<string>):
 
 export function choose(parts: Parts, names: ReadonlySet<string>, links: Links): Choice {
   const chosen: Alternative[] = [];
-  const open: { part: Part; among: readonly Alternative[] }[] = [];
+  const open: { part: SectionRole; among: readonly Alternative[] }[] = [];
   const consumers = (parts.get('consumer') ?? []).filter(({ name }) => names.has(name));
   for (const [part, all] of parts) {
     const alternatives = all.filter((alternative) =>

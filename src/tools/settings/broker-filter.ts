@@ -1,13 +1,13 @@
 // Keeps the settings of different brokers apart. A family is a broker with all its clients, and has the broker's id. A
 // part is a role in a plan, such as source or consumer, and an alternative is one candidate for that role.
-import type { Part } from '../../systems/setting.ts';
+import type { SectionRole } from '../../systems/setting.ts';
 import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { findSectionBroker, inferSectionInputs } from './links.ts';
 
 /** The parts that must belong to the same broker. For example, a Kafka consumer cannot read an SQS queue. */
-const brokerParts: readonly Part[] = ['broker', 'source', 'consumer'];
-const readerParts: readonly Part[] = ['source', 'consumer'];
+const brokerParts: readonly SectionRole[] = ['broker', 'source', 'consumer'];
+const readerParts: readonly SectionRole[] = ['source', 'consumer'];
 
 export const listBrokersOf = ({ evaluations }: Alternative, links: Links): readonly string[] =>
   evaluations.flatMap(({ section }) => findSectionBroker(section, links) ?? []);
@@ -55,7 +55,7 @@ export function listUnusedServers(parts: Parts, families: readonly string[], lin
 export function restrictToBroker(parts: Parts, family: string | undefined, links: Links): Parts {
   if (family === undefined) return parts;
   return new Map(
-    [...parts].flatMap(([part, alternatives]): [Part, readonly Alternative[]][] => {
+    [...parts].flatMap(([part, alternatives]): [SectionRole, readonly Alternative[]][] => {
       if (!brokerParts.includes(part)) return [[part, alternatives]];
       const remaining = alternatives.flatMap((alternative): Alternative[] => {
         const evaluations = alternative.evaluations.filter(({ section }) =>

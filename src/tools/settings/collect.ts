@@ -8,10 +8,10 @@ import type { SettingsSection, UnreadSetting } from './section.ts';
 import { disable, skipDisabled } from './disabled.ts';
 import { parseEmbeddedFiles } from './embedded.ts';
 import { disableOutputTopics } from './output-topics.ts';
-import { azureSections, isAzure } from './shapes/azure.ts';
+import { readArmSections, isArmTemplate } from './shapes/azure.ts';
 import { isTerraform, readTerraform } from './shapes/terraform.ts';
 import { callsMessagingModule } from './shapes/terraform-contents.ts';
-import { isTemplate, parametersOf, templateSections } from './shapes/cloudformation.ts';
+import { isCloudFormationTemplate, readParameterFile, readCloudFormationSections } from './shapes/cloudformation.ts';
 import { avoidEnvironments, countOccurrences, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
 import {
@@ -23,24 +23,24 @@ import {
   isForDevelopment,
   isStageName,
 } from './environments.ts';
-import { explainDisabled, listDisabledBlocks, withoutTemplates, withValues } from './shapes/helm.ts';
+import { explainDisabled, listDisabledBlocks, maskTemplates, resolveTemplates } from './shapes/helm.ts';
 import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
 import { mentionsTable, reportDedupTables } from './shapes/dynamodb.ts';
 import { findHostSection } from './shapes/functions-host.ts';
 import { listObjects, unifyParameters } from './shapes/openshift.ts';
-import { flatSections } from './shapes/flat.ts';
-import { composeSections, isCompose, isKubernetes, kubernetesSections } from './shapes/kubernetes.ts';
+import { findFlatSections } from './shapes/flat.ts';
+import { readComposeSections, isCompose, isKubernetes, readKubernetesSections } from './shapes/kubernetes.ts';
 import { isOwnProfile } from './shapes/own-profile.ts';
-import { definitionSections, isDefinitions } from './shapes/rabbitmq.ts';
+import { readDefinitionSections, isRabbitmqDefinitions } from './shapes/rabbitmq.ts';
 import {
-  includedFiles,
+  listIncludedFiles,
   isServerless,
   listMissingParts,
   listServiceStages,
-  serverlessSections,
+  readServerlessSections,
 } from './shapes/serverless.ts';
-import { deployedProfiles } from './shapes/spring-profiles.ts';
-import { isSpring, springProfiles, springSections, springVariables } from './shapes/spring.ts';
+import { findDeployedProfiles } from './shapes/spring-profiles.ts';
+import { isSpring, listSpringProfiles, readSpringSections, readSpringVariables } from './shapes/spring.ts';
 import { applyStages } from './stages.ts';
 import {
   mentionsSettings,
@@ -150,7 +150,7 @@ export async function collect(
   const terraform = readTerraform(documents.filter(isTerraform), files, selectedNames);
   const profiles = [
     ...new Set([
-      ...springProfiles(applications),
+      ...listSpringProfiles(applications),
       ...environmentResult.names,
       ...stages,
       ...documents.flatMap(({ node }) => (isServerless(node) ? listServiceStages(node) : [])),
@@ -159,7 +159,7 @@ export async function collect(
   ];
   const selectedEnvironments = selectedNames.filter((name) => isEnvironment(name, profiles));
   const namedSections = nameContainers([
-    ...springSections(applications, selectedEnvironments, deployedProfiles(documents)),
+    ...readSpringSections(applications, selectedEnvironments, findDeployedProfiles(documents)),
     ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
     ...(await extractSections(documents, texts, selectedNames, faults)),
   ]);
@@ -184,7 +184,7 @@ export async function collect(
       contents,
       requested: selectedNames,
       parse: (file) => readNodes(file, allDocuments, texts, selectedNames),
-      isClaimed: (file, name) => terraform.variables.claims(file, name),
+      isClaimed: (file, name) => terraform.variables.ownsVariable(file, name),
     }),
     faults,
     skipped: [
@@ -248,8 +248,9 @@ function listOverridable(
   return documents.filter((document) => {
     const { file, node, embedded } = document;
     const isDeploymentFile =
-      [isTemplate, isServerless, isCompose, isKubernetes, isAzure, isOwnProfile].some((is) => is(node)) ||
-      parametersOf(node).length > 0;
+      [isCloudFormationTemplate, isServerless, isCompose, isKubernetes, isArmTemplate, isOwnProfile].some((is) =>
+        is(node),
+      ) || readParameterFile(node).length > 0;
     return (
       embedded === undefined &&
       counts.get(file) === 1 &&
@@ -344,7 +345,7 @@ async function parseDocuments(
   selectedNames: readonly string[],
 ): Promise<TextDocument[]> {
   const { text: plainText, templates } =
-    syntax === 'yaml' ? withoutTemplates(unifyParameters(text)) : { text, templates: [] };
+    syntax === 'yaml' ? maskTemplates(unifyParameters(text)) : { text, templates: [] };
   const nodes = await parseOnce({ name, bytes, syntax, text: plainText });
   const values = templates.length === 0 ? [] : await readChartValues(name, texts, selectedNames);
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
@@ -353,7 +354,7 @@ async function parseDocuments(
   return [...documents, ...embedded].map((document) => ({
     ...document,
     disabled: explainDisabled(document.node, blocks),
-    node: withValues(document.node, templates, values),
+    node: resolveTemplates(document.node, templates, values),
   }));
 }
 
@@ -372,7 +373,7 @@ async function readChartValues(
       const documents: TextDocument[] = [];
       for (const { name: file, text, syntax } of texts.values()) {
         if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
-        const nodes = await readSyntax(syntax, withoutTemplates(text).text, file);
+        const nodes = await readSyntax(syntax, maskTemplates(text).text, file);
         documents.push(...nodes.map((node) => ({ file, syntax, node })));
       }
       return applyEnvironments(documents, selectedNames).documents.map(({ node }) => node);
@@ -393,7 +394,8 @@ async function extractSections(
   const folders = groupByFolder(documents);
   for (const document of documents) {
     // An included template is part of its service, and not a second stack.
-    if (isTerraform(document) || (includedContent.has(document.file) && isTemplate(document.node))) continue;
+    if (isTerraform(document) || (includedContent.has(document.file) && isCloudFormationTemplate(document.node)))
+      continue;
     const documentSections = extractDocumentSections(
       document,
       folders.get(folderOf(document.file)) ?? [],
@@ -442,25 +444,25 @@ function extractDocumentSections(
   selectedNames: readonly string[],
 ): readonly SettingsSection[] {
   const { node } = document;
-  if (isTemplate(node)) return templateSections(document, documents);
+  if (isCloudFormationTemplate(node)) return readCloudFormationSections(document, documents);
   if (isServerless(node))
-    return serverlessSections(
+    return readServerlessSections(
       document,
       (path, from) => includedContent.get(resolveRelativePath(path, from)),
       selectedNames,
     );
-  if (isCompose(node)) return composeSections(document, indexEnvVariables(documents));
-  if (isDefinitions(node)) return definitionSections(node);
+  if (isCompose(node)) return readComposeSections(document, indexEnvVariables(documents));
+  if (isRabbitmqDefinitions(node)) return readDefinitionSections(node);
   if (isSpring(node) || isOwnProfile(node)) return [];
   const host = findHostSection(document);
   if (host !== undefined) return [host];
-  if (isAzure(node)) return azureSections(document, documents);
-  if (isKubernetes(node)) return kubernetesSections(document, documents);
-  if (parametersOf(node).length > 0 && documents.some((other) => isTemplate(other.node))) return [];
-  const spring = document.syntax === 'env' && node.kind === 'mapping' ? springVariables(node) : [];
+  if (isArmTemplate(node)) return readArmSections(document, documents);
+  if (isKubernetes(node)) return readKubernetesSections(document, documents);
+  if (readParameterFile(node).length > 0 && documents.some((other) => isCloudFormationTemplate(other.node))) return [];
+  const spring = document.syntax === 'env' && node.kind === 'mapping' ? readSpringVariables(node) : [];
   return [
     ...spring,
-    ...flatSections(node, { client: detectKafkaClient(document), environment: indexEnvVariables(documents) }),
+    ...findFlatSections(node, { client: detectKafkaClient(document), environment: indexEnvVariables(documents) }),
   ];
 }
 
@@ -489,7 +491,7 @@ async function parseServerlessIncludes(
   const nodesByFile = new Map<string, Node>();
   for (const { file, node } of documents) {
     if (!isServerless(node)) continue;
-    for (const path of includedFiles(texts.get(file)?.text ?? '')) {
+    for (const path of listIncludedFiles(texts.get(file)?.text ?? '')) {
       const name = resolveRelativePath(path, file);
       const text = texts.get(name);
       if (text === undefined || nodesByFile.has(name)) continue;

@@ -1,4 +1,4 @@
-import { isTemplate } from './shapes/cloudformation.ts';
+import { isCloudFormationTemplate } from './shapes/cloudformation.ts';
 import { mentionsSettings, readSyntax, detectSyntax } from './syntax.ts';
 import { walkMappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
 
@@ -13,7 +13,7 @@ const configurationKeys =
 export async function parseEmbeddedFiles(documents: readonly TextDocument[]): Promise<readonly TextDocument[]> {
   const embeddedFiles: TextDocument[] = [];
   for (const { file, node, syntax: outerSyntax } of documents) {
-    const allowedKeys = outerSyntax === 'hcl' || isTemplate(node) ? configurationKeys : undefined;
+    const allowedKeys = outerSyntax === 'hcl' || isCloudFormationTemplate(node) ? configurationKeys : undefined;
     for (const [{ entries }] of walkMappings(node)) {
       for (const { key, place, value } of entries.flatMap(expandAssignments)) {
         if (allowedKeys?.test(key) === false) continue;

@@ -2,7 +2,7 @@
 // client or server. `section.kind.settings` defines how each of its settings is interpreted.
 import { canBeUnlimited, type Excerpt, inputAt, type InputValue } from '../../model/inputs.ts';
 import type {
-  Reads,
+  InputMapping,
   SettingQuestion,
   Setting,
   SettingInput,
@@ -15,7 +15,7 @@ import type { Line, SettingsSection } from './section.ts';
 import { isEmpty, normalizeSettingName, textOf, type Place } from './tree.ts';
 
 /** The value of a profile input, derived from a setting. */
-export interface ReadValue extends Pick<Reads, 'prevails'> {
+export interface ReadValue extends Pick<InputMapping, 'prevails'> {
   readonly input: SettingInput;
   readonly value: SettingValue;
   readonly setting: string;
@@ -106,22 +106,22 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
     const lines = listLines(section, setting);
     const last = lines.at(-1);
     if (last === undefined) {
-      const value = setting.absent?.(view);
+      const value = setting.valueWhenAbsent?.(view);
       const line = { label: chooseSpelling(setting.names, section), place: section.place };
       values.push(...convertDefault(setting, value, line, view));
-      const absenceQuestion = setting.asksWhenAbsent?.(view);
+      const absenceQuestion = setting.questionWhenAbsent?.(view);
       if (absenceQuestion !== undefined) questions.push(createQuestion(line, absenceQuestion));
       unlimited.push(...listUnlimited(setting, value, line, view));
       continue;
     }
     // If the setting has no effect, `dead` returns the name of the setting that disables it, or an explanation.
-    const disabledBy = setting.dead?.(view);
+    const disabledBy = setting.disabledBy?.(view);
     if (disabledBy !== undefined) {
       const disablingSetting = findSetting(section, disabledBy);
       const because = (disablingSetting && listLines(section, disablingSetting).at(-1)?.label) ?? disabledBy;
       const isSetting = disablingSetting !== undefined;
       dead.push(...lines.map(({ label, place }) => ({ setting: label, place, because, isSetting })));
-      const question = setting.reads === undefined ? setting.asks?.('', view) : undefined;
+      const question = setting.reads === undefined ? setting.question?.('', view) : undefined;
       if (question !== undefined) questions.push(createQuestion(last, question));
       continue;
     }
@@ -137,13 +137,13 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
       unlimited.push(...listUnlimited(setting, selection.value, selection.line, view));
       const input = meansNoLimit(setting, selection.value) ? findMainInput(setting, view) : undefined;
       if (input !== undefined) unlimited.push(createQuestion(selection.line, { input, why: 'no limit' }));
-      const question = input === undefined ? setting.asks?.(selection.value, view) : undefined;
+      const question = input === undefined ? setting.question?.(selection.value, view) : undefined;
       if (question !== undefined) questions.push(createQuestion(selection.line, question));
       else if (inputValues.length === 0 && isInvalidEnumValue(setting, selection.value))
         questions.push(...explainUnusableValue(setting, last, view));
     }
   }
-  for (const question of section.kind.asks?.(view) ?? [])
+  for (const question of section.kind.questions?.(view) ?? [])
     questions.push(createQuestion({ label: section.kind.name, place: section.place }, question));
   return { section, values, questions, dead, unlimited };
 }
@@ -189,7 +189,7 @@ export function isInValidRange(path: string, value: InputValue): boolean {
 }
 
 /** Whether an enum value that sets no input is invalid. `ignores` matches the valid values that set no input. */
-const isInvalidEnumValue = ({ measure, ignores }: Setting, value: SettingValue): boolean =>
+const isInvalidEnumValue = ({ measure, ignoredValues: ignores }: Setting, value: SettingValue): boolean =>
   measure === 'word' && ignores?.test(String(value)) !== true;
 
 /** Lines that a later line with the same key replaces. */
@@ -270,13 +270,13 @@ function parseLine(setting: Setting, { node }: Line): SettingValue | undefined {
 }
 
 /** Whether a value means "no limit". If -1 does, so does any negative value, because -1 ms is converted to -0.001 s. */
-const meansNoLimit = ({ none = [] }: Setting, value: SettingValue): boolean =>
+const meansNoLimit = ({ noLimitValues: none = [] }: Setting, value: SettingValue): boolean =>
   typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
 
 /** Converts the value of a setting to the profile inputs in `setting.reads`. `as` is the conversion for one input. */
 function convertToInputs(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
   if (meansNoLimit(setting, value)) return [];
-  return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
+  return (setting.reads ?? []).flatMap(({ convert: as, ...reads }): ReadValue[] => {
     const inputValue = as === undefined ? value : as(value, view);
     if (inputValue === undefined) return [];
     const origin = line.node.kind === 'scalar' ? line.node.from : undefined;
@@ -295,7 +295,7 @@ function listUnlimited(
   position: SourcePosition,
   view: SectionView,
 ): readonly OpenQuestion[] {
-  const input = setting.unlimited?.(value, view);
+  const input = setting.unlimitedInput?.(value, view);
   return input === undefined ? [] : [createQuestion(position, { input, why: 'no limit' })];
 }
 
@@ -306,7 +306,7 @@ function convertDefault(
   view: SectionView,
 ): ReadValue[] {
   if (value === undefined) return [];
-  return (setting.reads ?? []).flatMap(({ as, ...reads }): ReadValue[] => {
+  return (setting.reads ?? []).flatMap(({ convert: as, ...reads }): ReadValue[] => {
     const inputValue = as === undefined ? value : as(value, view);
     return inputValue === undefined ? [] : [{ ...reads, value: inputValue, setting: label, place, isDefault: true }];
   });
@@ -358,7 +358,8 @@ function findMainInput(setting: Setting, view: SectionView): SettingInput | unde
   const [first, second] = setting.reads ?? [];
   // A setting can map to either of two inputs, as a retention does for a source or a dead-letter queue. The conversion
   // that applies to this section is the one that returns a value for a sample number.
-  const applies = (reads: typeof first): boolean => reads?.as?.(1, view) !== undefined || reads?.as === undefined;
+  const applies = (reads: typeof first): boolean =>
+    reads?.convert?.(1, view) !== undefined || reads?.convert === undefined;
   return applies(first) || second === undefined ? first?.input : applies(second) ? second.input : first?.input;
 }
 

@@ -72,7 +72,7 @@ export function joinSelected(
   const id = 'the selected queue';
   const linked: SettingsSection = {
     ...consumer.section,
-    lines: consumer.section.lines.filter(({ setting }) => setting?.refers !== 'queue'),
+    lines: consumer.section.lines.filter(({ setting }) => setting?.relation !== 'queue'),
     links: [...(consumer.section.links ?? []), { relation: 'queue', id }],
   };
   const replacements = new Map([
@@ -97,7 +97,7 @@ export function keepJoined(parts: Parts, { consumer, queueName }: Join): Parts {
 /** The queue with the longest name that the event source mentions, or else the first. */
 function guessQueue({ name, section }: Named, queues: readonly Named[], links: Links): Named | undefined {
   const variables = section.lines.flatMap(({ setting, node }) =>
-    setting?.refers === 'queue' && node.kind === 'unresolved' ? node.variables : [],
+    setting?.relation === 'queue' && node.kind === 'unresolved' ? node.variables : [],
   );
   const mentioned = normalizeSettingName([name, links.target(section, 'queue'), ...variables].join(''));
   const rate = ({ section: { name: own = '' } }: Named): number =>

@@ -24,8 +24,8 @@ export function indexLinks(sections: readonly SettingsSection[]): Links {
   const links = sections.flatMap((from): Link[] => [
     ...(from.links ?? []).map(({ relation, id }) => ({ from, relation, to: id })),
     ...from.lines.flatMap(({ setting, node }) => {
-      const to = setting?.refers === undefined ? undefined : readTarget(node);
-      return setting?.refers === undefined || to === undefined ? [] : [{ from, relation: setting.refers, to }];
+      const to = setting?.relation === undefined ? undefined : readTarget(node);
+      return setting?.relation === undefined || to === undefined ? [] : [{ from, relation: setting.relation, to }];
     }),
   ]);
   const byName = indexByName(sections.filter(({ kind }) => kind !== lambdaAliasKind));
@@ -102,7 +102,7 @@ function indexByName(sections: readonly SettingsSection[]): ReadonlyMap<string, 
   const byName = new Map<string, SettingsSection>();
   for (const section of sections) {
     for (const { name, node, setting } of section.lines) {
-      const isName = /^(?:queue_?name|name|topic_?name|function_?name)$/i.test(name) && setting?.refers === undefined;
+      const isName = /^(?:queue_?name|name|topic_?name|function_?name)$/i.test(name) && setting?.relation === undefined;
       if (!isName || node.kind !== 'scalar' || typeof node.value !== 'string') continue;
       const key = toNameKey(node.value, section.kind.part === 'function');
       if (!byName.has(key)) byName.set(key, section);
@@ -119,14 +119,14 @@ function indexByName(sections: readonly SettingsSection[]): ReadonlyMap<string, 
 }
 
 /** Profile inputs by path, such as `{ 'source.system': 'rabbitmq' }`. */
-type ImpliedInputs = ReturnType<NonNullable<SettingsSection['kind']['fills']>>;
+type ImpliedInputs = ReturnType<NonNullable<SettingsSection['kind']['impliedInputs']>>;
 
 /** Caches the implied inputs of each section, because its broker is looked up many times. */
 const impliedInputsCache = new WeakMap<SettingsSection, ImpliedInputs>();
 
 /** The profile inputs that the kind of a section implies. For example, an SQS queue implies `source.system`. */
 export function inferSectionInputs(section: SettingsSection, links: Links): ImpliedInputs {
-  const inputs = impliedInputsCache.get(section) ?? section.kind.fills?.(viewOf(section, links)) ?? {};
+  const inputs = impliedInputsCache.get(section) ?? section.kind.impliedInputs?.(viewOf(section, links)) ?? {};
   impliedInputsCache.set(section, inputs);
   return inputs;
 }

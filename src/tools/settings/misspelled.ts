@@ -20,7 +20,7 @@ const maxEditDistance = 2;
 /** Finds the keys that are misplaced, or are unknown but resemble a known setting. Each is reported once. */
 export function findMisspellings(sections: readonly SettingsSection[]): readonly Misspelling[] {
   // `kind.others` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
-  const checkableSections = sections.filter(({ kind }) => kind.others !== undefined);
+  const checkableSections = sections.filter(({ kind }) => kind.otherKeys !== undefined);
   const validKeys = new Set(
     sections.flatMap((section) =>
       section.lines.flatMap((line) => (isKnown(section, line) ? [keyOf(line.place, line.label)] : [])),
@@ -50,7 +50,7 @@ const ignoredKeysByKind = new Map<SettingsKind, ReadonlySet<string>>();
 /** Whether a key is valid for the configured program, even if the planner does not use it. */
 function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
   if (setting !== undefined) return true;
-  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.others ?? []).map(normalizeSettingName));
+  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.otherKeys ?? []).map(normalizeSettingName));
   ignoredKeysByKind.set(kind, ignoredKeys);
   return ignoredKeys.has(normalizeSettingName(name));
 }

@@ -1,5 +1,5 @@
 // A plan covers one queue, but one block of Terraform can create many. Nobody has to choose among those.
-import { isForFailures } from '../../systems/setting.ts';
+import { isDeadLetterName } from '../../systems/setting.ts';
 import type { Alternative, Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { merge } from './merge.ts';
@@ -27,7 +27,7 @@ function listDeclarations(alternative: Alternative, links: Links): readonly obje
   const [source] = heads;
   if (source === undefined || !hasCall(alternative)) return heads.flatMap(listOwn);
   // A dead-letter queue is an alternative only because of its consumer.
-  const isIncidental = (isDeadLetter(source, links) || isForFailures(name)) && !hasConsumer(alternative);
+  const isIncidental = (isDeadLetter(source, links) || isDeadLetterName(name)) && !hasConsumer(alternative);
   return isIncidental ? [] : listOwn(source);
 }
 

@@ -199,7 +199,7 @@ function listLeaves(body: SettingMapping, parentPath: readonly string[]): Leaf[]
     if (inner.kind === 'mapping') {
       const inside = listLeaves(inner, path);
       // A value inside a JSON string is reported under the key and location of that string.
-      return value.kind === 'scalar' ? inside.map((line) => ({ ...line, shown: path, place })) : inside;
+      return value.kind === 'scalar' ? inside.map((line) => ({ ...line, labelPath: path, place })) : inside;
     }
     return [{ path, labelPath: path, node: inner, place }];
   });

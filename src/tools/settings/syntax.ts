@@ -197,7 +197,7 @@ const settingsMarkers = new RegExp(
     // An extension in host.json.
     '"serviceBus"',
     ...new Set(
-      settingsKinds.flatMap(({ resources = [], identifyingKeys = [], below = [] }) => [
+      settingsKinds.flatMap(({ resources = [], identifyingKeys = [], parentKeys: below = [] }) => [
         ...resources.map((resource) =>
           resource.includes('/') ? (resource.split('/')[0] ?? '').replaceAll('.', '\\.') : resource,
         ),

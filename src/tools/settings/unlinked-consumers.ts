@@ -29,7 +29,7 @@ export class UnlinkedConsumers {
   constructor(parts: Parts, links: Links) {
     const entries = (parts.get('source') ?? []).flatMap((alternative): readonly UnreadSetting[] => {
       const [head] = alternative.heads;
-      const line = head?.lines.find(({ setting }) => setting?.refers === 'queue');
+      const line = head?.lines.find(({ setting }) => setting?.relation === 'queue');
       if (head?.kind !== lambdaMappingKind || !head.block || !line || line.node.kind === 'scalar') return [];
       if (findSectionBroker(head, links) !== 'sqs') return [];
       const values = sectionsIn([alternative]).flatMap(({ lines }) => lines.filter(({ setting }) => setting));

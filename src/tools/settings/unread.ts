@@ -6,7 +6,7 @@ import { type Links, type SectionEvaluation, viewOf } from './evaluate.ts';
 import { inferSectionInputs } from './links.ts';
 import { findMisspellings } from './misspelled.ts';
 import type { Line, SettingsSection, UnreadSetting } from './section.ts';
-import { nameOnly } from './shapes/placeholders.ts';
+import { redactVariableName } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
 import { isEmpty, listOf, type Node, normalizeSettingName, textOf } from './tree.ts';
 import { listOtherwise } from './variables/defaults.ts';
@@ -55,9 +55,9 @@ function mergeShortRetry(
 
 const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetting[] =>
   section.lines.flatMap(({ setting, name, label, node, place }) => {
-    if (setting?.refers === undefined || isEmpty(node) || links.linked(section, setting.refers) !== undefined)
+    if (setting?.relation === undefined || isEmpty(node) || links.linked(section, setting.relation) !== undefined)
       return [];
-    const input = setting.ifMissing?.(viewOf(section, links));
+    const input = setting.unknownIfMissing?.(viewOf(section, links));
     const reason = 'it refers to a resource that was not found in these files';
     return input === undefined ? [] : { setting: label === 'name' ? name : label, place, reason, input };
   });
@@ -113,7 +113,7 @@ function listOverrides(evaluation: SectionEvaluation, known: ReadonlySet<Node>):
     const reason = `it may replace the default that was used for ${label} (${place.file}:${place.line})`;
     return [
       {
-        setting: nameOnly(override.name),
+        setting: redactVariableName(override.name),
         place: override.place,
         node: listOf(override.values, override.place),
         reason,

@@ -55,7 +55,7 @@ export const drill = command({
       describe: `Faults to inject, separated by commas: ${causeNames.join(', ')}.`,
       example: 'kill,zombie',
       defaultDescription: 'all that apply',
-      words: causeNames,
+      listItems: causeNames,
     },
     seed: {
       type: 'string',

@@ -3,7 +3,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
-import { isLoaded } from '../shapes/terraform-variables.ts';
+import { isAutoLoaded } from '../shapes/terraform-variables.ts';
 import { maxFileBytes } from '../tree.ts';
 import { nonConfigurationFiles } from './search.ts';
 
@@ -21,7 +21,7 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   if (/\.tf(?:\.json)?$/.test(named)) {
     if (isOverrideFile(name)) return {};
     if (!/\.tfvars(?:\.json)?$/.test(name)) return undefined;
-    return isLoaded(name) ? {} : { environment: findStage(name) };
+    return isAutoLoaded(name) ? {} : { environment: findStage(name) };
   }
   const [own, other] = [findEnvironment(named), findEnvironment(name)];
   if (/AWS::|"Microsoft\./.test(text))

@@ -15,7 +15,8 @@ const keys = settingsKinds.flatMap((kind) =>
     pattern: toLoosePattern(key),
     // `applicationId` and `isolationLevel` occur in all kinds of data.
     isCommon:
-      kind.commonKeys?.includes(key) === true || (/^\w+\.\w+$/.test(key) && findSettingByName(kind, key) === undefined),
+      kind.ambiguousKeys?.includes(key) === true ||
+      (/^\w+\.\w+$/.test(key) && findSettingByName(kind, key) === undefined),
   })),
 );
 

@@ -49,7 +49,7 @@ function readLines(kind: SettingsKind, key: string, { path, text }: FlagValue): 
   const body = mapping([{ key, place: flagPlace, value: scalar(text, flagPlace) }], flagPlace);
   // A reference to another resource means nothing without that resource.
   return sectionOf(kind, body, { label: () => path })
-    .lines.filter(({ setting }) => setting !== undefined && setting.refers === undefined)
+    .lines.filter(({ setting }) => setting !== undefined && setting.relation === undefined)
     .map(assumeSeconds);
 }
 

@@ -35,10 +35,10 @@ function buildSection(candidate: Candidate, others: readonly Candidate[]): Setti
 /** Flags are not a whole configuration, so only a setting that was typed too can disable another. */
 function ignoreDefaults(setting: Setting): Setting {
   const dead = (view: SectionView): string | undefined => {
-    const decider = setting.dead?.(view);
+    const decider = setting.disabledBy?.(view);
     return decider !== undefined && view.has(decider) ? decider : undefined;
   };
-  return { ...setting, dead };
+  return { ...setting, disabledBy: dead };
 }
 
 /** What one typed setting says, given the others. The defaults of settings that were not typed are left out. */
@@ -67,10 +67,10 @@ export interface ImpliedInputs {
 
 export function findImpliedInputs(candidate: Candidate, others: readonly Candidate[] = []): ImpliedInputs {
   const view = viewOf(buildSection(candidate, others), links);
-  const inputs = candidate.kind.fills?.(view) ?? {};
+  const inputs = candidate.kind.impliedInputs?.(view) ?? {};
   const names = candidate.lines.flatMap(({ setting }) => setting?.names ?? []);
   const selectsMode = [true, false].some((state) => {
-    const other = candidate.kind.fills?.({
+    const other = candidate.kind.impliedInputs?.({
       ...view,
       value: (name) => (names.includes(name) ? state : view.value(name)),
       has: (name) => !names.includes(name) && view.has(name),

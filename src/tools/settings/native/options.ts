@@ -5,12 +5,12 @@ import { findSettingNames, findSystem } from '../../../systems/index.ts';
 import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { listOptions } from '../../../systems/options.ts';
 import {
-  instant,
-  plainly,
+  nearZeroSeconds,
+  directSetting,
   type Setting,
   type SettingsKind,
   type SettingValue,
-  timeSpan,
+  timeSpanSetting,
 } from '../../../systems/setting.ts';
 import { normalizeSettingName, scalar } from '../tree.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
@@ -26,7 +26,7 @@ function listAccepted(id: string, role: Role): readonly Setting[] {
     if (values !== undefined && isInputPath(path)) {
       const as = (typed: SettingValue): string | undefined =>
         Object.keys(values).find((word) => values[word] === String(typed));
-      return { names: [name], measure: 'word', reads: [{ input: path, as }] };
+      return { names: [name], measure: 'word', reads: [{ input: path, convert: as }] };
     }
     const declaration = inputAt(path);
     const isTime = declaration?.kind === 'quantity' && declaration.unit === 's';
@@ -46,10 +46,14 @@ const listLibrarySettings = ({ settings = {} }: Library): readonly Setting[] =>
     if (!isInputPath(input)) return [];
     const declaration = inputAt(input);
     if (declaration?.kind !== 'quantity')
-      return [{ names: [name], measure: 'word', reads: [{ input, as: (value) => readWord(setting, String(value)) }] }];
+      return [
+        { names: [name], measure: 'word', reads: [{ input, convert: (value) => readWord(setting, String(value)) }] },
+      ];
     const read =
-      unit === undefined && declaration.unit === 's' ? timeSpan(name, input) : plainly(name, unit ?? 'count', input);
-    return [input === 'inbox.window' ? { ...read, zero: instant } : read];
+      unit === undefined && declaration.unit === 's'
+        ? timeSpanSetting(name, input)
+        : directSetting(name, unit ?? 'count', input);
+    return [input === 'inbox.window' ? { ...read, zero: nearZeroSeconds } : read];
   });
 
 function findAmong(

@@ -16,7 +16,7 @@ import {
   unresolved,
 } from '../tree.ts';
 import { markDefault } from '../variables/defaults.ts';
-import { onlyValues } from './cloudformation.ts';
+import { mergeParameterValues } from './cloudformation.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
 const maxDepth = 10;
@@ -28,7 +28,7 @@ const resourcesOf = (template: Node): readonly Node[] => {
 };
 
 /** Whether a document is an ARM template, which has at least one resource of a `Microsoft.*` type. */
-export const isAzure = (document: Node): boolean =>
+export const isArmTemplate = (document: Node): boolean =>
   resourcesOf(document).some((item) => isFullType(textOf(at(item, 'type')) ?? ''));
 
 const isFullType = (type: string): boolean => /^Microsoft\./i.test(type);
@@ -44,10 +44,10 @@ const readParameterValues = (node: Node): readonly SettingEntry[] =>
  * The sections of a template's resources, including child resources and the nested templates that Bicep modules compile
  * to. `siblings` are the documents in the same directory, which are searched for parameter files.
  */
-export function azureSections(document: TextDocument, siblings: readonly TextDocument[]): readonly SettingsSection[] {
+export function readArmSections(document: TextDocument, siblings: readonly TextDocument[]): readonly SettingsSection[] {
   const { node, file } = document;
-  const parameterValues = onlyValues(
-    siblings.flatMap((other) => (isAzure(other.node) ? [] : readParameterValues(other.node))),
+  const parameterValues = mergeParameterValues(
+    siblings.flatMap((other) => (isArmTemplate(other.node) ? [] : readParameterValues(other.node))),
   );
   return listResources({ node, parameterValues }, '').flatMap(
     ({ type, resource, template }): readonly SettingsSection[] => {

@@ -20,7 +20,7 @@ import {
   unresolved,
 } from '../tree.ts';
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
-import { sectionsOfVariables } from './container-variables.ts';
+import { readResourceVariables } from './container-variables.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
 const maxDepth = 30;
@@ -223,11 +223,11 @@ export class TemplateScope {
 }
 
 /** Whether a document is a CloudFormation or SAM template, which has at least one resource of an `AWS::*` type. */
-export const isTemplate = (document: Node): boolean =>
+export const isCloudFormationTemplate = (document: Node): boolean =>
   entriesOf(at(document, 'Resources')).some(({ value }) => textOf(at(value, 'Type'))?.startsWith('AWS::') === true);
 
 /** The values of a parameter file, either as `ParameterKey` and `ParameterValue` pairs or as a `Parameters` map. */
-export function parametersOf(document: Node): readonly SettingEntry[] {
+export function readParameterFile(document: Node): readonly SettingEntry[] {
   const items = document.kind === 'list' ? document.items : itemsOf(at(document, 'Parameters'));
   const pairs = items.flatMap((item): SettingEntry[] => {
     const key = textOf(at(item, 'ParameterKey'));
@@ -239,7 +239,7 @@ export function parametersOf(document: Node): readonly SettingEntry[] {
 }
 
 /** Merges the entries of parameter files. A parameter that differs between files, as between stages, is unresolved. */
-export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string, Node> {
+export function mergeParameterValues(entries: readonly SettingEntry[]): ReadonlyMap<string, Node> {
   const values = new Map<string, Node>();
   for (const { key, place, value } of entries) {
     const previous = values.get(key);
@@ -251,18 +251,20 @@ export function onlyValues(entries: readonly SettingEntry[]): ReadonlyMap<string
 }
 
 /** The sections of a template. `siblings`, the documents in its directory, are searched for parameter files. */
-export function templateSections(
+export function readCloudFormationSections(
   document: TextDocument,
   siblings: readonly TextDocument[],
 ): readonly SettingsSection[] {
-  const parameterValues = onlyValues(siblings.flatMap(({ node }) => (isTemplate(node) ? [] : parametersOf(node))));
-  return resourceSections(document.node, new TemplateScope(document.node, parameterValues), document.file);
+  const parameterValues = mergeParameterValues(
+    siblings.flatMap(({ node }) => (isCloudFormationTemplate(node) ? [] : readParameterFile(node))),
+  );
+  return readResourceSections(document.node, new TemplateScope(document.node, parameterValues), document.file);
 }
 
 /**
  * The sections for a document's `Resources`. The Serverless reader passes a `scope` that also expands its variables.
  */
-export function resourceSections(
+export function readResourceSections(
   document: Node,
   scope: Pick<TemplateScope, 'resolve' | 'isFalse'>,
   file: string,
@@ -271,7 +273,7 @@ export function resourceSections(
     const type = textOf(at(entry.value, 'Type')) ?? '';
     const kind = kindOfResource(type);
     const body = at(entry.value, 'Properties') ?? mapping([], entry.place);
-    const variables = sectionsOfVariables(body, entry.key, scope.resolve.bind(scope));
+    const variables = readResourceVariables(body, entry.key, scope.resolve.bind(scope));
     const condition = textOf(at(entry.value, 'Condition'));
     const disabledReason = condition !== undefined && scope.isFalse(condition) ? 'its Condition is false' : undefined;
     if (kind === undefined) return disable(variables, disabledReason);
@@ -286,7 +288,7 @@ export function resourceSections(
     });
     const fileSection = {
       ...section,
-      lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })),
+      lines: section.lines.map((line) => ({ ...line, node: qualifyReference(line.node, file) })),
     };
     return disable([fileSection, ...readEventSections(mergedProperties, entry, file), ...variables], disabledReason);
   });
@@ -299,7 +301,7 @@ function listAliasSuffixes(properties: Node): readonly string[] {
 }
 
 /** Prefixes a resource reference with its file, because a logical id is unique only within one template. */
-export const inFile = (node: Node, file: string): Node =>
+export const qualifyReference = (node: Node, file: string): Node =>
   node.kind === 'resource' ? { ...node, id: `${file}#${node.id}` } : node;
 
 /** Adds SAM's `Globals.Function` to the properties of a function. The function's own properties take precedence. */
@@ -318,7 +320,7 @@ function withGlobals(
 }
 
 /** Classifies a Lambda event type as `sqs`, `mq` (Amazon MQ), `log` (Kafka) or `stream` (Kinesis or DynamoDB). */
-export const clientOfEvent = (type: string): string => {
+export const classifyEventType = (type: string): string => {
   if (/^sqs$/i.test(type)) return 'sqs';
   if (type === 'MQ') return 'mq';
   return /kafka|msk/i.test(type) ? 'log' : 'stream';
@@ -336,13 +338,13 @@ function readEventSections(properties: SettingMapping, entry: SettingEntry, file
       sectionOf(kind, body, {
         name: `${entry.key} ${event.key}`,
         ids: [`${file}#${entry.key} ${event.key}`],
-        client: clientOfEvent(type),
+        client: classifyEventType(type),
         keyCase: 'pascal',
         links: [{ relation: 'function', id: `${file}#${entry.key}` }],
         place: event.place,
       }),
       serverlessKeys,
     );
-    return [{ ...section, lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })) }];
+    return [{ ...section, lines: section.lines.map((line) => ({ ...line, node: qualifyReference(line.node, file) })) }];
   });
 }

@@ -6,7 +6,7 @@ import type { SettingsKind } from '../../../systems/setting.ts';
 import { findBroker } from '../../../systems/brokers.ts';
 import { type Line, findSettingByName, type SettingsSection } from '../section.ts';
 import { at, itemsOf, walkMappings, type Place, type SettingMapping, type TextDocument, textOf } from '../tree.ts';
-import { nameOnly } from './placeholders.ts';
+import { redactVariableName } from './placeholders.ts';
 
 const connection = (system: string, name: string, source: 'queue' | 'log'): SettingsKind => ({
   id: `${system}-connection`,
@@ -14,7 +14,7 @@ const connection = (system: string, name: string, source: 'queue' | 'log'): Sett
   system,
   part: 'source',
   settings: [],
-  fills: () => ({ 'source.system': system, 'source.kind': source }),
+  impliedInputs: () => ({ 'source.system': system, 'source.kind': source }),
 });
 
 /** Patterns for `key.path=value`. The first match decides. */
@@ -38,7 +38,7 @@ const connections: readonly (readonly [RegExp, SettingsKind])[] = [
     /celery.broker.url=/i,
     {
       ...connection('celery', 'Celery', 'queue'),
-      fills: () => ({ 'source.kind': 'queue', 'consumer.framework': 'celery' }),
+      impliedInputs: () => ({ 'source.kind': 'queue', 'consumer.framework': 'celery' }),
     },
   ],
 ];
@@ -74,7 +74,7 @@ export function connectionSections(
   const sources = known.filter(
     ({ kind, client }) =>
       ['source', 'consumer', 'broker', 'link'].includes(kind.part) &&
-      kind.fills !== undefined &&
+      kind.impliedInputs !== undefined &&
       (kind.id !== 'spring-cloud-stream' || client !== undefined),
   );
   // A producer's connection does not show where the service consumes from.
@@ -144,6 +144,6 @@ export function reportUnusedKeys(
   return [...listeners, ...variables].map(({ label, place }) => ({
     place: `${place.file}:${place.line}`,
     position: place,
-    message: `${nameOnly(label)} looks like a consumer setting, but is not used. To plan with it, set the matching input with --set`,
+    message: `${redactVariableName(label)} looks like a consumer setting, but is not used. To plan with it, set the matching input with --set`,
   }));
 }

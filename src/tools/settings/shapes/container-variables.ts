@@ -1,13 +1,16 @@
 // Finds settings in environment variables. A section is the group of settings of one client or server.
 import type { SettingsSection } from '../section.ts';
 import { at, entriesOf, type SettingEntry, type SettingMapping, mapping, type Node, textOf } from '../tree.ts';
-import { flatSections } from './flat.ts';
-import { springVariables } from './spring.ts';
+import { findFlatSections } from './flat.ts';
+import { readSpringVariables } from './spring.ts';
 
 /** The sections in the environment variables of the container `name`, for any deployment tool. */
-export const variablesSections = (variables: SettingMapping, name: string | undefined): readonly SettingsSection[] => [
-  ...springVariables(variables).map((section) => ({ ...section, container: name })),
-  ...flatSections(variables, { name }),
+export const readVariableSections = (
+  variables: SettingMapping,
+  name: string | undefined,
+): readonly SettingsSection[] => [
+  ...readSpringVariables(variables).map((section) => ({ ...section, container: name })),
+  ...findFlatSections(variables, { name }),
 ];
 
 const isVariableName = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');
@@ -28,11 +31,11 @@ function findVariables(node: Node): readonly SettingEntry[] {
 export const hasVariables = (body: Node): boolean => findVariables(body).length > 0;
 
 /** The sections in a resource's environment variables. The resource is evaluated only if it has such variables. */
-export function sectionsOfVariables(
+export function readResourceVariables(
   body: Node,
   name: string,
   resolve: (node: Node) => Node,
 ): readonly SettingsSection[] {
   if (!hasVariables(body)) return [];
-  return variablesSections(mapping(findVariables(resolve(body)), body.place), name);
+  return readVariableSections(mapping(findVariables(resolve(body)), body.place), name);
 }

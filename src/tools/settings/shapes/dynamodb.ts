@@ -1,7 +1,7 @@
 import type { Fault } from '../../../errors/input-error.ts';
 import { isInboxName } from '../table/select-tables.ts';
 import { at, entriesOf, walkMappings, type SettingEntry, type TextDocument, textOf } from '../tree.ts';
-import { nameOnly } from './placeholders.ts';
+import { redactVariableName } from './placeholders.ts';
 
 const tableTypes =
   /AWS::DynamoDB::(?:Global)?Table|AWS::Serverless::SimpleTable|aws_dynamodb_table\b|dynamodb-table\/aws/;
@@ -23,6 +23,6 @@ export const reportDedupTables = ({ node }: TextDocument): readonly Fault[] =>
       .map(({ key, place }) => ({
         place: `${place.file}:${place.line}`,
         position: place,
-        message: `the DynamoDB table ${nameOnly(key)} looks like a dedup store. If it is, set --store to dynamodb and --window to the TTL that your code writes`,
+        message: `the DynamoDB table ${redactVariableName(key)} looks like a dedup store. If it is, set --store to dynamodb and --window to the TTL that your code writes`,
       })),
   );

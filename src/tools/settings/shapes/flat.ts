@@ -17,8 +17,14 @@ import {
   unresolved,
 } from '../tree.ts';
 import { readFallback } from '../variables/defaults.ts';
-import { filled } from './placeholders.ts';
-import { type Known, nameAbove, ownName, spreadSections, identifiableKinds } from './spread.ts';
+import { substitutePlaceholders } from './placeholders.ts';
+import {
+  type IdentifiableKind,
+  findParentName,
+  findOwnName,
+  findSplitKeySections,
+  identifiableKinds,
+} from './split-keys.ts';
 
 /** What the caller knows about a document in addition to its contents. */
 interface DocumentContext {
@@ -34,18 +40,18 @@ interface DocumentContext {
  * Finds sections by their key names at any depth of a document, such as a client's properties or JSON file, part of an
  * application's own YAML, or a set of environment variables.
  */
-export function flatSections(
+export function findFlatSections(
   document: Node,
   { name, client: defaultClient, environment }: DocumentContext = {},
 ): readonly SettingsSection[] {
-  const client = clientOf(document) ?? defaultClient;
+  const client = identifyKafkaClient(document) ?? defaultClient;
   const resolvedDocument = expandPlaceholders(withoutSpring(document), environment ?? new Map());
   const mappingSections = dropNestedDuplicates(
     [...walkMappings(resolvedDocument)].flatMap(([body, path, place]) =>
-      findSections({ ...body, place }, path.join('.'), client, name ?? nameAbove(path)),
+      findSections({ ...body, place }, path.join('.'), client, name ?? findParentName(path)),
     ),
   );
-  return [...mappingSections, ...spreadSections(resolvedDocument, mappingSections, client, name)];
+  return [...mappingSections, ...findSplitKeySections(resolvedDocument, mappingSections, client, name)];
 }
 
 /** Whether a key belongs to Spring. Such keys are skipped here, because `spring.ts` reads them. */
@@ -55,7 +61,10 @@ const withoutSpring = (node: Node): Node =>
   node.kind === 'mapping' ? { ...node, entries: node.entries.filter(({ key }) => !isSpringKey(key)) } : node;
 
 /** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
-export function prefixedSections(body: SettingMapping, { client, name }: DocumentContext): readonly SettingsSection[] {
+export function findPrefixedSections(
+  body: SettingMapping,
+  { client, name }: DocumentContext,
+): readonly SettingsSection[] {
   const prefixes = body.entries.flatMap(({ key }) => {
     const words = key.split('.', maxNestingDepth);
     const start = words.findIndex((_word, index) =>
@@ -70,7 +79,7 @@ export function prefixedSections(body: SettingMapping, { client, name }: Documen
       { ...prefixedBody, place: prefixedBody.entries[0]?.place ?? prefixedBody.place },
       prefix,
       client,
-      nameAbove(prefix.split('.')) ?? name,
+      findParentName(prefix.split('.')) ?? name,
     );
     return sections.filter(({ kind }) => kind.part === 'producer' || kind.part === 'consumer');
   });
@@ -106,7 +115,7 @@ function findSections(
       allIdentifyingKeys.has(normalizeSettingName(key)) || allPrefixes.some((prefix) => key.startsWith(prefix)),
   );
   if (!hasCandidateKey) return [];
-  const sectionName = ownName(body) ?? name;
+  const sectionName = findOwnName(body) ?? name;
   return keepBestMatches(matchKinds(body, parentPath, client, sectionName));
 }
 
@@ -208,14 +217,14 @@ function listNestedLines(body: SettingMapping, kind: SettingsKind): SettingsSect
 function isIdentified(
   { entries }: SettingMapping,
   parentPath: string,
-  { kind, identifyingKeys, others }: Known,
+  { kind, identifyingKeys, otherKeys: others }: IdentifiableKind,
 ): boolean {
   const relevantEntries = entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
   const names = relevantEntries.map(({ key }) => normalizeSettingName(key));
   if (!names.some((name) => identifyingKeys.has(name))) return false;
   const knownNames = names.filter((name) => identifyingKeys.has(name) || others.has(name));
   const ambiguousKeys =
-    kind.commonBelow?.test(parentPath) === true ? [] : (kind.commonKeys ?? []).map(normalizeSettingName);
+    kind.unambiguousParents?.test(parentPath) === true ? [] : (kind.ambiguousKeys ?? []).map(normalizeSettingName);
   const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(normalizeSettingName(key)));
   return (
     knownNames.length > 1 ||
@@ -224,7 +233,10 @@ function isIdentified(
 }
 
 /** Finds the prefix of a key that declares a consumer but sets no input, such as `kafka-streams.application-id`. */
-const findDeclaringPrefix = ({ entries }: SettingMapping, { kind, identifyingKeys }: Known): string | undefined =>
+const findDeclaringPrefix = (
+  { entries }: SettingMapping,
+  { kind, identifyingKeys }: IdentifiableKind,
+): string | undefined =>
   (kind.part === 'consumer' ? kind.prefixes : undefined)?.find((prefix) =>
     entries.some(
       ({ key }) => key.startsWith(prefix) && identifyingKeys.has(normalizeSettingName(key.slice(prefix.length))),
@@ -244,7 +256,7 @@ function expandPlaceholders(document: Node, environment: ReadonlyMap<string, Set
     }
     const text = textOf(node) ?? '';
     if (!text.includes('${') || text.length > 10_000) return node;
-    return filled(
+    return substitutePlaceholders(
       text,
       node.place,
       (name, fallback) => {
@@ -307,7 +319,7 @@ const javaKeys = new Set([
 ]);
 
 /** The Kafka client library that a document's keys indicate, if any. */
-export function clientOf(document: Node): string | undefined {
+export function identifyKafkaClient(document: Node): string | undefined {
   if (entriesOf(document).some(({ key }) => /^spring[._]kafka[._]/i.test(key))) return 'spring-kafka';
   for (const [body] of walkMappings(document)) {
     for (const { key } of body.entries) {

@@ -17,7 +17,7 @@ import { markDefault } from '../variables/defaults.ts';
 const marker = /__template_(\d+)__/;
 
 /** Replaces each action with `__template_N__`, where N is its index in `templates`. Line numbers are preserved. */
-export function withoutTemplates(text: string): { readonly text: string; readonly templates: readonly string[] } {
+export function maskTemplates(text: string): { readonly text: string; readonly templates: readonly string[] } {
   if (!text.includes('{{')) return { text, templates: [] };
   const templates: string[] = [];
   // If an inserted block is the entire content of a key such as `config:`, make it that key's value. It is then
@@ -43,12 +43,16 @@ export function withoutTemplates(text: string): { readonly text: string; readonl
  * Resolves the markers in a parsed node. A value that is one simple `.Values` reference is looked up in the chart's
  * `values`, and any other value with a marker becomes unresolved.
  */
-export function withValues(node: Node, templates: readonly string[], values: readonly Node[]): Node {
+export function resolveTemplates(node: Node, templates: readonly string[], values: readonly Node[]): Node {
   if (templates.length === 0) return node;
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => withValues(item, templates, values)) };
+  if (node.kind === 'list')
+    return { ...node, items: node.items.map((item) => resolveTemplates(item, templates, values)) };
   if (node.kind === 'mapping') {
     return mapping(
-      node.entries.map((entry): SettingEntry => ({ ...entry, value: withValues(entry.value, templates, values) })),
+      node.entries.map((entry): SettingEntry => ({
+        ...entry,
+        value: resolveTemplates(entry.value, templates, values),
+      })),
       node.place,
     );
   }

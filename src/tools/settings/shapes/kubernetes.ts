@@ -17,10 +17,10 @@ import {
   unresolved,
 } from '../tree.ts';
 import { readFallback } from '../variables/defaults.ts';
-import { variablesSections } from './container-variables.ts';
-import { flatSections } from './flat.ts';
-import { filled } from './placeholders.ts';
-import { springVariables } from './spring.ts';
+import { readVariableSections } from './container-variables.ts';
+import { findFlatSections } from './flat.ts';
+import { substitutePlaceholders } from './placeholders.ts';
+import { readSpringVariables } from './spring.ts';
 
 /** Whether a document is a Kubernetes resource. */
 export const isKubernetes = (document: Node): boolean =>
@@ -31,7 +31,7 @@ export const isKubernetes = (document: Node): boolean =>
  * and in the environment and arguments of its containers. `siblings`, the documents in the same directory, are searched
  * for the ConfigMaps that containers refer to.
  */
-export function kubernetesSections(
+export function readKubernetesSections(
   { node }: TextDocument,
   siblings: readonly TextDocument[],
 ): readonly SettingsSection[] {
@@ -42,7 +42,7 @@ export function kubernetesSections(
   const spec = at(node, 'spec');
   if (kind !== undefined && spec?.kind === 'mapping') return readCustomResource(kind.id, node, spec, name);
   const containers = [...walkMappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
-  return [...containers, ...springVariables(readSingleLineData(node)), ...flatSections(node, { name })];
+  return [...containers, ...readSpringVariables(readSingleLineData(node)), ...findFlatSections(node, { name })];
 }
 
 /** The single-line entries of a ConfigMap, which are read as variables. Multi-line entries are embedded files. */
@@ -66,12 +66,12 @@ function readContainerSections(
   const command = { kind: 'list', items: words, place: words[0]?.place ?? body.place } as const;
   const missingConfigMaps = listMissingConfigMaps(body, siblings);
   return [
-    ...variablesSections(variables, name).map((section) =>
+    ...readVariableSections(variables, name).map((section) =>
       section.kind.part === 'store'
         ? section
         : { ...section, unread: [...(section.unread ?? []), ...missingConfigMaps] },
     ),
-    ...flatSections(mapping(parseArguments(command, image ?? ''), command.place), { name }),
+    ...findFlatSections(mapping(parseArguments(command, image ?? ''), command.place), { name }),
   ];
 }
 
@@ -105,7 +105,7 @@ function readCustomResource(
   });
   const config = at(spec, 'config');
   const clientSections =
-    ['kafka-connector', 'kafka-connect'].includes(id) && config !== undefined ? flatSections(config, { name }) : [];
+    ['kafka-connector', 'kafka-connect'].includes(id) && config !== undefined ? findFlatSections(config, { name }) : [];
   return [section, ...clientSections.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer')];
 }
 
@@ -164,7 +164,7 @@ export const isCompose = (document: Node): boolean =>
   );
 
 /** The sections in the environment and the command line of each service in a Compose file. */
-export function composeSections(
+export function readComposeSections(
   { node }: TextDocument,
   environment: ReadonlyMap<string, SettingEntry>,
 ): readonly SettingsSection[] {
@@ -178,10 +178,10 @@ export function composeSections(
     const command = at(value, 'command');
     const image = textOf(at(value, 'image')) ?? '';
     return [
-      ...variablesSections(mapping(expandedEntries, variables?.place ?? value.place), service),
+      ...readVariableSections(mapping(expandedEntries, variables?.place ?? value.place), service),
       ...(command === undefined
         ? []
-        : flatSections(mapping(parseArguments(command, image), command.place), { name: service })),
+        : findFlatSections(mapping(parseArguments(command, image), command.place), { name: service })),
     ];
   });
 }
@@ -196,7 +196,7 @@ function parseAssignment(item: Node): SettingEntry[] {
 /** Expands `${X}`, `${X:-default}` and `${X-default}` from the `.env` file next to the Compose file. */
 function expandComposeVariables(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;
-  return filled(
+  return substitutePlaceholders(
     node.value,
     node.place,
     (name, fallback) => {

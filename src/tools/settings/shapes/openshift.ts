@@ -1,6 +1,6 @@
 import { at, itemsOf, type Node, scalar, textOf, unresolved } from '../tree.ts';
 import { markDefault } from '../variables/defaults.ts';
-import { nameOnly } from './placeholders.ts';
+import { redactVariableName } from './placeholders.ts';
 
 /** `${{NAME}}` inserts a parameter without quotes. It must not be taken for a Helm action. */
 export const unifyParameters = (text: string): string =>
@@ -33,7 +33,7 @@ function substitute(node: Node, parameters: ReadonlyMap<string, Node | undefined
     const value = parameters.get(whole);
     return value?.kind === 'scalar'
       ? markDefault(scalar(value.value, node.place, value.place), 'parameter', whole)
-      : unresolved(`the template parameter ${nameOnly(whole)} has no default`, node.place, [whole]);
+      : unresolved(`the template parameter ${redactVariableName(whole)} has no default`, node.place, [whole]);
   }
   const filled = text.replaceAll(/\$\{(\w+)\}/g, (placeholder, name: string) => {
     const value = textOf(parameters.get(name)) ?? placeholder;

@@ -7,13 +7,13 @@ import { inheritDefaults, markDefault, readFallback } from '../variables/default
 const maxDepth = 20;
 
 /** Expands Spring's `${key:default}` placeholders from the application's other properties, or else from the default. */
-export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => springText(item, values)) };
+export function expandSpringValue(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
+  if (node.kind === 'list') return { ...node, items: node.items.map((item) => expandSpringValue(item, values)) };
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
   if (/^@[\w.-]+@$/.test(node.value))
     return traceUnresolved(unresolved(`${node.value} is substituted at build time`, node.place), [node]);
   if (!node.value.includes('${')) return node;
-  const result = filled(
+  const result = substitutePlaceholders(
     node.value,
     node.place,
     (name, fallback, depth) => {
@@ -41,14 +41,14 @@ export function springText(node: Node, values: ReadonlyMap<string, SettingEntry>
  * Returns the value of a variable, or undefined if it is not set. `fallback` is the default in the placeholder, and
  * `depth` is the number of substitutions so far.
  */
-export type LookUp = (name: string, fallback: string | undefined, depth: number) => Node | undefined;
+export type VariableLookup = (name: string, fallback: string | undefined, depth: number) => Node | undefined;
 
 /**
  * Expands `${name}` and `${name:default}`, innermost first. `separator` matches what separates a name from its default.
  * A missing or circular variable makes the whole value unresolved. The reason names the variable but never quotes a
  * value, because values may be secret.
  */
-export function filled(text: string, place: Place, lookUp: LookUp, separator: RegExp): Node {
+export function substitutePlaceholders(text: string, place: Place, lookUp: VariableLookup, separator: RegExp): Node {
   const dependencies: (Node | undefined)[] = [];
   const result = substitute(text, place, lookUp, separator, dependencies);
   return traceUnresolved(result, [scalar(text, place), ...dependencies]);
@@ -58,7 +58,7 @@ export function filled(text: string, place: Place, lookUp: LookUp, separator: Re
 function substitute(
   text: string,
   place: Place,
-  lookUp: LookUp,
+  lookUp: VariableLookup,
   separator: RegExp,
   dependencies: (Node | undefined)[],
 ): Node {
@@ -93,7 +93,7 @@ function substitute(
   // `<name>` marks a part whose value is unknown, such as `<random.uuid>` or a missing variable.
   const markerNames = [...currentText.matchAll(/<([\w.-]+)>/g)].map(([, name = '']) => name);
   if (missingNames.length > 0) {
-    return unresolved(`${missingNames.map(nameOnly).join(', ')} is not set in these files`, place, [
+    return unresolved(`${missingNames.map(redactVariableName).join(', ')} is not set in these files`, place, [
       ...missingNames,
       ...markerNames,
     ]);
@@ -104,4 +104,4 @@ function substitute(
 const stripQuotes = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');
 
 /** The name for use in a message, or "a variable" if the text is not a plain name and so could contain a value. */
-export const nameOnly = (name: string): string => /^[\w./~:-]{1,80}$/.exec(name)?.[0] ?? 'a variable';
+export const redactVariableName = (name: string): string => /^[\w./~:-]{1,80}$/.exec(name)?.[0] ?? 'a variable';

@@ -1,5 +1,5 @@
 // Where the queues of exported RabbitMQ definitions send their dead letters.
-import { isForFailures } from '../../../systems/setting.ts';
+import { isDeadLetterName } from '../../../systems/setting.ts';
 import { at, itemsOf, type Node, type SettingEntry, type SettingMapping, textOf } from '../tree.ts';
 
 export interface DefinedQueue {
@@ -83,7 +83,7 @@ export function findRoutes(document: Node, queues: readonly DefinedQueue[]): Rou
   const delays = (queue: DefinedQueue, target: DefinedQueue): boolean => {
     const [own, other] = [findTtl(queue), findTtl(target)];
     if (own === undefined || (other !== undefined && isNamedForDelay(target) && !isNamedForDelay(queue))) return false;
-    if (isNamedForDelay(queue) && !isNamedForDelay(target) && !isForFailures(target.name)) return true;
+    if (isNamedForDelay(queue) && !isNamedForDelay(target) && !isDeadLetterName(target.name)) return true;
     return targets.get(target)?.includes(queue) === true && (other === undefined || compareValues(own, other) < 0);
   };
   const returns = [...targets].flatMap(([queue, all]) =>

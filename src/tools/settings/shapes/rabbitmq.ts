@@ -18,7 +18,7 @@ const definesOnlyQueues = (document: Node): boolean =>
   );
 
 /** Whether a document is an export of RabbitMQ's definitions. */
-export const isDefinitions = (document: Node): boolean =>
+export const isRabbitmqDefinitions = (document: Node): boolean =>
   (at(document, 'queues')?.kind === 'list' || at(document, 'policies')?.kind === 'list') &&
   (at(document, 'policies') !== undefined ||
     at(document, 'vhosts') !== undefined ||
@@ -30,7 +30,7 @@ export const isDefinitions = (document: Node): boolean =>
  * One section for each queue, with its arguments and matching policies, except for dead-letter and retry queues. An
  * export without queues gives one section for each policy.
  */
-export function definitionSections(document: Node): readonly SettingsSection[] {
+export function readDefinitionSections(document: Node): readonly SettingsSection[] {
   const kind = kindById('rabbitmq-queue');
   if (kind === undefined) return [];
   const policies = itemsOf(at(document, 'policies'));

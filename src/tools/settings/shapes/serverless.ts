@@ -15,8 +15,8 @@ import {
   unresolved,
 } from '../tree.ts';
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
-import { clientOfEvent, inFile, resourceSections, TemplateScope } from './cloudformation.ts';
-import { filled, nameOnly } from './placeholders.ts';
+import { classifyEventType, qualifyReference, readResourceSections, TemplateScope } from './cloudformation.ts';
+import { substitutePlaceholders, redactVariableName } from './placeholders.ts';
 
 /** Limits nesting and chains of references, so that a circular reference ends. */
 const maxDepth = 30;
@@ -28,7 +28,7 @@ const cloudFormationKeys = new Map([
 ]);
 
 /** Returns the parsed file at `path`, relative to the file `from`, if it is among the files that the user passed. */
-export type ReadBeside = (path: string, from: string) => Node | undefined;
+export type IncludeReader = (path: string, from: string) => Node | undefined;
 
 /** Records that a fallback is the default of an `env:`, `opt:` or `param:` variable, which a deployment can set. */
 function markFallback(fallback: Node, variable: string): Node {
@@ -40,11 +40,11 @@ function markFallback(fallback: Node, variable: string): Node {
 class ServerlessScope {
   readonly #document: Node;
   readonly #file: string;
-  readonly #readFile: ReadBeside;
+  readonly #readFile: IncludeReader;
   readonly #stage: Node | undefined;
 
   /** @param stage the value that a deployment passes as `--stage` */
-  constructor(document: Node, file: string, readFile: ReadBeside, stage?: Node) {
+  constructor(document: Node, file: string, readFile: IncludeReader, stage?: Node) {
     this.#stage = stage;
     this.#document = document;
     this.#file = file;
@@ -63,7 +63,7 @@ class ServerlessScope {
     if (node.kind === 'expression')
       return { ...node, operands: node.operands.map((operand) => this.resolve(operand, depth + 1)) };
     if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;
-    return filled(
+    return substitutePlaceholders(
       node.value,
       node.place,
       (name, fallback, substitutions) => this.#resolveVariable(name, fallback, node.place, depth + substitutions),
@@ -87,7 +87,7 @@ class ServerlessScope {
   #explainUnresolved(name: string): string {
     if (/^ssm|^aws:ssm/.test(name)) return 'comes from Parameter Store';
     if (name.startsWith('cf')) return 'is an output of another stack';
-    return `${nameOnly(name)} is not set in these files`;
+    return `${redactVariableName(name)} is not set in these files`;
   }
 
   #lookUp(name: string, depth: number): Node | undefined {
@@ -147,9 +147,9 @@ export const listServiceStages = (document: Node): readonly string[] =>
  * The sections of a service's functions, events and resources. `requested` has the names that the user selected, as in
  * `infra#staging`, which can choose the stage.
  */
-export function serverlessSections(
+export function readServerlessSections(
   { node, file }: TextDocument,
-  readFile: ReadBeside,
+  readFile: IncludeReader,
   requested: readonly string[],
 ): readonly SettingsSection[] {
   const stages = listServiceStages(node);
@@ -174,7 +174,7 @@ export function serverlessSections(
     resolve: (part: Node): Node => template.resolve(variables.resolve(part)),
     isFalse: (name: string): boolean => template.isFalse(name),
   };
-  return [...resourceSections(resources, scope, file), ...readFunctionSections(node, scope, file)];
+  return [...readResourceSections(resources, scope, file), ...readFunctionSections(node, scope, file)];
 }
 
 /** The CloudFormation logical id that the framework generates for a function, by which resources refer to it. */
@@ -216,21 +216,23 @@ function readFunctionSections(
           sectionOf(eventKind, body, {
             ids: [`${id} event ${index}`],
             name,
-            client: clientOfEvent(event.key),
+            client: classifyEventType(event.key),
             keyCase: 'camel',
             links: [{ relation: 'function', id }],
             place: event.place,
           }),
           cloudFormationKeys,
         );
-        return [{ ...section, lines: section.lines.map((line) => ({ ...line, node: inFile(line.node, file) })) }];
+        return [
+          { ...section, lines: section.lines.map((line) => ({ ...line, node: qualifyReference(line.node, file) })) },
+        ];
       }),
     ];
   });
 }
 
 /** Names of the files that a service includes. */
-export const includedFiles = (text: string): readonly string[] =>
+export const listIncludedFiles = (text: string): readonly string[] =>
   [...text.matchAll(/\$\{file\(([^)$]+)\)/g)].map(([, path = '']) => path.trim());
 
 /** The functions and resources that a service includes from a file that was not read. */
@@ -238,7 +240,7 @@ export const listMissingParts = (service: Node, isRead: (path: string) => boolea
   ['functions', 'resources'].flatMap((setting) =>
     itemsOf(at(service, setting))
       .flatMap((part) => [part, ...[part, at(part, 'Resources')].flatMap(entriesOf).map(({ value }) => value)])
-      .filter((part) => !includedFiles(textOf(part) ?? '').every(isRead))
+      .filter((part) => !listIncludedFiles(textOf(part) ?? '').every(isRead))
       .map((node) => ({
         setting,
         place: node.place,

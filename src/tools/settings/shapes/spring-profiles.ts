@@ -14,7 +14,7 @@ import {
   traceUnresolved,
 } from '../tree.ts';
 import { chooseEnvironment, isForDevelopment, markEnvironmentDependent } from '../environments.ts';
-import { springText } from './placeholders.ts';
+import { expandSpringValue } from './placeholders.ts';
 
 /** One properties file or YAML document of an application, with its keys flattened to dotted kebab-case. */
 export interface SpringDocument {
@@ -37,7 +37,7 @@ const isLocalProfile = (profile: string): boolean =>
  * @param requested the environments that the user selected
  * @param containerProfiles the profiles that containers are started with
  */
-export function valuesInEffect(
+export function resolveActiveValues(
   documents: readonly SpringDocument[],
   requested: readonly string[],
   containerProfiles: readonly string[],
@@ -45,7 +45,7 @@ export function valuesInEffect(
   const baseDocuments = documents.filter(
     (document) => document.profile === undefined && conditionOf(document) === undefined,
   );
-  const knownProfiles = profilesOf(documents);
+  const knownProfiles = collectProfiles(documents);
   const configuredProfiles = readProfilesWithGroups('spring.profiles.active', baseDocuments);
   const includedProfiles = readProfilesWithGroups('spring.profiles.include', baseDocuments);
   const knownContainerProfiles = containerProfiles.filter(
@@ -127,7 +127,7 @@ const isSame = (left: Node, right: Node): boolean =>
     : itemsOf(left).map(textOf).join() === itemsOf(right).map(textOf).join();
 
 /** Every profile that one of the documents applies to. */
-export const profilesOf = (documents: readonly SpringDocument[]): ReadonlySet<string> =>
+export const collectProfiles = (documents: readonly SpringDocument[]): ReadonlySet<string> =>
   new Set(documents.flatMap(profileNamesOf));
 
 /** The profile in the file name, and the profiles in the document's activation condition that are not negated. */
@@ -139,7 +139,7 @@ const profileNamesOf = (document: SpringDocument): readonly string[] => [
 const activeProfilesVariable = 'SPRING_PROFILES_ACTIVE';
 
 /** The profiles that containers are started with, except for local development. Empty if the containers disagree. */
-export function deployedProfiles(documents: readonly TextDocument[]): readonly string[] {
+export function findDeployedProfiles(documents: readonly TextDocument[]): readonly string[] {
   const profileLists = documents.flatMap(({ node }) =>
     [...walkMappings(node)].flatMap(([body]) => findActiveProfiles(body)),
   );
@@ -200,7 +200,7 @@ function parseProfileList(
   if (entry === undefined) return [];
   const items = entry.value.kind === 'list' ? entry.value.items : [entry.value];
   return items
-    .flatMap((item) => (textOf(springText(item, values)) ?? '').split(',').map((word) => word.trim()))
+    .flatMap((item) => (textOf(expandSpringValue(item, values)) ?? '').split(',').map((word) => word.trim()))
     .filter((word) => word !== '');
 }
 

@@ -25,9 +25,9 @@ import {
   textOf,
 } from '../tree.ts';
 import { findNearestSetting } from '../misspelled.ts';
-import { clientOf, flatSections, isSpringKey, prefixedSections } from './flat.ts';
-import { springText } from './placeholders.ts';
-import { profilesOf, type SpringDocument, valuesInEffect } from './spring-profiles.ts';
+import { identifyKafkaClient, findFlatSections, isSpringKey, findPrefixedSections } from './flat.ts';
+import { expandSpringValue } from './placeholders.ts';
+import { collectProfiles, type SpringDocument, resolveActiveValues } from './spring-profiles.ts';
 
 const kindIds = [
   'spring-kafka-consumer',
@@ -46,19 +46,19 @@ export const isSpring = (document: Node): boolean =>
  * @param requested the environments that the user selected
  * @param profiles the profiles that containers are started with, if the files show them
  */
-export function springSections(
+export function readSpringSections(
   documents: readonly TextDocument[],
   requested: readonly string[],
   profiles: readonly string[],
 ): readonly SettingsSection[] {
   return groupApplications(documents).flatMap(({ documents: ownDocuments, isDeployed, name, disabled }) => {
-    const values = valuesInEffect(ownDocuments, requested, profiles);
+    const values = resolveActiveValues(ownDocuments, requested, profiles);
     const repeated = ownDocuments.flatMap((document) =>
       document.repeated.filter(({ key }) => document.values.get(key) === values.get(key)),
     );
     const resolvedEntries = [...repeated, ...values.values()].map((entry) => ({
       ...entry,
-      value: springText(entry.value, values),
+      value: expandSpringValue(entry.value, values),
     }));
     const place: Place = resolvedEntries[0]?.place ?? { file: ownDocuments[0]?.file ?? '', line: 1 };
     const sections = addCustomKeySections(
@@ -79,14 +79,14 @@ function addCustomKeySections(
   body: SettingMapping,
   name: string | undefined,
 ): readonly SettingsSection[] {
-  const context = { client: clientOf(body) ?? 'java', name };
-  const unprefixedSections = flatSections(body, context);
+  const context = { client: identifyKafkaClient(body) ?? 'java', name };
+  const unprefixedSections = findFlatSections(body, context);
   const usedPlaces = new Set(unprefixedSections.flatMap(({ lines }) => lines.map(({ place }) => place)));
   const remainingBody = {
     ...body,
     entries: body.entries.filter(({ key, place }) => !isSpringKey(key) && !usedPlaces.has(place)),
   };
-  const customSections = [...unprefixedSections, ...prefixedSections(remainingBody, context)];
+  const customSections = [...unprefixedSections, ...findPrefixedSections(remainingBody, context)];
   const keptSections = sections.filter(
     (each) => each.lines.length > 0 || !customSections.some((other) => isSameClient(each, other)),
   );
@@ -115,11 +115,11 @@ const isSameClient = ({ kind }: SettingsSection, { kind: customKind }: SettingsS
   kind === customKind ||
   (kind.id.startsWith('spring-kafka')
     ? kind.id === `spring-${customKind.id}`
-    : kind.part === customKind.part && customKind.fills === undefined);
+    : kind.part === customKind.part && customKind.impliedInputs === undefined);
 
 /** Every profile for which one of the applications has a document. */
-export const springProfiles = (documents: readonly TextDocument[]): readonly string[] => [
-  ...new Set(groupApplications(documents).flatMap(({ documents: ownDocuments }) => [...profilesOf(ownDocuments)])),
+export const listSpringProfiles = (documents: readonly TextDocument[]): readonly string[] => [
+  ...new Set(groupApplications(documents).flatMap(({ documents: ownDocuments }) => [...collectProfiles(ownDocuments)])),
 ];
 
 interface Application {
@@ -198,7 +198,7 @@ const stemOf = ({ file, embedded = file }: TextDocument): string =>
   embedded.slice(embedded.lastIndexOf('/') + 1).replace(/\.(?:(?:ya?ml|properties)\.)?[^.]*$/, '');
 
 /** The sections in a container's Spring environment variables, such as `SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS`. */
-export function springVariables(variables: SettingMapping): readonly SettingsSection[] {
+export function readSpringVariables(variables: SettingMapping): readonly SettingsSection[] {
   const names = new Map<string, string>();
   const entries = variables.entries.flatMap((entry): SettingEntry[] => {
     if (!/^SPRING_[A-Z0-9_-]+$/.test(entry.key)) return [];
@@ -326,7 +326,7 @@ function listInputBindings(
  * Returns the line with the correct key in `belongs`, or undefined if the key is not misplaced.
  */
 function flagMisplaced(line: Line, kind: SettingsKind): Line | undefined {
-  const { direct, groups = [] } = kind;
+  const { directKeys: direct, groups = [] } = kind;
   const { label, name } = line;
   const clientRole = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
   if (direct === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))

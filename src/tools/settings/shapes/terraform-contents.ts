@@ -12,15 +12,15 @@ const messagingWords =
 export const callsMessagingModule = (text: string): boolean => /^module\s/m.test(text) && messagingWords.test(text);
 
 /** The blocks of a module that can yield settings or a warning. */
-export interface Contents {
+export interface RelevantBlocks {
   /** The resources and registry modules of a type that the planner recognizes. */
-  readonly known: readonly (Block & { readonly kind: SettingsKind })[];
+  readonly resources: readonly (Block & { readonly kind: SettingsKind })[];
   /** The resources, calls and Nomad jobs that pass environment variables to a program. */
   readonly programs: readonly SettingEntry[];
   /** The calls whose source was not read, and whose name, source or arguments suggest messaging. */
-  readonly unread: readonly SettingEntry[];
+  readonly unreadCalls: readonly SettingEntry[];
   /** Each call whose source was not read or that leads to such a call, paired with the first unread call. */
-  readonly incomplete: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
+  readonly incompleteCalls: readonly (readonly [call: SettingEntry, unread: SettingEntry])[];
   /**
    * The calls of local modules with relevant blocks. Other calls are evaluated only if one of their outputs is used.
    */
@@ -29,15 +29,15 @@ export interface Contents {
 
 /** Finds and caches the relevant blocks of each module. */
 export class ModuleContents {
-  readonly #cache = new Map<TerraformModule, Contents>();
+  readonly #cache = new Map<TerraformModule, RelevantBlocks>();
 
-  list(module: TerraformModule): Contents {
+  list(module: TerraformModule): RelevantBlocks {
     const contents = this.#cache.get(module) ?? this.#find(module);
     this.#cache.set(module, contents);
     return contents;
   }
 
-  #find({ documents, callees }: TerraformModule): Contents {
+  #find({ documents, callees }: TerraformModule): RelevantBlocks {
     const listAll = (kind: string): readonly SettingEntry[] => documents.flatMap(({ node }) => listBlocks(node, kind));
     const [resources, calls] = [documents.flatMap(({ node }) => listResources(node)), listAll('module')];
     const isUnknown = (call: SettingEntry): boolean =>
@@ -47,7 +47,7 @@ export class ModuleContents {
       return isUnknown(call) && messagingWords.test(words.join(' '));
     };
     return {
-      known: documents.flatMap(({ node }) =>
+      resources: documents.flatMap(({ node }) =>
         keepKnown([
           ...listResources(node).map(({ type, entry }) => ({ type, id: `${type}.${entry.key}`, entry })),
           ...listBlocks(node, 'module').flatMap(listRegistryBlocks),
@@ -56,10 +56,10 @@ export class ModuleContents {
       programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(({ value }) =>
         hasVariables(value),
       ),
-      unread: calls.filter(isUnread),
-      incomplete: calls.flatMap((call) => {
+      unreadCalls: calls.filter(isUnread),
+      incompleteCalls: calls.flatMap((call) => {
         const callee = callees.get(call.key);
-        const unread = callee ? this.list(callee).incomplete[0]?.[1] : isUnknown(call) ? call : undefined;
+        const unread = callee ? this.list(callee).incompleteCalls[0]?.[1] : isUnknown(call) ? call : undefined;
         return unread === undefined ? [] : [[call, unread] as const];
       }),
       calls: calls.filter(({ key }) => {
@@ -67,7 +67,7 @@ export class ModuleContents {
         const calleeContents = callee && this.list(callee);
         return (
           calleeContents !== undefined &&
-          [calleeContents.known, calleeContents.programs, calleeContents.unread, calleeContents.calls].some(
+          [calleeContents.resources, calleeContents.programs, calleeContents.unreadCalls, calleeContents.calls].some(
             ({ length }) => length > 0,
           )
         );
@@ -76,7 +76,7 @@ export class ModuleContents {
   }
 }
 
-const keepKnown = (blocks: readonly Block[]): Contents['known'] =>
+const keepKnown = (blocks: readonly Block[]): RelevantBlocks['resources'] =>
   blocks.flatMap((block) => {
     const kind = kindOfResource(block.type);
     return kind === undefined ? [] : { ...block, kind };

@@ -12,7 +12,7 @@ import {
   textOf,
 } from '../tree.ts';
 import { addCondition } from '../variables/defaults.ts';
-import { makeUncertain, pick, trace, unknown } from './terraform-operations.ts';
+import { makeUncertain, pick, recordSources, unknownValue } from './terraform-operations.ts';
 
 type Resolve = (node: Node) => Node;
 
@@ -114,7 +114,7 @@ const byKey = (one: SettingEntry, other: SettingEntry): number => (one.key < oth
 /** Evaluates a `for` expression. If any key or condition is unknown, so is the whole result. */
 export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
   const { path, operands, place } = loop;
-  const [collection = unknown(place)] = operands.slice(0, 1).map(resolve);
+  const [collection = unknownValue(place)] = operands.slice(0, 1).map(resolve);
   const [valueName = '', keyName] = path.toReversed();
   const evaluate = (key: Node, value: Node): readonly Node[] =>
     operands
@@ -122,22 +122,25 @@ export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
       .map((part) => resolve(bind(keyName === undefined ? part : bind(part, keyName, key), valueName, value)));
   // The key of a text is its index in a list and itself in a set, which are not told apart.
   const listKey = ({ key, value }: SettingEntry): Node =>
-    collection.kind === 'list' && value.kind === 'scalar' ? unknown(place) : scalar(key, place);
+    collection.kind === 'list' && value.kind === 'scalar' ? unknownValue(place) : scalar(key, place);
   // Terraform goes through a map in the order of its keys.
   const items = collection.kind === 'mapping' ? collection.entries.toSorted(byKey) : listItems(collection);
-  const rows = items?.map((item) => evaluate(listKey(item), item.value)) ?? [evaluate(unknown(place), unknown(place))];
+  const rows = items?.map((item) => evaluate(listKey(item), item.value)) ?? [
+    evaluate(unknownValue(place), unknownValue(place)),
+  ];
   const kept = rows.filter(([condition]) => textOf(condition) !== 'false');
   const isMap = operands.length === 4;
   const isKnown = ([condition, key]: readonly Node[]): boolean =>
     textOf(condition) === 'true' && (!isMap || textOf(key) !== undefined);
-  if (items === undefined || !kept.every(isKnown)) return trace(loop, unknown(place), [collection, ...rows.flat()]);
+  if (items === undefined || !kept.every(isKnown))
+    return recordSources(loop, unknownValue(place), [collection, ...rows.flat()]);
   if (isMap)
     return mapping(
-      kept.map(([, key, value = unknown(place)]) => ({ key: textOf(key) ?? '', place, value })),
+      kept.map(([, key, value = unknownValue(place)]) => ({ key: textOf(key) ?? '', place, value })),
       place,
     );
   return listOf(
-    kept.map(([, item = unknown(place)]) => item),
+    kept.map(([, item = unknownValue(place)]) => item),
     place,
   );
 }

@@ -1,5 +1,5 @@
 // Every call of a module creates resources with the same labels, so they are named after their calls.
-import { isForFailures } from '../../../systems/setting.ts';
+import { isDeadLetterName } from '../../../systems/setting.ts';
 import { countOccurrences } from '../identity.ts';
 import { type BlockOrigin, safeName, type SettingsSection } from '../section.ts';
 import type { SettingEntry } from '../tree.ts';
@@ -28,7 +28,7 @@ function listPrefixes({ scope, entry, instance }: DeclaredSection): readonly str
 /** A name that stands for one section leaves out no step that marks it as a dead-letter queue. */
 function listCandidates(declared: DeclaredSection): readonly string[] {
   const prefixes = listPrefixes(declared);
-  return prefixes.filter((prefix) => isForFailures(prefix) === isForFailures(prefixes.at(-1)));
+  return prefixes.filter((prefix) => isDeadLetterName(prefix) === isDeadLetterName(prefixes.at(-1)));
 }
 
 function describeBlock(declared: DeclaredSection, isFollowed: boolean): BlockOrigin {

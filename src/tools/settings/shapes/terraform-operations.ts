@@ -23,7 +23,7 @@ export const isNull = (node: Node | undefined): boolean => node?.kind === 'scala
 const isAbsent = (node: Node): boolean =>
   (node.kind === 'unresolved' || node.kind === 'resource') && node.isAbsent === true;
 
-export const unknown = (place: Place): Node => unresolved('an expression that only Terraform can evaluate', place);
+export const unknownValue = (place: Place): Node => unresolved('an expression that only Terraform can evaluate', place);
 
 /** Moves a value to the place of a reference to it, and records where the value was written. */
 function relocate(node: Node, place: Place): Node {
@@ -36,7 +36,7 @@ function relocate(node: Node, place: Place): Node {
 function pickKey(node: Node, key: string | undefined, place: Place): Node {
   if (node.kind === 'unresolved') return node;
   if (node.kind === 'resource') return node.pick?.(key) ?? node;
-  if (key === undefined) return unknown(place);
+  if (key === undefined) return unknownValue(place);
   const item = node.kind === 'list' ? node.items[Number(key)] : at(node, key);
   return item ?? { ...unresolved('refers to a missing key', place), isAbsent: true };
 }
@@ -52,7 +52,7 @@ export const pick = (root: Node, keys: readonly (string | undefined)[], place: P
  * Records in `sources` what a result was computed from, so that an edit to any of it can be detected. A scalar result
  * omits map and list operands, because it depends only on the item that was picked from them.
  */
-export function trace(expression: Expression, result: Node, operands: readonly Node[]): Node {
+export function recordSources(expression: Expression, result: Node, operands: readonly Node[]): Node {
   const operationOnly = { ...expression, operands: [] };
   if (result.kind === 'resource') return { ...result, sources: [operationOnly, result, ...operands] };
   if (result.kind !== 'scalar') return traceUnresolved(result, [operationOnly, result, ...operands]);
@@ -67,14 +67,14 @@ export function applyOperation(expression: Expression, values: readonly Node[]):
   // operand, and for `lookup` the map and the key. An operand that is returned keeps its own defaults.
   const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
   const decidingOperands = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
-  return trace(expression, inheritDefaults(apply(expression, values), decidingOperands), values);
+  return recordSources(expression, inheritDefaults(apply(expression, values), decidingOperands), values);
 }
 
 const conversions = /^call (?:toset|tolist|tomap|jsonencode|tostring|tonumber|tobool)$/;
 
 function apply({ operation, place }: Expression, values: readonly Node[]): Node {
-  const [first = unknown(place), ...rest] = values;
-  if (operation === 'unknown') return unknown(place);
+  const [first = unknownValue(place), ...rest] = values;
+  if (operation === 'unknown') return unknownValue(place);
   if (operation === 'conditional') return evaluateConditional(first, rest, place);
   if (operation === 'template') return fillTemplate(values, place);
   // `try` and `coalesce` skip only values that are known to be missing, because an unresolved value may well be set.
@@ -93,7 +93,7 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
   const value = values.every(({ kind }) => kind === 'scalar')
     ? calculate(operation, values)
     : compareWithEmpty(operation, values);
-  return value === undefined ? unknown(place) : scalar(value, place, findOrigin(values));
+  return value === undefined ? unknownValue(place) : scalar(value, place, findOrigin(values));
 }
 
 function evaluateConditional(condition: Node, [whenTrue, whenFalse]: readonly Node[], place: Place): Node {
@@ -102,9 +102,9 @@ function evaluateConditional(condition: Node, [whenTrue, whenFalse]: readonly No
   if (condition.kind !== 'scalar')
     return (
       findCommonValue([whenTrue, whenFalse]) ??
-      (condition.kind === 'unresolved' ? { ...condition, place } : unknown(place))
+      (condition.kind === 'unresolved' ? { ...condition, place } : unknownValue(place))
     );
-  const result = (String(condition.value) === 'true' ? whenTrue : whenFalse) ?? unknown(place);
+  const result = (String(condition.value) === 'true' ? whenTrue : whenFalse) ?? unknownValue(place);
   return result.kind === 'mapping' ? addCondition(result, condition) : result;
 }
 

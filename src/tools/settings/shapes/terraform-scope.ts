@@ -18,7 +18,7 @@ import { addCondition, markDefault } from '../variables/defaults.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { evaluateLoop, expandDynamic, type Instance, listInstances, mostInstances } from './terraform-loops.ts';
 import type { TerraformModule } from './terraform-modules.ts';
-import { applyOperation, isNull, pick, trace } from './terraform-operations.ts';
+import { applyOperation, isNull, pick, recordSources } from './terraform-operations.ts';
 import { fillOptional } from './terraform-types.ts';
 import type { VariableFiles } from './terraform-variables.ts';
 
@@ -29,7 +29,7 @@ const maxDepth = 300;
 const maxSteps = 2_000_000;
 
 /** Counts the work of all scopes in one evaluation of the files, and throws an input error if it exceeds a limit. */
-export class Effort {
+export class EvaluationLimits {
   depth = 0;
   #instances = 0;
   #steps = 0;
@@ -75,14 +75,14 @@ export class TerraformScope {
    */
   readonly #prefix: string;
   readonly #files: VariableFiles;
-  readonly #effort: Effort;
+  readonly #effort: EvaluationLimits;
   readonly #cache = new ResolutionCache();
   /** The values of variables, resources and module calls, by the name that refers to them. */
   readonly #values = new Map<string, Node | undefined>();
   readonly #instances = new Map<Node, readonly Instance[]>();
   readonly #callees = new Map<Instance, TerraformScope>();
 
-  constructor(module: TerraformModule, files: VariableFiles, effort: Effort, call?: ModuleCall) {
+  constructor(module: TerraformModule, files: VariableFiles, effort: EvaluationLimits, call?: ModuleCall) {
     this.module = module;
     this.#call = call;
     this.#prefix = call ? `${module.folder}#${effort.countInstance(call.block.place)}/` : module.folder;
@@ -148,7 +148,7 @@ export class TerraformScope {
   #evaluate(node: Node): Node {
     if (node.kind === 'list') return { ...node, items: node.items.map(this.resolve) };
     if (node.kind === 'expression') {
-      if (node.operation === 'reference') return trace(node, this.#resolveReference(node), []);
+      if (node.operation === 'reference') return recordSources(node, this.#resolveReference(node), []);
       if (node.operation === 'for') return evaluateLoop(node, this.resolve);
       return applyOperation(node, node.operands.map(this.resolve));
     }

@@ -40,13 +40,13 @@ export class VariableFiles {
         moduleFolders.filter((each) => folder.startsWith(each)).toSorted((a, b) => b.length - a.length)[0] ??
         (explicitFiles.includes(document.file) && roots.length === 1 ? roots[0] : undefined);
       if (ownerFolder !== undefined) this.#owners.set(document.file, ownerFolder);
-      if (ownerFolder === undefined || (ownerFolder === folder && isLoaded(document.file))) continue;
+      if (ownerFolder === undefined || (ownerFolder === folder && isAutoLoaded(document.file))) continue;
       this.#stageFiles.set(ownerFolder, [...(this.#stageFiles.get(ownerFolder) ?? []), document]);
     }
   }
 
   /** Whether a `.tfvars` file belongs to a module that declares the variable. */
-  claims(file: string, name: string): boolean {
+  ownsVariable(file: string, name: string): boolean {
     const owner = this.#owners.get(file);
     return owner !== undefined && this.#modules.get(owner)?.blocks.has(`var.${name}`) === true;
   }
@@ -75,7 +75,7 @@ export class VariableFiles {
   /** The assignment that applies to a variable of a root module, or else its default. */
   find(name: string, module: TerraformModule, defaultEntry: SettingEntry | undefined): SettingEntry | undefined {
     // Among the files that Terraform loads automatically, the last assignment applies.
-    const autoLoadedFiles = module.documents.filter(({ file }) => isLoaded(file)).toSorted(byPrecedence);
+    const autoLoadedFiles = module.documents.filter(({ file }) => isAutoLoaded(file)).toSorted(byPrecedence);
     const baseEntry = findLastAssignment(autoLoadedFiles, name) ?? defaultEntry;
     return this.#findStageAssignment(name, module.folder, baseEntry) ?? baseEntry;
   }
@@ -127,7 +127,8 @@ const findLastAssignment = (files: readonly TextDocument[], name: string): Setti
   files.flatMap(({ node }) => entriesOf(node)).findLast(({ key }) => key === name);
 
 /** Whether Terraform loads a variable file without `-var-file`. */
-export const isLoaded = (file: string): boolean => /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
+export const isAutoLoaded = (file: string): boolean =>
+  /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 
 /** Sorts files in loading order: `terraform.tfvars` before `*.auto.tfvars`, and within each, HCL before JSON. */
 const byPrecedence = (left: TextDocument, right: TextDocument): number => {

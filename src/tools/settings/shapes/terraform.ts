@@ -13,12 +13,12 @@ import {
   type TextDocument,
   textOf,
 } from '../tree.ts';
-import { sectionsOfVariables } from './container-variables.ts';
-import { type Contents, ModuleContents } from './terraform-contents.ts';
+import { readResourceVariables } from './container-variables.ts';
+import { type RelevantBlocks, ModuleContents } from './terraform-contents.ts';
 import { indexModules, listRoots } from './terraform-modules.ts';
 import { type DeclaredSection, nameSections } from './terraform-names.ts';
 import { mergeOverrides } from './terraform-overrides.ts';
-import { Effort, TerraformScope } from './terraform-scope.ts';
+import { EvaluationLimits, TerraformScope } from './terraform-scope.ts';
 import { assignUnread, reportUnread } from './terraform-unread.ts';
 import { VariableFiles } from './terraform-variables.ts';
 
@@ -26,7 +26,7 @@ import { VariableFiles } from './terraform-variables.ts';
 export const isTerraform = ({ file, syntax }: Pick<TextDocument, 'file' | 'syntax'>): boolean =>
   syntax === 'hcl' || /\.(?:tf|tfvars)\.json$/.test(file);
 
-export interface TerraformReading {
+export interface TerraformResult {
   readonly variables: VariableFiles;
   /** One section for each instance of a known resource or registry module, and for each client in their variables. */
   readonly sections: readonly SettingsSection[];
@@ -49,12 +49,12 @@ export function readTerraform(
   documents: readonly TextDocument[],
   files: readonly SettingsFile[],
   requested: readonly string[],
-): TerraformReading {
+): TerraformResult {
   const byName = new Map(files.map((file) => [file.name, file]));
   const modules = indexModules(mergeOverrides(documents), (file, source) => byName.get(file)?.modules?.get(source));
   const explicitFiles = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
   const variables = new VariableFiles(modules, requested, explicitFiles);
-  const [contents, effort] = [new ModuleContents(), new Effort()];
+  const [contents, effort] = [new ModuleContents(), new EvaluationLimits()];
   // All scopes are listed before any is evaluated, so that too many calls are rejected at once.
   const roots = listRoots(modules);
   const scopes = roots.flatMap((root) => listScopes(new TerraformScope(root, variables, effort), contents));
@@ -62,7 +62,7 @@ export function readTerraform(
   const unreadCalls = scopes.flatMap((scope) =>
     contents
       .list(scope.module)
-      .unread.flatMap((block) => (scope.explainDisabled(block.value) === undefined ? { scope, block } : [])),
+      .unreadCalls.flatMap((block) => (scope.explainDisabled(block.value) === undefined ? { scope, block } : [])),
   );
   const { sections, others: unattributedCalls } = assignUnread(declaredSections, unreadCalls);
   return {
@@ -72,7 +72,7 @@ export function readTerraform(
     unread: unattributedCalls,
     incomplete: new Map(
       roots.flatMap((root) =>
-        contents.list(root).incomplete.map(([{ key }, call]) => [key, reportUnread(call)] as const),
+        contents.list(root).incompleteCalls.map(([{ key }, call]) => [key, reportUnread(call)] as const),
       ),
     ),
   };
@@ -90,8 +90,8 @@ const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly T
 
 function declareSections(
   scope: TerraformScope,
-  { known, programs }: Contents,
-  effort: Effort,
+  { resources: known, programs }: RelevantBlocks,
+  effort: EvaluationLimits,
 ): readonly DeclaredSection[] {
   const resources = known.flatMap(({ kind, id, entry, owner }) =>
     scope.listInstances(entry.value).flatMap((instance): readonly DeclaredSection[] => {
@@ -126,7 +126,7 @@ function declareSections(
     }),
   );
   const clients = programs.flatMap((entry) =>
-    disable(sectionsOfVariables(entry.value, entry.key, scope.resolve), scope.explainDisabled(entry.value)).map(
+    disable(readResourceVariables(entry.value, entry.key, scope.resolve), scope.explainDisabled(entry.value)).map(
       (section) => ({ section, scope, entry }),
     ),
   );

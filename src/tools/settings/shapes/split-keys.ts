@@ -15,33 +15,33 @@ import {
 } from '../tree.ts';
 
 /** A kind of section that can be recognized by its keys. Both sets hold keys in lower case without separators. */
-export interface Known {
+export interface IdentifiableKind {
   readonly kind: SettingsKind;
   readonly identifyingKeys: ReadonlySet<string>;
   /** Valid keys that the planner does not read. */
-  readonly others: ReadonlySet<string>;
+  readonly otherKeys: ReadonlySet<string>;
 }
 
-export const identifiableKinds: readonly Known[] = settingsKinds.flatMap((kind) =>
+export const identifiableKinds: readonly IdentifiableKind[] = settingsKinds.flatMap((kind) =>
   kind.identifyingKeys === undefined
     ? []
     : [
         {
           kind,
           identifyingKeys: new Set(kind.identifyingKeys.map(normalizeSettingName)),
-          others: new Set((kind.others ?? []).map(normalizeSettingName)),
+          otherKeys: new Set((kind.otherKeys ?? []).map(normalizeSettingName)),
         },
       ],
 );
 
 /** The name that a section gives itself, such as its group id. A name that contains a variable is skipped. */
-export const ownName = (body: SettingMapping): string | undefined =>
+export const findOwnName = (body: SettingMapping): string | undefined =>
   ['group.id', 'group-id', 'client.id', 'durable_name', 'name']
     .map((key) => textOf(findIgnoringCase(body, key)))
     .find((text) => text !== undefined && !text.includes('$'));
 
 /** A name for a section from its parent keys: the last that is not generic, such as `orders` in `orders.consumer`. */
-export function nameAbove(path: readonly string[]): string | undefined {
+export function findParentName(path: readonly string[]): string | undefined {
   return path.findLast(
     (key) =>
       !/^(?:consumers?|producers?|config|common|kafka|settings|properties|options|default|data|spec|environment)$/i.test(
@@ -71,7 +71,7 @@ const splitWords = (name: string): readonly string[] =>
  */
 const kindsBySettingName = new Map<string, SettingsKind[]>();
 for (const { kind } of identifiableKinds) {
-  for (const name of [...kind.settings.flatMap(({ names }) => names), ...(kind.others ?? [])]) {
+  for (const name of [...kind.settings.flatMap(({ names }) => names), ...(kind.otherKeys ?? [])]) {
     kindsBySettingName.set(splitWords(name).join('.'), []);
   }
 }
@@ -94,7 +94,7 @@ interface Group {
  * `kafka.consumers.default.max.poll.records` or `mp.messaging.incoming.orders.auto.offset.reset`. Values that already
  * belong to `existingSections` are skipped.
  */
-export function spreadSections(
+export function findSplitKeySections(
   document: Node,
   existingSections: readonly SettingsSection[],
   client: string | undefined,
@@ -119,7 +119,7 @@ export function spreadSections(
     const body = mapping(entries, entries[0]?.place ?? document.place);
     const section = sectionOf(kind, body, {
       client: client ?? kind.id,
-      name: ownName(body) ?? name ?? groupName,
+      name: findOwnName(body) ?? name ?? groupName,
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
     const connector = textOf(findIgnoringCase(body, 'connector'));
@@ -139,7 +139,7 @@ function findGroups({ words, label }: Leaf): readonly Group[] {
   const settingStart = words.findIndex((_word, index) => kindsBySettingName.has(words.slice(index).join('.')));
   const identifiedKinds = settingStart <= 0 ? [] : (kindsBySettingName.get(words.slice(settingStart).join('.')) ?? []);
   const frameworkGroups = identifiableKinds.flatMap(({ kind }): Group[] =>
-    (kind.below ?? []).flatMap((parentKey): Group[] => {
+    (kind.parentKeys ?? []).flatMap((parentKey): Group[] => {
       const depth = parentKey.split('.').length;
       const isBelow = keys.length > depth + 1 && keys.slice(0, depth).join('.') === parentKey;
       return isBelow ? [{ kind, prefixWords: keys.slice(0, depth + 1).flatMap(splitWords), name: keys[depth] }] : [];
@@ -150,7 +150,9 @@ function findGroups({ words, label }: Leaf): readonly Group[] {
   );
   const prefixWords = words.slice(0, settingStart);
   // In ORDERS_MAX_POLL_RECORDS, the prefix and the setting share one key, so take the name from the prefix's words.
-  const name = nameAbove(lastPrefixKeyIndex === keys.length - 1 ? prefixWords : keys.slice(0, lastPrefixKeyIndex + 1));
+  const name = findParentName(
+    lastPrefixKeyIndex === keys.length - 1 ? prefixWords : keys.slice(0, lastPrefixKeyIndex + 1),
+  );
   return [...identifiedKinds.map((kind) => ({ kind, prefixWords, name })), ...frameworkGroups];
 }
 
