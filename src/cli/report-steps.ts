@@ -66,8 +66,8 @@ export async function runReport<Kind extends DocumentKind, Input>(
  * Prints the messages of a verdict to standard error and returns its exit code. Line breaks and control characters are
  * removed from each message, because it may contain an untrusted file name.
  */
-export function printVerdict({ code, messages: says = [] }: Verdict, { stderr }: Io): ExitCode {
-  for (const line of says) stderr.write(`${toSingleLine(line)}\n`);
+export function printVerdict({ code, messages = [] }: Verdict, { stderr }: Io): ExitCode {
+  for (const line of messages) stderr.write(`${toSingleLine(line)}\n`);
   return code;
 }
 

@@ -67,8 +67,8 @@ export const isSelector = ({ text }: MetadataEntry): boolean => /^#[\w.+-]+$/.te
  * decides. If that file has only selectors, they are combined with the paths of the next file that has any.
  */
 export function listFromPaths({ layers }: Chain): readonly MetadataEntry[] {
-  const [own = [], ...inherited] = layers.flatMap(({ metadata: headings }) =>
-    headings.has('from') ? [headings.get('from') ?? []] : [],
+  const [own = [], ...inherited] = layers.flatMap(({ metadata }) =>
+    metadata.has('from') ? [metadata.get('from') ?? []] : [],
   );
   if (own.length === 0 || !own.every(isSelector)) return own;
   const paths = inherited.find((entries) => entries.length === 0 || !entries.every(isSelector)) ?? [];

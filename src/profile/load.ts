@@ -250,16 +250,16 @@ export function isProfile(text: ProfileText): boolean {
   const provenance = fileProvenance(text.name);
   const tree = readYaml(text.text, provenance, faults);
   if (tree === undefined) return false;
-  const { byPath, metadata: headings } = readStatements(tree, '', provenance, faults);
+  const { byPath, metadata } = readStatements(tree, '', provenance, faults);
   // A full path such as `inbox.window` identifies a profile. A short name such as `window` is weaker evidence.
   const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
   // Linters and compilers also have a list under `extends`, so a list identifies a profile only if there are no errors.
-  const bases = headings.get('extends') ?? [];
+  const bases = metadata.get('extends') ?? [];
   const isList =
     tree.kind === 'mapping' && tree.entries.some(({ key, value }) => key === 'extends' && value.kind === 'list');
   if (hasPath || (bases.length > 0 && (!isList || faults.inOrder().length === 0))) return true;
   // Other tools also have keys like `database`, so short names count only if they make up most of the file's keys.
-  const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !headings.has(key)) : [];
+  const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !metadata.has(key)) : [];
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 
@@ -278,9 +278,9 @@ function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): 
 }
 
 /** Rejects `extends` and `from` in flags and library values, because their paths are relative to a profile file. */
-function rejectFileKeys({ metadata: headings }: Statements): Fault[] {
+function rejectFileKeys({ metadata }: Statements): Fault[] {
   return [
-    ...(headings.get('extends') ?? []).map(({ place, text }) => ({
+    ...(metadata.get('extends') ?? []).map(({ place, text }) => ({
       place,
       given: text,
       message: 'extends can only be used in a profile file',
@@ -288,7 +288,7 @@ function rejectFileKeys({ metadata: headings }: Statements): Fault[] {
       example: `--preset ${quoteForShell(text)}`,
     })),
     // The error omits the value, because it may be a URL with a password.
-    ...(headings.get('from') ?? []).map(({ place }) => ({
+    ...(metadata.get('from') ?? []).map(({ place }) => ({
       place,
       message: 'from can only be used in a profile file, so its files cannot be read here',
       example: 'dedup-planner plan --from infra',
@@ -384,7 +384,7 @@ function layerOfSettings(inputs: readonly SettingsValue[]): Layer {
 }
 
 const findMetadata = (heading: string, parsedSources: readonly Statements[]): MetadataEntry | undefined =>
-  parsedSources.map(({ metadata: headings }) => headings.get(heading)?.[0]).find((found) => found !== undefined);
+  parsedSources.map(({ metadata }) => metadata.get(heading)?.[0]).find((found) => found !== undefined);
 
 const defaults: Layer = new Map(inputPaths.flatMap((path) => readDeclaredDefault(path, inputAt(path))));
 

@@ -25,10 +25,10 @@ export function decidePlanVerdict(
   const rules = listRefusals(objections, choosePolicy(failOn)).map(({ rule }) => rule);
   const [regressions, failingRules] = [rules.filter(isRegression), rules.filter((rule) => !isRegression(rule))];
   const failedBudgets = listFailedBudgets(gate, failOn).map(({ expression }) => expression);
-  const says = [
+  const messages = [
     ...(regressions.length > 0 ? [`Less safe than the baseline: ${regressions.join(', ')}`] : []),
     ...(failingRules.length > 0 ? [`Findings at or above --fail-on ${failOn}: ${failingRules.join(', ')}`] : []),
     ...(failedBudgets.length > 0 ? [`Failed budgets: ${failedBudgets.join(', ')}`] : []),
   ];
-  return { code: says.length === 0 ? exitCodes.fine : exitCodes.limitBroken, messages: says };
+  return { code: messages.length === 0 ? exitCodes.fine : exitCodes.limitBroken, messages };
 }

@@ -73,15 +73,15 @@ async function listCandidates(precedingWords: readonly string[], current: string
 
 function completeFlagValue(
   name: string,
-  { choices = [], synonyms = {}, listItems: words, path }: Flag,
+  { choices = [], synonyms = {}, listItems, path }: Flag,
   current: string,
 ): readonly string[] {
   if (name === 'preset') return presetNames();
   if (name === 'set' || name === 'vary') return completeAssignment(current);
   if (name === 'such-that' || name === 'budget') return [...headlineIds, ...listPublicIds()];
-  if (words !== undefined || name === 'show' || name === 'of') {
+  if (listItems !== undefined || name === 'show' || name === 'of') {
     const before = current.slice(0, current.lastIndexOf(',') + 1);
-    return (words ?? listMetricIds()).map((id) => `${before}${id}`);
+    return (listItems ?? listMetricIds()).map((id) => `${before}${id}`);
   }
   const known = path === undefined ? choices.map(String) : listKnownValues(path);
   // Synonyms would clutter the list, so they are offered only if no regular choice matches.

@@ -68,7 +68,7 @@ export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undef
 export function openOutput(
   file: string | undefined,
   io: Io,
-  { force = false, editsInPlace: edits = false, flag = '--output', format, kind }: OutputOptions = {},
+  { force = false, editsInPlace = false, flag = '--output', format, kind }: OutputOptions = {},
 ): Output {
   if (file === undefined || file === '-') {
     return { write: io.stdout.write, check: () => undefined, isStandardOutput: true };
@@ -80,11 +80,11 @@ export function openOutput(
   if (existingStats?.isDirectory() === true) throw createWriteError(outputFile, 'it is a directory', 'a file name');
   const writer = existingStats === undefined || existingStats.isFile() ? atomicWriter : directWriter;
   tryFileOperation(outputFile, () => writer.check(path));
-  const isProtected = !force && !edits && existingStats?.isFile() === true && existingStats.size > 0;
+  const isProtected = !force && !editsInPlace && existingStats?.isFile() === true && existingStats.size > 0;
   // Generated files carry a signature, which shows whether dedup-planner wrote the file and whether it was edited.
   const signature = isProtected ? tryFileOperation(outputFile, () => readSignedFile(path)) : undefined;
   const check = (): void => {
-    if (edits) return;
+    if (editsInPlace) return;
     if (io.filesRead.has(path)) throw createWriteError(outputFile, 'it is an input of this command', 'another file');
     const overwriteError = signature && overwriteErrors[signature.state];
     if (overwriteError !== undefined) throw createWriteError(outputFile, overwriteError, 'another name, or --force');

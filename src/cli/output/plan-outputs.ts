@@ -47,8 +47,8 @@ async function addProfiles<Input extends { readonly profile: Profile }>(
     },
     verdict: async (document, input) => {
       const lines = outputs.flatMap(({ write }) => write(input.profile));
-      const { code, messages: says = [] } = await steps.verdict(document, input);
-      return { code, messages: [...lines, ...says] };
+      const { code, messages = [] } = await steps.verdict(document, input);
+      return { code, messages: [...lines, ...messages] };
     },
   };
 }

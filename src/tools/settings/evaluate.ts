@@ -189,8 +189,8 @@ export function isInValidRange(path: string, value: InputValue): boolean {
 }
 
 /** Whether an enum value that sets no input is invalid. `ignores` matches the valid values that set no input. */
-const isInvalidEnumValue = ({ measure, ignoredValues: ignores }: Setting, value: SettingValue): boolean =>
-  measure === 'word' && ignores?.test(String(value)) !== true;
+const isInvalidEnumValue = ({ measure, ignoredValues }: Setting, value: SettingValue): boolean =>
+  measure === 'word' && ignoredValues?.test(String(value)) !== true;
 
 /** Lines that a later line with the same key replaces. */
 function findOverridden({ kind }: SettingsSection, setting: Setting, lines: readonly Line[]): DeadSetting[] {
@@ -270,14 +270,14 @@ function parseLine(setting: Setting, { node }: Line): SettingValue | undefined {
 }
 
 /** Whether a value means "no limit". If -1 does, so does any negative value, because -1 ms is converted to -0.001 s. */
-const meansNoLimit = ({ noLimitValues: none = [] }: Setting, value: SettingValue): boolean =>
-  typeof value === 'number' && (none.includes(value) || (value < 0 && none.includes(-1)));
+const meansNoLimit = ({ noLimitValues = [] }: Setting, value: SettingValue): boolean =>
+  typeof value === 'number' && (noLimitValues.includes(value) || (value < 0 && noLimitValues.includes(-1)));
 
 /** Converts the value of a setting to the profile inputs in `setting.reads`. `as` is the conversion for one input. */
 function convertToInputs(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
   if (meansNoLimit(setting, value)) return [];
-  return (setting.reads ?? []).flatMap(({ convert: as, ...reads }): ReadValue[] => {
-    const inputValue = as === undefined ? value : as(value, view);
+  return (setting.reads ?? []).flatMap(({ convert, ...reads }): ReadValue[] => {
+    const inputValue = convert === undefined ? value : convert(value, view);
     if (inputValue === undefined) return [];
     const origin = line.node.kind === 'scalar' ? line.node.from : undefined;
     const from = origin?.file === line.place.file && origin.line === line.place.line ? undefined : origin;
@@ -306,8 +306,8 @@ function convertDefault(
   view: SectionView,
 ): ReadValue[] {
   if (value === undefined) return [];
-  return (setting.reads ?? []).flatMap(({ convert: as, ...reads }): ReadValue[] => {
-    const inputValue = as === undefined ? value : as(value, view);
+  return (setting.reads ?? []).flatMap(({ convert, ...reads }): ReadValue[] => {
+    const inputValue = convert === undefined ? value : convert(value, view);
     return inputValue === undefined ? [] : [{ ...reads, value: inputValue, setting: label, place, isDefault: true }];
   });
 }

@@ -197,11 +197,11 @@ const settingsMarkers = new RegExp(
     // An extension in host.json.
     '"serviceBus"',
     ...new Set(
-      settingsKinds.flatMap(({ resources = [], identifyingKeys = [], parentKeys: below = [] }) => [
+      settingsKinds.flatMap(({ resources = [], identifyingKeys = [], parentKeys = [] }) => [
         ...resources.map((resource) =>
           resource.includes('/') ? (resource.split('/')[0] ?? '').replaceAll('.', '\\.') : resource,
         ),
-        ...[...identifyingKeys, ...below].map(toLoosePattern),
+        ...[...identifyingKeys, ...parentKeys].map(toLoosePattern),
       ]),
     ),
   ].join('|'),

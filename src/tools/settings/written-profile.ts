@@ -56,11 +56,11 @@ export function updateProfileText({ name, text }: ProfileText, { layer }: Settin
           ? JSON.stringify(input.value)
           : stringify(toYamlValue(input), { collectionStyle: 'flow', lineWidth: 0 }).trimEnd();
       // `writeValue` replaces an existing comment if it starts with this text, and keeps any other.
-      const kind = origin.kind === 'setting' ? collapseWhitespace(origin.setting) : written;
+      const commentPrefix = origin.kind === 'setting' ? collapseWhitespace(origin.setting) : written;
       return writeValue(
         name,
         profileText,
-        { path, value, comment: describeSource(input) ?? written, commentPrefix: kind },
+        { path, value, comment: describeSource(input) ?? written, commentPrefix },
         sourceKind,
       );
     }, text);

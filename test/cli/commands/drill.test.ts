@@ -6,8 +6,8 @@ test('a drill fails if an effect was applied twice or lost, and prints the comma
   const design = { id: 'stored-position', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
   expect(drillVerdict({ design, repeat })).toEqual({ code: 0 });
   for (const harm of [{ appliedTwice: 1 }, { lost: 1 }]) {
-    const { code, messages: says } = drillVerdict({ design: { ...design, ...harm }, repeat });
+    const { code, messages } = drillVerdict({ design: { ...design, ...harm }, repeat });
     expect(code).toBe(1);
-    expect(says?.join('\n')).toContain(repeat);
+    expect(messages?.join('\n')).toContain(repeat);
   }
 });

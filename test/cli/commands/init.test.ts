@@ -205,7 +205,7 @@ test.each([
   ['effect', 'sql server', 'sqlserver'],
   ['effect', 'redis', 'redis'],
 ] as const)('the search for the %s "%s" finds "%s" first', (role, term, id) => {
-  const choices = questions.find(({ searchRole: searches }) => searches === role)?.choices?.(undefined) ?? {};
+  const choices = questions.find(({ searchRole }) => searchRole === role)?.choices?.(undefined) ?? {};
   expect(searchSystems(term, choices, role)[0]).toBe(id);
 });
 

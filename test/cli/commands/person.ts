@@ -16,7 +16,7 @@ export function person(answers: Keys) {
   let said = '';
   output.on('data', (piece: Buffer) => {
     said += stripVTControlCharacters(piece.toString());
-    const question = [...open].find(({ prompt: asks }) => said.includes(asks));
+    const question = [...open].find(({ prompt }) => said.includes(prompt));
     if (question === undefined) return;
     open.delete(question);
     asked.push(question.path);

@@ -85,7 +85,7 @@ test.each(sampleCases(cases, 5))('--set $name sets an input of $id', async ({ na
   );
   const own = set.filter(({ path }) => reads.some(({ input }) => input === path));
   expect(own).not.toEqual([]);
-  const unconverted = reads.filter(({ convert: as }) => as === undefined);
+  const unconverted = reads.filter(({ convert }) => convert === undefined);
   expect(unconverted.map(({ input }) => profile.inputs.get<string>(input)?.value)).toEqual(
     unconverted.map(() => value),
   );

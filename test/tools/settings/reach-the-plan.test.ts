@@ -131,7 +131,7 @@ function* filesWith(kind: SettingsKind, name: string, value: string): Generator<
     yield { name: 'it.yaml', text: `connector.class: io.debezium.It\n${name}: ${value}\n---\n${worker}\n` };
   }
   if (
-    kind.settings.some(({ names, valueWhenAbsent: absent }) => absent !== undefined && names.includes(name)) &&
+    kind.settings.some(({ names, valueWhenAbsent }) => valueWhenAbsent !== undefined && names.includes(name)) &&
     terraform !== undefined
   )
     yield { name: 'main.tf', text: `resource "${terraform}" "it" {}\n` };

@@ -229,12 +229,12 @@ function judgeFleet({ rows, totals }: Fleet, format: string | undefined): Verdic
     .map(({ profile }) => profile);
   const list = failedProfiles.slice(0, maxListed).join(', ');
   const others = failedProfiles.length > maxListed ? ` and ${failedProfiles.length - maxListed} more` : '';
-  const says = [
+  const messages = [
     ...lines,
     ...(omittedCount > 0 ? [`and ${omittedCount} more errors`] : []),
     ...(failedProfiles.length > 0 ? [`Checks failed in: ${list}${others}`] : []),
   ];
-  return { code, messages: says };
+  return { code, messages };
 }
 
 /** The names of the files that these profiles use as `cost.prices`. The profiles need not be valid. */

@@ -136,8 +136,8 @@ export function drillVerdict({ design, repeat }: Pick<DrillDocument, 'design' | 
     claims === undefined
       ? `${appliedTwice} applied twice, ${lost} lost`
       : `${appliedTwice - claims.interrupted} applied twice without an interruption, ${lost} lost, ${claims.unfenced} changed by a stalled worker`;
-  const says = [`The drill failed: ${harm}.`, `To repeat it: ${repeat}`];
-  return { code: exitCodes.limitBroken, messages: says };
+  const messages = [`The drill failed: ${harm}.`, `To repeat it: ${repeat}`];
+  return { code: exitCodes.limitBroken, messages };
 }
 
 function warnAboutPlaintext({ broker: { kind, password, tls, mechanism = 'PLAIN' } }: Servers, io: Io): void {

@@ -17,9 +17,9 @@ const derived: readonly WrittenInput[] = [
 export function writeFirstProfile(
   name: string,
   preset: string | undefined,
-  { enteredValues: given, comments, profile }: Answers,
+  { enteredValues, comments, profile }: Answers,
 ): string {
-  const answered = [...given].map(([path, value]) =>
+  const answered = [...enteredValues].map(([path, value]) =>
     describeInput(path, comments.get(path) ?? describeAnswer(path, value), value),
   );
   const missing = plan(profile, { details: false })
@@ -28,7 +28,7 @@ export function writeFirstProfile(
     )
     .map(({ input, readOff }) => describeInput(input, readOff));
   const isAnswered = (path: string): boolean =>
-    given.has(path) || (path === 'inbox.window' && given.has(keptForever.path));
+    enteredValues.has(path) || (path === 'inbox.window' && enteredValues.has(keptForever.path));
   const open = [...derived, ...missing].filter(
     ({ path }) => profile.inputs.get(path)?.origin.kind !== 'preset' && !isAnswered(path),
   );

@@ -86,7 +86,7 @@ type Validate = (text: string) => true | string;
 
 /** Prompts for a number with a unit. An empty answer is valid; the plan then reports the value that it assumes. */
 async function askQuantity(
-  { prompt: asks, addUnit = (text) => text }: Question,
+  { prompt, addUnit = (text) => text }: Question,
   presetValue: string | undefined,
   validate: Validate,
   conversation: PromptStreams,
@@ -95,7 +95,7 @@ async function askQuantity(
     text === presetValue || text.trim() === '' ? text.trim() : addUnit(text.trim());
   const answer = await input(
     {
-      message: asks,
+      message: prompt,
       validate: (text) => validate(withUnit(text)),
       transformer: (text, { isFinal }) => (isFinal ? withUnit(text) : text),
       ...(presetValue !== undefined && { default: presetValue }),
@@ -118,17 +118,17 @@ function listValid(choices: Choices, presetValue: string | undefined, validate: 
 }
 
 function askChoice(
-  { prompt: asks, searchRole: searches }: Question,
+  { prompt, searchRole }: Question,
   choices: Choices,
   defaultChoice: string | undefined,
   conversation: PromptStreams,
 ): Promise<string> {
   const describe = (value: string): { value: string; name: string } => ({ value, name: choices[value] ?? value });
   const options = { pageSize: 8, ...(defaultChoice !== undefined && { default: defaultChoice }) };
-  if (searches === undefined)
-    return select({ ...options, message: asks, choices: Object.keys(choices).map(describe) }, conversation);
-  const source = (term: string | undefined) => searchSystems(term ?? '', choices, searches).map(describe);
-  return search({ ...options, message: `${asks} (type to search)`, source }, conversation);
+  if (searchRole === undefined)
+    return select({ ...options, message: prompt, choices: Object.keys(choices).map(describe) }, conversation);
+  const source = (term: string | undefined) => searchSystems(term ?? '', choices, searchRole).map(describe);
+  return search({ ...options, message: `${prompt} (type to search)`, source }, conversation);
 }
 
 /** Returns true if the profile loads, and otherwise the loader's first error as a message for the prompt. */

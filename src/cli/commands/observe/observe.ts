@@ -195,8 +195,8 @@ const outdatedSummaryError: Fault = {
 };
 
 function judge({ findings }: ObserveDocument, failOn: FailOn | undefined, writeMessages: readonly string[]): Verdict {
-  const { code, messages: says = [] } = decidePlanVerdict(findings, undefined, failOn);
-  return { code, messages: [...writeMessages, ...says] };
+  const { code, messages = [] } = decidePlanVerdict(findings, undefined, failOn);
+  return { code, messages: [...writeMessages, ...messages] };
 }
 
 /**

@@ -71,17 +71,17 @@ function readList(input: FlagValue): VariedInput {
   const unitlessValue = parts.find((part) => isBareNumber(part) && part !== '0');
   if (unitlessValue !== undefined && parts.some((part) => /\d/.test(part) && !isBareNumber(part)))
     throw reject({ message: `"${unitlessValue}" has no unit`, expected: 'a unit for each value of the list' });
-  const listed = parts.map((part) => {
+  const listValues = parts.map((part) => {
     const parseResult = readValue(path, declaration, scalar(part));
     if (parseResult.ok) return Number(parseResult.value);
     const [problem] = parseResult.problems;
     throw reject({ message: problem?.message ?? '', expected: problem?.expected ?? expected });
   });
   // Reject an unordered list instead of sorting it, because it may contain a comma meant as a thousands separator.
-  if (listed.some((value, index) => value <= (listed[index - 1] ?? -Infinity)))
+  if (listValues.some((value, index) => value <= (listValues[index - 1] ?? -Infinity)))
     throw reject({ message: `the values ${parts.join(', ')} do not increase`, expected: 'a list in ascending order' });
-  const bounds = [Math.min(...listed), Math.max(...listed)].map((value) => printExact(value, declaration.unit));
-  return { ...input, text: bounds.join('..'), listValues: listed };
+  const bounds = [Math.min(...listValues), Math.max(...listValues)].map((value) => printExact(value, declaration.unit));
+  return { ...input, text: bounds.join('..'), listValues };
 }
 
 /**
@@ -116,7 +116,7 @@ export function buildAxes(
   profile: Profile,
   defaultSteps: readonly number[],
 ) {
-  const ranges = inputs.filter(({ listValues: listed }) => listed === undefined);
+  const ranges = inputs.filter(({ listValues }) => listValues === undefined);
   if (ranges.length === 0 && (requestedSteps ?? scale) !== undefined) {
     const place = requestedSteps === undefined ? '--scale' : '--steps';
     throw createError({
@@ -169,7 +169,7 @@ function parseSteps(text: string | undefined, count: number): readonly number[] 
 
 function buildAxis(
   profile: Profile,
-  { path: key, text, listValues: listed }: VariedInput,
+  { path: key, text, listValues }: VariedInput,
   steps: number,
   requestedScale: SweepScale | undefined,
 ): SweepAxis {
@@ -186,7 +186,7 @@ function buildAxis(
     throw createError({ place, message: `does not apply to this profile${condition}` });
   }
   const { label, unit, whole } = declaration;
-  if (listed !== undefined) return { path, linked, label, unit, scale: 'list', values: listed };
+  if (listValues !== undefined) return { path, linked, label, unit, scale: 'list', values: listValues };
   const { low, high } = range;
   if (requestedScale === 'log' && low === 0) {
     throw createError({

@@ -146,7 +146,7 @@ function createChartLimitError(count: number, inputs: readonly VariedInput[]): I
       place: '--format chart',
       message: `would draw ${count} charts, one for each value of the second input`,
       expected: `at most ${maxCharts} steps of the second input`,
-      ...(inputs.every(({ listValues: listed }) => listed === undefined) && { example: "--steps '60,3'" }),
+      ...(inputs.every(({ listValues }) => listValues === undefined) && { example: "--steps '60,3'" }),
     },
   ]);
 }

@@ -42,7 +42,7 @@ function printSystem(candidate: Candidate): string {
 
 /** A name that a client knows and no plan reads. Kafka's `batch.size` must not pass for Lambda's `BatchSize`. */
 export function describeUnused(typed: FlagValue, candidates: readonly Candidate[]): Fault | undefined {
-  const kind = settingsKinds.find(({ otherKeys: others }) => others?.includes(typed.path) === true);
+  const kind = settingsKinds.find(({ otherKeys }) => otherKeys?.includes(typed.path) === true);
   const isRead = candidates.some(({ lines }) =>
     lines.some(({ setting }) => setting?.names.includes(typed.path) === true),
   );

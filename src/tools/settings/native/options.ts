@@ -24,9 +24,9 @@ function listAccepted(id: string, role: Role): readonly Setting[] {
   const paths = Object.keys(names).filter(isInputPath);
   const advised = Object.entries(names).map(([path, { name, unit, values }]): Setting => {
     if (values !== undefined && isInputPath(path)) {
-      const as = (typed: SettingValue): string | undefined =>
+      const convert = (typed: SettingValue): string | undefined =>
         Object.keys(values).find((word) => values[word] === String(typed));
-      return { names: [name], measure: 'word', reads: [{ input: path, convert: as }] };
+      return { names: [name], measure: 'word', reads: [{ input: path, convert }] };
     }
     const declaration = inputAt(path);
     const isTime = declaration?.kind === 'quantity' && declaration.unit === 's';

@@ -217,12 +217,12 @@ function listNestedLines(body: SettingMapping, kind: SettingsKind): SettingsSect
 function isIdentified(
   { entries }: SettingMapping,
   parentPath: string,
-  { kind, identifyingKeys, otherKeys: others }: IdentifiableKind,
+  { kind, identifyingKeys, otherKeys }: IdentifiableKind,
 ): boolean {
   const relevantEntries = entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
   const names = relevantEntries.map(({ key }) => normalizeSettingName(key));
   if (!names.some((name) => identifyingKeys.has(name))) return false;
-  const knownNames = names.filter((name) => identifyingKeys.has(name) || others.has(name));
+  const knownNames = names.filter((name) => identifyingKeys.has(name) || otherKeys.has(name));
   const ambiguousKeys =
     kind.unambiguousParents?.test(parentPath) === true ? [] : (kind.ambiguousKeys ?? []).map(normalizeSettingName);
   const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(normalizeSettingName(key)));

@@ -326,14 +326,14 @@ function listInputBindings(
  * Returns the line with the correct key in `belongs`, or undefined if the key is not misplaced.
  */
 function flagMisplaced(line: Line, kind: SettingsKind): Line | undefined {
-  const { directKeys: direct, groups = [] } = kind;
+  const { directKeys, groups = [] } = kind;
   const { label, name } = line;
   const clientRole = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
-  if (direct === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))
+  if (directKeys === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))
     return undefined;
   if (
     /[._]properties[._[]/i.test(label) ||
-    direct.some((each) => normalizeSettingName(each) === normalizeSettingName(name))
+    directKeys.some((each) => normalizeSettingName(each) === normalizeSettingName(name))
   )
     return undefined;
   // The key may omit the `.ms` suffix of the client's setting.

@@ -90,10 +90,10 @@ const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly T
 
 function declareSections(
   scope: TerraformScope,
-  { resources: known, programs }: RelevantBlocks,
+  { resources: knownResources, programs }: RelevantBlocks,
   effort: EvaluationLimits,
 ): readonly DeclaredSection[] {
-  const resources = known.flatMap(({ kind, id, entry, owner }) =>
+  const resources = knownResources.flatMap(({ kind, id, entry, owner }) =>
     scope.listInstances(entry.value).flatMap((instance): readonly DeclaredSection[] => {
       const { key, unevaluated } = instance;
       if (key !== undefined && scope.listCalls().length > 0) effort.countInstance(entry.place);
