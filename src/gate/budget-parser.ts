@@ -29,7 +29,7 @@ export class BudgetParser {
     }
   }
 
-  /** Like `ofProfile`, but gives each budget its own line as its origin, at the cost of parsing the YAML again. */
+  /** Like `parseProfile`, but gives each budget its own line as its origin, at the cost of parsing the YAML again. */
   parseProfileWithLines(profile: Profile, text: ProfileText | undefined): readonly Budget[] {
     const input = profile.inputs.get('budgets');
     const origin = input?.origin;

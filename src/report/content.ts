@@ -285,7 +285,7 @@ function findSharedUnit([first, ...others]: readonly Amount[]): string | undefin
   return unitOfColumn(first.unit);
 }
 
-/** A note that `count` entries were omitted, if any were. `what` is a plural phrase: "profiles are not shown". */
+/** A note that `count` entries were omitted, if any were. `phrase` is a plural phrase: "profiles are not shown". */
 export function noteHidden(count: number, phrase: string): Block[] {
   if (count <= 0) return [];
   return [

@@ -42,8 +42,8 @@ const MAX_EXPONENT = 9999;
  */
 export function readNumeral(text: string): Numeral | AmbiguousNumeral {
   const [digitText = '', power = '0'] = text.split(/[eE]/);
-  // Clamp the exponent, because a huge one would print as `1e+30` in the string that `amountOf` builds. Beyond the
-  // limit, the number is infinite or zero anyway.
+  // Clamp the exponent, because a huge one would print as `1e+30` in the string that `multiplyNumerals` builds. Beyond
+  // the limit, the number is infinite or zero anyway.
   const exponent = Math.max(-MAX_EXPONENT, Math.min(MAX_EXPONENT, Number(power)));
   const dotMatch = DOT_FRACTION.exec(digitText);
   if (dotMatch !== null) return { mantissa: buildMantissa(dotMatch[1], dotMatch[2]), exponent };

@@ -32,7 +32,10 @@ export interface Output {
   readonly write: (text: string) => void;
   /** Throws the InputError that `write` would throw, so that a command can fail before it does its work. */
   readonly check: () => void;
-  /** The current text of the file, without its signature line. Undefined for a new file, or with `force` or `edits`. */
+  /**
+   * The current text of the file, without its signature line. Undefined for a new file, or with `force` or
+   * `editsInPlace`.
+   */
   readonly replacedText?: string | undefined;
   /** Only standard output can use the colours and width of the terminal. */
   readonly isStandardOutput: boolean;

@@ -158,7 +158,10 @@ const fits: Criterion = {
 /** A small item takes two write units in a transaction. */
 const weighItems = (writes: number, bytes = 0): number => 2 * writes + bytes / bytesPerWriteUnit;
 
-/** Where each write is billed, a dedup table saves only storage, which is seldom much of the bill. No batch changes that. */
+/**
+ * Where each write is billed, a dedup table saves only storage, which is seldom much of the bill. No batch changes
+ * that.
+ */
 export function costsLikeInbox({ profile, value }: DesignContext): boolean {
   if (storeOf(profile).medium !== 'items') return false;
   const dedupTable = weighItems(value('narrowCheck.writesPerSecond') ?? 0, value('narrowCheck.peakBytes'));

@@ -151,7 +151,7 @@ export const integerPair: readonly Column[] = [{ type: 'int' }, { type: 'bigint'
 export const isIntegerPair = (key: readonly Column[]): boolean =>
   key.length === 2 && key.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp');
 
-/** The parts of the PostgreSQL size model that `integerKeyFigures` needs, as expressions. */
+/** The parts of the PostgreSQL size model that `declareIntegerKeyFigures` needs, as expressions. */
 interface PostgresExpressions {
   /** The heap bytes per row for a tuple size. */
   readonly heap: (tuple: string) => string;

@@ -10,7 +10,10 @@ export const findRequirements = ({ verdict, recommendation }: Plan, key: string)
 export const listOpenLimits = (plan: Plan, key: string): readonly Requirement[] =>
   findRequirements(plan, key).filter(({ state, limit }) => state === 'open' && limit !== undefined);
 
-/** A stated resend delay meets its requirement, but the dedup table's window has so little margin that it stays a condition. */
+/**
+ * A stated resend delay meets its requirement, but the dedup table's window has so little margin that it stays a
+ * condition.
+ */
 export function listMainLimits(plan: Plan, key: string): readonly Requirement[] {
   const open = listOpenLimits(plan, key).filter(({ minor }) => minor !== true);
   const resend = inputNumber(plan.profile, 'narrowCheck.upstreamDelay');

@@ -38,8 +38,8 @@ export function printSigned(value: number, unit: Unit): string {
 export const minRelativeChange = 0.005;
 
 /**
- * Whether only one plan has the value, or it changes by at least `leastChange`. A size must also change by at least a
- * byte, and a price by at least a cent.
+ * Whether only one plan has the value, or it changes by at least `minRelativeChange`. A size must also change by at
+ * least a byte, and a price by at least a cent.
  */
 export function isNoticeable(base: number | undefined, head: number | undefined, unit: Unit): boolean {
   if (base === undefined || head === undefined) return base !== head;

@@ -37,7 +37,7 @@ export interface QueryDialect {
   /** A non-negative integer hash, used to sample keys. */
   readonly hash: (text: string) => string;
   /**
-   * Replaces LAG (negative `distance`) and LEAD over the event time `t`, partitioned by the key `k`. `sorted` is the
+   * Replaces LAG (negative `distance`) and LEAD over the event time `t`, partitioned by the key `k`. `orderBy` is the
    * ORDER BY list.
    */
   readonly neighbour?: (distance: number, orderBy: string) => string;

@@ -114,7 +114,7 @@ export function evaluate(section: SettingsSection, links: Links): SectionEvaluat
       unlimited.push(...listUnlimited(setting, value, line, view));
       continue;
     }
-    // If the setting has no effect, `dead` returns the name of the setting that disables it, or an explanation.
+    // If the setting has no effect, `disabledBy` returns the name of the setting that disables it, or an explanation.
     const disabledBy = setting.disabledBy?.(view);
     if (disabledBy !== undefined) {
       const disablingSetting = findSetting(section, disabledBy);
@@ -188,7 +188,7 @@ export function isInValidRange(path: string, value: InputValue): boolean {
   return !(declaration.unit === 'share' && value > 1);
 }
 
-/** Whether an enum value that sets no input is invalid. `ignores` matches the valid values that set no input. */
+/** Whether an enum value that sets no input is invalid. `ignoredValues` matches the valid values that set no input. */
 const isInvalidEnumValue = ({ measure, ignoredValues }: Setting, value: SettingValue): boolean =>
   measure === 'word' && ignoredValues?.test(String(value)) !== true;
 
@@ -273,7 +273,9 @@ function parseLine(setting: Setting, { node }: Line): SettingValue | undefined {
 const meansNoLimit = ({ noLimitValues = [] }: Setting, value: SettingValue): boolean =>
   typeof value === 'number' && (noLimitValues.includes(value) || (value < 0 && noLimitValues.includes(-1)));
 
-/** Converts the value of a setting to the profile inputs in `setting.reads`. `as` is the conversion for one input. */
+/**
+ * Converts the value of a setting to the profile inputs in `setting.reads`. `convert` is the conversion for one input.
+ */
 function convertToInputs(setting: Setting, line: Line, value: SettingValue, view: SectionView): ReadValue[] {
   if (meansNoLimit(setting, value)) return [];
   return (setting.reads ?? []).flatMap(({ convert, ...reads }): ReadValue[] => {

@@ -19,7 +19,7 @@ const maxEditDistance = 2;
 
 /** Finds the keys that are misplaced, or are unknown but resemble a known setting. Each is reported once. */
 export function findMisspellings(sections: readonly SettingsSection[]): readonly Misspelling[] {
-  // `kind.others` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
+  // `kind.otherKeys` lists the valid keys that the planner ignores. Without that list, a typo looks like any other key.
   const checkableSections = sections.filter(({ kind }) => kind.otherKeys !== undefined);
   const validKeys = new Set(
     sections.flatMap((section) =>
