@@ -107,7 +107,7 @@ export function weighDuplicates(span: Span): {
 }
 
 const rateOf = (groups: readonly WeightedGroup[]): number =>
-  sumOf(groups.map(({ events, gapWeight: gapWeight }) => events * gapWeight));
+  sumOf(groups.map(({ events, gapWeight }) => events * gapWeight));
 
 const middleOf = ({ from, to }: DelayRange): number => (Math.max(from, 0) + to) / 2;
 
