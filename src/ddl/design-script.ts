@@ -105,7 +105,7 @@ function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgr
     ...buildTables(context, tables),
     ...keys.flatMap((table) => buildResponses(sql, plan, table)),
     ...(upgrade ? buildKeyChecks(sql, [...keys, ...calls]) : []),
-    // This table stands for the user's own data, so it is not part of the design.
+    // The versioned write has an example table in place of the user's own data, so that table is not in `tables`.
     ...(designOf(plan.selected).hasIdempotentEffect === true ? [buildVersionedWrite(sql)] : []),
   ];
 }

@@ -8,7 +8,7 @@ export interface Cleanup {
   readonly timeColumn: string;
   readonly retentionSeconds: number;
   readonly by: DeletedBy;
-  /** Age is measured against the progress in consumer_position instead of the clock. */
+  /** Row age is measured from the oldest `consumed_until` in consumer_position, not from the clock. */
   readonly followsOffsets: boolean;
   /** A row is retained while dead_record has one with the same values in these columns. */
   readonly deadLetterKey?: readonly string[];
@@ -21,9 +21,9 @@ export interface Routine {
   readonly parameters: Readonly<Record<string, string>>;
   readonly variables?: Readonly<Record<string, string>>;
   readonly body: (sql: RoutineSql) => readonly string[];
-  /** It changes an existing table, so it gives up on a lock after `lockTimeoutSeconds`. */
+  /** Set if the routine alters an existing table. It then waits at most `lockTimeoutSeconds` for a lock. */
   readonly hasLockTimeout?: true;
-  /** The variable that it returns, and the name of the result column. */
+  /** The variable that the routine returns, and the name of the result column. */
   readonly result?: { readonly variable: string; readonly column: string };
 }
 
@@ -32,7 +32,7 @@ export interface RoutineSql {
   readonly qualify: (name: string) => string;
   /** Raises an error whose text joins these expressions. MySQL keeps its first 128 characters. */
   readonly failIf: (condition: string, ...message: readonly string[]) => string;
-  /** Shows such a text in the client, and goes on. */
+  /** Like `failIf`, but only shows the message in the client and continues. */
   readonly warnIf: (condition: string, ...message: readonly string[]) => string;
 }
 
@@ -40,6 +40,10 @@ export interface RoutineSql {
 export interface RelaySql {
   /** What precedes each transaction of the relay. */
   readonly prepare: readonly WrittenStatement[];
+  /**
+   * The index hint for reading unpublished rows, or an empty string.
+   * @param marksRows whether the relay sets `published_at` on a published row instead of deleting the row
+   */
   readonly indexHint: (marksRows: boolean) => string;
   /** True if this session now holds the lock on the outbox. */
   readonly tryLock: string;
@@ -49,20 +53,27 @@ export interface RelaySql {
 export interface PartitionSql {
   /** Follows the column list of CREATE TABLE. */
   readonly clause: (column: string) => string;
-  /** The value of the partition column for an event time, by default the parameter for it. */
+  /** The value of the partition column for the event time `time`, which defaults to the event time parameter. */
   readonly slot: (by: PartitionedBy, time?: string) => string;
-  /** Creates the routines. The first is the one that creates a partition, and the last two are make and drop. */
+  /**
+   * The statements that create the partition routines. Upgrades rely on the order: the first routine creates one
+   * partition, and the last two are `make_<table>_partitions` and `drop_<table>_partitions`.
+   */
   readonly routines: (inbox: KeyTable, by: PartitionedBy) => readonly string[];
   /** Like `rebuildCleanup`, for the drop routine. */
   readonly rebuildDrop?: (inbox: KeyTable, window: string, condition: string) => string;
   /** The watermark before any partition is dropped. */
   readonly initialWatermark: string;
+  /** The error that an insert gets if the row's partition does not exist. */
   readonly missingError: string;
   readonly tableNotes: readonly string[];
   readonly maintenanceNotes: readonly string[];
 }
 
-/** The statements that store the keys of a batch. One of them returns `place` and `is_new` for each message. */
+/**
+ * The statements that store the keys of a batch. One of them returns a row per message with `place`, the message's
+ * position in the batch from 1, and `is_new`.
+ */
 export interface KeyBatch {
   /** Runs before the transaction, where the insert cannot return rows. */
   readonly lookup?: WrittenStatement;
@@ -83,7 +94,7 @@ export interface HealthSql {
   readonly notes: readonly string[];
 }
 
-/** Columns and an index for a table that others write to. */
+/** Columns and an index to add to an existing table while applications keep writing to it. */
 export interface LiveIndex {
   readonly table: string;
   readonly columns: readonly string[];
@@ -92,10 +103,11 @@ export interface LiveIndex {
   /** Such as `UNIQUE INDEX`. */
   readonly kind: string;
   readonly name: string;
+  /** The indexed columns, as SQL. */
   readonly key: string;
 }
 
-/** A constraint that rejects the keys that identify no message. */
+/** A constraint that rejects keys that identify no message, such as an empty string. */
 export interface KeyCheck {
   readonly name: string;
   readonly condition: string;
@@ -112,19 +124,23 @@ export interface MigrationSql {
   readonly alter: (table: string, clauses: string) => string;
   /** Existing rows get an empty string, and new rows must state a value. A primary key replaces the present one. */
   readonly addRequiredColumn: (table: string, column: string, type: string, primaryKey?: string) => readonly string[];
-  /** Statements that add a column, in a change that may have failed after them before. */
+  /** Makes the statements that add a column safe to run again after an upgrade that failed partway. */
   readonly resumeColumn: (table: string, column: string, statements: readonly string[]) => readonly string[];
-  /** The same for a CREATE INDEX statement. */
+  /** Makes a CREATE INDEX statement safe to run again after an upgrade that failed partway. */
   readonly resumeIndex: (table: string, name: string, create: string) => string;
-  /** Numbers the rows of an outbox by creation time, and drops the indexes that the new ones replace. */
+  /**
+   * Numbers the rows of an outbox by creation time, and drops the indexes that the new indexes replace.
+   * @param keys the primary key columns, separated by commas
+   * @param marksRows as in `RelaySql.indexHint`
+   */
   readonly addSequence: (keys: string, marksRows: boolean) => readonly string[];
-  /** Adds or replaces a constraint on a table whose rows may violate it. None of them is lost. */
+  /** Adds or replaces a constraint on a table whose rows may violate it, without losing those rows. */
   readonly setCheck: (table: string, check: KeyCheck) => TableChange;
   /** A CHECK constraint can be added without blocking writes. */
   readonly checksOnline: boolean;
   /** Statements for a script, with their lock timeouts. */
   readonly addIndex: (index: LiveIndex) => readonly string[];
-  /** Follows the name of a new column for the time of the insert. */
+  /** The definition, without the name, of a new column that holds the insert time. */
   readonly insertTime: string;
   readonly notes: Readonly<Record<'addIndex' | 'setCheck', readonly string[]>>;
 }
@@ -137,7 +153,7 @@ export interface Dialect {
   readonly qualify: (name: string) => string;
   /** Replaces `:names` with the driver's placeholders. */
   readonly bind: (statements: readonly WrittenStatement[]) => readonly ApplicationStatement[];
-  /** Lets an UPDATE use its first parameter twice. `from` follows the assignments. */
+  /** Lets an UPDATE refer to its first parameter twice. Write `value` for each use, and `from` after the SET clause. */
   readonly reuseParameter: (name: string, type: string) => { readonly value: string; readonly from: string };
   /** Starts a consumer transaction that may be idle for at most so many seconds. */
   readonly begin: (idleSeconds: number) => readonly WrittenStatement[];
@@ -150,11 +166,14 @@ export interface Dialect {
   readonly call: (routine: string, result?: string) => string;
   /** A parameter that takes a point in time, whatever the time zone of the driver. */
   readonly timeParameter: (name: string) => string;
-  /** The parameter for a column of a key. It is spelled as the batches of that table spell it. */
+  /**
+   * The parameter expression for a key column. If the table `keys` is also written in batches, the expression
+   * normalizes the value as the batch statements do, so that both store the same key.
+   */
   readonly keyParameter: (column: LayoutColumn, keys?: KeyTable) => string;
-  /** What to bind to that parameter, if another form would give another key. */
+  /** A note on the format in which to bind a key column, if another format would store a different key. */
   readonly describeKeyForm: (column: LayoutColumn, keys: KeyTable) => string | undefined;
-  /** Gives stored keys the spelling of that parameter. */
+  /** Upgrade statements that normalize the stored keys as `keyParameter` does. */
   readonly respellKeys?: (table: string, keys: KeyTable) => readonly string[];
   readonly uuidLiteral: (uuid: string) => string;
   readonly bytesLiteral: (hex: string) => string;
@@ -174,7 +193,7 @@ export interface Dialect {
     readonly sequence: string;
     readonly integer: string;
     readonly time: string;
-    /** A time in whole seconds. */
+    /** The type of the partition column: a time in whole seconds. */
     readonly slot: string;
     readonly json: string;
     readonly payload: string;
@@ -203,7 +222,7 @@ export interface Dialect {
   readonly duplicateResult: string;
   /** The errors for a key that can never be stored, given the name of the constraint on it. */
   readonly invalidKeyError: (constraint: string | undefined, key: readonly LayoutColumn[]) => string;
-  /** Makes an INSERT into a table with a topic column keep an existing row. */
+  /** The clause that makes an INSERT do nothing if the row exists. The table must have a `topic` column. */
   readonly keepsRow: string;
   /** Makes an INSERT replace only an older version. */
   readonly keepsNewest: { readonly sql: string; readonly note: string };
@@ -217,7 +236,10 @@ export interface Dialect {
 /** Consumers queue behind maintenance that waits for a table lock, so this is also their longest wait for it. */
 export const lockTimeoutSeconds = 2;
 
-/** The progress of the slowest partition of any handler; NULL until every one has reported. */
+/**
+ * Selects the time up to which every handler has processed every partition: the oldest `consumed_until`. It is NULL
+ * until every row of the offsets table has that time.
+ */
 export const selectProgress = (offsetsTable: string): string =>
   `(SELECT CASE WHEN count(consumed_until) = count(*) THEN min(consumed_until) END\n    FROM ${offsetsTable})`;
 

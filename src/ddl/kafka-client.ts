@@ -1,6 +1,8 @@
-// What the printed instructions ask of a Kafka client, and what to do with a client that lacks it.
+// Notes for generated scripts on the Kafka client features that stored offsets need, and on workarounds for clients
+// that lack them.
 import { isFunction, type Profile, type Substitutes } from '../model/inputs.ts';
 
+/** The advice to print for each feature of Kafka's Java client that the profile's client lacks. */
 export const findSubstitutes = ({ systems }: Profile): Substitutes => systems?.source?.substitutes ?? {};
 
 const readTopicId =
@@ -16,7 +18,11 @@ export const describeTopicId = (profile: Profile): string =>
 const readHighWatermark =
   'Use Admin.listOffsets (in Python, AdminClient.list_offsets) with its default isolation level, READ_UNCOMMITTED. Do not use consumer.endOffsets or the watermark offsets of a librdkafka consumer (get_watermark_offsets): with read_committed they stop at an open transaction.';
 
-/** Every record behind an open transaction was appended after it began, so none is older than its timeout. */
+/**
+ * Explains how to read the high watermark. A client that can only read up to an open transaction subtracts the
+ * transaction timeout instead. That is safe because every record after that offset was appended after the transaction
+ * began, so none is older than the timeout.
+ */
 export const describeHighWatermark = (profile: Profile): string =>
   [
     findSubstitutes(profile).highWatermark ?? readHighWatermark,
@@ -26,7 +32,10 @@ export const describeHighWatermark = (profile: Profile): string =>
 const markerProblem =
   'A partition can end in a transaction marker or in aborted records. If retention deletes them, the stored offset is out of range at the next assignment, although nothing was lost.';
 
-/** A position that is ahead of the handler would take the stored offset past records that are not applied. */
+/**
+ * Explains how to advance the stored offset past the transaction markers at the end of a partition. A client whose
+ * fetch position can run ahead of the handler must not do so, because it would skip unprocessed records.
+ */
 export function describeMarkers(profile: Profile): readonly string[] {
   if (isFunction(profile)) return [];
   if (findSubstitutes(profile).position !== undefined) {

@@ -7,7 +7,7 @@ import { readValue } from '../profile/value.ts';
 import { isUnit } from './dimension.ts';
 import { canBeNegative } from './signed-figures.ts';
 
-/** A difference of two equal numbers can come out slightly below zero. */
+/** The tolerance for negative values. Rounding can leave the difference of two equal numbers slightly below zero. */
 const roundingError = 1e-6;
 
 /**
@@ -45,7 +45,7 @@ function checkInput(
   const declaration = inputAt(path);
   if (declaration === undefined) return undefined;
   if (declaration.kind === 'quantity') {
-    // Only what every release rejected: limits such as "whole" and "above zero" have been added over time.
+    // Apply only the limits that every release has had. An older plan may violate newer ones, such as "above zero".
     if (unit !== undefined && unit !== declaration.unit) return `the unit must be ${declaration.unit}, not "${unit}"`;
     if (typeof value !== 'number' || !Number.isFinite(value)) return 'the value is not a finite number';
     if (declaration.unit === 'share' && value > 1) return `${value} is above 100%`;

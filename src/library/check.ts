@@ -23,7 +23,7 @@ export interface CheckOptions {
   readonly baseline?: PlanSource;
   /**
    * The lowest level of finding or budget that fails the check. By default, only regressions and budgets of level
-   * `failure` do. With `budget`, only those budgets do.
+   * `failure` fail it. The value `budget` is like the default, but ignores regressions.
    */
   readonly failOn?: FailOn;
 }

@@ -34,13 +34,16 @@ export interface Snippet {
 /** The code of one design, and the notes at its top. */
 export interface Module {
   readonly notes: readonly string[];
+  /** Code that runs once, to create the tables. */
   readonly schema: readonly Snippet[];
+  /** Code that the application calls. */
   readonly queries: readonly Snippet[];
 }
 
 /** What differs between stores without SQL. */
 export interface StoreCode {
   readonly id: string;
+  /** Names the language and store in the title of the output, such as `Lua for Redis and Valkey`. */
   readonly subject: string;
   readonly extension: 'lua' | 'mjs';
   /** How to run a batch with this code, where one transaction can hold several messages. */
@@ -84,7 +87,13 @@ export const previousNote =
 export const invalidKeyNote =
   "After an error whose code is 'INVALID_KEY', dead-letter the message. After an error that is not listed, do not acknowledge it.";
 
-/** A JavaScript function that reads a key from a message. A missing or rounded part would make different messages equal. */
+/**
+ * Prints a JavaScript function that reads a key from a message. The function throws if a part of the key is missing or
+ * is a number too large to be exact, because different messages would then get the same key.
+ * @param unset values that count as missing, such as an empty string
+ * @param code the `code` of the thrown error
+ * @param elements JSON values that count as missing inside a key that is a JSON array
+ */
 function printReader(
   name: string,
   columns: Keys['keyColumns'],

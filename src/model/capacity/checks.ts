@@ -19,12 +19,14 @@ import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
 import { findTargetUtilization, holdsEffect } from './load.ts';
 
+/** The threshold of a check on a rate: the sentences to print when the problem appears and when it clears. */
 const byThroughput = (subject: string, verb = 'keep'): NonNullable<Check['threshold']> => ({
   inputs: ['workload.throughput'],
   appears: `${subject} no longer ${verb} up.`,
   clears: `${subject} ${verb} up.`,
 });
 
+/** Like `byThroughput`, for a check on the size of a table. */
 const bySize = (table: TableSpec, subject: string, space: string): NonNullable<Check['threshold']> => ({
   inputs: ['workload.throughput', table.role === 'outbox' ? 'outbox.rowRetention' : 'inbox.window'],
   appears: `The ${subject} no longer fits in ${space}.`,
@@ -79,7 +81,8 @@ export const throughputChecks: readonly Check[] = [
     available: 1,
     needsHeadroom: true,
     problem: () => 'the consumers are loaded to {consumer.utilisation} of their capacity',
-    // Without room, a backlog takes so long to drain that the corrected plan would need a window of years.
+    // A fix must reach the target utilization. Just below full capacity, a backlog takes so long to drain that the
+    // corrected plan would need a window of years.
     goal: ({ profile, value }) => (value('consumer.utilisation') ?? 0) / findTargetUtilization(profile),
     raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
     threshold: byThroughput('The consumers'),
@@ -97,7 +100,10 @@ const consumersAtPeak: Check = {
   raisedBy: ['consumer.instances', 'consumer.concurrency', 'source.partitions'],
 };
 
-/** Its deadline needs the length of a backlog. Without one, any message that a full buffer would delay too long counts. */
+/**
+ * Checks an unbounded prefetch buffer against the visibility timeout if the backlog length is unknown. The usual check
+ * in deadlines.ts needs that length. This one warns if any message of a full buffer would finish late.
+ */
 const unboundedBuffer: Check = {
   rule: 'lease.buffer-outlives-lease',
   needed: ({ value }) =>
@@ -108,7 +114,7 @@ const unboundedBuffer: Check = {
   raisedBy: [],
 };
 
-/** An estimate for a profile that does not say how long a transaction takes. */
+/** Checks the commit rate of the partitions at a typical commit time, for a profile that sets no transaction time. */
 const flushCeiling: Check = {
   rule: 'position.flush-ceiling',
   needed: ['traffic.peakPerSecond'],
@@ -153,7 +159,9 @@ const fifoQuota: Check = {
 const isFifo = (profile: Profile): boolean =>
   hasTrait(profile, 'producer', 'fifo-quota') || hasTrait(profile, 'source', 'fifo-quota');
 
-/** A producer can pack several messages into one record, so this is only a warning. */
+/**
+ * Checks the write quota of a stream's shards. Only a warning, because a producer can pack messages into one record.
+ */
 function listShardQuota(profile: Profile): readonly Check[] {
   const quota = profile.systems?.source?.shardQuota;
   if (quota === undefined || !isStated(profile, 'source.partitions')) return [];
@@ -258,7 +266,7 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
     rule: table.role === 'dedup-table' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
     table,
     needed,
-    // With a known eviction policy, these say what happens.
+    // If the eviction policy is known, these rules report what happens when the memory is full.
     related: ['inbox.refuses-writes', 'window.eviction-first', 'window.not-covered'],
     available: 'inbox.availableMemory',
     problem: (context) =>

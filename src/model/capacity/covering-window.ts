@@ -12,9 +12,10 @@ const listBounded = ({ value }: DesignContext): readonly Delay[] =>
   allDelays.map(({ id, metric }) => ({ id, seconds: value(metric) ?? 0 }));
 
 /**
- * A usual window that covers these delays and an assumed resend, with a margin. A limit of the source needs no more than
- * the default window.
- * @param isTight whether such a limit gets no margin
+ * Chooses a round window in seconds that covers the given delays with a margin. If the resend delay is unknown, the
+ * window also covers an assumed one. For a delay that the source's own timeouts and limits bound, the window is capped
+ * at the default window, which already covers such a delay.
+ * @param isTight whether to omit the margin for a delay that the source bounds
  */
 export function chooseWindow(context: DesignContext, delays = listBounded(context), isTight = false): number {
   const { profile, value } = context;
@@ -28,7 +29,7 @@ export function chooseWindow(context: DesignContext, delays = listBounded(contex
   return Math.max(...windows);
 }
 
-/** That window, if every delay has a bound and it is shorter than the requested one. */
+/** Returns the result of `chooseWindow` if every delay has a bound and the result is below the requested window. */
 export function chooseShorterWindow(context: DesignContext, isTight = false): number | undefined {
   const { profile, value } = context;
   if (knowsOnlyTimeout(profile, value)) return undefined;

@@ -1,3 +1,5 @@
+// Finds cures: changes to the settings that cause duplicates. There are two causes: handler errors that are retried
+// wastefully, and overruns. An overrun is a timeout (a `Deadline`) that is shorter than the work it must cover.
 import type { RuleId } from '../../generated/ids.ts';
 import { printCount, printEstimate } from '../../units/index.ts';
 import { requeuesForever, retriesBatch, retriesUntilExpiry } from '../delivery/handler-errors.ts';
@@ -15,6 +17,7 @@ import { correctRetries, proposeCorrections } from './corrections.ts';
 import { type Deadline, listDeadlines, listOverruns } from './deadlines.ts';
 import { findExtension } from '../inputs/setting-names.ts';
 
+/** One alternative of a cure: input changes that must be made together. */
 type Option = Cure['options'][number];
 
 /** The values of an option, as `withValues` takes them. */
@@ -23,7 +26,7 @@ export const toValues = (option: Option): Values =>
     option.map(({ input, value }) => [input, inputAt(input)?.kind === 'switch' ? value === 'true' : value]),
   );
 
-/** A correction that leaves less room than this is not offered. */
+/** A correction is offered only if the timeout is then at least this multiple of the time that it must cover. */
 const leastMargin = 1.1;
 
 function hasRoom(context: DesignContext, { rule, input }: Deadline): boolean {
@@ -34,10 +37,13 @@ function hasRoom(context: DesignContext, { rule, input }: Deadline): boolean {
   return same.every(({ span, limit }) => !(read(span) * leastMargin > read(limit)));
 }
 
-/** One correction can move the overrun to the next deadline: a longer function timeout needs a longer lease. */
+/**
+ * The most corrections to chain. One can cause the next overrun: a longer function timeout needs a longer visibility
+ * timeout.
+ */
 const mostSteps = 5;
 
-/** The ways to remove every overrun that differ in their first step. */
+/** Yields options that remove all overruns, at most one for each way to correct the first overrun. */
 function* findOptions(context: DesignContext, steps = mostSteps): Generator<Option> {
   const [overrun] = listOverruns(context);
   if (overrun === undefined) yield [];
@@ -56,11 +62,14 @@ const rewritesHandler = (option: Option): boolean =>
 /** A timeout that is this many times longer delays the recovery from a crash too much to be an alternative. */
 const mostGrowth = 10;
 
-/** The best option, and the next one if it changes other settings moderately, and no code. */
+/**
+ * Returns the best option and at most one alternative, which normally changes another setting moderately and no code.
+ */
 function chooseOptions(context: DesignContext): readonly Option[] {
   const [best, ...others] = findOptions(context);
   if (best === undefined) return [];
-  // Moving to another mode of the system is no smaller a step than changing the handler.
+  // If the best option needs a special mode of the service, such as Lambda Managed Instances for a longer timeout, it
+  // is as large a change as speeding up the handler, so offer both.
   const rewrite = others.find(rewritesHandler);
   if (rewrite && best.some(({ input, value }) => findExtension(context.profile, input, Number(value))))
     return [best, rewrite];
@@ -72,10 +81,14 @@ function chooseOptions(context: DesignContext): readonly Option[] {
   return other === undefined || best.length > 1 ? [best] : [best, other];
 }
 
-/** Far more runs per message than the usual delivery limits allow. */
+/** Duplicates per message above which the count is treated as unbounded. Usual delivery limits allow far fewer. */
 const mostRepeats = 50;
 
-/** @param counts the metrics of the cause. By default, those of every cause that the option reduces. */
+/**
+ * Counts the duplicates per day before and after an option: the mean, or the worst case if the mean is 0.
+ * @param counts the ids of the mean and worst-case metrics of each cause to count. By default, every cause that the
+ * option reduces is counted.
+ */
 export function countDuplicates(
   profile: Profile,
   option: Option,
@@ -133,7 +146,7 @@ export function describeRetries({ profile, value }: DesignContext): string {
   }
   if (!retriesBatch(profile)) return 'A failed message is retried without a limit, and each retry repeats its effect.';
   const mean = value('error.repeated');
-  // A count of messages would be rounded to a whole number.
+  // Avoid the unit `msg` here, because it would round the counts to whole numbers.
   const repeats =
     mean === undefined
       ? ''

@@ -6,12 +6,15 @@ export function runsStore({ stores }: Service, store: string): boolean {
   return stores.some((id) => id === store || (capabilities !== undefined && findStore(id) === capabilities));
 }
 
-/** The first service that runs a store. An exact name wins, because Valkey and Redis differ only in price. */
+/**
+ * The first service that runs a store. For Valkey, a service that lists Valkey is preferred to one for Redis: the two
+ * are modeled as one engine, but their prices differ.
+ */
 export const findServiceFor = (services: readonly Service[], store: string): Service | undefined =>
   services.find(({ stores }) => stores.includes('valkey') && /valkey/i.test(store)) ??
   services.find((service) => runsStore(service, store));
 
-/** The service that prices the keys once they move to this store, among those that the profile names. */
+/** Among the cloud services that the profile selects, finds the one that would price the dedup keys in `store`. */
 export const findPricedService = (
   { service, ofDatabase, family = [], compared }: Pricing,
   store: string,
@@ -19,6 +22,9 @@ export const findPricedService = (
   [ofDatabase ?? service, service].find((each) => runsStore(each, store)) ??
   findServiceFor([...family, ...compared], store);
 
-/** Whether the profile names a service or provider that would be rejected once the keys move to this store. */
+/**
+ * Whether the profile selects cloud services for pricing, but none of them runs `store`. Moving the dedup keys to that
+ * store would then make the profile invalid.
+ */
 export const excludesStore = (pricing: Pricing | undefined, store: string): boolean =>
   pricing !== undefined && findPricedService(pricing, store) === undefined;

@@ -3,10 +3,13 @@ import { type DuplicateCause, duplicateCauses, listCountedDelays } from '../deli
 /** For each cause, the duplicates that a design lets through to the effect. */
 export type Coverage = Readonly<Record<DuplicateCause, Passage>>;
 
-/** `within` lists the metrics of the windows within which a duplicate is detected. */
+/**
+ * Which duplicates of one cause reach the effect: all, none, or those that arrive after every window in `within`, which
+ * lists the metric ids of the dedup windows.
+ */
 export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
 
-/** How late the duplicates in the daily count of a cause can come. */
+/** Builds the formula for the maximum delay of the duplicates that the daily count of a cause includes. */
 function expressDelay(cause: DuplicateCause): string {
   const metrics = listCountedDelays(cause).map(({ id, metric }) =>
     id === 'redelivery' ? `either(redelivery.oneTimeout, ${metric})` : metric,
@@ -24,11 +27,12 @@ const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage =
 
 export const listPassages = (coverage: Coverage): readonly Passage[] => Object.values(coverage);
 
+/** A coverage that lets all duplicates through, except for the causes in `removed`. */
 export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
 
 export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));
 
-/** A duplicate is removed if either part removes it. */
+/** Combines two parts of a design. A duplicate is removed if either part removes it. */
 export const both = (one: Coverage, other: Coverage): Coverage =>
   forEachCause((cause) => narrower(one[cause], other[cause]));
 
@@ -39,6 +43,9 @@ function narrower(one: Passage, other: Passage): Passage {
   return { within: [...new Set([...one.within, ...other.within])] };
 }
 
+/**
+ * Builds the formulas for the duplicates per day that reach the effect: producer-side (hop1) and consumer-side (hop2).
+ */
 export function leftFigures(passing: Coverage): { readonly hop1Left: string; readonly hop2Left: string } {
   const { producerRetry, upstreamResend, outboxRelay } = passing;
   const publish = [producerRetry, upstreamResend, outboxRelay];
@@ -50,7 +57,10 @@ export function leftFigures(passing: Coverage): { readonly hop1Left: string; rea
   };
 }
 
-/** A cause counts in full if it can arrive after the longest window. An unknown delay is assumed to be within it. */
+/**
+ * Builds the formula for the duplicates per day of one cause that reach the effect. All of them count if their maximum
+ * delay exceeds the longest window. An unknown delay is assumed to be within that window.
+ */
 function left(cause: keyof Coverage, passing: Coverage): string {
   const passage = passing[cause];
   if (passage === 'all') return duplicateCauses[cause].count;

@@ -9,7 +9,10 @@ import type { DelayCheck, ShortWindow } from '../results/plan.ts';
 import { listAssumedDelays, dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 
-/** The inputs with a delay of the resend itself, as opposed to an outage that holds it up. */
+/**
+ * The unset inputs for resend and retry delays, for which the window assumes a value. Outage inputs are left out,
+ * because an outage only holds up a resend.
+ */
 export const listMissingDelays = (context: DesignContext): readonly InputPath[] =>
   listAssumedDelays(context).filter((path) => !path.endsWith('.outage'));
 
@@ -17,18 +20,22 @@ export const listMissingDelays = (context: DesignContext): readonly InputPath[] 
 export const retainsDeadLetters = (profile: Profile, design: Design): boolean =>
   hasTable(design, 'offsets') && cleanupOf(profile, dedupTable) === 'delete' && !hasSeparateKeys(profile, design);
 
-/** The part of a design that removes the duplicates of a delay. Undefined if there are none. */
+/**
+ * The part of a design that removes the duplicates with this delay. Undefined if there are no such duplicates.
+ * @param isKnown whether the delay has a known length above 0
+ */
 function findRemover(
   profile: Profile,
   design: Design,
   { id, cause }: Delay,
   isKnown: boolean,
 ): DelayCheck['removedBy'] | undefined {
-  // The window assumes a length for these, so they count without a known one.
+  // The next three delays count even if `isKnown` is false, because the window assumes a length for them.
   if (id === 'producerRetry' && lacksIdempotentProducer(profile)) return 'window';
   if (id === 'upstream') return findUpstreamDelay(profile) === 0 ? undefined : 'window';
   if (id === 'outbox') return usesOutbox(profile) ? 'window' : undefined;
-  // With broker transactions, a replay is a request to produce the output again.
+  // A design without stored offsets uses broker transactions. There, a replay is meant to produce the output again, so
+  // it does not count as a duplicate.
   if (!isKnown || (id === 'replay' && !hasTable(design, 'offsets'))) return undefined;
   if (id === 'deadLetter') return retainsDeadLetters(profile, design) ? 'dead-letters' : 'window';
   if (cause === 'redelivery') return 'offsets';

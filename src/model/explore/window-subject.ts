@@ -7,9 +7,10 @@ import { reconfigure } from '../recommend/configuration.ts';
 import { followsWindow } from '../tables/shared-window.ts';
 
 /**
- * The profile for a question about the window. The window sizes an inbox, so that design is selected if the planner
- * would otherwise choose one that ignores the window. A stated design stays.
- * @param points values of the varied inputs
+ * Returns the profile to evaluate when the user varies `inbox.window` or solves for it. If the planner would choose a
+ * design that ignores the window, an inbox is selected instead, so that the results depend on the window. A design that
+ * the profile states is kept.
+ * @param points the combinations of input values at which to test the planner's choice
  */
 export function selectWindowSubject(profile: Profile, points: readonly Values[]): Profile {
   const isIdle = (values: Values): boolean => {

@@ -38,7 +38,10 @@ function measureExpenses(context: DesignContext, design: Design): Expenses {
   return { figures, shards: countShards(profile), bill: profile.pricing && read('cost.total') };
 }
 
-/** The dedup table keeps its window, because the planner would choose a longer one for smaller rows. */
+/**
+ * Applies a change to a compared design. A dedup table's window is pinned, because the planner would otherwise choose a
+ * longer one for smaller rows.
+ */
 function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change: Correction): DesignContext {
   const window = hasDedupTable(design) && { [dedupTableWindowPath]: figures.window?.value };
   const { pricing } = profile;
@@ -47,25 +50,30 @@ function applyTo({ design, figures, plan: { profile } }: ComparedDesign, change:
   return configureFor(restate(priced, { ...window, ...expandChange(profile, change) }), design).context;
 }
 
-/** What a row of the comparison would take after a change. */
+/** The size, load and cost of a compared design after a change. */
 const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
   measureExpenses(applyTo(row, change), row.design);
 
-/** Another layout is a row of the comparison, and a sender's ids are not the user's to change. */
+/**
+ * Whether the summary may suggest a change. Partitioning is not suggested, because the comparison table already shows
+ * it. Time-ordered ids are not suggested if the sender chooses the ids, as with webhooks.
+ */
 function isOffered(profile: Profile, { input }: Correction): boolean {
   if (input === 'inbox.key.order')
     return flag(profile, 'source.pushes') !== true && profile.systems?.source?.ids?.stable === undefined;
   return input === batchInput || input === 'inbox.window' || input === dedupTableWindowPath;
 }
 
-/** What a row would take with time-ordered ids, if those are the user's to choose. */
+/** The size, load and cost of a compared design with time-ordered ids, if the user can choose the ids. */
 export function measureOrderedIds(row: ComparedDesign): Expenses | undefined {
   const { profile } = row.plan;
   const change = listChanges(contextOf(profile), row.design).find(({ input }) => input === 'inbox.key.order');
   return change && isOffered(profile, change) ? measureChanged(row, change) : undefined;
 }
 
-/** The first that a change clearly lowers is reported. */
+/**
+ * For each load column of the comparison, the measures to try in order. The first one with a large saving is reported.
+ */
 const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
   bill: ['bill'],
   cost: ['bill', 'cost'],
@@ -73,7 +81,10 @@ const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
   writes: ['ram', 'size'],
 };
 
-/** It goes before any other saving, because it is recommended and asks nothing of the producer. */
+/**
+ * The saving from hourly partitions. It takes precedence over other savings, because the planner recommends that
+ * interval and the producer need not change.
+ */
 function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving | undefined {
   const value = chooseInterval(row.plan.profile, row.design);
   if (value === undefined) return undefined;
@@ -84,8 +95,8 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
 }
 
 /**
- * The change that saves most, if one saves clearly.
- * @param taken what the question of the summary already offers
+ * Finds the change to the advised design that saves most, if any saving is large.
+ * @param taken input values that the summary already suggests elsewhere. These inputs are not suggested again.
  */
 export function findLargeSaving(
   { rows, advised: row, load }: DesignComparison,
@@ -110,7 +121,7 @@ export function findLargeSaving(
       const context = applyTo(row, change);
       return isAsSafe({ context, design }, current) ? { change, result: measureExpenses(context, design) } : [];
     })
-    // A smaller share of the same bill saves no money.
+    // Require the whole bill to fall. Using less of the same instance saves no money.
     .filter(({ result }) => row.bill === undefined || matters(row.bill - readExpense(result, 'bill'), 'bill'));
   const [best] = wanted.flatMap((measure) =>
     tried
@@ -121,7 +132,10 @@ export function findLargeSaving(
   return best;
 }
 
-/** A MERGE needs its window only for resends, because its bound follows the events of a replay. */
+/**
+ * Tries a shorter window for a warehouse MERGE, if that clearly reduces the bytes scanned. The window need only cover
+ * resends, because any other duplicate, such as a replayed one, keeps its event time.
+ */
 export function findShorterMerge(plan: Plan): Trial | undefined {
   const seconds = quantity(plan.profile, 'producer.upstreamHorizon');
   if (!seconds || !plan.figures.has('warehouse.mergeBytes')) return undefined;

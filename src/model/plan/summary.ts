@@ -22,9 +22,13 @@ import { adviseInterval } from './advised.ts';
 import { compareDesigns } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
 
+/** The headline figures that are 0 for a design that stores nothing. */
 const ofState: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
 
-/** The headline, and as numbers what a report says in words: that a design stores nothing, and the size and price of keys in the user's rows. */
+/**
+ * Returns the headline figures, and adds numbers for two cases that a report describes in words: zeros for a design
+ * that stores nothing, and the size and cost of keys that are stored in the user's own rows.
+ */
 export function measureResults(source: Source, design: Design): HeadlineFigures {
   const { design: _name, ...results } = measureHeadline(source, design);
   const add = (id: HeadlineId, figure: Omit<HeadlineFigure, 'label' | 'unit'>): void => {
@@ -56,14 +60,14 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
   return results;
 }
 
-/** What `size`, `cost` and the other short names stand for in a plan. */
+/** The results of a plan by headline id, such as `size` or `cost`. */
 export const readResults = (plan: Plan): HeadlineFigures => measureResults(plan, designOf(plan.assessment));
 
-/** A lower bound of about 0 says nothing, and an unlimited window has no number. */
+/** The JSON value of a figure. It is null for an unlimited window, and for a lower bound near 0, which says nothing. */
 function toNumber(figure: HeadlineFigure | undefined): number | null {
   if (figure === undefined || qualify(figure) === 'unlimited') return null;
   if (figure.bound === 'at-least' && isNegligible(figure)) return null;
-  // A shell compares only whole numbers.
+  // Round bytes and rows, because shell scripts can compare only integers.
   return figure.unit === 'B' || figure.unit === 'row' ? Math.round(figure.value) : figure.value;
 }
 

@@ -25,13 +25,15 @@ function adviseOnQuota(context: RuleContext): string {
   return needed > constants.tableWriteUnits.value ? `${partitions} ${request}` : partitions;
 }
 
-/** @param window a shorter one that fits and covers the known delays */
+/** @param window a shorter window in seconds that fits in memory and covers the known delays, if there is one */
 function adviseOnMemory(context: RuleContext, window: number | undefined): string {
-  // Keys on disk could not commit with writes that are in this store.
+  // Suggest a database on disk only if the keys are already separate from the effect. Otherwise, moving them would
+  // prevent them from committing with the effect.
   const onDisk = keysAreSeparate(context.profile) ? ', or keep the keys in a database on disk (inbox.store)' : '';
   if (window !== undefined)
     return `Shorten the window to ${printQuantity(window, 's')}, which covers the known delays${onDisk}.`;
-  // Another finding asks for a longer window, or would after a shorter one.
+  // Do not advise a shorter window if the present one already misses a delay, or half of it would. Another finding
+  // would then ask for a longer window.
   const half = (context.value('window.requested') ?? 0) / 2;
   const isNeeded =
     listMissed(context).length > 0 || context.horizons.some((delay) => !needsOperator(delay) && delay.seconds > half);
@@ -91,7 +93,7 @@ export const loadRules: readonly Rule[] = [
       const least = (value('window.required') || Infinity) * (1 + constants.windowMargin.value);
       const most =
         ((value('window.requested') ?? 0) * largestCache) / (value(size) ?? Infinity) / (1 + defaultHeadroom);
-      // A peak can fill a window that is shorter than a day.
+      // A peak can last for the whole of a window shorter than a day, so size such a window at the peak rate.
       const peak = quantity(profile, 'workload.peakFactor') ?? 1;
       const window = shorterWindows.find(
         (length) => length >= least && length * (length < constants.oneDay.value ? peak : 1) <= most,

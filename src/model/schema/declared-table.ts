@@ -22,6 +22,7 @@ import {
 } from './shape.ts';
 import { isVariable, parseSqlType, type SqlType } from './sql-types.ts';
 
+/** One item of a list input, such as a column or an index, with its fields as unparsed text. */
 export type Fields = Readonly<Record<string, string>>;
 
 /** The inputs that `findDeclaredTable` reads. */
@@ -41,7 +42,7 @@ const isFields = (item: unknown): item is Fields => typeof item === 'object' && 
 export const listRecords = (value: InputValue | undefined): readonly Fields[] =>
   typeof value === 'object' ? value.flatMap((item: unknown) => (isFields(item) ? [item] : [])) : [];
 
-/** A length may be written without its unit, as in SQL. */
+/** Parses a field as a quantity. A length in bytes may omit its unit, as in SQL. */
 export function parseField(text: string | undefined, unit: Unit): number | undefined {
   if (text === undefined) return undefined;
   const parsed = parseQuantity(unit === 'B' && /^[\d.]+$/.test(text) ? `${text} B` : text, unit);
@@ -105,7 +106,7 @@ function resolveIndex(fields: Fields, columns: ReadonlyMap<string, TableColumn>)
   };
 }
 
-/** Applies the defaults for everything that the column and index lists leave open. */
+/** Builds a table from its column and index lists, with defaults for the fields that they omit. */
 export function resolveTable(
   columnList: readonly Fields[],
   indexList: readonly Fields[],
@@ -177,7 +178,11 @@ function completeTable(profile: Profile, role: TableSection): DeclaredTable {
   return resolveTable(completed, indexes, table.key?.name);
 }
 
-/** Where an index receives new entries. Leading columns with few values only split it into a few such places. */
+/**
+ * The order in which an index on these columns receives new entries. The first column with many distinct values
+ * decides, because leading columns with few values only split the index into a few ranges. Returns `few` if there is no
+ * such column.
+ */
 export function findInsertOrder(columns: readonly TableColumn[]): 'ascending' | 'random' | 'few' {
   const values = columns.find((column) => column.values !== 'few' && column.nulls !== 1)?.values ?? 'few';
   return values === 'sequence' ? 'ascending' : values;

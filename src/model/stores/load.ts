@@ -12,7 +12,10 @@ export const loadMetrics = {
   commitsPerSecond: { label: 'commits of its own per second', unit: '1' },
 } as const satisfies Record<string, Pick<FigureDeclaration, 'label' | 'unit'>>;
 
-/** The CPU and I/O of one database engine. The strings are expressions. */
+/**
+ * The CPU and I/O model of one database engine. The strings are formula expressions. One CPU unit is the server CPU
+ * time of one default pgbench transaction.
+ */
 export interface LoadModel {
   /** The table formulas that depend on `table.cacheBytes`. They are evaluated again for each machine. */
   readonly byCache: Declarations;
@@ -34,7 +37,7 @@ export function declareLoadMetric(name: keyof typeof loadMetrics, expression: st
   return { [`table.${name}`]: declareLoad(label, unit, expression, note) };
 }
 
-/** A formula for one kind of table, built from the expression that serves the others. */
+/** Derives a variant of the formula `name` for one kind of table, such as an outbox. `refine` wraps its expression. */
 export function refineFormula(
   figures: Declarations,
   name: string,

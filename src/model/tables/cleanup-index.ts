@@ -14,8 +14,9 @@ import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import { storeOf } from '../stores/index.ts';
 import { isUncleaned, keepsKeysForever } from './uncleaned.ts';
 
+/** An index on a time column that cleanup needs and a table lacks. */
 interface MissingIndex {
-  /** Undefined if the column is missing too. */
+  /** The column to index. Undefined if the table has no time column either. */
   readonly time: TableColumn | undefined;
 }
 
@@ -42,7 +43,10 @@ export function findMissingIndex(
   return { time: age ?? arrival ?? columns.find(isTime) };
 }
 
-/** The index that comes with a new cleanup job. The advice and the corrected plan both read it here. */
+/**
+ * The index to create along with a new cleanup job, if the table lacks one and the store has no TTL. Both the advice
+ * text and the corrected plan use this function, so that they agree.
+ */
 export function findJobIndex(profile: Profile, section: TableSection): MissingIndex | undefined {
   const table = storeOf(profile, section).ttl === undefined ? findDeclaredTable(profile, section) : undefined;
   return table && findMissingIndex(profile, section, table);
@@ -52,7 +56,8 @@ function append(profile: Profile, section: TableSection, part: 'columns' | 'inde
   const path = `${section}.table.${part}` as const;
   const given = profile.inputs.get(path);
   const value = [...listRecords(given?.value), record];
-  // The origin decides whether the layout overrides a stated row size, and whether it is that of a library.
+  // Keep the origin of the list. It decides whether the declared columns and indexes override a stated row size, and
+  // whether the table counts as a library's.
   const origin = given?.origin ?? { kind: 'program' };
   const inputs = new Map(profile.inputs).set(path, { path, value, written: JSON.stringify(value), origin });
   return { ...profile, inputs };

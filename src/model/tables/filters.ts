@@ -1,10 +1,13 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** Every generation is queried, and each can give a false positive. */
+/**
+ * Builds the formula for the messages lost per day to false positives. Keys expire by rotating filters, one per period
+ * (a generation). A lookup queries all of them, so their error rates add up.
+ */
 const inEach = (errorRate: string): string => `capped(either(memory.generations, 1) * ${errorRate}) * traffic.perDay`;
 
-/** Probabilistic filters are small, but drop some new messages. */
+/** Formulas for Bloom and cuckoo filters, which are small but mistake some new messages for duplicates. */
 export const filters = cite(sections.filters, {
   'bloom.bitsPerItem': {
     label: 'Bloom filter bits per key',

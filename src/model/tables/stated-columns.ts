@@ -15,7 +15,7 @@ import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import { isVariable } from '../schema/sql-types.ts';
 import type { TableContext } from './table.ts';
 
-/** A column of the profile. One of the user's own table has a name. */
+/** A column that the profile states. It has a name only if it comes from the user's existing table. */
 export type StatedColumn = Column & Partial<Pick<TableColumn, 'name' | 'values'>>;
 
 /** What the profile says about a table: its key, its extra columns, and the user's own table if they come from one. */
@@ -82,7 +82,8 @@ export function addStated(context: TableContext, { extra, existing }: StatedColu
   const key = listKeyColumns(base);
   const stated: LayoutIndex[] = [];
   for (const wanted of existing ? [] : columnsAt(context.profile, `${context.section}.indexes`)) {
-    // The profile gives only the type of an indexed column. If no free column has it, the index implies one.
+    // The profile gives only the type of an indexed column. Use a column of that type that no other stated index uses,
+    // and add a column if there is none.
     const found = [...time, ...added, ...key].find(
       (column) =>
         column.type === wanted.type &&
@@ -99,7 +100,7 @@ export function addStated(context: TableContext, { extra, existing }: StatedColu
       rows: index.rows,
     });
     const isNew = ![defineIndex([]), defineIndex(key), ...stated].some(({ name }) => name === renamed.name);
-    // A document needs another kind of index than a B-tree.
+    // Copy only B-tree indexes. An index on a jsonb column needs another kind.
     const isTree = !['brin', 'hash'].includes(index.kind) && index.columns.every(({ type }) => type !== 'jsonb');
     if (isNew && isTree && index !== existing?.keyIndex) stated.push(renamed);
   }

@@ -19,10 +19,10 @@ const periods = [
   ['day', SECONDS.day],
 ] as const;
 
-/** From this rate, a count for a longer period has too many digits. */
+/** From this rate up, the throughput is printed per second, because a longer period would give too many digits. */
 const manyPerSecond = 1000;
 
-/** The period in which the user wrote the throughput, or the next one that holds a whole message. */
+/** The period in which the user wrote the throughput, or the next longer period that has at least one message. */
 function choosePeriod({ profile }: Plan, perSecond: number): (typeof periods)[number] {
   const written = /(?:\/|per )\s*([a-z]+)\s*$/i.exec(profile.inputs.get('workload.throughput')?.written ?? '')?.[1];
   const named = /^(?:s|min|h|ms)/.exec(written?.toLowerCase() ?? 's')?.[0] ?? 'day';
@@ -73,7 +73,8 @@ function listStages({ profile, systems }: Plan): readonly string[] {
     ];
   }
   const kind = effects[readOptionalChoice(profile, 'effect.kind') ?? ''];
-  // A database that is named for a call only holds the keys.
+  // If the effect is an external call or a broker write, a named database only holds the dedup keys. The last stage is
+  // then the kind of effect, not that database.
   const isStore = kind !== undefined && databaseOf(profile) !== undefined;
   const isInvoked = isFunction(profile) && profile.framework === undefined;
   const isOnAws = /^(?:Amazon|AWS) /.test(source?.name ?? '');

@@ -9,12 +9,13 @@ function printNumber({ value, unit }: Operand, digits: number): string {
     return isUsual && Math.abs(value) >= 1
       ? printMoney(value)
       : `$${printSignificant(value, '1', digits).replace(/\.\d$/, '$&0')}`;
-  // Nobody can calculate with "<0.001", or with 1.4 rows that are printed as 1.
+  // The usual format can be too coarse to calculate with: it prints "<0.001", or 1 for 1.4 rows. Print significant
+  // digits in those cases.
   const isCoarse = printExtreme({ value, unit }) !== undefined || (unit !== 's' && Math.abs(value) < 100);
   return isUsual && !isCoarse ? printEstimate(value, unit) : printSignificant(value, unit, digits);
 }
 
-/** A number that opens its own explanation on the page. */
+/** Prints an operand with its id, so that the HTML report can link the number to its explanation. */
 export const printOperand = (operand: Operand, digits: number = estimateDigits): InputValueText => ({
   stated: printNumber(operand, digits),
   path: operand.name ?? '',
@@ -22,7 +23,10 @@ export const printOperand = (operand: Operand, digits: number = estimateDigits):
 
 const mostDigits = 15;
 
-/** The fewest digits with which a reader gets the result. A small difference or a `ceil` can need more than usual. */
+/**
+ * The fewest significant digits at which the printed operands reproduce the result within 0.6%. A subtraction of close
+ * numbers or a `ceil` can need more digits than usual.
+ */
 function countDigits(term: Term): number {
   const exact = evaluateTerm(term, ({ value }) => value);
   for (let digits = estimateDigits; digits < mostDigits; digits++) {
@@ -49,8 +53,8 @@ const infix: Readonly<Record<string, readonly [sign: string, rank: number]>> = {
 const functionNames: Readonly<Record<string, string>> = { log: 'ln', align8: 'padTo8' };
 
 /**
- * A term as it is written by hand, with no more brackets than it needs.
- * @param identify the words that follow a number in parentheses
+ * Prints a term in ordinary arithmetic notation, with no more parentheses than it needs.
+ * @param identify returns the label to print in parentheses after an operand
  */
 export function printTerm(whole: Term, identify?: (operand: Operand) => Text | undefined): readonly Inline[] {
   const digits = countDigits(whole);
@@ -59,12 +63,13 @@ export function printTerm(whole: Term, identify?: (operand: Operand) => Text | u
       const number = printOperand(term.operand, digits);
       const words = identify?.(term.operand);
       const named = words === undefined ? [number] : [number, ' (', words, ')'].flat();
-      // A time such as 1 h 30 min is a sum.
+      // A duration such as 1 h 30 min reads as a sum, so it needs parentheses in a product or quotient.
       return least > 1 && / \d/.test(number.stated) ? ['(', ...named, ')'] : named;
     }
     const { operator, terms } = term;
     const join = (separator: string, left: number, right: number): readonly Inline[] =>
       terms.flatMap((each, index) => (index === 0 ? print(each, left) : [separator, ...print(each, right)]));
+    // `~` is unary minus.
     if (operator === '~') return ['−', ...join('', 2, 2)];
     const [sign, rank = 0] = infix[operator] ?? [];
     if (sign === undefined) return [`${functionNames[operator] ?? operator}(`, ...join(', ', 0, 0), ')'];

@@ -10,10 +10,13 @@ import { renderKeyFigures } from './key-figures.ts';
 import { type Html, html, markIfAdvised, textHtml } from './markup.ts';
 import { renderOffer } from './offer.ts';
 
-/** These parts describe the inputs as stated. The others describe them after the fixes. */
+/** The topics of the summary that describe the plan as stated. All other topics describe the plan after its fixes. */
 const statedTopics: ReadonlySet<Topic> = new Set(['problem', 'duplicates']);
 
-/** The page explains the stated plan, so a number that a fix changes must not lead to a formula with another result. */
+/**
+ * Removes the link to the explanation from each number that a fix changes. The explanations on the page are for the
+ * stated plan, so the link would open a formula with a different result.
+ */
 function unlinkChanged(stated: Plan, fixed: Plan, text: Text): Text {
   const read = ({ figures, profile }: Plan, id: string): unknown => (figures.get(id) ?? profile.inputs.get(id))?.value;
   const isChanged = (id: string): boolean => read(stated, id) !== read(fixed, id);
@@ -72,7 +75,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
   </dl>`;
 }
 
-/** The heading of the card already names its design. */
+/** Whether the card's heading names the recommended design, in which case the text below need not repeat the name. */
 const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
   key === plan.recommendation.key && plan.review?.rejection === undefined;
 

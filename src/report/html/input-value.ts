@@ -6,14 +6,14 @@ import { inputText } from '../template.ts';
 /** Why an input has a value that nobody stated, or why the plan uses none. */
 export type InputMark = 'chosen' | 'assumed' | 'estimated' | 'default' | 'missing' | 'unused';
 
-/** An input as the form and the printed report show it. */
+/** An input as it appears in the input form of the HTML report, and in the list that replaces the form in print. */
 export interface ShownInput {
-  /** As `--set` takes it. Empty if the plan has no value for it. */
+  /** The value in the syntax of `--set`. Empty if the plan has no value for the input. */
   readonly text: string;
   readonly mark?: InputMark;
 }
 
-/** The metrics that formulas read in place of an input, where the plan can supersede it. */
+/** Maps each input that the plan can override to the metric with the value in effect. */
 const metricsUsed: ReadonlyMap<string, string> = new Map([
   ['inbox.window', 'window.requested'],
   ['inbox.rowSize', 'table.bytesPerRow'],
@@ -21,7 +21,9 @@ const metricsUsed: ReadonlyMap<string, string> = new Map([
   ['consumer.commitEvery', 'commit.count'],
 ]);
 
-/** These say what to build, so their defaults assume nothing about the service. */
+/**
+ * Inputs that describe what to build, not facts about the service. Their defaults are marked `default`, not `assumed`.
+ */
 const designSettings: ReadonlySet<string> = new Set([
   'inbox.window',
   'inbox.store',
@@ -32,7 +34,7 @@ const designSettings: ReadonlySet<string> = new Set([
 function readUsedValue(plan: Plan, path: string): number | string | boolean | undefined {
   const value = plan.profile.inputs.get(path)?.value;
   const metric = metricsUsed.get(path);
-  // A commit interval of 0 is in effect, although it turns the timer off.
+  // Return 0 as it is. A commit interval of 0 turns the timer off, but still applies: it commits after each fetch.
   if (metric === undefined || value === undefined || value === 0) return typeof value === 'object' ? undefined : value;
   const id = resolveName(findKeyTable(designOf(plan.assessment)) ?? statedInbox, metric);
   // A plan leaves out the metrics that only repeat an input.
@@ -41,8 +43,8 @@ function readUsedValue(plan: Plan, path: string): number | string | boolean | un
 }
 
 /**
- * The value that the plan uses for an input, in the user's words if it was stated.
- * @param isAssumed whether the answer lists it as an assumption, as it does for the values of a preset
+ * The value that the plan uses for an input, as the user wrote it if it was stated.
+ * @param isAssumed whether the summary lists the input as an assumption, as it does for the values of a preset
  */
 export function showInput(plan: Plan, path: string, isAssumed = false): ShownInput {
   const shown = describeValue(plan, path);
@@ -63,7 +65,7 @@ function describeValue(plan: Plan, path: string): ShownInput {
     const text = typeof value === 'number' ? input.written : (input.alias ?? inputText(input));
     return plan.unused.some((each) => each.input === path) ? { text, mark: 'unused' } : { text };
   }
-  // A decision holds a switch as text.
+  // `plan.decisions` stores a boolean as the string 'true' or 'false', so convert it back.
   const text = inputText(
     { path, value: inputAt(path)?.kind === 'switch' ? String(value) === 'true' : value },
     printEstimate,

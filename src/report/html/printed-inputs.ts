@@ -5,7 +5,7 @@ import { showInput } from './input-value.ts';
 import { labelInput, listOptions } from './input-words.ts';
 import { type Html, html } from './markup.ts';
 
-/** Paper has no form, so this lists what was stated, and what the planner chose and assumed. */
+/** Lists the stated, chosen and assumed inputs. The list replaces the input form when the HTML report is printed. */
 export function renderPrintedInputs(plan: Plan, assumptions: readonly ListedAssumption[]): Html {
   const assumed = assumptions.flatMap(({ inputs }) => inputs);
   const { profile, decisions } = plan;

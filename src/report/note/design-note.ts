@@ -18,7 +18,10 @@ export interface MarkdownOptions {
   readonly full?: boolean;
 }
 
-/** A plan as a design note in GitHub-flavoured Markdown: the summary, and then what that omits. Ends with a line break. */
+/**
+ * Renders a plan as a design note in GitHub-flavoured Markdown: the summary, and then the sections that the summary
+ * omits. Ends with a line break.
+ */
 export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
   const answer = answerOf(plan, gate);
   const subjects = listSubjects(plan);
@@ -51,7 +54,7 @@ function renderLine({ topic, label, sentences }: LabelledLine, { conditions }: F
     markdownText(head),
     items.map((item) => `${mark} ${markdownText(item)}`).join('\n'),
   ];
-  // Only the reader can confirm a condition, so each has a box.
+  // Only the reader can confirm a "Safe if" condition, so each gets a checkbox.
   if (topic === 'safe-if') return list('- [ ]', conditions);
   const isProse = sentences.length < 2 || topic === 'duplicates' || topic === 'size';
   return isProse ? [markdownText(joinSentences([head, ...sentences]))] : list('-', sentences);
@@ -68,7 +71,7 @@ function renderPart(part: Part, answer: FullAnswer): readonly string[] {
   return list === undefined ? paragraphs : paragraphs.toSpliced(1, 0, list);
 }
 
-/** Names the design below it, where the report discusses more than one. */
+/** A caption with the name of a design. Omitted if the note describes only one design. */
 const renderCaption = (subjects: readonly Subject[], title: string): readonly string[] =>
   subjects.length < 2 ? [] : [markdownText({ strong: title })];
 
@@ -104,12 +107,13 @@ function renderChecklist(stated: Plan, subjects: readonly Subject[], answer: Ful
 }
 
 /**
- * What the summary does not already say of the requirements of a design.
- * @param isStated whether the subject is the plan whose problems lead the note
+ * The checklist items for the requirements of a design, without those that the summary already states.
+ * @param isStated whether this is the plan as stated, whose failures are listed at the top of the note
+ * @param limits the ids of the requirements that the summary states under "Safe if"
  */
 function listTasks({ plan, verdict }: Subject, isStated: boolean, limits: readonly string[]): readonly string[] {
   const requirements = findRequirements(plan, verdict.key).filter(({ kind }) => kind === 'condition');
-  // "Safe if" has the delay that a window must cover.
+  // Skip unverified conditions that compare a window with a delay, because "Safe if" already gives that delay.
   const windows = verdict.conditions.filter(({ compares }) => compares).map(({ id }) => id);
   const others = requirements.filter(
     ({ id, state }) => state === 'met' || (state === 'open' && !limits.includes(id) && !windows.includes(id)),

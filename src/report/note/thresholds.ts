@@ -17,14 +17,20 @@ import { joinSentences, plainText, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { inputText, omitUndefined, templateText } from '../template.ts';
 
-/** These compare the throughput with what is measured today, so any other one fails them. */
+/**
+ * Rules that compare the throughput with today's measurements. They are ignored at ten times the throughput, where they
+ * would always fail.
+ */
 const crossChecks: readonly string[] = [
   'inputs.disagree',
   'inputs.rows-disagree',
   'observed.unexplained',
 ] satisfies RuleId[];
 
-/** Bloat depends on the size of a table, so ten times the rows need not take ten times the space. */
+/**
+ * Gives the bytes per row at the higher throughput if they differ from today's by more than 1%. Bloat depends on the
+ * size of a table, so ten times the rows need not take ten times the space.
+ */
 function describeRowSize(today: Plan, grown: Plan): string {
   const table = findKeyTable(designOf(grown.assessment));
   const [before, after] = [today, grown].map(
@@ -76,11 +82,14 @@ function describeFlip({ input, value, side, text }: FlipPoint, plan: Plan): Text
   return templateText(`${condition}, ${lowerFirst(text)}`, plan);
 }
 
-/** The values of other inputs at which the design changes, and the loads at which anything does. */
+/**
+ * Describes each threshold in a sentence: every throughput threshold, and for other inputs only the thresholds that
+ * change the design. Ends with the plan at ten times the throughput.
+ */
 export function listThresholds({ profile }: Plan): readonly Text[] {
   const rate = quantity(profile, 'workload.throughput');
   if (!rate) return [];
-  // The plan of a summary has no thresholds, and neither has a plan with fixes.
+  // Plan again, because thresholds are not computed for a summary or for a plan with its fixes applied.
   const plan = planProfile(profile, { unused: false, trials: false });
   const { flipPoints } = plan.recommendation;
   const loads = flipPoints.filter(({ input }) => input === 'workload.throughput');

@@ -14,7 +14,11 @@ import { printMoney } from '../../units/money.ts';
 import { omitUndefined } from '../template.ts';
 import { nameService, printCost } from './cost.ts';
 
-/** The bill of a table lacks the effect's own writes, so it is not called whole. */
+/**
+ * Describes the charges of a service without instances, such as DynamoDB. The text does not call them the whole bill,
+ * because they exclude the effect's own writes.
+ * @param isCompared whether a comparison table already shows the prices
+ */
 function describeCharges(cost: CostEstimate, price: number | null, isCompared: boolean): readonly string[] {
   const billed = cost.lines.filter(({ component }) => component !== 'effectSurcharge').map(({ label }) => label);
   const subject = `${billed.join(' and ').toLowerCase()} on ${nameService(cost)}`;
@@ -36,16 +40,18 @@ function nameNodes({ profile, provisioning }: Plan, placement: string): string {
   return `a ${placement}${replicas === 0 ? '' : replicas === 1 ? ' and its replica' : ` and ${replicas} replicas`}`;
 }
 
-/** From this utilization, half the instance would exceed the usual target. */
+/**
+ * The utilization from which a resource determines the instance size: half the instance would exceed the usual target.
+ */
 const decidingUse = 0.35;
 
-/** An instance that the IOPS decide looks too large for the vCPUs next to it. */
+/** A remark for an instance that is sized by I/O, which would otherwise look too large for the vCPUs that it needs. */
 function explainSize({ provisioning }: Plan): string | undefined {
   const { cpu = 0, iops = 0, bandwidth = 0 } = provisioning.designs.find(({ selected }) => selected)?.utilization ?? {};
   return cpu < decidingUse && Math.max(iops, bandwidth) >= decidingUse ? 'The I/O decides the instance.' : undefined;
 }
 
-/** The bill for some instances, and then the price of a design, which is its share of that bill or what it adds. */
+/** Describes the bill for the instances, and then the design's price: its share of that bill, or what it adds to it. */
 function describeInstanceBill(
   plan: Plan,
   cost: CostEstimate,
@@ -80,8 +86,9 @@ function describeInstanceBill(
 }
 
 /**
- * What the price of a design pays for, and then remarks on it. Empty without a service.
- * @param column that of a table with the prices of several designs
+ * Returns a sentence on what the price of a design pays for, followed by remarks. Empty if no cloud service is priced.
+ * @param column the price column of the comparison table, if the text accompanies one
+ * @param withBasis whether to name the price lists and their dates
  */
 export function describeBill(plan: Plan, column?: LoadMeasure, withBasis = true): readonly string[] {
   const { cost } = plan;

@@ -1,9 +1,14 @@
+// Maps the `practices.*` inputs, which say how the user's consumer is written, to the behavior of a drill's consumers.
+// A `Deviation` is a departure from the generated SQL, such as storing the dedup key (the marker) before the effect.
 import type { DrillDocument } from './document.ts';
 import { usesStableSourceId } from '../../model/index.ts';
 import { readOptionalChoice, flag, isStated, type Profile } from '../../model/inputs.ts';
 import type { Deviation } from './consumer/config.ts';
 
-/** How the consumers reproduce each practice. An empty list means that the printed SQL already follows it. */
+/**
+ * The deviations that reproduce each value of a practice. An empty list means that the generated SQL already behaves
+ * that way. A drill cannot reproduce a value that is not listed.
+ */
 const reproductions: Readonly<Record<string, Readonly<Record<string, readonly Deviation[]>>>> = {
   'practices.marker': { 'same-transaction': [], 'before-effect': ['marker-before'], 'after-effect': ['marker-after'] },
   'practices.uniqueness': { constraint: [], 'read-before-write': ['read-before-write'] },
@@ -30,7 +35,9 @@ const listStated = (profile: Profile): readonly { readonly path: string; readonl
 export const listDeviations = (profile: Profile): readonly Deviation[] =>
   listStated(profile).flatMap(({ path, value }) => reproduce(profile, path, value) ?? []);
 
-/** These rearrange a transaction, and a consumer with claims has none. */
+/**
+ * Whether a practice concerns the transaction around the effect. A consumer that uses claims has no such transaction.
+ */
 const needsTransaction = (path: string, value: string): boolean =>
   path === 'practices.marker' || path === 'practices.fence' || value === 'read-before-write' || value === 'with-effect';
 

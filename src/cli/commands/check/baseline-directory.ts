@@ -27,7 +27,8 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
   const base = resolve(cwd, operand);
   const paths = profiles.map((name) => resolve(cwd, name));
   const hasCounterpart = (path: string, head: string): boolean => existsSync(movePath(path, head, base) ?? '');
-  // The top directory is enough, since every profile in it may be new.
+  // The baseline mirrors the current directory if it has the first segment of a profile's relative path, such as
+  // `services` for `services/a.yaml`. The profile itself need not be there, because every profile may be new.
   const isCheckout = paths.some((path) =>
     listAncestors(path).some((entry) => dirname(entry) === cwd && hasCounterpart(entry, cwd)),
   );
@@ -51,7 +52,7 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
   ]);
 }
 
-/** Undefined if the file is no profile. */
+/** Reads the name that a profile gives itself. Returns undefined if the file is unreadable or is not a profile. */
 function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {
   try {
     const text = readProfile(file, cwd);
@@ -112,7 +113,7 @@ export function findRenames(
   const added = describe([...checked, ...nearby.filter(isNew)], (path) => path);
   const readEarlier = (paths: readonly string[]): readonly UnpairedProfile[] =>
     describe(paths, (path) => toBase(path) ?? path);
-  // A profile can also leave its file to another one.
+  // A profile has also been renamed if its old file now holds a different profile and a new file has its name.
   const displaced = readEarlier([...selected, ...nearby].filter((path) => existsSync(path))).filter(
     ({ path, name }) =>
       name !== undefined && added.some((each) => each.name === name) && readUnpaired(path, io.cwd)?.name !== name,

@@ -14,7 +14,10 @@ export interface JsonLayout {
   readonly envelope?: string | undefined;
 }
 
-/** CloudWatch Logs and Logs Insights, Elasticsearch, Kinesis and Lambda, SQS, Pub/Sub, and generic APIs. */
+/**
+ * The paths at which API responses hold their events: those of CloudWatch Logs and Logs Insights, Elasticsearch,
+ * Kinesis and Lambda, SQS, Pub/Sub, and generic APIs.
+ */
 const envelopes = ['events', 'logEvents', 'results', 'hits.hits', 'Records', 'Messages', 'receivedMessages', 'data'];
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -31,7 +34,10 @@ function parsePrefix(text: string): unknown {
   }
 }
 
-/** Stray values may precede the first record. A bracket can also start a line of a log, as in `[main] {…}`. */
+/**
+ * Whether the text starts a JSON array of objects, in which other values may precede the first object. A leading
+ * bracket is not enough, because a log line can start with one, as in `[main] {…}`.
+ */
 function isArrayOfRecords(text: string): boolean {
   if (!/^\s*\[/.test(text)) return false;
   if (/^\s*\[\s*(?:\{|\]\s*$|\[\s*\{)/.test(text)) return true;
@@ -98,6 +104,7 @@ function rejectNestedRecords(document: Readonly<Record<string, unknown>>, column
   }
 }
 
+/** Parses JSON inside a string, possibly after a prefix or in base64, where an object starts with `ey` or `ew`. */
 function parseEmbedded(value: string): unknown {
   const text = /^e[wy][\w+/-]+=*$/.test(value) ? Buffer.from(value, 'base64').toString() : value;
   return parsePrefix(text.startsWith('[') ? text : text.replace(/^[^{]*/, ''));
@@ -116,6 +123,10 @@ export function listJsonPaths(value: unknown, parent = '', depth = 0): readonly 
   ];
 }
 
+/**
+ * The name-value pairs of an object, or of an array of pairs. In `headers`, an item has a `key` or `name`, or names and
+ * values alternate. In any other array, an item has a `field`.
+ */
 function listMembers(value: unknown, parent: string): readonly (readonly [string, unknown])[] {
   if (isObject(value)) return Object.entries(value);
   if (!Array.isArray(value)) return [];

@@ -1,3 +1,5 @@
+// Decides which files a directory search skips because they may not describe production, such as CI, Compose and test
+// files. A skipped file is reported as a `Fault`, which tells the user how to have it read.
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Fault } from '../../../errors/input-error.ts';
@@ -8,7 +10,10 @@ import { classifyCopy } from './copies.ts';
 
 const fixtures = /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\//;
 
-/** Paths are relative to the directory that was searched, so that naming `.github` reads it. */
+/**
+ * Patterns for files that are not deployed. They match the path below the searched directory, so `.github` is still
+ * read if the user names it as that directory.
+ */
 const notDeployed: readonly (readonly [what: string, path: RegExp])[] = [
   [
     'CI',
@@ -19,7 +24,10 @@ const notDeployed: readonly (readonly [what: string, path: RegExp])[] = [
   ['test', /\/test[-_][^/]*\.(?:ya?ml|json|properties|conf)$/],
 ];
 
-/** Programs that declare infrastructure, by the file that marks their project, and how each gives something readable. */
+/**
+ * Tools that declare infrastructure in code, which cannot be read. Each has the file that marks its projects, and
+ * advice on how to supply the settings instead.
+ */
 const programs: readonly (readonly [tool: string, marker: RegExp, advice: string])[] = [
   ['AWS CDK', /\/cdk\.json$/, 'Run cdk synth, and pass the templates in cdk.out'],
   ['CDK for Terraform', /\/cdktf\.json$/, 'Run cdktf synth, and pass the cdk.tf.json files in cdktf.out'],
@@ -41,7 +49,10 @@ export function reportProgram(name: string): Fault[] {
     : [{ place: name, message: `${tool} resources declared in code are not read. ${advice}` }];
 }
 
-/** A Compose file can have any name. Helm values can have the same keys. */
+/**
+ * Detects a Compose file by its content, since it can have any name. Helm values files are excluded, because they can
+ * have the same keys.
+ */
 const looksLikeCompose = (path: string, text: string): boolean =>
   /\.ya?ml$/.test(path) &&
   !/values[^/]*$/.test(path) &&
@@ -50,7 +61,10 @@ const looksLikeCompose = (path: string, text: string): boolean =>
 
 export const isTestEnvironment = (name: string): boolean => /^(?:tests?|testing|ci)$/i.test(name);
 
-/** Files of a test environment that nobody selected. Next to a base file, the choice of environment excludes them. */
+/**
+ * Finds the files of test environments that the user did not request. An override such as `app-test.yaml` is not
+ * included if `app.yaml` or another environment's file exists, because environment selection already excludes it.
+ */
 export function findTestEnvironments(paths: readonly string[], requested: readonly string[]): ReadonlySet<string> {
   const files = paths.map((path) => ({ path, ...findEnvironment(path.replaceAll('\\', '/')) }));
   const tests = new Set(files.filter(({ name = '' }) => isTestEnvironment(name) && !requested.includes(name)));
@@ -59,8 +73,9 @@ export function findTestEnvironments(paths: readonly string[], requested: readon
 }
 
 /**
- * Whether a file that was found in a directory describes no deployment.
- * @returns undefined if the file is to be read, and no fault if it has nothing relevant anyway
+ * Decides whether to skip a file that a directory search found.
+ * @param isForTests whether `findTestEnvironments` returned the file
+ * @returns undefined to read the file, and otherwise the notices to show: none if it mentions no setting or broker
  */
 export function leaveOut(
   { name, bytes }: SettingsFile,
@@ -78,7 +93,7 @@ export function leaveOut(
   return mentionsSettings(text) || mentionsBroker(text) ? [{ place: name, message }] : [];
 }
 
-/** The same for a backup or an example below `root`. */
+/** Like `leaveOut`, for a file below `root` that looks like a backup or an example. */
 export function leaveOutCopy({ name, bytes }: SettingsFile, path: string, root: string): Fault[] | undefined {
   const what = classifyCopy(`/${relative(root, path).replaceAll('\\', '/')}`, (other) => existsSync(join(root, other)));
   if (what === undefined) return undefined;

@@ -6,7 +6,7 @@ import { redactVariableName } from './placeholders.ts';
 const tableTypes =
   /AWS::DynamoDB::(?:Global)?Table|AWS::Serverless::SimpleTable|aws_dynamodb_table\b|dynamodb-table\/aws/;
 
-/** A quick test of whether a file is worth parsing for such tables. */
+/** A quick test of whether a text may declare a DynamoDB table in CloudFormation, SAM or Terraform. */
 export const mentionsTable = (text: string): boolean => tableTypes.test(text);
 
 const isForKeys = ({ key, value }: SettingEntry): boolean =>
@@ -14,7 +14,10 @@ const isForKeys = ({ key, value }: SettingEntry): boolean =>
     isInboxName(name.replaceAll('-', '_')),
   );
 
-/** DynamoDB tables that are named like a dedup store. The application computes their TTL, so no file has the window. */
+/**
+ * Reports DynamoDB tables that are named like a dedup store, and asks the user for the window. No settings file has the
+ * window, because the application computes the TTL of each item.
+ */
 export const reportDedupTables = ({ node }: TextDocument): readonly Fault[] =>
   [...walkMappings(node)].flatMap(([body, path]) =>
     entriesOf(body)

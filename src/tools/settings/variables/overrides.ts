@@ -12,23 +12,27 @@ interface Repository {
   readonly contents: ReadonlyMap<string, string>;
   /** The documents of a file, or undefined if it is invalid. */
   readonly parse: (file: string) => Promise<readonly Node[] | undefined>;
+  /** The names, such as `prod`, with which the user selected environments. */
   readonly requested: readonly string[];
-  /** Whether a reader has already decided which module and environment a file of variables is for. */
+  /** Whether the Terraform reader already handles this variable, because the file is a `.tfvars` of its module. */
   readonly isClaimed: (file: string, name: string) => boolean;
 }
 
+/** A file that mentions the name of a variable, and so may assign it. */
 interface Candidate {
   readonly file: string;
   readonly text: string;
-  /** Every directory above it. */
+  /** The ancestor directories of the file, each with a trailing slash. */
   readonly folders: readonly string[];
   readonly isInvalid: boolean;
   readonly assignments: readonly Assignment[];
-  /** The last directory in the source of a Terragrunt unit. */
+  /** For a Terragrunt file, the name of the module that it deploys: the last directory in its `source`. */
   readonly module: string | undefined;
 }
 
-/** What every spelling of a name contains. */
+/**
+ * The stem of a name: its last segment, normalized so that it matches any spelling, such as `max-poll` or `MAX_POLL`.
+ */
 const findStem = (name: string): string => normalizeSettingName(name.split('.').at(-1) ?? '');
 
 async function readCandidate(file: string, text: string, { parse }: Repository): Promise<Candidate> {
@@ -43,7 +47,10 @@ async function readCandidate(file: string, text: string, { parse }: Repository):
 
 const removeRegion = (stage: string): string => stage.replace(/[-_].*/, '');
 
-/** The stage in a path. A directory that also contains the variable, such as `~/dev`, is none. */
+/**
+ * The deployment stage that a file's path names, such as `prod`. Directories shared with `declaring`, the file that
+ * declares the variable, are ignored: a checkout under `~/dev` is not the dev stage.
+ */
 function findPathStage(file: string, declaring: string): string | undefined {
   const shared = declaring.split('/');
   const directories = file.split('/').filter((part, index) => part !== shared[index]);
@@ -73,13 +80,16 @@ function listApplicable(
   });
 }
 
-/** A value that cannot be read, such as a secret, counts as different. */
+/**
+ * Whether an assignment differs from the variable's default. An unreadable value, such as a secret, counts as
+ * different.
+ */
 function differs(
   { name, value }: Assignment,
   { kind, path, text }: VariableDefault,
   all: readonly Assignment[],
 ): boolean {
-  // The entry of the ConfigMap is compared instead.
+  // Ignore a reference to a ConfigMap key if a ConfigMap's `data` assigns the variable. That entry is compared instead.
   if (textOf(at(value, 'configMapKeyRef', 'key')) === name && all.some(({ context }) => context === 'data'))
     return false;
   const leaf = path.reduce(
@@ -94,7 +104,10 @@ function differs(
   return assigned !== undefined && (passed === name ? fallback : assigned)?.toLowerCase() !== text?.toLowerCase();
 }
 
-/** An invalid file may assign any environment variable or Terragrunt input that it names. */
+/**
+ * Finds the first line that names the variable in a file that could not be parsed. Such a file may assign any
+ * environment variable or Terragrunt input that it names.
+ */
 function findMention({ file, text, isInvalid }: Candidate, { kind, name }: VariableDefault): Node[] {
   if (!isInvalid || !(kind === 'terraform' ? file.endsWith('.hcl') : /^[A-Z\d_]+$/.test(name))) return [];
   const lines = removeComments(text).split('\n');
