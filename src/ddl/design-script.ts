@@ -48,8 +48,8 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   const keys = tables.flatMap((table) => builders[table.spec.role].schedule?.(plan, table) ?? []);
   const context = { plan, sql, log: offsets && describeLog(offsets), keys, pause: pauseLimit(plan, handlerSeconds) };
   const outboxes = tables.filter(({ spec }) => spec.role === 'outbox');
-  const own = tables.filter((table) => !outboxes.includes(table));
-  const consumer = hasConsumer ? buildConsumer(context, own, upgrade) : [];
+  const consumerTables = tables.filter((table) => !outboxes.includes(table));
+  const consumer = hasConsumer ? buildConsumer(context, consumerTables, upgrade) : [];
   const parts = [...consumer, ...buildTables(context, outboxes)].map((part) =>
     upgrade ? { ...part, setup: part.upgrade ?? [] } : part,
   );
@@ -58,7 +58,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     ...(hasConsumer ? describeDefaultInterval(plan) : []),
     ...describeSetup(plan, side && [side]),
   ];
-  if (own.some(({ spec }) => cleanupOf(profile, spec) === 'ttl'))
+  if (consumerTables.some(({ spec }) => cleanupOf(profile, spec) === 'ttl'))
     notes.push('This database has no TTL, so keys are deleted in batches.');
   if (consumer.length === 0 && hasConsumer) {
     notes.push(

@@ -37,8 +37,8 @@ export type CheckResult = FleetRow;
 export async function check(plan: Plan, { budgets = [], baseline, failOn }: CheckOptions = {}): Promise<CheckResult> {
   if (failOn !== undefined) requireOneOf('failOn', failOn, failOnLevels);
   const { BudgetParser, buildFleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
-  const book = new BudgetParser();
-  const given = book.parseStatements(
+  const parser = new BudgetParser();
+  const given = parser.parseStatements(
     budgets.map((budget, index) => ({
       ...(typeof budget === 'string' ? { expression: budget } : budget),
       origin: { kind: 'program' },
@@ -46,12 +46,12 @@ export async function check(plan: Plan, { budgets = [], baseline, failOn }: Chec
     })),
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
-  const all = [...given, ...book.parseProfile(plan.profile, undefined)];
+  const all = [...given, ...parser.parseProfile(plan.profile, undefined)];
   const judged = judgeWithFixes(
     plan,
     all,
     base === undefined ? noBaseline : { kind: 'plan', ...base },
-    book.listReplaced(plan.profile),
+    parser.listReplaced(plan.profile),
   );
   const options = { policy: choosePolicy(failOn), fill: fillRounded };
   return buildFleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);

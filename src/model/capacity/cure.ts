@@ -29,7 +29,7 @@ export const toValues = (option: Option): Values =>
 /** A correction is offered only if the timeout is then at least this multiple of the time that it must cover. */
 const leastMargin = 1.1;
 
-function hasRoom(context: DesignContext, { rule, input }: Deadline): boolean {
+function hasMargin(context: DesignContext, { rule, input }: Deadline): boolean {
   const read = readerOf(context);
   const same = listDeadlines(context.profile).filter(
     (each) => each.rule === rule && (each.input === input || each.span !== 'run.time'),
@@ -50,7 +50,7 @@ function* findOptions(context: DesignContext, steps = mostSteps): Generator<Opti
   if (overrun === undefined || steps === 0) return;
   for (const first of proposeCorrections(context, overrun)) {
     const next = evaluateWith(context.profile, toValues(first));
-    const [rest] = hasRoom(next, overrun) ? findOptions(next, steps - 1) : [];
+    const [rest] = hasMargin(next, overrun) ? findOptions(next, steps - 1) : [];
     if (rest !== undefined)
       yield [...first.filter(({ input }) => rest.every((later) => later.input !== input)), ...rest];
   }
@@ -97,14 +97,14 @@ export function countDuplicates(
   const before = evaluateProfile(profile).read;
   const after = evaluateProfile(withValues(profile, toValues(option))).read;
   const pairs = counts ?? causeFigures.filter((ids) => ids.some((id) => before(id) > (after(id) || 0)));
-  const add = (read: FigureReader, side: 0 | 1): number =>
-    [...new Set(pairs.map((ids) => ids[side]))].reduce((sum, id) => sum + (read(id ?? '') || 0), 0);
-  const side = add(before, 0) > 0 ? 0 : 1;
-  if (add(before, side) === 0) return undefined;
-  const now = add(before, side);
+  const add = (read: FigureReader, caseIndex: 0 | 1): number =>
+    [...new Set(pairs.map((ids) => ids[caseIndex]))].reduce((sum, id) => sum + (read(id ?? '') || 0), 0);
+  const caseIndex = add(before, 0) > 0 ? 0 : 1;
+  if (add(before, caseIndex) === 0) return undefined;
+  const now = add(before, caseIndex);
   // Retries without a limit repeat as much as the handlers can run, so without their capacity there is no count.
   const isCounted = before('duplicates.ceiling') > 0 ? now < Infinity : now <= mostRepeats * before('traffic.perDay');
-  return { case: side === 0 ? 'mean' : 'worst', ...(isCounted && { before: now }), after: add(after, side) };
+  return { case: caseIndex === 0 ? 'mean' : 'worst', ...(isCounted && { before: now }), after: add(after, caseIndex) };
 }
 
 export const describeOverrun = (context: DesignContext, { problem, consequence }: Deadline): string =>

@@ -52,8 +52,12 @@ export function leftFigures(passing: Coverage): { readonly hop1Left: string; rea
   return {
     hop1Left: publish.every((passage) => passage === 'all')
       ? 'duplicates.hop1'
-      : sum([left('producerRetry', passing), left('upstreamResend', passing), left('outboxRelay', passing)]),
-    hop2Left: left('redelivery', passing),
+      : sum([
+          expressRemaining('producerRetry', passing),
+          expressRemaining('upstreamResend', passing),
+          expressRemaining('outboxRelay', passing),
+        ]),
+    hop2Left: expressRemaining('redelivery', passing),
   };
 }
 
@@ -61,7 +65,7 @@ export function leftFigures(passing: Coverage): { readonly hop1Left: string; rea
  * Builds the formula for the duplicates per day of one cause that reach the effect. All of them count if their maximum
  * delay exceeds the longest window. An unknown delay is assumed to be within that window.
  */
-function left(cause: keyof Coverage, passing: Coverage): string {
+function expressRemaining(cause: keyof Coverage, passing: Coverage): string {
   const passage = passing[cause];
   if (passage === 'all') return duplicateCauses[cause].count;
   if (passage === 'none') return '0';

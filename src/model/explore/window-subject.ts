@@ -13,11 +13,11 @@ import { followsWindow } from '../tables/shared-window.ts';
  * @param points the combinations of input values at which to test the planner's choice
  */
 export function selectWindowSubject(profile: Profile, points: readonly Values[]): Profile {
-  const isIdle = (values: Values): boolean => {
+  const ignoresWindow = (values: Values): boolean => {
     if (values['inbox.window'] === undefined || publishesOnly(profile) || profile.inputs.has('design')) return false;
     const { context, choice } = reconfigure(profile, values);
     const isUsed = usesWindow(choice.selected) || (hasDedupTable(choice.selected) && followsWindow(context.profile));
     return !isUsed && canRun(context, findPlainInbox(profile));
   };
-  return points.some(isIdle) ? withValues(profile, { design: 'inbox-table' }) : profile;
+  return points.some(ignoresWindow) ? withValues(profile, { design: 'inbox-table' }) : profile;
 }

@@ -23,7 +23,7 @@ import { compareDesigns } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
 
 /** The headline figures that are 0 for a design that stores nothing. */
-const ofState: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
+const stateFigureIds: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
 
 /**
  * Returns the headline figures, and adds numbers for two cases that a report describes in words: zeros for a design
@@ -36,7 +36,7 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
     results[id] = { label, unit, ...figure };
   };
   if (design.tables.length === 0 && findKeyPlace(source.profile, design) === undefined)
-    for (const id of ofState) add(id, { value: 0, metrics: [] });
+    for (const id of stateFigureIds) add(id, { value: 0, metrics: [] });
   const data = source.figures.get('provision.dataBytes');
   if (results.size === undefined && data !== undefined && keepsKeysInOwnRows(source.profile, design)) {
     const isYearly = lacksRowRetention(source.profile, design);

@@ -90,13 +90,13 @@ export const loadRules: readonly Rule[] = [
       const { profile, value } = context;
       const size = findCacheMetric(context);
       if (size === undefined || (value(size) ?? 0) <= largestCache) return undefined;
-      const least = (value('window.required') || Infinity) * (1 + constants.windowMargin.value);
-      const most =
+      const shortestWindow = (value('window.required') || Infinity) * (1 + constants.windowMargin.value);
+      const longestWindow =
         ((value('window.requested') ?? 0) * largestCache) / (value(size) ?? Infinity) / (1 + defaultHeadroom);
       // A peak can last for the whole of a window shorter than a day, so size such a window at the peak rate.
       const peak = quantity(profile, 'workload.peakFactor') ?? 1;
       const window = shorterWindows.find(
-        (length) => length >= least && length * (length < constants.oneDay.value ? peak : 1) <= most,
+        (length) => length >= shortestWindow && length * (length < constants.oneDay.value ? peak : 1) <= longestWindow,
       );
       return {
         message: `Keys for {window.requested} need {${size}} of RAM.`,

@@ -12,11 +12,11 @@ export const producerRules: readonly Rule[] = [
     why: 'Idempotence removes retries within one producer session. It does not cover producer restarts or consumer redeliveries.',
     check: ({ profile, value }) => {
       if (toleratesDuplicates(profile) || reliesOn(profile) !== 'idempotent-producer') return undefined;
-      const above =
+      const resendClause =
         (value('duplicates.upstreamResend') ?? 0) > 0 ? ', upstream resends ({duplicates.upstreamResend})' : '';
       return {
-        message: `The idempotent producer does not provide exactly-once processing. It misses consumer-side duplicates ({duplicates.hop2})${above} and resends after a producer restart.`,
-        figures: ['duplicates.hop2', ...(above === '' ? [] : (['duplicates.upstreamResend'] as const))],
+        message: `The idempotent producer does not provide exactly-once processing. It misses consumer-side duplicates ({duplicates.hop2})${resendClause} and resends after a producer restart.`,
+        figures: ['duplicates.hop2', ...(resendClause === '' ? [] : (['duplicates.upstreamResend'] as const))],
         advice: 'Keep idempotence enabled, and also deduplicate in the target database.',
       };
     },

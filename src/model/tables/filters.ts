@@ -5,7 +5,8 @@ import { sections } from '../formula/sections.ts';
  * Builds the formula for the messages lost per day to false positives. Keys expire by rotating filters, one per period
  * (a generation). A lookup queries all of them, so their error rates add up.
  */
-const inEach = (errorRate: string): string => `capped(either(memory.generations, 1) * ${errorRate}) * traffic.perDay`;
+const expressLostPerDay = (errorRate: string): string =>
+  `capped(either(memory.generations, 1) * ${errorRate}) * traffic.perDay`;
 
 /** Formulas for Bloom and cuckoo filters, which are small but mistake some new messages for duplicates. */
 export const filters = cite(sections.filters, {
@@ -43,7 +44,7 @@ export const filters = cite(sections.filters, {
   'bloom.lostPerDay': {
     label: 'messages lost to Bloom filter false positives',
     unit: 'msg/day',
-    expression: inEach('bloom.errorRate'),
+    expression: expressLostPerDay('bloom.errorRate'),
     note: 'New messages that a full filter reports as seen. They are never processed.',
   },
   'cuckoo.errorRate': {
@@ -61,7 +62,7 @@ export const filters = cite(sections.filters, {
   'cuckoo.lostPerDay': {
     label: 'messages lost to cuckoo filter false positives',
     unit: 'msg/day',
-    expression: inEach('cuckoo.errorRate'),
+    expression: expressLostPerDay('cuckoo.errorRate'),
     note: 'New messages that the filter reports as seen. They are never processed.',
   },
   'observed.falsePositiveRatio': {

@@ -58,13 +58,13 @@ const functionNames: Readonly<Record<string, string>> = { log: 'ln', align8: 'pa
  */
 export function printTerm(whole: Term, identify?: (operand: Operand) => Text | undefined): readonly Inline[] {
   const digits = countDigits(whole);
-  const print = (term: Term, least: number): readonly Inline[] => {
+  const print = (term: Term, minimumRank: number): readonly Inline[] => {
     if ('operand' in term) {
       const number = printOperand(term.operand, digits);
       const words = identify?.(term.operand);
       const named = words === undefined ? [number] : [number, ' (', words, ')'].flat();
       // A duration such as 1 h 30 min reads as a sum, so it needs parentheses in a product or quotient.
-      return least > 1 && / \d/.test(number.stated) ? ['(', ...named, ')'] : named;
+      return minimumRank > 1 && / \d/.test(number.stated) ? ['(', ...named, ')'] : named;
     }
     const { operator, terms } = term;
     const join = (separator: string, left: number, right: number): readonly Inline[] =>
@@ -74,7 +74,7 @@ export function printTerm(whole: Term, identify?: (operand: Operand) => Text | u
     const [sign, rank = 0] = infix[operator] ?? [];
     if (sign === undefined) return [`${functionNames[operator] ?? operator}(`, ...join(', ', 0, 0), ')'];
     const parts = join(` ${sign} `, rank, '+*'.includes(operator) ? rank : rank + 1);
-    return rank < least ? ['(', ...parts, ')'] : parts;
+    return rank < minimumRank ? ['(', ...parts, ')'] : parts;
   };
   return print(whole, 1);
 }

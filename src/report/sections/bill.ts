@@ -43,12 +43,14 @@ function nameNodes({ profile, provisioning }: Plan, placement: string): string {
 /**
  * The utilization from which a resource determines the instance size: half the instance would exceed the usual target.
  */
-const decidingUse = 0.35;
+const limitingUtilization = 0.35;
 
 /** A remark for an instance that is sized by I/O, which would otherwise look too large for the vCPUs that it needs. */
 function explainSize({ provisioning }: Plan): string | undefined {
   const { cpu = 0, iops = 0, bandwidth = 0 } = provisioning.designs.find(({ selected }) => selected)?.utilization ?? {};
-  return cpu < decidingUse && Math.max(iops, bandwidth) >= decidingUse ? 'The I/O decides the instance.' : undefined;
+  return cpu < limitingUtilization && Math.max(iops, bandwidth) >= limitingUtilization
+    ? 'The I/O decides the instance.'
+    : undefined;
 }
 
 /** Describes the bill for the instances, and then the design's price: its share of that bill, or what it adds to it. */

@@ -39,7 +39,7 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
       paths.every((path) => isInside(path, directory)) && paths.some((path) => hasCounterpart(path, directory)),
   );
   if (head !== undefined) return { base, head };
-  const other = findMembers([base], [], io).members.find(({ name }) => readUnpaired(name, cwd) !== undefined);
+  const other = findMembers([base], [], io).members.find(({ name }) => readProfileIdentity(name, cwd) !== undefined);
   if (other === undefined) return { base, head: cwd };
   throw new InputError([
     {
@@ -53,7 +53,7 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
 }
 
 /** Reads the name that a profile gives itself. Returns undefined if the file is unreadable or is not a profile. */
-function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {
+function readProfileIdentity(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {
   try {
     const text = readProfile(file, cwd);
     return isProfile(text) ? { name: readProfileName(text) } : undefined;
@@ -65,7 +65,7 @@ function readUnpaired(file: string, cwd: string): Pick<UnpairedProfile, 'name'> 
 
 /** Whether a file was a profile in the baseline, even an invalid one. */
 export const wasProfile = (name: string, { base, head }: DirectoryPair, cwd: string): boolean =>
-  readUnpaired(movePath(resolve(cwd, name), head, base) ?? name, cwd) !== undefined;
+  readProfileIdentity(movePath(resolve(cwd, name), head, base) ?? name, cwd) !== undefined;
 
 /** The files that the operands select in the baseline and that no longer exist, under the names that they had. */
 export function listRemovedFiles({ base, head }: DirectoryPair, operands: readonly string[], io: Io): string[] {
@@ -92,10 +92,10 @@ export function findRenames(
   const toBase = (path: string): string | undefined => movePath(path, directories.head, directories.base);
   const isNew = (path: string): boolean => !existsSync(toBase(path) ?? path);
   const selected = profiles.map((name) => resolve(io.cwd, name));
-  const checked = selected.filter(isNew);
-  if (checked.length === 0) return new Map();
+  const newProfiles = selected.filter(isNew);
+  if (newProfiles.length === 0) return new Map();
   // An operand that names one file selects nothing that was removed, so its directory is searched too.
-  const folders = [...new Set(checked.map((path) => dirname(path)))];
+  const folders = [...new Set(newProfiles.map((path) => dirname(path)))];
   const listFolder = (folder: string): readonly string[] =>
     existsSync(folder) ? readdirSync(folder).filter((name) => /\.(?:ya?ml|json)$/.test(name)) : [];
   const nearby = folders.flatMap((folder) =>
@@ -107,16 +107,18 @@ export function findRenames(
   ];
   const describe = (paths: readonly string[], locate: (path: string) => string): readonly UnpairedProfile[] =>
     [...new Set(paths)].flatMap((path) => {
-      const read = readUnpaired(locate(path), io.cwd);
+      const read = readProfileIdentity(locate(path), io.cwd);
       return read === undefined ? [] : { path, ...read };
     });
-  const added = describe([...checked, ...nearby.filter(isNew)], (path) => path);
+  const added = describe([...newProfiles, ...nearby.filter(isNew)], (path) => path);
   const readEarlier = (paths: readonly string[]): readonly UnpairedProfile[] =>
     describe(paths, (path) => toBase(path) ?? path);
   // A profile has also been renamed if its old file now holds a different profile and a new file has its name.
   const displaced = readEarlier([...selected, ...nearby].filter((path) => existsSync(path))).filter(
     ({ path, name }) =>
-      name !== undefined && added.some((each) => each.name === name) && readUnpaired(path, io.cwd)?.name !== name,
+      name !== undefined &&
+      added.some((each) => each.name === name) &&
+      readProfileIdentity(path, io.cwd)?.name !== name,
   );
   return pairRenames(added, [...readEarlier(removed), ...displaced]);
 }
