@@ -60,7 +60,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
   const table = sql.qualify('consumer_position');
   const { logId } = listLogTypes(sql, log);
   const { layout } = log.offsets;
-  // Progress serves only the cleanup of keys.
+  // The progress column, the time up to which a partition has been consumed, is needed only to expire dedup keys.
   const columns = layout.columns.filter(({ use }) => keys !== undefined || use !== 'progress');
   const [start, resume] = [defineStart(sql, log, keys), defineResume(sql, log)];
   const routines = [start, resume].map(sql.routine);

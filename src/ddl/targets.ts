@@ -13,7 +13,7 @@ import { findOwningLibrary } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
 import type { DdlOptions, Side } from './schema.ts';
 
-/** What a design can be printed for. `steps` is the handler steps in words. */
+/** The stores that `ddl` can print code for. `steps` describes the handler's steps in prose instead of code. */
 export const ddlTargets = ['postgres', 'mysql', 'redis', 'mongodb', 'dynamodb', 'steps'] as const;
 
 export type DdlTarget = (typeof ddlTargets)[number];
@@ -21,14 +21,17 @@ export type DdlTarget = (typeof ddlTargets)[number];
 export const isDialect = (target: DdlTarget): target is 'postgres' | 'mysql' =>
   target === 'postgres' || target === 'mysql';
 
-/** The store of one side in the profile. Without a dedup store, the state is in the database of the effect. */
+/**
+ * The name of the store that holds the producer's outbox or the consumer's dedup state. It defaults to the dedup store,
+ * and then to the database of the effect.
+ */
 function readStoreName({ profile: { inputs } }: Plan, side: Side): string | undefined {
   const own = side === 'producer' ? inputs.get('outbox.store') : undefined;
   const name = (own ?? inputs.get('inbox.store') ?? inputs.get('effect.system'))?.value;
   return typeof name === 'string' ? name : undefined;
 }
 
-/** The stores without SQL that have code for each role. The others get the handler steps in words. */
+/** For each table role, the non-SQL stores that code can be printed for. Other stores fall back to `steps`. */
 const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
   keys: ['redis', 'mongodb', 'dynamodb'],
   claims: ['redis', 'mongodb', 'dynamodb'],
@@ -38,7 +41,7 @@ const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
   outbox: [],
 };
 
-/** The steps in that code. A role that gains another step is given in words until it is listed here. */
+/** The handler steps that the non-SQL code implements. A table that needs any other step falls back to `steps`. */
 const codedSteps: ReadonlySet<Step> = new Set(['insert-key', 'claim-key', 'complete-claim', 'advance-offset']);
 
 function hasCode(plan: Plan, target: DdlTarget, side: Side): boolean {
@@ -57,7 +60,10 @@ export function chooseTarget(plan: Plan, requested: DdlTarget | undefined, side:
   return hasCode(plan, target, side) ? target : 'steps';
 }
 
-/** A script is often piped into a client, so it must not turn into words because a store was left out. */
+/**
+ * Rejects a run in which neither `--for` nor the profile names a store. The output is often piped into a database
+ * client, so it must not silently fall back to prose.
+ */
 export function requireStore(plan: Plan, requested: DdlTarget | undefined, { short }: DdlOptions): void {
   if (requested !== undefined || plan.profile.inputs.has('inbox.store')) return;
   if (findEngine(readStoreName(plan, 'consumer')) !== undefined) return;
@@ -77,7 +83,7 @@ export function requireStore(plan: Plan, requested: DdlTarget | undefined, { sho
   ]);
 }
 
-/** Says why the tables of a design come in words although that was not requested. */
+/** Explains why the output describes the handler in prose although `--for steps` was not requested. */
 export function explainSteps(plan: Plan, requested: DdlTarget | undefined): readonly string[] {
   if (requested === 'steps' || findOwningLibrary(plan.profile) || chooseTarget(plan, requested, 'consumer') !== 'steps')
     return [];

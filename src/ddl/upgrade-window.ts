@@ -1,3 +1,4 @@
+// Keeps `ddl --upgrade` from changing the dedup window of an installed schema, unless the user states a new window.
 import { InputError } from '../errors/input-error.ts';
 import { isExplicit } from '../model/inputs.ts';
 import type { Cleanup, Dialect, RoutineSql } from './dialect.ts';
@@ -11,10 +12,16 @@ export const copyAdvice = 'See "Upgrade by copying" in the dedup-planner manual.
 export const nameWindowInput = ({ spec }: SqlTable): 'inbox.shortWindow.length' | 'inbox.window' =>
   spec.role === 'dedup-table' ? 'inbox.shortWindow.length' : 'inbox.window';
 
-/** Any other window is calculated, and an earlier release may have calculated another from the same arguments. */
+/**
+ * Whether the user set the window. If not, an upgrade keeps the installed one, because the release that installed it
+ * may have calculated a different window from the same arguments.
+ */
 export const statesWindow = (table: SqlTable): boolean => isExplicit(table.context.profile, nameWindowInput(table));
 
-/** @throws InputError unless the window is stated. Without SQL, the installed one is known only to the deployed code. */
+/**
+ * Throws an InputError unless the user set the window. This is for non-SQL stores, where the installed window exists
+ * only in the deployed code and an upgrade cannot read it.
+ */
 export function requireStatedWindow(table: SqlTable): void {
   if (statesWindow(table)) return;
   const input = nameWindowInput(table);
@@ -39,7 +46,10 @@ const fromRoutine = (sql: Dialect, keys: KeyTable): string =>
 export const selectWindow = (sql: Dialect, keys: KeyTable): string =>
   `(SELECT CASE WHEN count(*) = 1 THEN min(${sql.windowInRoutine}) END\n    ${fromRoutine(sql, keys)})`;
 
-/** The cleanup of 0.1.0 also deletes the keys of dead letters. Up to 0.5.0, a drop blocks writers during a backup. */
+/**
+ * An SQL condition that is true if the installed routine has one of two known bugs: the cleanup of release 0.1.0
+ * deletes the keys of dead letters, and the partition drop of releases up to 0.5.0 blocks writers during a backup.
+ */
 const isOutdated = (sql: Dialect, keys: KeyTable): string =>
   `NOT EXISTS (SELECT 1 ${fromRoutine(sql, keys)}
     AND routine_definition LIKE '%${keys.cleanup.kind === 'partitions' ? 'pg_locks' : 'dead_record'}%')`;
@@ -54,7 +64,7 @@ export function upgradeCleanup(sql: Dialect, keys: KeyTable, cleanup: Cleanup): 
   return [sql.rebuildCleanup(cleanup, selectWindow(sql, keys), isOutdated(sql, keys))];
 }
 
-/** The same for the routine that drops partitions. */
+/** Like `upgradeCleanup`, for the routine that drops partitions. `create` is the SQL that creates that routine. */
 export function upgradeDrop(sql: Dialect, keys: KeyTable, create: string): readonly string[] {
   if (keys.keepsWindow !== true) return sql.replaceRoutine(create);
   const { rebuildDrop } = sql.partitions;
@@ -97,7 +107,8 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
 export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): readonly DdlPart[] {
   const [first] = tables;
   if (first === undefined) return [];
-  // One stated window would merge the two dedup tables, which is another layout.
+  // Two dedup tables have different windows. Stating one window would merge them into a single table, so the messages
+  // advise an upgrade by copying instead.
   const hasInput = tables.filter(({ spec }) => spec.role === 'dedup-table').length < 2;
   const input = nameWindowInput(first);
   const upgrade = sql.runOnce({

@@ -1,3 +1,4 @@
+// Explains the failures that a change introduces since its baseline, by searching for edits that remove them.
 import {
   assessProtection,
   type Cause,
@@ -22,6 +23,7 @@ interface Terms extends FleetRowOptions {
   readonly baseline: Counterpart;
 }
 
+/** A candidate fix and the result of planning and checking the profile with it. */
 interface Trial {
   readonly candidate: Candidate;
   readonly result: GateResult;
@@ -29,7 +31,10 @@ interface Trial {
   readonly rules: readonly string[];
 }
 
-/** The rules and the budgets that fail, at least under `--fail-on failure`. */
+/**
+ * The ids of the rules and the expressions of the budgets that fail. The level `failure` always counts, even under a
+ * lenient `--fail-on`, and warnings count if the policy includes them.
+ */
 const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Terms): readonly string[] => [
   ...findings.filter(({ level }) => level === 'failure' || policy.findings.includes(level)).map(({ rule }) => rule),
   ...gate.budgets
@@ -50,7 +55,10 @@ function listNewRules(result: GateResult, terms: Terms): readonly string[] {
     .map(({ rule }) => rule);
 }
 
-/** Undefined if the candidate makes something else fail. Undoing an edit may bring back a failure of the baseline. */
+/**
+ * Plans the profile with a candidate applied. Returns undefined if that causes a new failure. A candidate that only
+ * undoes edits may bring back a finding that the baseline already had.
+ */
 function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
   const planned = plan(candidate.apply(from.plan.profile), unprinted);
   const result = judgeGate(planned, terms.budgets, terms.baseline);
@@ -72,7 +80,8 @@ function findFix(from: GateResult, terms: Terms): Trial | undefined {
   const base = terms.baseline.kind === 'plan' ? terms.baseline : undefined;
   const open = listNewRules(from, terms);
   if (open.length === 0) return undefined;
-  // A saved plan without a protection has inputs that this version cannot plan.
+  // `protection` is absent if the baseline is a saved plan whose inputs this version cannot plan. No reverts to such a
+  // baseline are tried.
   for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
     const trial = tryCandidate(candidate, from, terms);
     if (open.some((rule) => trial?.rules.includes(rule))) return trial;
@@ -80,7 +89,10 @@ function findFix(from: GateResult, terms: Terms): Trial | undefined {
   return undefined;
 }
 
-/** A fix elsewhere does not say which edit of the configuration made it necessary. */
+/**
+ * Finds an alternative to a fix: the edits to configuration files that could be reverted instead, which shows what
+ * caused the failure. Empty if the fix already reverts a setting or changes the same lines.
+ */
 function findUndo({ candidate, rules }: Trial, from: GateResult, base: Profile, terms: Terms): readonly FixStep[] {
   if (candidate.steps.some(({ kind, text }) => kind !== 'set' && text !== undefined)) return [];
   const reverts = listReverts(base, from.plan.profile).filter(({ steps }) =>
@@ -98,7 +110,7 @@ function findUndo({ candidate, rules }: Trial, from: GateResult, base: Profile, 
 /**
  * Groups the new failures of a profile by the fix that removes them. Each fix is checked on top of the earlier ones,
  * against the same baseline and budgets.
- * @param stated the plan before it was judged
+ * @param stated the plan of the changed profile, before the comparison with its baseline and budgets
  */
 export function findCauses(stated: Plan, judged: GateResult, terms: Terms): readonly Cause[] {
   let trials: readonly Trial[] = [];

@@ -1,3 +1,5 @@
+// Lists the edits that might remove a new failure: the fixes that findings propose, and reverts of the user's edits.
+// `base` is the profile of the baseline, and `head` the changed profile.
 import { type Correction, type FixStep, type InputChange, type Plan, restate, toValues } from '../model/index.ts';
 import { inputAt, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
@@ -6,10 +8,13 @@ import { findCausingEdit, listInputChanges, isFromConfigFiles, copyInputs } from
 import { findSettingEdit, printPlace } from './setting-edits.ts';
 import { type Candidate, listSettingReverts, type Reverts } from './setting-reverts.ts';
 
-/** Each one costs a plan. */
+/** With more edits than this, they are not reverted one by one, because each attempt computes a whole plan. */
 const mostSingleReverts = 6;
 
-/** The first fix of each finding. The value of a setting belongs in its file, at the line that was edited if there is one. */
+/**
+ * The first fix that each finding proposes. If an input was read from a configuration file, the step says to change
+ * that file, at the edited line if there is one.
+ */
 function listProposals({ findings, profile }: Plan, base: Profile | undefined): readonly Candidate[] {
   const describe = ({ input: path, value, text }: Correction): Pick<FixStep, 'text' | 'place'> => {
     const origin = profile.inputs.get(path)?.origin;
@@ -20,10 +25,11 @@ function listProposals({ findings, profile }: Plan, base: Profile | undefined): 
     const setting = `${edit.setting} (${place})`;
     if (typeof value !== 'number' || declaration?.kind !== 'quantity')
       return { place, text: `${text} by changing ${setting}` };
-    // The unit of a setting is not known here, but a count has none.
+    // The file may use another unit, such as milliseconds, so durations and sizes are worded as "the equivalent of".
     const hasUnit = declaration.unit === 's' || declaration.unit === 'B';
     const quantity = hasUnit ? `the equivalent of ${printQuantity(value, declaration.unit)}` : String(value);
-    // A variable can have another name and unit than the setting.
+    // If the edit is on another line, it is to a variable that the setting refers to. The variable's name and unit may
+    // differ, so the text gives only the value that the setting must end up with.
     return place === printPlace(origin)
       ? { place, text: `set ${setting} to ${quantity}` }
       : { place, text: `change ${place} so that ${edit.setting} is ${quantity}` };
@@ -43,7 +49,8 @@ function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
   const before = base.inputs.get(path);
   const origin = head.inputs.get(path)?.origin;
   const isAdded = origin?.kind === 'file' && before?.origin.kind !== 'file' && before?.origin.kind !== 'preset';
-  // One spelling of a design can say more than its value, such as how its table is cleaned.
+  // Restore a string as the user wrote it. A design name can imply more than its parsed value, such as a cleanup
+  // method.
   const isWord = typeof before?.value === 'string';
   return before === undefined || isAdded
     ? { kind: 'remove', path, key: nameKey(path, head) }
@@ -55,7 +62,10 @@ function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
       };
 }
 
-/** The edits of the profile, each as a candidate, and all of them as one. Accepted findings and budgets stay as they are. */
+/**
+ * Candidates that revert the edits to the profile: one for each edit, and one for all of them. Edits to `accept` and
+ * `budgets` are never reverted.
+ */
 function listProfileReverts(base: Profile, head: Profile): Reverts {
   const changes = listInputChanges(base, head).filter(
     (change) => change.path !== 'accept' && change.path !== 'budgets' && !isFromConfigFiles(change),
@@ -64,7 +74,7 @@ function listProfileReverts(base: Profile, head: Profile): Reverts {
   const edits = written.filter((edit) => findCausingEdit(edit, written) === undefined);
   const implied = changes.filter(({ isEdit }) => !isEdit);
   const revert = (undone: readonly InputChange[]): Candidate => {
-    // A choice, such as a system, brings its own defaults.
+    // Changing a choice, such as a system, also changes defaults, so those must be reverted with it.
     const hasChoice = undone.some((edit) => typeof (edit.head ?? edit.base)?.value === 'string');
     const led = written.filter((edit) => findCausingEdit(edit, undone) !== undefined);
     const paths = [...undone, ...led, ...(hasChoice || undone === edits ? implied : [])].map(({ path }) => path);
@@ -92,7 +102,10 @@ export function listReverts(base: Profile, head: Profile): readonly Candidate[] 
   ];
 }
 
-/** The least work first: a new number, then what the service already runs, then another design or store. */
+/**
+ * All candidates, the least work first: fixes that only change a number, then reverts to the baseline, then other fixes
+ * such as a different design or store.
+ */
 export function listCandidates(plan: Plan, base: Profile | undefined): readonly Candidate[] {
   const proposals = listProposals(plan, base);
   const numeric = proposals.filter(({ steps }) => steps.every(({ value }) => typeof value === 'number'));

@@ -1,11 +1,15 @@
 import { goTo } from './navigation.ts';
 import type { Changes } from './replan.ts';
 
-/** Lets the controls under "Decide" set their inputs. Every plan replaces them, so the document listens in their place. */
+/**
+ * Lets the buttons and forms in the plan's "Decide" section set inputs. They are re-rendered with every new plan, so
+ * the listeners are attached to the document.
+ */
 export function takeAnswers(change: (values: Changes) => void): void {
   const answer = (control: Element, values: Changes): void => {
     change(values);
-    // The control that had the focus is gone, unless its value was invalid.
+    // A new plan removes the focused control, so focus moves to the result. After an invalid value the control remains,
+    // and focus moves to the input's field.
     goTo(control.isConnected ? `input-${[...values.keys()].join()}` : 'answer');
   };
   document.addEventListener('click', ({ target }) => {

@@ -18,12 +18,16 @@ export function listSystemsNamed(
   ];
 }
 
-/** The store that a word spells, such as `pg`. A product keeps its name, which tells it from the database. */
+/**
+ * The id of the store for which a word is just another spelling, such as `pg` for `postgres`. The name of a product
+ * that is based on a store is not resolved, so that it stays distinct from that store.
+ */
 export function findSpelledStore(word: string): string | undefined {
   const spellings = listMeanings(word).filter(({ name }) => name === undefined);
   return listSystemsNamed(word, spellings).find((id) => findStore(id));
 }
 
+/** The entry for a name that can mean several systems in this role, so that the user must be asked which one. */
 export const findQuestion = (name: string, role: Role): SystemName | undefined =>
   listMeanings(name).find(({ question }) => question?.role === role);
 
@@ -31,6 +35,7 @@ export const findQuestion = (name: string, role: Role): SystemName | undefined =
 export interface Assignment {
   readonly path: string;
   readonly text: string;
+  /** The id of the product that the user named, if `text` was replaced with the id of the underlying system. */
   readonly alias?: string;
 }
 

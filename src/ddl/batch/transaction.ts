@@ -12,6 +12,7 @@ export interface BatchDesign {
   readonly advance?: WrittenStatement;
 }
 
+/** Notes on which messages of a batch belong in this table, if it does not take all of them. */
 function describeMembers({ table, spec, resendableOnly }: KeyTable): readonly string[] {
   if (resendableOnly === true)
     return ['Leave out messages that upstream cannot resend, unless you use retry topics. They count as new.'];

@@ -28,7 +28,10 @@ export const selectCheckTime = (sql: Dialect, side: Side): HealthColumn => ({
   sql: printNow(sql),
 });
 
-/** A partition that has never reported counts from 1970. */
+/**
+ * The seconds since the time up to which the slowest partition has been consumed (`consumed_until`). While any
+ * partition lacks that time, the age counts from 1970.
+ */
 export const selectProgressAge = (sql: Dialect): HealthColumn => ({
   name: 'progress_age_seconds',
   sql: `${printNow(sql)} - coalesce(${sql.health.epoch(selectProgress(sql.qualify('consumer_position')))}, 0)`,
@@ -36,13 +39,17 @@ export const selectProgressAge = (sql: Dialect): HealthColumn => ({
 
 const mostDeadLetters = 1000;
 
-/** A bad release of a producer can dead-letter every record, so the count stops at a limit. */
+/**
+ * Counts dead letters up to a limit, so that the query stays cheap even if a faulty producer dead-letters every record.
+ */
 export const selectDeadLetters = ({ qualify }: Dialect): HealthColumn => ({
   name: 'dead_letters',
   sql: `(SELECT count(*) FROM (SELECT 1 FROM ${qualify('dead_record')} LIMIT ${mostDeadLetters}) counted)`,
 });
 
-/** A dead letter retains its key, so it would look like a cleanup that has stopped. */
+/**
+ * A condition that excludes the keys of dead letters. Cleanup retains them, so they would look like a stalled cleanup.
+ */
 function skipDeadLetters({ qualify }: Dialect, { table, layout }: GrowingTable): string {
   const matches = layout.primaryKey.map(({ name }) => `dead.${name} = ${table}.${name}`).join(' AND ');
   return `NOT EXISTS (SELECT 1 FROM ${qualify('dead_record')} dead WHERE ${matches})`;
@@ -70,9 +77,9 @@ export const selectBytes = ({ health }: Dialect, name: string, tables: readonly 
   sql: tables.map((table) => health.measureBytes(table.table, findPartitioning(table))).join('\n    + '),
 });
 
-/** The rows that a sample of the insert rate reads at the planned rate. */
+/** The sampled time span, from 1 to 60 s, is chosen to contain about this many rows at the planned insert rate. */
 const sampledRows = 10_000;
-/** The transactions of newer rows may still be open. */
+/** The sample ends this many seconds ago, because newer rows may not be committed yet. */
 const commitSeconds = 30;
 
 function sampleInserts(sql: Dialect, table: GrowingTable, plannedPerSecond: number): string | undefined {
@@ -98,7 +105,10 @@ function printInserts(sql: Dialect, table: GrowingTable, plannedPerSecond: numbe
     WHERE starts + ${by.lengthSeconds} <= ${printNow(sql)} ORDER BY starts DESC LIMIT 1), 0)`;
 }
 
-/** A counter where the database keeps one, or else a rate. */
+/**
+ * The inserts into the tables: a cumulative counter if the database keeps one and no table is partitioned, or else a
+ * rate.
+ */
 export function selectInserts(
   sql: Dialect,
   name: string,
@@ -111,7 +121,10 @@ export function selectInserts(
   return { name: `${name}_inserts_${isCounter ? 'total' : 'per_second'}`, sql: terms.join('\n    + '), isCounter };
 }
 
-/** An event with a wrong time can create a partition far ahead, which is no help for tomorrow. */
+/**
+ * Counts the partitions that exist for the next `by.ahead` periods. Later ones are excluded: an event with a wrong time
+ * can create a partition far ahead, which would hide that the next one is missing.
+ */
 export const selectFuturePartitions = (sql: Dialect, { table }: GrowingTable, by: PartitionedBy): HealthColumn => ({
   name: `${table}_future_partitions`,
   sql: `(SELECT count(*) FROM ${sql.health.listPartitions(table, by)}
@@ -128,7 +141,10 @@ export function selectOutboxAge(sql: Dialect, { table, context }: GrowingTable):
   };
 }
 
-/** Open claims have no index, so only those that passed the limit this recently are counted. */
+/**
+ * Incomplete claims have no index of their own, so the query scans a bounded time range: the claims whose age exceeded
+ * `ageSeconds` within this many seconds.
+ */
 const claimRangeSeconds = 120;
 
 export function selectStuckClaims(sql: Dialect, table: GrowingTable, ageSeconds: number): HealthColumn | undefined {

@@ -5,10 +5,13 @@ import { allDelays } from './delays.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
-/** A dedup window cannot outlast the sender's key lifetime. */
+/** An expression that caps a dedup window at the time for which the sender reuses a message's key. */
 const whileSent = (window: string): string => `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
 
-/** The replayed messages that arrive after a window. New traffic slows a replay, which delays its later messages further. */
+/**
+ * An expression for the number of replayed messages that arrive after their keys have expired from a dedup window. New
+ * traffic slows a replay, which delays its later messages further.
+ */
 export const replayedBeyond = (memory: string): string =>
   `(horizon.replay > ${memory} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${memory}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
 
@@ -108,7 +111,7 @@ export const retentionInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** Messages that the broker has deleted can be neither replayed nor delivered. */
+/** How long the source retains messages, and how many are lost if a consumer outage lasts longer. */
 export const logRetention = {
   'retention.effective': {
     label: 'source retention',

@@ -1,3 +1,5 @@
+// Computes how often a queue redelivers a message whose processing outlasts its visibility timeout, called a lease in
+// ids. Times are in seconds, and NaN means unknown or not applicable.
 import {
   choice,
   readOptionalChoice,
@@ -70,6 +72,7 @@ export function waitsForKey(profile: Profile): boolean {
   );
 }
 
+/** The inputs that determine which delivery of a message is finally acknowledged. */
 const settlingPaths = [
   ...keyPaths,
   ...intervalPaths,
@@ -78,14 +81,19 @@ const settlingPaths = [
   ...timeToAckPaths,
 ] as const;
 
-/** Whether a late acknowledgement still counts. The receipt stays valid if no other consumer can take the message. */
+/**
+ * Whether the broker accepts an acknowledgement after the timeout. With `until-redelivered`, it does so only if no
+ * other consumer can receive the message in the meantime.
+ */
 export function lateCounts(profile: Profile): boolean {
-  // The timeout of a push ends its request.
+  // With push delivery, the timeout ends the request, so no late acknowledgement can follow. Only a preset or the user
+  // (precedence 2 or more) can state otherwise.
   if (flag(profile, 'source.pushes') === true && precedenceOf(profile, 'source.lateAcknowledgement') < 2) return false;
   const late = readOptionalChoice(profile, 'source.lateAcknowledgement') ?? 'counts';
   return late === 'counts' || (late === 'until-redelivered' && receivers(profile) <= 1);
 }
 
+/** The number of unacknowledged messages that all instances together can hold. */
 const receivers = (profile: Profile): number =>
   (quantity(profile, 'consumer.instances') ?? Number.NaN) * bufferOf(profile);
 
@@ -94,14 +102,18 @@ function begun(profile: Profile, work: number | undefined): number {
   const intervals = listDeliveryTimeouts(profile);
   if (work === undefined || intervals.length === 0) return Number.NaN;
   const held = computeTimeToAck(profile, work);
-  // If every message is late, the waiting deliveries occupy the handlers, and nothing says that they finish in time.
+  // Waiting for the key helps only if slow messages are the exception. If every message is late, the blocked
+  // redeliveries occupy the handlers and may time out themselves.
   const isRare = work === readSlowProcessingTime(profile) && work !== quantity(profile, 'consumer.workTime');
   return lateCounts(profile) || (isRare && waitsForKey(profile))
     ? countDeliveriesWithin(listDeliveryGaps(profile), held)
     : findFirstLongEnough(intervals, held);
 }
 
-/** The same with the delivery limit. Concurrent deliveries cannot exceed what all instances can hold. */
+/**
+ * The deliveries until a message is acknowledged, capped by the delivery limit. If late acknowledgements are accepted,
+ * the deliveries overlap, so the buffers of all instances also cap them.
+ */
 function copiesOf(profile: Profile, work: number | undefined): number {
   const room = lateCounts(profile) ? receivers(profile) : Number.NaN;
   return Math.min(begun(profile, work), limit(profile), Number.isNaN(room) ? Infinity : room);
@@ -122,13 +134,16 @@ function leaseInBuffer(profile: Profile): number {
 /** A broker that detects a lost connection redelivers its messages immediately. */
 const detectsDisconnects = (profile: Profile): boolean => hasTrait(profile, 'source', 'holds-until-disconnect');
 
-/** Renewal that is switched off, or comes after the timeout, does not protect the message being processed. */
+/**
+ * Whether the client starts to renew the timeout once a handler has the message. False if renewal is switched off or
+ * would come after the timeout.
+ */
 const renewsFromHandler = (profile: Profile): boolean =>
   readOptionalChoice(profile, 'consumer.renewsFrom') === 'handler' &&
   quantity(profile, 'consumer.leaseRenewal') !== 0 &&
   (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, listUnrenewedTimeouts(profile)[0]));
 
-/** Beyond this many steps, the sum is extrapolated linearly. */
+/** Beyond this many timeouts, `wholeBufferRepeats` approximates its sum as an arithmetic series instead of looping. */
 const most = 10_000;
 
 /**
@@ -139,6 +154,7 @@ function wholeBufferRepeats(profile: Profile): number {
   const buffer = bufferOf(profile);
   const handlers = handlersOf(profile);
   const rounds = leaseInBuffer(profile) / computeMeanProcessingTime(profile);
+  // If handlers renew the timeout, the round that is in progress when it expires is not redelivered either.
   const head = renewsFromHandler(profile) ? 1 : 0;
   const lateAfter = (leases: number): number =>
     Math.max(0, buffer - handlers * (Math.floor(leases * rounds * (1 + 1e-9)) + head));
@@ -166,6 +182,7 @@ function givenUpShare(profile: Profile): number {
 /** Above this fraction of the timeout, varying processing times sometimes exceed it. */
 const tightShare = 0.2;
 
+/** The mean processing time, if it is close to the timeout and no time for slow messages is stated. Otherwise NaN. */
 function meanThatVaries(profile: Profile): number {
   const work = quantity(profile, 'consumer.workTime');
   const lease = listDeliveryTimeouts(profile)[0];

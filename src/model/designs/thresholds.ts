@@ -1,3 +1,5 @@
+// Declares where to search for thresholds. A `Crossing` names an input to vary and two values, `larger` and `smaller`.
+// The threshold is the value of the input at which the two are equal.
 import { allDelays, type InputDelay, listDelayInputs } from '../delivery/delays.ts';
 import { type InputPath, isDuration, type QuantityPath } from '../inputs/index.ts';
 import { quantity } from '../inputs/profile.ts';
@@ -10,7 +12,10 @@ export const keyTableCrossing = (input: InputPath): Crossing => ({
   smaller: 'inbox.coveringRows',
 });
 
-/** The metrics that make an inbox small, each with the input that limits it. Cleanup follows the mean rate, so bursts do not count. */
+/**
+ * An inbox counts as small while each of these metrics is within its limit. The insert rate is the mean, not the peak,
+ * because cleanup only has to keep up with the mean.
+ */
 export const smallInboxLimits = [
   { figure: 'inbox.coveringBytes', limit: 'inbox.small.bytes' },
   { figure: 'inbox.insertsPerSecond', limit: 'inbox.small.insertRate' },
@@ -27,16 +32,19 @@ export const smallInboxCrossings: readonly Crossing[] = smallInboxLimits.map(({ 
   smaller: limit,
 }));
 
-/** Shorter delays are far from any threshold. */
+/** Only this many of the longest delays are searched for thresholds, because shorter ones are far from any. */
 const most = 3;
 
-/** A retention also bounds other delays, but it is the length only of a replay. */
+/**
+ * The duration inputs that can set the length of a delay. `source.retention` counts only for a replay, because it
+ * merely caps the other delays.
+ */
 const listLengths = (delay: InputDelay): readonly QuantityPath[] =>
   listDelayInputs(delay)
     .filter(isDuration)
     .filter((path) => path !== 'source.retention' || delay.id === 'replay');
 
-/** Of two equal delays, that of an outage or an operator comes first. */
+/** The delays that an input can set. Those caused by an outage or an operator come first, so that they win ties. */
 const horizons = allDelays
   .filter((delay) => 'input' in delay)
   .toSorted((one, other) => Number(one.trigger === 'system') - Number(other.trigger === 'system'))

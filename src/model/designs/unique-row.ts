@@ -71,7 +71,10 @@ export const uniqueKeyFigures = cite(sections.uniqueKey, {
   },
 });
 
-/** The input that ends the protection first, and after how long: Infinity if neither is set. */
+/**
+ * How long a row rejects duplicates: the shorter of the row retention and the sender's key lifetime, with the input
+ * that sets it. Infinity if neither is set.
+ */
 export function findRowLifetime(profile: Profile): { readonly input: QuantityPath; readonly seconds: number } {
   const read = (path: QuantityPath): number => quantity(profile, path) ?? Infinity;
   const input =
@@ -79,7 +82,10 @@ export function findRowLifetime(profile: Profile): { readonly input: QuantityPat
   return { input, seconds: read(input) };
 }
 
-/** Some delays are nearly always unknown, so a stated lifetime can fail this condition but does not settle it. */
+/**
+ * The condition that rows are kept longer than any duplicate is delayed. A short lifetime fails it. A long one leaves
+ * it unverified, because some delays are nearly always unknown.
+ */
 function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
   const { input, seconds } = findRowLifetime(profile);
   const isShort = seconds < (value('window.required') ?? 0) && !missesOnlyTimeouts(value, seconds);

@@ -6,7 +6,10 @@ import type { Condition } from '../results/design.ts';
 import { because, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
-/** An update of an existing row can concern any date, so only a row for each message has these figures. */
+/**
+ * 1 if the store has the trait and each message adds a row, otherwise NaN. The warehouse metrics do not apply to
+ * updates of existing rows, which can touch rows of any date.
+ */
 const ifAppended = (profile: Profile, isSo: boolean): number =>
   isSo && ['append', 'relative'].includes(choice(profile, 'effect.kind')) ? 1 : Number.NaN;
 
@@ -45,7 +48,7 @@ export const warehouseFigures = cite(sections.warehouses, {
 
 const hasStableTimes = (profile: Profile): boolean => flag(profile, 'producer.stableEventTime') === true;
 
-/** How the system of the effect writes one row for each message, if its record says so. */
+/** Advice on how to write by key in the effect's system. Undefined if the built-in data on that system has none. */
 export function describeUpsert(profile: Profile, window: string): string | undefined {
   const method = profile.systems?.effect?.upsert;
   if (!hasTrait(profile, 'effect', 'merges-batches')) return method;
@@ -56,11 +59,17 @@ export function describeUpsert(profile: Profile, window: string): string | undef
   return `${method} Partition or cluster the target by event date. Limit each MERGE to the last ${window}, or go back to the batch's oldest event if that is earlier. ${variant}`;
 }
 
-/** Whether the window of a MERGE limits how late a resend can come. Any other duplicate keeps its event time. */
+/**
+ * Whether a MERGE misses resends that arrive after its window. Only resends are at risk, because they can get a new
+ * event time. Other duplicates keep the time of the original.
+ */
 export const limitsResends = ({ profile, value }: DesignContext): boolean =>
   value('warehouse.mergeBytes') !== undefined && !hasStableTimes(profile);
 
-/** A stated resend after the window is found only by its event time. */
+/**
+ * If the stated resend delay exceeds the window of the MERGE, requires that a resend keeps its event time. Otherwise
+ * the MERGE would not find the original row.
+ */
 export function listMergeConditions(context: DesignContext): readonly Condition[] {
   const { profile, value } = context;
   const isLate = (quantity(profile, 'producer.upstreamHorizon') ?? 0) > (value('window.configured') ?? Infinity);

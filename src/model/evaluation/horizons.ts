@@ -1,3 +1,5 @@
+// Checks whether the dedup window covers each maximum delay (a "horizon" in the code), and finds what limits the
+// window.
 import { allDelays } from '../delivery/delays.ts';
 import { applies, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { HorizonVerdict, WindowLimit } from '../results/plan.ts';
@@ -13,7 +15,10 @@ const horizonIds = allDelays.map((delay) => ({
   escapes: `escape.${delay.id}`,
 }));
 
-/** Compares each maximum delay with the effective window. `open` is a practice that defeats any window. */
+/**
+ * Compares each maximum delay with the effective window. `open` is the result of `unprotectedBy`: if it is set, no
+ * delay counts as covered.
+ */
 export function judgeHorizons(read: FigureReader, open?: string): readonly HorizonVerdict[] {
   const effective = read('window.effective');
   const verdicts: HorizonVerdict[] = [];
@@ -27,7 +32,10 @@ export function judgeHorizons(read: FigureReader, open?: string): readonly Horiz
   return verdicts;
 }
 
-/** A key that is written after its effect, or only read before it, does not stop a concurrent delivery. */
+/**
+ * The path of an input that makes any window ineffective, if there is one. A key that is written after the effect, or
+ * checked by a read instead of a unique constraint, does not stop a concurrent delivery.
+ */
 export function unprotectedBy(profile: Profile): string | undefined {
   if (readOptionalChoice(profile, 'practices.marker') === 'after-effect') return 'practices.marker';
   return readOptionalChoice(profile, 'practices.uniqueness') === 'read-before-write'
@@ -41,7 +49,10 @@ export const assumedBy = (horizons: readonly HorizonVerdict[]): readonly string[
 
 const partialLimitProviso = 'timeouts and nacks count towards the delivery limit (before RabbitMQ 4.3)';
 
-/** Adds the system defaults that each delay depends on, found by halving and doubling each one. */
+/**
+ * Adds to each verdict what it depends on. `assumed` lists the system defaults that change the delay when halved or
+ * doubled. `proviso` is a clause that completes "the window covers the delay only if".
+ */
 export function withAssumptions(
   horizons: readonly HorizonVerdict[],
   profile: Profile,
@@ -49,6 +60,8 @@ export function withAssumptions(
 ): readonly HorizonVerdict[] {
   const isShorter = findWindowInput(profile) === 'inbox.window' && judgeCleanup(profile) === 'shorter';
   const ofStore = evictionProviso(profile) ?? (isShorter ? 'the table, which holds less, is still filling' : undefined);
+  // The delivery limit is irrelevant if the redelivery delay is stated, or the broker deletes messages within the
+  // window.
   const isBounded =
     profile.inputs.has('horizons.redelivery') || read('retention.effective') <= read('window.effective');
   const ofLimit = hasPartialLimit(profile) && !isBounded ? partialLimitProviso : undefined;
@@ -64,7 +77,7 @@ export function withAssumptions(
   });
 }
 
-/** The length is NaN if the limit does not apply. */
+/** A limit on a window: the path of the input that sets it, its label, and its length (NaN if it does not apply). */
 type Limit = readonly [limitedBy: string, label: string, seconds: number];
 
 const senderKeyLifetime = (read: FigureReader): Limit => [

@@ -1,3 +1,5 @@
+// Finds the values of a numeric input for which a condition holds, by sampling on a logarithmic scale and then
+// bisecting.
 import type { QuantityInput } from '../inputs/input.ts';
 import type { Unit } from '../../units/index.ts';
 
@@ -9,7 +11,7 @@ export interface Domain {
   readonly whole: boolean;
 }
 
-/** Wider than any realistic plan. */
+/** The search range for each unit, chosen to be wider than any realistic input. */
 const ranges: Readonly<Partial<Record<Unit, readonly [least: number, greatest: number]>>> = {
   s: [1e-3, 3e10],
   's/day': [1e-3, 86_400],
@@ -34,6 +36,9 @@ export function domainOf({ unit, positive, whole }: QuantityInput): Domain {
   return { least, greatest, withZero: positive !== true, whole: whole === true || counted.has(unit) };
 }
 
+/**
+ * Sorted sample values that are evenly spaced on a logarithmic scale, plus the values of `also` that are in the domain.
+ */
 export function sampled(domain: Domain, stepsADecade: number, also: readonly number[] = []): readonly number[] {
   const { least, greatest, withZero, whole } = domain;
   const steps = Math.ceil(Math.log10(greatest / least) * stepsADecade);
@@ -43,7 +48,7 @@ export function sampled(domain: Domain, stepsADecade: number, also: readonly num
   return [...new Set(all)].toSorted((a, b) => a - b);
 }
 
-/** The values that satisfy a condition, including both ends. A missing end is open. */
+/** The values that satisfy a condition, including both ends. A missing end means that it is unbounded on that side. */
 export interface Interval {
   readonly from?: number;
   readonly to?: number;
@@ -55,7 +60,7 @@ export interface Boundary {
   readonly fails: number;
 }
 
-/** Neighbouring values are about 1% apart. */
+/** The default number of samples per factor of ten, which puts them about 1% apart. */
 export const usualSteps = 240;
 
 export function intervalsWhere(

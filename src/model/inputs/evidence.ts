@@ -1,4 +1,5 @@
-// What configuration files showed besides their values. The gate compares it; no report or saved plan contains it.
+// What was learned from a service's configuration files besides input values, such as hashes and unreadable settings.
+// The comparison with a baseline uses it to detect edits. No report or saved plan contains it.
 import type { Applicability } from './input.ts';
 
 /** A piece of text that a setting depends on. Only its hash is kept, because it can be a secret. */
@@ -15,8 +16,9 @@ export interface UnreadTrace {
   readonly line: number;
   /** The input whose deployed value is unknown because of it. */
   readonly input?: string;
-  /** It is a whole file. */
+  /** Set if a whole file was not read. */
   readonly isFile?: true;
+  /** If set, the setting matters only while a choice input has one of the given values. */
   readonly onlyWhen?: Applicability;
   readonly excerpts: readonly Excerpt[];
 }
@@ -24,20 +26,20 @@ export interface UnreadTrace {
 export interface Evidence {
   /** The hash of each file that was examined, by name. */
   readonly files: ReadonlyMap<string, string>;
-  /** Those of them that are for another environment than the selected one. */
+  /** The names of the examined files that belong to an environment other than the selected one. */
   readonly unselected: readonly string[];
   /** Whether the files declare the queue or topic. */
   readonly hasSource: boolean;
-  /** The names of all queues that the selection covers. */
+  /** The names of the queues in the files, or of those that the user selected with `PATH#NAME`. */
   readonly queues?: readonly string[];
   /** Its keys are the Terraform module calls whose source was not read, or only in part. */
   readonly incompleteCalls?: ReadonlyMap<string, unknown>;
   readonly unread: readonly UnreadTrace[];
-  /** The profile's key `from`, as written. */
+  /** The paths of the configuration files, as written under `from` in the profile. */
   readonly paths?: readonly string[];
 }
 
-/** Inputs in which a reader records what it could not find. They correspond to no setting. */
+/** Inputs in which the configuration reader records what it did or did not find. They correspond to no setting. */
 const bookkeeping: ReadonlySet<string> = new Set([
   'practices.unknown',
   'practices.unread',

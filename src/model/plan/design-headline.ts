@@ -7,7 +7,7 @@ import type { Plan } from '../results/plan.ts';
 import { headlineDeclarations, measureTables } from './headline.ts';
 import { lacksKeyLoad } from './partial.ts';
 
-/** A plan sizes only one of several designs with the same tables. */
+/** The resources that a design needs. Designs with the same tables share one entry, so the lookup compares tables. */
 export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
   provisioning.designs.find((each) => haveSameTables(designOf(each), design));
 
@@ -17,7 +17,10 @@ export function toFigure(id: HeadlineId, value: number, metrics: readonly string
   return { label, unit, value, metrics };
 }
 
-/** The headline of any design. The metrics of a plan are for the assessed one, and another has its own batch and shards. */
+/**
+ * The headline figures of any design. The plan's metrics describe only `plan.assessment`, the stated or recommended
+ * design. Another design has its own batch size and shard count, so its values come from `findResources`.
+ */
 export function measureDesign(plan: Plan, design: Design): Headline {
   const { design: name, ...figures } = measureTables(plan, design);
   const own = findResources(plan, design);
@@ -37,7 +40,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
     if (value === undefined) delete figures[id];
     else if (value !== figures[id]?.value) figures[id] = toFigure(id, value);
   }
-  // Writing the keys into the user's own rows has no price, which does not make it free.
+  // The load of writing keys into the user's own rows is not modelled, so the cost is only a lower bound.
   if (figures.cost && lacksKeyLoad(plan.profile, design)) figures.cost = { ...figures.cost, bound: 'at-least' };
   return { design: name, ...figures };
 }

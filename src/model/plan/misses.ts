@@ -1,3 +1,4 @@
+// Lists the "misses" of a design: the duplicates that it lets through, and other reasons why it cannot be relied on.
 import { printEstimate } from '../../units/index.ts';
 import { type DuplicateCause, duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
 import { deliversOnce } from '../delivery/loss.ts';
@@ -20,7 +21,7 @@ function listIgnored({ profile, value }: RuleContext, design: Design): readonly 
   return unhandledCauses(profile, { ...design, passes }).flatMap((id) => {
     const { brief, count } = duplicateCauses[id];
     const perDay = value(count);
-    // The count of redeliveries leaves out replays, so 0 does not rule them out.
+    // The daily count of redeliveries excludes replays, so that cause is listed even if its count is 0.
     return perDay === 0 && id !== 'redelivery' ? [] : { kind: 'ignored', id, text: brief, ...(perDay && { perDay }) };
   });
 }
@@ -53,7 +54,10 @@ const toFlaw = (id: string, text: string): Miss => ({ kind: 'flaw', id, text });
 
 export const losesMessages = toFlaw('loss', 'loses messages');
 
-/** A key that does not commit with the effect loses a message if it is written first, and otherwise repeats it. */
+/**
+ * The miss of a design whose key does not commit with the effect. A crash between the two writes loses the message if
+ * the key is written first, and otherwise repeats the effect.
+ */
 function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[] {
   const hasClaims = hasTable(design, 'claims');
   if (!hasClaims && !hasSeparateKeys(profile, design)) return [];
@@ -77,7 +81,10 @@ export function listMisses(plan: Plan, context: RuleContext, design: Design): re
   return isUnknown ? [toFlaw('unknown', 'unknown')] : misses;
 }
 
-/** What arrives after the keys of a design are gone, unless its other misses say so or make that a detail. */
+/**
+ * The miss for duplicates that arrive after the keys of a design have expired, such as "resends after 7 d". Undefined
+ * if keys never expire, or if `misses` already has a late duplicate or a flaw other than a crash, which outweighs it.
+ */
 export function findExpiry(
   context: RuleContext,
   design: Design,
@@ -89,11 +96,13 @@ export function findExpiry(
   const { profile, value } = context;
   const { redelivery, upstreamResend } = design.passes ?? {};
   const isInRows = keepsKeysInOwnRows(profile, design);
-  // A provider's key and the stored results each detect a duplicate, so the longer one counts.
+  // A design can have several windows, such as an external API's idempotency keys and the stored results of its calls.
+  // Each detects a duplicate, so the longest counts.
   const windows = typeof upstreamResend === 'object' ? upstreamResend.within.map(value) : [];
   const seconds = Math.max(
     ...[isInRows ? findKeyLimit(context, design)?.seconds : window?.value, ...windows].map((each) => each ?? 0),
   );
+  // Whether expiry lets every kind of duplicate through, or only resends.
   const endsAll = isInRows ? findKeyLimit(context, design, false)?.seconds === seconds : typeof redelivery === 'object';
   const late = endsAll ? 'any' : 'resends';
   return seconds > 0 && seconds < Infinity

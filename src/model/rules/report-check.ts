@@ -1,3 +1,5 @@
+// Turns a capacity check, which compares a need with a capacity, into a rule that reports a finding when it is
+// exceeded.
 import { type Check, isExceeded, listNeeded, makesInfeasible } from '../capacity/check.ts';
 import { listChecks, listWorkloadChecks } from '../capacity/checks.ts';
 import type { Design } from '../designs/design.ts';
@@ -8,21 +10,28 @@ import { metricOf } from '../tables/metric-ids.ts';
 import type { ComputedFinding, RuleResult, Rule, RuleContext, RuleHeading } from './rule.ts';
 import { concernOf } from './scope.ts';
 
-/** An exceeded check: its clause, and the ids of the metrics of its table. */
+/** What a rule gets to know about an exceeded check. */
 export interface Excess {
   readonly rule: string;
+  /** A clause that states the problem, for use in the finding's message. */
   readonly problem: string;
   readonly isFailure: boolean;
+  /** Returns the full id of a metric of the table that was checked. */
   readonly metric: (name: string) => string;
 }
 
 export interface CheckRule extends RuleHeading {
-  /** For a check of a design: whether the profile gives the capacity. Testing it first spares sampling a decision. */
+  /**
+   * Whether the profile states the capacity. Set if the check is about a design, and absent if it is about the
+   * workload. It is tested first, because choosing a design is slow when a plan is evaluated for many sampled inputs.
+   */
   readonly hasCapacity?: (profile: Profile) => boolean;
   readonly describe: (excess: Excess, context: RuleContext) => RuleResult | undefined;
 }
 
-/** A rule that words the result of a check. The check alone decides whether there is a finding, and its level. */
+/**
+ * Creates the rule for a check. `describe` supplies the text; the check decides whether it is exceeded, and the level.
+ */
 export function reportCheck({ hasCapacity, describe, ...rule }: CheckRule): Rule {
   const findExceeded = (context: RuleContext, checks: readonly Check[]): Check | undefined => {
     const exceeded = checks.find((each) => each.rule === rule.id && isExceeded(context, each));

@@ -19,7 +19,7 @@ export function printScript(plan: Plan): string {
     const { printed, judged } = adaptPlan(plan, undefined, {});
     return renderDdl(printed, undefined, {}, listDesignProblems(judged));
   } catch (error) {
-    // A table that has no script still has a plan.
+    // The rest of the report is valid even if `ddl` rejects the table, so show the error in place of the script.
     if (error instanceof InputError) return error.message;
     throw error;
   }

@@ -26,7 +26,8 @@ export function listWatched(plan: Plan): readonly string[] {
     describeLimit('lag', lag, 's'),
     describeLimit('outbox age', limitOutboxAge(plan), 's'),
     describeLimit('open claims', limitClaimAge(plan, table), 's'),
-    // A table that expires by the progress grows with the lag, which shows first.
+    // A lag limit means that keys expire only as consumers advance. The table then grows with the lag, whose alert
+    // fires first, so the size is omitted.
     lag === undefined ? describeLimit('size', limitSize(plan, table), 'B', perShard) : undefined,
     describeLimit('mean rate', limitRate(plan, quantity(plan.profile, 'workload.throughput') ?? 0), 'msg/s'),
   ]);

@@ -21,7 +21,10 @@ export function describeWindow(plan: Plan): Text | undefined {
     : undefined;
 }
 
-/** A window that only an alternative has gets no verdict here. A finding reports it if it is too short. */
+/**
+ * Whether `inbox.window` applies to the stated or recommended design. If it applies only to an alternative design, it
+ * gets no verdict here, and a finding reports it if it is too short.
+ */
 export const usesInboxWindow = ({ windowDesign, assessment }: Plan): boolean => windowDesign.key === assessment.key;
 
 function describeInboxWindow(plan: Plan): readonly Inline[] | undefined {
@@ -49,7 +52,10 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
   return isChosen ? [effective, ' (chosen)'] : [effective];
 }
 
-/** How long the provider retains a key, unless the design reconciles the calls that come later. */
+/**
+ * How long the external API retains an idempotency key. Undefined if the design does not rely on that key, or
+ * reconciles the calls that come after it has expired.
+ */
 function findProviderWindow(plan: Plan): Amount | undefined {
   const design = designOf(plan.windowDesign);
   const isReconciled = design.guarantee?.(plan.profile) === 'reconciled';
@@ -69,7 +75,8 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   ];
   const stating = (path: string): string => fillRounded(`${path} is {${path}}`, plan);
   if (!covered) {
-    // The metric describes the stated layout, and a dropped partition rejects what a plain table would apply.
+    // `escapes` counts the messages applied twice with the table layout in the profile. Omit it if the design is
+    // time-partitioned instead, because that table rejects a message whose partition was dropped.
     const rejects =
       designOf(plan.windowDesign).tables.includes(partitionedTable) &&
       findStatedLayout(plan.profile) !== partitionedTable;
@@ -89,7 +96,8 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
   ];
   const seconds = plan.figures.get('window.effective')?.value ?? 0;
   const provider = findProviderWindow(plan);
-  // The margin of the stored results says nothing about a call that never stored one.
+  // The window protects only external calls whose result was stored. If the API's idempotency key expires sooner,
+  // report that instead of the window's margin.
   const spare =
     provider !== undefined && provider.value < seconds
       ? [". A call that stored no result relies on the provider's key, which lasts ", provider]

@@ -1,4 +1,5 @@
-// The settings of a single plan, if nobody selected one of the queues that a Terraform block creates.
+// A variant is the settings of one queue and its clients. If a Terraform block creates several queues and the user
+// selects none, their variants are merged here, so that one plan can cover them all.
 import { systemNames } from '../../generated/names.ts';
 import { isBookkeeping, joinFirstWords, listRecords } from '../../model/inputs.ts';
 import type { SettingsValue } from '../../profile/index.ts';
@@ -10,7 +11,11 @@ import { isDeploymentInput } from './unread.ts';
 
 const findSource = ({ layer }: SettingsVariant): string => layer.get('source.system')?.written ?? '';
 
-/** The variants with the most declarations, if every other one has only some of those and comes from a module. */
+/**
+ * The variants that are instances of the same declarations, such as one `for_each` block: those with the most
+ * declarations, preferring queues with a consumer. Empty if another variant is unrelated, which means that it has a
+ * different declaration, or has fewer without coming from a module call.
+ */
 function listInstances(variants: readonly SettingsVariant[]): readonly SettingsVariant[] {
   const count = ({ provenance }: SettingsVariant): number => provenance?.declarations.length ?? 0;
   const [fullest] = variants.toSorted((one, other) => count(other) - count(one));
@@ -31,7 +36,10 @@ const distinct = <Item>(items: readonly Item[]): Item[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ];
 
-/** The lists of what is unknown or unread add up. */
+/**
+ * Merges `practices.unread` or `practices.unknown` across variants as a union of their lists. `more` is further input
+ * paths for `practices.unknown`. Any other input keeps its first value.
+ */
 function joinLists(first: SettingsValue, all: readonly SettingsValue[], more: readonly string[]): SettingsValue {
   if (first.path === 'practices.unread') {
     const value = distinct(all.flatMap((each) => listRecords(each.value)));
@@ -42,7 +50,7 @@ function joinLists(first: SettingsValue, all: readonly SettingsValue[], more: re
   return { ...first, value, written: `[${value.join(', ')}]` };
 }
 
-/** What all of them agree on. A setting that differs is unread. */
+/** Merges variants into one with the values that they all share. A setting that differs is reported as not read. */
 function combine(first: SettingsVariant, all: readonly SettingsVariant[]): SettingsVariant {
   const names = distinct(all.flatMap((each) => each.names));
   const listValues = (path: string): readonly SettingsValue[] => all.flatMap(({ layer }) => layer.get(path) ?? []);
@@ -61,7 +69,7 @@ function combine(first: SettingsVariant, all: readonly SettingsVariant[]): Setti
     const paths = open.map((each) => each.path);
     layer.set(path, joinLists(value, listValues(path), paths));
   }
-  // Of several kinds of queue, the plan takes the one that the name of their broker stands for, such as standard SQS.
+  // If the queue types differ, prefer the one that the bare broker name means, such as standard SQS for `sqs`.
   const usual = systemNames.find(({ words }) => words.includes(findBroker(findSource(first))))?.system;
   const system = listValues(source).find(({ written }) => written === usual) ?? inputs.get(source);
   if (system !== undefined) layer.set(source, system);
@@ -84,7 +92,7 @@ function combine(first: SettingsVariant, all: readonly SettingsVariant[]): Setti
   return addUnread(shared, unread.toReversed());
 }
 
-/** Undefined if the variants are unrelated, so that the user has to choose. */
+/** The one variant to plan with. Undefined if the variants are unrelated, so that the user has to choose. */
 export function findSharedVariant(variants: readonly SettingsVariant[]): SettingsVariant | undefined {
   const instances = listInstances(variants.filter(({ isSecondary }) => isSecondary !== true));
   const [first, second] = instances;

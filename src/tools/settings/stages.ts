@@ -1,11 +1,12 @@
-// One file can describe several environments, and tell them apart by a variable. Its default is usually for development.
+// One file can describe several environments (stages) and select one with a variable. The variable's default is usually
+// the development stage, so it is replaced with the stage to plan for.
 import { chooseEnvironment, isForDevelopment, isStageName, markEnvironmentDependent } from './environments.ts';
 import { folderOf, type Node, type Place, scalar, type TextDocument, textOf } from './tree.ts';
 
 function listWords(node: Node): readonly string[] {
   if (node.kind === 'mapping') {
     const keys = node.entries.map(({ key }) => key).filter(isStageName);
-    // Without another stage next to it, `stage` is the name of the variable.
+    // The key `stage` means the staging environment only next to other stage names. Alone, it is the variable's name.
     const stages = keys.every((key) => /^stage$/i.test(key)) ? [] : keys;
     return [...stages, ...node.entries.flatMap(({ value }) => listWords(value))];
   }
@@ -13,11 +14,17 @@ function listWords(node: Node): readonly string[] {
   return parts.flatMap((part) => textOf(part) ?? listWords(part));
 }
 
-/** The stages that are keys, list items or operands. A plain value, such as the alias `live`, selects nothing. */
+/**
+ * The stage names that occur as keys, list items or operands of an expression. Plain values are ignored, because a
+ * value such as the alias `live` does not select between environments.
+ */
 export const listStages = (nodes: readonly Node[]): readonly string[] =>
   [...new Set(nodes.flatMap(listWords))].filter(isStageName);
 
-/** The value of a stage variable whose default is `usual`. */
+/**
+ * Chooses the value of a stage variable whose default is `usual`: the requested stage, else the default unless it is
+ * for development, else production. The value is unresolved if only other stages, such as `qa`, are candidates.
+ */
 export function chooseStage(
   usual: string,
   place: Place,
@@ -40,6 +47,7 @@ function replaceAt(node: Node, [step, ...rest]: readonly RegExp[], replace: (fou
   return { ...node, entries };
 }
 
+/** The key path to the default of a stage variable in CloudFormation or Terraform, with one pattern per level. */
 const stageDefault: readonly RegExp[] = [/^(?:Parameters|variable)$/, /env|stage/i, /^default$/i];
 
 interface Staged {

@@ -1,3 +1,6 @@
+// Finds the "unread" settings of configuration files: those that can affect delivery but did not reach the plan, such
+// as unknown keys and unresolved values. A section is the configuration of one queue, topic, function, client or
+// server.
 import type { UnreadConsequence } from '../../model/index.ts';
 import { findAffectedInput, findOnlyConsequence } from '../../systems/delivery-keys.ts';
 import type { SettingInput } from '../../systems/setting.ts';
@@ -11,11 +14,17 @@ import { findShortRetry } from './short-retries.ts';
 import { isEmpty, listOf, type Node, normalizeSettingName, textOf } from './tree.ts';
 import { listOtherwise } from './variables/defaults.ts';
 
-/** The variables of a process are those of all its libraries. */
+/**
+ * Whether a line is an environment variable without a messaging term in its name. All libraries of a process share its
+ * environment, so such a variable is taken to belong to another library.
+ */
 const isForeignVariable = ({ label }: Line): boolean =>
   /^[A-Z\d_]+$/.test(label) && !/KAFKA|CELERY|RABBIT|NATS|PULSAR|DEBEZIUM|SPRING|CONSUMER|PRODUCER|QUEUE/.test(label);
 
-/** @param known the values that some section reads, or that are reported as misspelled */
+/**
+ * Lists the keys that the planner does not know but whose names suggest an effect on delivery. `known` has the values
+ * to skip: those that some section reads, or that are reported as misspelled.
+ */
 function listUnknownKeys({ kind, lines, otherLines = [] }: SettingsSection, known: ReadonlySet<Node>): UnreadSetting[] {
   const unknown = [...lines, ...otherLines].filter((line) => !known.has(line.node) && !isForeignVariable(line));
   const disabled = unknown.flatMap(({ name, node }) =>
@@ -32,7 +41,7 @@ function listUnknownKeys({ kind, lines, otherLines = [] }: SettingsSection, know
   });
 }
 
-/** A short retry schedule is one entry, however many keys it has. */
+/** Merges the unread keys of a short retry schedule into one entry, which matters only for a window below one day. */
 function mergeShortRetry(
   unread: readonly UnreadSetting[],
   section: SettingsSection,
@@ -62,7 +71,10 @@ const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetti
     return input === undefined ? [] : { setting: label === 'name' ? name : label, place, reason, input };
   });
 
-/** Sizes and names, which a deployment usually supplies. They remain open questions. */
+/**
+ * Inputs, such as sizes and names, that are usually supplied at deployment. If their value cannot be resolved, they
+ * count as missing inputs and are not reported as unread.
+ */
 const deploymentInputs: ReadonlySet<string> = new Set<SettingInput>([
   'source.partitions',
   'source.replicas',
@@ -82,7 +94,7 @@ export const isDeploymentInput = (input: string): boolean => deploymentInputs.ha
 const affectsVerdict = ({ kind }: SettingsSection, input: SettingInput): boolean =>
   !isDeploymentInput(input) && (kind.part !== 'store' || input === 'inbox.window');
 
-/** Whatever their values are, these only decide how many duplicates the broker stores. */
+/** Inputs that only affect how many duplicates the broker stores, whatever their values. */
 const duplicateInputs: ReadonlySet<SettingInput> = new Set(['producer.idempotent', 'source.duplicateDetection']);
 
 const describeConsequence = (input: SettingInput): { readonly only?: UnreadConsequence } =>
@@ -104,6 +116,7 @@ function listInputs(
     : [findAffectedInput(section.kind, name, undefined) ?? []].flat();
 }
 
+/** Lists the variables whose default was used for a setting although another file assigns them a different value. */
 function listOverrides(evaluation: SectionEvaluation, known: ReadonlySet<Node>): UnreadSetting[] {
   const { section } = evaluation;
   return [...section.lines, ...(section.otherLines ?? [])].flatMap((line): UnreadSetting[] => {
@@ -133,7 +146,10 @@ const listUnresolved = ({ section, questions }: SectionEvaluation): UnreadSettin
       : { setting, place, input, hidesInput: true, reason: why, ...describeConsequence(input) },
   );
 
-/** A plan takes the replay delay of a log from its retention, and no input can say that it has none. */
+/**
+ * Reports a log with unlimited retention. A plan derives the replay delay from the retention, and no input value can
+ * express "unlimited", so the delay is unknown.
+ */
 const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Links): UnreadSetting[] =>
   unlimited
     .filter(({ input }) => input === 'source.retention' && inferSectionInputs(section, links)['source.kind'] === 'log')
@@ -146,15 +162,18 @@ const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Li
       only: findOnlyConsequence(setting, undefined) ?? 'replay',
     }));
 
-/** Unless its reader says otherwise, the text behind an entry is the value of its line. */
+/**
+ * Gives an entry a `node`, unless it has one: the value on its line, and any unevaluated Terraform `for_each`. The node
+ * is hashed later, so that a comparison with a baseline detects edits.
+ */
 function addText(entry: UnreadSetting, { lines, otherLines = [], instances }: SettingsSection): UnreadSetting {
   const own = [...lines, ...otherLines].filter(({ place }) => place === entry.place).map(({ node }) => node);
   return { node: listOf(instances ? [...own, instances] : own, entry.place), ...entry };
 }
 
 /**
- * What gets no warning, although the gate must notice an edit to it: the unresolved values of a server that may be a
- * cache, and a default that the file of an unselected environment replaces.
+ * Lists the settings that get no warning, but whose edits a comparison with a baseline must still detect: unresolved
+ * values of a store that may be only a cache, and defaults that the file of an unselected environment overrides.
  */
 export function listSilent({ section, questions, values }: SectionEvaluation): readonly UnreadSetting[] {
   const ofStore = questions

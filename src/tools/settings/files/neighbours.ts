@@ -1,4 +1,5 @@
-// A file that the user names is deployed together with those that override it, so they are read too.
+// Finds the files that override a configuration file in the same directory, such as `application-prod.yml` for
+// `application.yml`. They are deployed together with the file that the user named, so they are read too.
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
@@ -17,6 +18,7 @@ export interface Neighbour {
 
 const findFormat = (name: string): string => extname(name).replace('.yml', '.yaml');
 
+/** Whether and when the file `name` overrides the file `named`, whose content is `text`. Undefined if it never does. */
 function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
   if (/\.tf(?:\.json)?$/.test(named)) {
     if (isOverrideFile(name)) return {};
@@ -26,7 +28,8 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   const [own, other] = [findEnvironment(named), findEnvironment(name)];
   if (/AWS::|"Microsoft\./.test(text))
     return /^samconfig\.|param[^/]*\.json$/i.test(name) ? { environment: other.name } : undefined;
-  // Such a file for another environment is a second description, and would only conflict with this one.
+  // A Kubernetes, Compose or Serverless file for another environment is treated as a complete description, not as an
+  // override. Reading both would only produce conflicts.
   if (/^(?:apiVersion|services?):|"apiVersion"/m.test(text)) return undefined;
   const isSameFormat = /^(?:application|\.env)\b/.test(named) || findFormat(named) === findFormat(name);
   if (own.name !== undefined || other.name === undefined || other.base !== own.base || !isSameFormat) return undefined;
@@ -34,7 +37,10 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   return { environment: other.name, isDeclared: active.split(/[^\w-]+/).includes(other.name) };
 }
 
-/** Links are left out, because they can lead out of the repository. */
+/**
+ * Lists the files that can override the file at `path`. Symbolic links are skipped, because they can lead out of the
+ * repository.
+ */
 export function listNeighbours(path: string): readonly Neighbour[] {
   try {
     const status = lstatSync(path);
@@ -52,7 +58,7 @@ export function listNeighbours(path: string): readonly Neighbour[] {
   }
 }
 
-/** Those that apply in the requested environment, or else in production. */
+/** The paths of the neighbours that apply in the requested environment, or else in production. */
 export function selectNeighbours(all: readonly Neighbour[], requested: readonly string[]): readonly string[] {
   const { active } = chooseEnvironment(
     all.flatMap(({ environment }) => environment ?? []),

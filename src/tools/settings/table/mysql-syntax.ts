@@ -10,16 +10,20 @@ type Tokens = readonly Token[];
 /** A statement is not understood well enough to apply any of it. */
 export class UnclearError extends UnreadError {}
 
+/** A template tag that builds tokens from literal SQL and interpolated token lists. */
 function sql(words: TemplateStringsArray, ...parts: readonly Tokens[]): Tokens {
   const line = parts.findLast((part) => part.length > 0)?.[0]?.line ?? 1;
   return words.flatMap((text, index) => [{ text, line }, ...(parts[index] ?? [])]);
 }
 
+/** A placeholder token that reports SQL which was left out, at the line of that SQL's first token. */
 const omit = (what: string, [first]: Tokens): Tokens => [
   { text: '', line: first?.line ?? 1, unread: `${what} was not read` },
 ];
 
-/** A string literal may be a secret. */
+/**
+ * Quotes the first token for a message. Empty if the token contains a quote, because a string literal may be a secret.
+ */
 const cite = ([first]: Tokens): string =>
   first === undefined || /['"]/.test(first.text) ? '' : ` at "${first.text.slice(0, 40)}"`;
 
@@ -30,6 +34,7 @@ const quote = (tokens: Tokens): Tokens =>
     text: /^[.,"]/.test(text) ? text : `"${text.replaceAll(/^`|`$/g, '').replaceAll('``', '`').replaceAll('"', '""')}"`,
   }));
 
+/** Reads tokens in order. A `words` argument is a regular expression for upper-case keywords, separated by spaces. */
 class Cursor {
   #at = 0;
   readonly #tokens: Tokens;
@@ -38,6 +43,7 @@ class Cursor {
     this.#tokens = tokens;
   }
 
+  /** Whether the keywords come next. Consumes nothing. */
   sees(words: string): boolean {
     return this.#count(words) > 0;
   }
@@ -118,7 +124,10 @@ const readWords = (cursor: Cursor): string =>
     .map(({ text }) => (/^[a-z]?['"`]/i.test(text) ? '?' : text.toUpperCase()))
     .join(' ')} `;
 
-/** Only the kind of a default matters. ON UPDATE changes a key just as a default does. */
+/**
+ * Replaces a column default with a PostgreSQL default of the same kind: a constant, the clock or a generated value. A
+ * plan needs only that kind. ON UPDATE counts as a default, because it changes a key in the same way.
+ */
 function rewriteDefault(words: string): Tokens {
   const kind = classifyDefault(/ (?:DEFAULT|ON UPDATE) .*?(?= CHECK | REFERENCES |$)/.exec(words)?.[0] ?? '');
   if (kind === undefined) return sql`DEFAULT NULL`;
@@ -147,7 +156,7 @@ function hideGroups(words: string): string {
   return outer.join(' ');
 }
 
-/** Spellings of several words. */
+/** Type names that can consist of several words, each with its one-word equivalent. */
 const longTypes: readonly (readonly [words: string, type: string])[] = [
   ['(?:NATIONAL )?(?:N?CHAR|CHARACTER) (?:VARYING|VARCHAR)|NATIONAL VARCHAR', 'varchar'],
   ['NATIONAL CHAR(?:ACTER)?', 'char'],
@@ -171,7 +180,7 @@ function rewriteColumn(cursor: Cursor, name: Tokens): Tokens {
   const [first] = unknown;
   if (unknown.slice(1).some((word) => parseSqlType(word) !== undefined))
     throw new UnclearError(`this statement was not read: a comma may be missing after ${column}`);
-  // KEY after an unknown word is not known to mean PRIMARY KEY.
+  // Replace unknown words with `!`, so that `attributes` does not take a KEY after one of them for PRIMARY KEY.
   const known = outer
     .split(' ')
     .map((word) => (unknown.includes(word) ? '!' : word))
@@ -250,6 +259,8 @@ const tableOptions =
 
 function rewriteAlteration(cursor: Cursor, table: Tokens): Tokens {
   const alter = (action: Tokens): Tokens => sql`ALTER TABLE ${table} ${action};`;
+  // MariaDB allows IF EXISTS on any column clause. It is passed on as IF EXISTS of the table, and applied to the column
+  // later.
   const readAlter = (): typeof alter =>
     cursor.accept('IF EXISTS') ? (action) => sql`ALTER TABLE IF EXISTS ${table} ${action};` : alter;
   if (cursor.accept('ALTER(?: COLUMN)?(?: IF EXISTS)?')) {
@@ -289,7 +300,10 @@ function rewriteAlteration(cursor: Cursor, table: Tokens): Tokens {
   return clause.length === 0 ? [] : omit(`the clause${cite(clause)}`, clause);
 }
 
-/** MySQL drops first, whatever the order of the clauses. Indexes refer to the new columns, and all clauses to the old table name. */
+/**
+ * The sort key of an ALTER TABLE clause. MySQL applies drops first, whatever the written order. New indexes follow the
+ * column changes that they refer to. Renaming the table comes last, because all clauses use its old name.
+ */
 function findPass(clause: Cursor): number {
   if (clause.sees('DROP')) return 0;
   if (clause.sees(`ADD (?:${indexWords})`)) return 2;
