@@ -1,3 +1,4 @@
+// Prints the PL/pgSQL routines of the generated schema: batched cleanup, and creating and dropping time partitions.
 import {
   type Cleanup,
   type Dialect,
@@ -10,11 +11,15 @@ import {
 } from './dialect.ts';
 import type { KeyTable, PartitionedBy } from './schedule.ts';
 
-/** Each dropped partition holds several entries of the shared lock table until the function returns. */
+/** Limits the drops of one call: each holds several entries of the shared lock table until the function returns. */
 const dropsPerCall = 100;
 
 const limitLockWait = `SET LOCAL lock_timeout = '${lockTimeoutSeconds}s';`;
 
+/**
+ * SQL for the consumers' progress: the time before which every record of every log partition has been processed. With
+ * stored offsets, keys expire relative to this time instead of the clock.
+ */
 const storedProgress = selectProgress('@schema@.consumer_position');
 
 /**
@@ -56,8 +61,9 @@ export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeC
       ORDER BY ${timeColumn} LIMIT ${batch} FOR UPDATE SKIP LOCKED))`;
 
 /**
- * Only a whole line matches, so that one which was extended or commented out is not taken for the window. The pattern
- * has no question mark, which knex would replace.
+ * SQL that reads the dedup window, in seconds, from the `cutoff` line of an installed cleanup or drop routine. The
+ * whole line must match, so that a line that was extended or commented out gives NULL. The pattern avoids `?`, which
+ * knex would treat as a bind parameter.
  */
 export const windowInRoutine = `(regexp_match(routine_definition,
     '^ *cutoff timestamptz := [^;]* now[(][)][)] - interval ''([0-9]{1,15}) seconds'';', 'n'))[1]::bigint`;
@@ -80,7 +86,10 @@ BEGIN
 END $$`;
 }
 
-/** @param schemaName an expression */
+/**
+ * Prints a DO block that replaces an installed routine if `condition` holds, and fills in `@window@` and `@schema@`
+ * when it runs. `window`, `condition` and `schemaName` are SQL expressions.
+ */
 export const printRebuilt = (routine: string, window: string, condition: string, schemaName: string): string =>
   `DO $install$ BEGIN IF ${condition} THEN EXECUTE replace(replace($routine$
 ${routine.replace('CREATE ', 'CREATE OR REPLACE ')}
@@ -92,6 +101,10 @@ export const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy)
 
 const settings = `SET timezone = 'UTC' SET datestyle = 'ISO' SET lock_timeout = '${lockTimeoutSeconds}s'`;
 
+/**
+ * Prints the function that creates the partition for an event time if it is missing. The function returns 'ready',
+ * 'expired' for a time below the watermark, or 'invalid' for a NULL or infinite time.
+ */
 export function printEnsure({ table }: KeyTable, by: PartitionedBy): string {
   const [cast, format] = by.column === 'event_date' ? ['::date', 'YYYYMMDD'] : ['', 'YYYYMMDD_HH24MISS'];
   return `CREATE FUNCTION @schema@.ensure_${table}_partition(event_time timestamptz) RETURNS text
@@ -117,6 +130,7 @@ BEGIN
 END $$`;
 }
 
+/** Prints the function that creates the current partition, `behind` earlier ones and `ahead` later ones. */
 export function printMake({ table }: KeyTable, { lengthSeconds, behind, ahead }: PartitionedBy): string {
   return `CREATE FUNCTION @schema@.make_${table}_partitions(moment timestamptz DEFAULT now()) RETURNS void
 LANGUAGE plpgsql AS $$
@@ -128,8 +142,10 @@ END $$`;
 }
 
 /**
- * LOCK ... NOWAIT on the expired partition would also detect a dump. But it misses a query that reads only newer
- * partitions, and it locks in the opposite order of a reader, so the two can deadlock.
+ * Prints the function that drops expired partitions and raises the watermark. It first polls pg_locks until current
+ * users of the tables, such as pg_dump, have finished. LOCK ... NOWAIT on the expired partition would detect a dump
+ * too, but it misses a query that reads only newer partitions, and it locks in the opposite order of a reader, so the
+ * two can deadlock.
  */
 export function printDrop(inbox: KeyTable, windowSeconds = String(inbox.windowSeconds)): string {
   const { table, followsOffsets } = inbox;

@@ -1,3 +1,4 @@
+// Builds parts of the `ddl --upgrade` script: changes that are safe to repeat, and a check of the installed design.
 import { intervalInput } from '../model/index.ts';
 import { adoptionPage, adoptionTitle } from './adoption.ts';
 import { type Dialect, printExists, printUnless, type Routine, type RoutineSql, type TableChange } from './dialect.ts';
@@ -18,7 +19,7 @@ const changeTables = (sql: Dialect, change: TableChange): readonly string[] =>
     body: (inside) => change.body(inside).map((statement) => `${statement};`),
   });
 
-/** Runs a change only where the catalog lacks its result, so that one script upgrades the tables of any release. */
+/** Runs a change unless the SQL condition `isDone` holds, so that one script upgrades the tables of any release. */
 const changeUnless = (sql: Dialect, isDone: string, change: TableChange): readonly string[] =>
   changeTables(sql, { ...change, body: (inside) => [printUnless(isDone, change.body(inside))] });
 
@@ -33,7 +34,10 @@ export const addColumn = (
     body: () => statements,
   });
 
-/** Adds a time that is NULL in new rows and 1970 in existing ones. Unlike an UPDATE, a default fills those at once. */
+/**
+ * Adds a timestamp column that is 1970 in existing rows and NULL in new ones. A temporary default fills the existing
+ * rows at once, which an UPDATE would not.
+ */
 export function addPastTime(sql: Dialect, table: string, column: string): readonly string[] {
   const { alter, resumeColumn } = sql.migration;
   const isDone = `column_name = '${column}'\n      AND coalesce(column_default, 'NULL') = 'NULL'`;
@@ -45,7 +49,11 @@ export function addPastTime(sql: Dialect, table: string, column: string): readon
   });
 }
 
-/** Handlers recognize the constraint by its name, so that stays. In 0.3.0 it had no list of values. */
+/**
+ * Adds or replaces the CHECK constraint that rejects empty keys. Its name must not change, because handlers recognize
+ * the error by it. Release 0.3.0 used the same name without the NOT IN list, so the name alone does not show that the
+ * constraint is current.
+ */
 function upgradeKeyCheck(sql: Dialect, keys: KeyTable): readonly string[] {
   const check = findKeyCheck(sql, keys);
   if (check === undefined) return [];
@@ -55,7 +63,10 @@ function upgradeKeyCheck(sql: Dialect, keys: KeyTable): readonly string[] {
   return changeUnless(sql, isDone, sql.migration.setCheck(keys.table, check));
 }
 
-/** This must follow any update of existing rows, which the constraint could reject. */
+/**
+ * Builds the upgrade steps that rewrite numeric keys stored with an exponent, and add the constraint against empty
+ * keys. Place them after any other update of existing rows, which the constraint could reject.
+ */
 export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonly DdlPart[] {
   const [first] = keys;
   const tables = [...keys.map(({ table }) => table), ...(first?.followsOffsets === true ? ['dead_record'] : [])];
@@ -80,8 +91,9 @@ export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonl
   return parts.filter(({ upgrade }) => upgrade.length > 0).map((part) => ({ ...part, setup: [], application: [] }));
 }
 
-/** The tables and columns whose presence tells one installed design from another. */
+/** The tables in which the layout check looks for marker columns, unless the design uses claims. */
 const inboxTables = ['inbox', 'retried_inbox', 'inbox_watermark', 'consumer_position'];
+/** Marker columns: those whose presence tells one installed design from another. */
 const markers = [
   'message_key',
   'key_1',
@@ -98,7 +110,7 @@ const markers = [
 const printList = (words: readonly string[]): string => `(${words.map((word) => `'${word}'`).join(', ')})`;
 
 function listExpectedColumns(keys: readonly KeyTable[], log: Log | undefined): readonly string[] {
-  // Progress is stored only next to keys.
+  // `consumed_until` decides when keys expire, so the offsets table has it only if the design also stores keys.
   const isMarker = (name: string): boolean => markers.includes(name) && (name !== 'consumed_until' || keys.length > 0);
   return [
     ...[...keys, ...(log ? [log.offsets] : [])].flatMap(({ table, layout }) =>
@@ -115,7 +127,10 @@ function nameExpectedDesign([keys]: readonly KeyTable[], log: Log | undefined): 
   return keys?.cleanup.kind === 'partitions' ? 'time-partitioned-inbox' : 'inbox-table';
 }
 
-/** The value of `--design` for the installed tables, or NULL. The recommendation for a profile changes between releases. */
+/**
+ * SQL for the `--design` value that matches the installed tables, or NULL. It can differ from the planned design even
+ * for the same profile, because recommendations change between releases.
+ */
 const selectInstalledDesign = (sql: Dialect): string => `(SELECT CASE
     WHEN count(CASE WHEN table_name IN ('consumer_position', 'inbox') THEN 1 END) = 2 THEN 'stored-offsets'
     WHEN count(CASE WHEN table_name = 'consumer_position' THEN 1 END) = 1 THEN 'stored-offsets-only'
@@ -124,7 +139,10 @@ const selectInstalledDesign = (sql: Dialect): string => `(SELECT CASE
     WHEN count(CASE WHEN table_name = 'claim' THEN 1 END) = 1 THEN 'claim' END
   FROM information_schema.tables WHERE table_schema = ${sql.schemaName})`;
 
-/** With another length, a resend would get another value in the partition column and pass as new. */
+/**
+ * Stops the upgrade if the installed time partitions have another length than the planned ones. After such a change, a
+ * resend would get another value in the partition column and be accepted as new.
+ */
 function checkLength(sql: Dialect, keys: KeyTable, failIf: RoutineSql['failIf']): readonly string[] {
   const { table, cleanup: by } = keys;
   if (by.kind !== 'partitions') return [];
@@ -163,13 +181,14 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         `${differs} AND design IS NULL`,
         `'The tables are missing from this schema. To add them, see ${adoptionPage}.'`,
       ),
-      // MySQL cuts a message after 128 characters.
+      // Keep these messages short: MySQL truncates them after 128 characters.
       failIf(
         `${differs} AND design <> '${nameExpectedDesign(keys, log)}'`,
         "'The tables have another layout. Use --design ', design",
         `', or see ${adoptionTitle} in the manual to change it.'`,
       ),
-      // Another length can also mean another partition column, and a copy of the keys would not help.
+      // Check the partition length before the general mismatch below. Another length can change the partition column
+      // too, and the advice to copy the keys would not help in that case.
       ...keys.flatMap((each) => (each.followsOffsets ? [] : checkLength(sql, each, failIf))),
       failIf(differs, `'The tables have another layout. ${copyAdvice}'`),
       ...keys.flatMap((each) => (each.followsOffsets ? checkLength(sql, each, failIf) : [])),

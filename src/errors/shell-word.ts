@@ -1,7 +1,11 @@
 /** What a report would replace or a reader could not see: control and format characters, and every space but U+0020. */
 const invisible = /(?! )[\p{Cc}\p{Cf}\p{Z}]/u;
 
-/** Where reports would merge spaces, fill a placeholder or disarm a CI command. An empty string separates the parts. */
+/**
+ * Matches the first character of a sequence that a report would alter: repeated spaces (merged), `{name}` (filled in as
+ * a placeholder) and `##` (escaped as a CI command). `quoteForShell` breaks the sequence by inserting `''`, which the
+ * shell removes.
+ */
 const rewritten = / (?= )|\{(?=[A-Za-z][\w.]*\})|#(?=#)/g;
 
 /** One argument of a suggested command. A POSIX shell reads it back unchanged, also after a report has printed it. */
@@ -13,7 +17,10 @@ export function quoteForShell(word: string): string {
   return `'${word.replaceAll(/'|\\(?=['\\]|$)/g, String.raw`'\$&'`).replaceAll(rewritten, "$&''")}'`;
 }
 
-/** Not every sh has `$'…'`. Command substitution drops final line feeds, so those stay literal. */
+/**
+ * Quotes a word as `"$(printf '…')"` with octal escapes, because not every sh supports `$'…'`. Trailing line feeds are
+ * appended literally, because command substitution would drop them.
+ */
 function quoteAsBytes(word: string): string {
   const body = word.replace(/(?<!\n)\n+$/, '');
   const format = body.replaceAll(/[^\w./]+/g, (text) =>

@@ -15,7 +15,10 @@ import { dependsOnDesign, describeScope } from './figure-scope.ts';
 import { type Figures, readFigures } from './metric-lookup.ts';
 import { nameFlagOrKey } from '../profile/input-names.ts';
 
-/** Gives a frequency to about three percentage points, and is quick enough for a fleet. */
+/**
+ * Random draws from the input ranges. This many give the rate at which a budget fails to about three percentage points,
+ * and are fast enough for checking many profiles in one run.
+ */
 const samples = 1000;
 
 /** Judges the budgets of a plan, with a note where the outcome alone would mislead. */
@@ -39,6 +42,7 @@ export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Base
   return { ...gate, budgets: verdicts };
 }
 
+/** A note for a budget on the metric of a table that the selected design does not have. */
 function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | undefined {
   for (const id of figures) {
     const table = findUnselectedTable(plan, id);
@@ -49,6 +53,7 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
   return undefined;
 }
 
+/** Names the inputs to set if a budget on `duplicates` cannot be judged because some causes have no count. */
 function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures }: BudgetVerdict): string | undefined {
   const names = new Set(unknownCauses.flatMap(({ inputs }) => inputs).map((path) => nameFlagOrKey(path, profile)));
   return outcome === 'unknown' && figures.includes('duplicates') && names.size > 0
@@ -56,7 +61,10 @@ function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures
     : undefined;
 }
 
-/** How to get a decision for a design that keeps its keys outside any table of ours. */
+/**
+ * Suggests another metric if a budget cannot be judged because the load of writing keys is not estimated. This applies
+ * to designs without a dedup table, which keep keys in business rows or a state store.
+ */
 function describeKeyLoad(plan: Plan, verdict: BudgetVerdict): string | undefined {
   const { profile, assessment } = plan;
   const design = designOf(assessment);
@@ -67,7 +75,10 @@ function describeKeyLoad(plan: Plan, verdict: BudgetVerdict): string | undefined
     : undefined;
 }
 
-/** A baseline has only its likely values, so a limit relative to it is not sampled. */
+/**
+ * Says how often a budget fails when inputs that are ranges are sampled, unless every sample agrees with the outcome. A
+ * limit relative to the baseline is not sampled, because the baseline has only the likely value of each range.
+ */
 function describeRange(
   budget: Budget | undefined,
   { outcome, expression, reason }: BudgetVerdict,

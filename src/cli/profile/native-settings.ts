@@ -12,17 +12,22 @@ import { findSourceKind } from '../../profile/short-values.ts';
 import type { ConvertedSettings } from '../../tools/settings/native/convert.ts';
 import { conflictOnInput, keepLast } from '../parsing/repeated-flags.ts';
 
-/** These short names are also settings of SQS, Celery and Lambda. There, `--set` keeps reading them as such, with a bare number in their unit. */
+/**
+ * Short input names that are also native settings of SQS, Celery or Lambda. After `--set` they are read as the native
+ * setting, so a bare number has the unit of that setting.
+ */
 const sharedNames = /^(?:visibility[-_]?timeout|batch[-_]?size)$/i;
 
+/** Whether a flag uses a native setting: the name that a broker or client has for it, such as `max.poll.records`. */
 const isNative = ({ flag, path }: FlagValue): boolean =>
   flag === '--set' && (!isProfileKey(path) || sharedNames.test(path));
 
 type NoteListener = (note: string) => void;
 
 /**
- * Loads a profile whose `--set` flags may use the names of brokers and clients, and whose flags may repeat an input.
- * @param onNote receives one line for each such setting, which says how it was read, and for each repeated input
+ * Loads a profile whose `--set` flags may use the setting names of brokers and clients, and whose flags may repeat an
+ * input.
+ * @param onNote receives one line for each native setting, which says how it was read, and for each repeated input
  */
 export async function loadWithNativeSettings(
   request: ProfileRequest,
@@ -49,7 +54,8 @@ export async function resolveFlags(
     flags: [...given, ...context],
     unset,
   });
-  // Only now is it known which input each setting gives, and each name that depends on the source.
+  // Remove overridden flags a second time. Only after the conversion is it known which input each native setting sets,
+  // and whether the source is a log, on which a short name such as `batch-size` sets another input.
   const dependsOnSource = flags.some(({ path }) => findShortName(path)?.onLog !== undefined);
   const stated = dependsOnSource ? readStatedInputs(complete(flags), sources) : undefined;
   const kind = stated && findSourceKind((path) => stated.get(path));

@@ -11,8 +11,9 @@ type Read = Worksheet['read'];
 /** Something in a store that can run out. */
 interface Resource {
   readonly name: ResourceName;
-  /** The metric with its utilization, and the part of that which other work causes. */
+  /** The id of the metric that holds the utilization of the resource. */
   readonly utilization: string;
+  /** The part of the utilization that other workloads on the machine cause. */
   readonly other?: (read: Read) => number;
   /** The lowest and highest ratio of the real need to the estimate. Absent if another check covers the resource. */
   readonly range: (read: Read, profile: Profile) => readonly [number, number] | undefined;
@@ -68,7 +69,8 @@ const resources: readonly Resource[] = [
   {
     name: 'commands',
     utilization: 'provision.commandUtilization',
-    // The reference value depends on the CPU as much as a database does. A serverless cache adds its own shards.
+    // The command rate of a Redis shard is a reference value that varies with the CPU, hence the wide range. A
+    // serverless cache adds shards itself, so it is not checked.
     range: (_read, { pricing }) => (pricing?.service.billing === 'cache-serverless' ? undefined : [2 / 3, 2]),
     describe: ({ read }) =>
       `${printCount(read('provision.commands'))} commands/s, and one shard runs about ${printCount(constants.shardCommands.value)}`,
@@ -90,14 +92,20 @@ const resources: readonly Resource[] = [
   },
 ];
 
-/** The utilization of one resource. `low` and `high` are 0 if the load checks do not cover it. */
+/**
+ * The utilization of one resource, with a low and a high estimate. Both are 0 if the resource has no `range` or the
+ * design does not use it.
+ */
 export interface Usage {
   readonly resource: Resource;
   readonly utilization: number;
   readonly low: number;
   /** The high estimate, or the estimate relative to the target utilization if that is more. */
   readonly high: number;
-  /** The fraction that the design takes of what other work leaves. The highest one runs out first. */
+  /**
+   * The fraction of the capacity left by other workloads that the design uses. The resource with the highest pressure
+   * runs out first.
+   */
   readonly pressure: number;
 }
 
@@ -112,9 +120,10 @@ export function listUsage(profile: Profile, { read }: Worksheet): readonly Usage
     const own = utilization - other;
     const range = own > 0 ? resource.range(read, profile) : undefined;
     const [low, high] = range ? [other + own * range[0], other + own * range[1]] : [0, 0];
-    // Only a rate that the hardware limits has a target utilization.
+    // The target utilization applies only to rates that hardware limits: CPU, IOPS, bandwidth and commands. Their
+    // ranges are the ones that start above 0 and end above 1.
     const isRate = range !== undefined && range[0] > 0 && range[1] > 1;
-    // A database reads what its cache does not hold.
+    // Memory is never the bottleneck of a disk-based store, which reads from disk what its cache does not hold.
     const isCache = resource.name === 'memory' && storeOf(profile).medium !== 'memory';
     const pressure = isCache ? 0 : own / Math.max(1 - other, Number.EPSILON);
     usage.push({ resource, utilization, low, high: isRate ? Math.max(high, utilization / target) : high, pressure });

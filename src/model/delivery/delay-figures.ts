@@ -1,8 +1,10 @@
+// Formulas for duplicate delays, the dedup window and observed duplicate rates. In an expression, `0 / 0` (NaN) marks a
+// value as absent, and `either` takes its first argument that is present.
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { allDelays } from './delays.ts';
 
-/** Every way in which a duplicate can arrive late, and how late. */
+/** The maximum delay ("horizon") of a duplicate from each cause, and related metrics of an outage. */
 export const horizons = cite(sections.window, {
   'horizon.producerRetry': {
     label: 'producer retries',

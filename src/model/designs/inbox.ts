@@ -1,3 +1,4 @@
+// Declares the three inbox designs (batched deletes, time partitions, TTL) with their conditions and thresholds.
 import type { FigureId } from '../../generated/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import { choice, findOwningLibrary, flag, isFromSystem } from '../inputs/profile.ts';
@@ -61,7 +62,9 @@ export function eventTimeIsStable({ profile }: DesignContext): Condition {
 }
 
 /**
- * An event whose partition was dropped is rejected even if it is new. The summary has one sentence for both conditions.
+ * The two conditions of partitioning by event time: the time is the same in every resend, and the event arrives before
+ * its partition is dropped, because it is then rejected even if it is new. If neither is verified, both get the same
+ * `limit`, so that the summary states them in one sentence.
  * @param window the metric of the time after which a partition is dropped
  */
 export function listEventTimeConditions(context: DesignContext, window: FigureId): readonly Condition[] {
@@ -139,6 +142,10 @@ export const keyedInboxExpiring: Design = {
   combinesWhen: ({ profile }) => storeOf(profile).ttl !== undefined,
 };
 
+/**
+ * A crossing is a possible threshold: a value of `input` at which the metric `larger` overtakes `smaller`. In this one,
+ * the longest duplicate delay overtakes the dedup window.
+ */
 const coverageCrossing = (input: InputPath): Crossing => ({
   input,
   larger: 'window.required',
@@ -150,7 +157,7 @@ const coverageCrossing = (input: InputPath): Crossing => ({
   },
 });
 
-/** Below this rate, batched deletes are an option again. */
+/** The throughput at which inserts exceed the highest sustained delete rate. Below it, batched deletes keep up. */
 const cleanupCrossing: Crossing = {
   input: 'workload.throughput',
   larger: 'inbox.insertsPerSecond',
@@ -168,7 +175,7 @@ const countLimitCrossing: Crossing = {
   },
 };
 
-/** Where a table with the dedup window stops covering the longest delay. */
+/** The thresholds of the window and of the longest delays at which the window stops covering every duplicate. */
 export const windowCrossings = (context: DesignContext): readonly Crossing[] => [
   coverageCrossing('inbox.window'),
   ...longestHorizons(context).map(coverageCrossing),

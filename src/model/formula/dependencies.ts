@@ -1,6 +1,9 @@
 import type { Figure } from './figure.ts';
 
-/** Sorts ids so that each follows those it reads. Throws for an unknown name or a cycle. */
+/**
+ * Sorts metric ids topologically. `reads` maps each id to the metrics and inputs that its formula uses. Throws for an
+ * unknown name or a cycle.
+ */
 export function inOrder(reads: ReadonlyMap<string, readonly string[]>, isInput: (path: string) => boolean): string[] {
   const order: string[] = [];
   const state = new Map<string, 'open' | 'done'>();
@@ -24,7 +27,10 @@ export function inOrder(reads: ReadonlyMap<string, readonly string[]>, isInput: 
 
 type Node = Pick<Figure, 'id' | 'reads'>;
 
-/** Every plan asks the same few questions of the same sheet, so the answers are kept. */
+/**
+ * Creates a memoized walk of the dependency graph, in which `extend` adds the names that are reachable from `start`.
+ * Every plan repeats the same few walks over the same array of metrics.
+ */
 function defineWalk(extend: (figures: readonly Node[], names: Set<string>) => void) {
   const answers = new WeakMap<readonly Node[], Map<string, ReadonlySet<string>>>();
   return (figures: readonly Node[], start: readonly string[]): ReadonlySet<string> => {
@@ -38,12 +44,15 @@ function defineWalk(extend: (figures: readonly Node[], names: Set<string>) => vo
   };
 }
 
-/** These names and every metric that reads one, directly or not. The metrics are in dependency order. */
+/**
+ * Returns the names in `start` and every metric that reads one of them, directly or not. `figures` must be in
+ * dependency order.
+ */
 export const findDependents = defineWalk((figures, names) => {
   for (const { id, reads } of figures) if (reads.some((name) => names.has(name))) names.add(id);
 });
 
-/** These metrics and every name that they read, directly or not. */
+/** Returns the metrics in `start` and every metric or input that they read, directly or not. */
 export const findDependencies = defineWalk((figures, names) => {
   for (const { id, reads } of figures.toReversed()) if (names.has(id)) for (const name of reads) names.add(name);
 });

@@ -7,7 +7,7 @@ import { storeOf } from '../stores/index.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import { failsAt, suitsLibrary } from './criteria.ts';
 
-/** Nobody writes a cleanup job for a store that expires keys itself. */
+/** The simplest inbox for the store: with a TTL if the store expires keys itself, otherwise with a delete job. */
 export const findPlainInbox = (profile: Profile): Design =>
   storeOf(profile).ttl === undefined ? designs.keyedInbox : designs.keyedInboxExpiring;
 
@@ -15,8 +15,9 @@ export const canRun = (context: DesignContext, design: Design): boolean =>
   suitsLibrary(context.profile, design) && !design.conditions(context).some(failsAt('possible'));
 
 /**
- * What a summary compares these designs with: the plain inbox, and on a log stored offsets alone. A design that has
- * neither is compared only if the user gave a window or a row size that would otherwise size nothing.
+ * The reference designs to compare with `own`: the plain inbox and, on a log, stored offsets alone. They are listed if
+ * a design in `own` has an inbox or stored offsets, or if the user set a window or row size that would otherwise go
+ * unused.
  */
 export function listBaselines(context: DesignContext, own: readonly Design[]): readonly Design[] {
   const { profile } = context;
@@ -31,8 +32,8 @@ export function listBaselines(context: DesignContext, own: readonly Design[]): r
 }
 
 /**
- * Up to these limits, the space that another design saves is worth a few dollars a month, and less than its code. They
- * are above those of a small inbox, which decide the recommendation.
+ * For an inbox up to these limits, a smaller design saves a few dollars a month, which does not pay for its extra code.
+ * The limits are higher than `smallInboxLimits`, which decide the recommendation.
  */
 const manageable = { bytes: 50e9, insertsPerSecond: 500 };
 

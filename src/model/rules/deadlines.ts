@@ -1,3 +1,4 @@
+// Rules for processing that outlasts a deadline, such as a visibility timeout ("lease"), and for handler retries.
 import { describeOverrun, describeRetries } from '../capacity/cure.ts';
 import { leaseOverFunction, listOverruns } from '../capacity/deadlines.ts';
 import { requeuesForever, retriesBatch } from '../delivery/handler-errors.ts';
@@ -5,7 +6,7 @@ import { readerOf } from '../evaluation/input-values.ts';
 import { type CheckRule, reportCheck } from './report-check.ts';
 import type { Rule } from './rule.ts';
 
-/** The overrun of a deadline with its duplicates. `advice` is used if no correction removes it. */
+/** Builds the finding for an exceeded deadline and its duplicates. `advice` is shown if the planner finds no fix. */
 const describeDeadline =
   (advice: string): CheckRule['describe'] =>
   ({ rule }, context) => {

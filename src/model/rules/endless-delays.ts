@@ -1,11 +1,15 @@
-// Delays that a setting leaves without a limit. They have no number, but any window is shorter.
+// Reports a dedup window as too short if a setting, such as unlimited log retention or producer retries, makes a
+// duplicate delay unbounded. Such a delay has no metric to compare the window with.
 import { usesWindow } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { isOpen, isUnlimited, type Profile } from '../inputs/profile.ts';
 import { reviewsWindow } from './assumptions.ts';
 import type { RuleResult, RuleContext } from './rule.ts';
 
-/** A chosen window would grow with a finite delay, so only a stated one can be too short. */
+/**
+ * Whether the selected design relies on a stated window to remove duplicates. A window that the planner chooses is
+ * exempt, because it would grow to cover the delay once the delay has a limit.
+ */
 const dependsOnStatedWindow = ({ profile, read, choice }: RuleContext): boolean =>
   usesWindow(choice().selected) &&
   !toleratesDuplicates(profile) &&
@@ -15,7 +19,10 @@ const dependsOnStatedWindow = ({ profile, read, choice }: RuleContext): boolean 
 const hasAny = ({ inputs }: Profile, paths: readonly string[]): boolean =>
   paths.some((path) => inputs.has<string>(path));
 
-/** A replay of a whole log is an assumption, which fails only a design and window that are under review. */
+/**
+ * Whether the window misses a replay of a log with unlimited retention. That anyone replays the whole log is only an
+ * assumption, so it counts only if the profile states both a design and a window (`reviewsWindow`).
+ */
 export const missesEndlessReplay = (context: RuleContext): boolean =>
   isUnlimited(context.profile, 'source.retention') &&
   !hasAny(context.profile, ['horizons.replay', 'source.retentionBytes', 'source.retentionCount']) &&

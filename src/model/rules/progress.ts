@@ -1,3 +1,4 @@
+// Rules on when a consumer acknowledges messages or commits offsets (`practices.progress`), and on unlimited retries.
 import { acknowledgesFirst } from '../delivery/deliveries.ts';
 import { readOptionalChoice, flag, isFromSystem } from '../inputs/profile.ts';
 import { findNativeSetting, spellSetting } from '../inputs/setting-names.ts';
@@ -52,7 +53,8 @@ export const progressRules: readonly Rule[] = [
           figures: ['loss.atMostOnce'],
           advice: 'Acknowledge after processing, and deduplicate the redeliveries.',
         };
-      // A record can also plan for late acknowledgement, so that its timeouts are still checked.
+      // The system acknowledges on receipt by default, but its catalog entry assumes late acknowledgement so that its
+      // timeouts are still checked, as for Celery. Warn that the user has to enable late acknowledgement.
       if (!isDefault) return undefined;
       return {
         ...remedy,

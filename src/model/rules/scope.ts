@@ -1,3 +1,4 @@
+// Decides which design a finding is about ("concerns"), and adjusts findings about a design that is not selected.
 import { type Design, usesWindow } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { configuredInbox, type DesignChoice } from '../recommend/choice.ts';
@@ -5,7 +6,10 @@ import type { ConcernedDesign, Finding } from '../results/finding.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { findingOf, type RuleResult, type Rule, type RuleContext } from './rule.ts';
 
-/** The design whose table retains keys for `inbox.window`. It is an alternative if no design in use has such a table. */
+/**
+ * The design whose table retains keys for `inbox.window`: the selected or else the recommended one. If neither has such
+ * a table, it is the inbox that the `inbox.*` inputs describe.
+ */
 export function windowDesignOf(context: RuleContext): Design {
   const choice = context.choice();
   return [choice.selected, choice.recommended].find(usesWindow) ?? configuredInbox(context);
@@ -17,6 +21,10 @@ export function describeConcern({ stated, recommended }: DesignChoice, design: D
   return { key, design: id, parts, name, role: design === recommended ? 'recommended' : otherwise };
 }
 
+/**
+ * The design that a rule's findings are about, or undefined for a rule about the workload. A rule about the delete job
+ * falls back to the plain inbox if the design with the window has no such job.
+ */
 export function concernOf({ concerns }: Pick<Rule, 'concerns'>, context: RuleContext): Design | undefined {
   if (concerns === undefined) return undefined;
   if (concerns === 'design') return context.choice().selected;
@@ -27,11 +35,13 @@ export function concernOf({ concerns }: Pick<Rule, 'concerns'>, context: RuleCon
   return concerns === 'window' || deletes ? design : designs.keyedInbox;
 }
 
-/** A finding before its triggers and its fix are known. */
+/** The finding of a rule, before the planner determines the inputs that caused it and tests its fix. */
 export interface Judged extends Finding {
+  /** The fix that the rule suggests, not yet tested. */
   readonly proposed?: RuleResult['fix'];
-  /** The assumed inputs that it rests on, and a sentence that asks for them. */
+  /** The assumed inputs that the finding depends on. */
   readonly assumed?: readonly string[];
+  /** A sentence that asks the user to set the `assumed` inputs. */
   readonly question?: string;
 }
 
@@ -47,7 +57,8 @@ export function applyRule(rule: Rule, context: RuleContext): Judged | undefined 
   const concerns = describeConcern(choice, about);
   if (about === choice.selected) return { ...finding, concerns };
   if (choice.stated?.input === 'design') return undefined;
-  // A delete job that the profile describes runs whichever design is selected, as does a design that the rule found in use.
+  // A finding about an alternative design becomes a note, with two exceptions. A delete job that the profile describes
+  // runs whichever design is selected, and so does a design that the rule itself found in use (`found.about`).
   const isIdle =
     concerns.role === 'alternative' && rule.concerns !== 'deletes' && !(rule.concerns === 'design' && found.about);
   return {

@@ -23,7 +23,10 @@ export const mayUseClaims = (profile: Profile): boolean =>
   (choice(profile, 'effect.kind') !== 'broker-write' &&
     (keysAreSeparate(profile) || flag(profile, 'effect.transactional') === false));
 
-/** The token identifies the holder. In Redis it is the value of the key, and completion replaces it. */
+/**
+ * The key columns of an inbox, plus a token that identifies the worker that holds the claim. Redis needs no such
+ * column: the token is the value of the key, and completing the claim replaces it.
+ */
 function layOutClaims(context: TableContext): Layout {
   const layout = layOutKeys(context);
   if (context.store.medium === 'memory') return layout;
@@ -56,7 +59,10 @@ const claimPaths = [
   'effect.kind',
 ] as const;
 
-/** The processing time, plus the wait in a full buffer if the key is claimed on receipt. */
+/**
+ * How long a claim must last, in seconds: the longest processing time, plus the wait in a full prefetch buffer if the
+ * key is claimed on receipt. NaN if claims do not apply or the processing time is unknown.
+ */
 function heldFor(profile: Profile): number {
   const work = quantity(profile, 'consumer.workTime');
   const longest = Math.max(work ?? 0, quantity(profile, 'consumer.slowTime') ?? 0);

@@ -8,8 +8,10 @@ import { countRows, declareLoad, declareLoadMetric } from '../stores/load.ts';
 import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
 import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
 
+/** A formula for the longest time that an event waits to be published. */
 const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outage)';
 
+/** A formula for the duration of the longest transaction, during which dead rows cannot be reclaimed. */
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
 /** The rows of the outbox. */
@@ -60,7 +62,7 @@ export const outboxFigures = cite(sections.outbox, {
   },
 });
 
-/** For a store with a B-tree. */
+/** Overrides the formula for the RAM that the index needs. It applies to an outbox in a store with B-tree indexes. */
 export const outboxCache: Declarations = {
   'table.hotBytes': declareLoad(
     'RAM for the hot index',
@@ -101,7 +103,8 @@ function layOutOutbox(context: TableContext): Layout {
   const key = nameKey(stated.key, 'event_id', 'event_key');
   const payload = stated.existing && findPayload(stated.existing);
   const marksRows = steps.includes('mark-event');
-  // Under another name, the time of publishing is assumed to be the last time column of the user's table.
+  // Find the user's column for the time of publishing, which the layout's `published_at` replaces. If none has that
+  // name and the relay marks rows, assume that it is the last timestamp column.
   const mark =
     stated.extra.find(({ name }) => name === published.name) ??
     stated.extra.findLast(({ type }) => marksRows && type === 'timestamp');

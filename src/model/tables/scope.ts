@@ -1,3 +1,4 @@
+// Turns the generic `table.*` formulas into the metrics of one table: for the outbox, `table.bytes` is `outbox.bytes`.
 import { listReads } from '../formula/compile.ts';
 import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
@@ -29,9 +30,13 @@ const inDedupStore = [
   'writeUnitsPerRow',
   'readsPerSecond',
 ];
+/** The metrics for the throughput that is lost by writing dedup keys. */
 const slowdown = ['insertLossLow', 'insertLossHigh', 'throughputLow', 'throughputHigh'];
 
-/** What checks, cost and reports read. A plan has these metrics and the ones that they depend on. */
+/**
+ * For each table role, the metrics that checks, cost estimates and reports read. Only these, their dependencies and the
+ * formulas of the table itself are declared.
+ */
 const results: Readonly<Record<TableRole, readonly string[]>> = {
   keys: [...inDedupStore, ...slowdown, 'timeToFull', 'shortfallBytes'],
   'dedup-table': [...inDedupStore, ...slowdown, 'timeToFull'],
@@ -54,7 +59,10 @@ const results: Readonly<Record<TableRole, readonly string[]>> = {
 /** How a table gets its row size: from the store model, from `rowSize`, or from its columns if there is no model. */
 type Estimate = 'model' | 'stated' | 'columns';
 
-/** An estimate, a measurement that replaces one, or the row size of the inbox. */
+/**
+ * The source of a row size: an estimate, or a measurement that replaces that estimate. `inbox` means that the table
+ * cannot exist in this profile, and borrows the row size of the inbox for comparison.
+ */
 export type SizeBasis = Estimate | `measured ${Estimate}` | 'inbox';
 
 function findEstimate(profile: Profile, table: TableSpec): Estimate {
@@ -71,11 +79,14 @@ export function findSizeBasis(profile: Profile, table: TableSpec): SizeBasis {
   return holdsKeys && usesMeasuredSize(profile) ? `measured ${estimate}` : estimate;
 }
 
-/** An outbox row and an offset commit with a business change, so a store without transactions cannot hold them. */
+/**
+ * The store's size model, if the store can hold the table. Outbox rows and offsets commit together with a business
+ * change, so they need a store with transactions.
+ */
 const findModel = ({ role }: TableSpec, { model, transactions }: Store): SizeModel | undefined =>
   transactions || (role !== 'outbox' && role !== 'offsets') ? model : undefined;
 
-/** The formulas over `table.*` that apply to one table. The more specific one of a name wins. */
+/** The `table.*` formulas that apply to one table. Later, more specific formulas override those of the same name. */
 export function listTableFormulas(table: TableSpec, store: Store, basis: SizeBasis): Declarations {
   const model = basis === 'inbox' ? undefined : findModel(table, store);
   const formulas: Declarations = {
@@ -98,16 +109,20 @@ const prefix = 'table.';
 export const resolveName = (table: TableSpec, name: string): string =>
   name.startsWith(prefix) ? metricOf(table, name.slice(prefix.length)) : name;
 
+/**
+ * The label of a metric for one table. A one-word table label fills the `<table>` placeholder in `words`. Otherwise the
+ * table label becomes a prefix, except for the inbox.
+ */
 export function labelFor({ key, label }: TableSpec, words: string): string {
   if (words.includes('<table>') && !label.includes(' ')) return words.replace('<table>', label);
   return key === 'inbox' ? words : `${label}: ${words.replace('<table> ', '')}`;
 }
 
-/** The metrics of one table, by id. The inbox of the profile has every formula. */
+/** The metrics of one table, by id. The table with the key `inbox` gets every formula, not only those in `results`. */
 export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): Map<string, ScopedDeclaration> {
   const formulas = listTableFormulas(table, store, basis);
   const declared = new Map<string, ScopedDeclaration>();
-  // A name is resolved for every formula that reads it.
+  // Cache the ids, because `scope` is called again for every formula that reads a name.
   const ids = new Map<string, string>();
   const scope = (name: string): string => {
     const id = ids.get(name) ?? resolveName(table, name);

@@ -5,7 +5,7 @@ export const intervalInput = 'inbox.retention.partition';
 /** How long the partition job of an inbox may stop before consumers have to create partitions themselves. */
 const leadSeconds = 2 * SECONDS.day;
 
-/** Partitions of minutes would need thousands for that time. */
+/** The most partitions created ahead. Partitions a few minutes long would need thousands to cover `leadSeconds`. */
 const mostAhead = leadSeconds / SECONDS.hour;
 
 /** The empty partitions that an inbox keeps ready after the current one. */

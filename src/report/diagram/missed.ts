@@ -1,3 +1,4 @@
+// Counts the duplicates that a design lets through, for the message flow diagram.
 import {
   type Coverage,
   designOf,
@@ -15,16 +16,25 @@ const producerCauses = ['producerRetry', 'upstreamResend', 'outboxRelay'] as con
 export const classifyCause = (figure: string): keyof Coverage =>
   producerCauses.find((cause) => figure === `duplicates.${cause}`) ?? 'redelivery';
 
-/** The counts of missed duplicates assume that every condition is met, and that the plan has no failure. */
+/**
+ * Whether the design has an unmet condition, or a failure that concerns it or the whole workload. Its count of missed
+ * duplicates assumes that there is neither.
+ */
 export const isFailing = ({ findings }: Plan, { key, conditions }: DesignVerdict): boolean =>
   conditions.some(({ holds }) => holds === false) ||
   findings.some(({ level, concerns }) => level === 'failure' && (concerns?.key ?? key) === key);
 
-/** Keys that commit separately can lose or repeat a message in a crash, which only the count of a claim includes. */
+/**
+ * A suffix for the count of missed duplicates. If keys commit separately from the effect, a crash can lose or repeat a
+ * message, and only designs with claims include that in their count.
+ */
 export const qualifyMissed = ({ key, guarantee }: DesignVerdict): readonly string[] =>
   guarantee === 'separate-store' && !hasTable(designOf({ key }), 'claims') ? [' without a crash'] : [];
 
-/** As in the metrics of a design, a delay that is not known counts as within the window. */
+/**
+ * Whether the design removes every duplicate of a cause; `passes` says which ones it lets through. As in the design's
+ * metrics, an unknown delay counts as within the window.
+ */
 function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): boolean {
   const passage = passes[cause];
   if (typeof passage === 'string') return passage === 'none';
@@ -35,13 +45,14 @@ function removesCause(plan: Plan, passes: Coverage, cause: keyof Coverage): bool
 }
 
 /**
- * Duplicates per day that a design lets through. A cause that it removes adds none, whatever its rate. Undefined if the
- * count depends entirely on rates that are not set, or if the design fails in a way that has no count.
+ * Duplicates per day that a design lets through. A cause that the design removes adds none, even if its rate is
+ * unknown. Undefined if the count depends entirely on rates that are not set, or if it is 0 only because a failure is
+ * not counted.
  */
 export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefined {
   const { key, figures, guarantee } = verdict;
   const { passes } = designOf({ key });
-  // A design without a rule for the producer side removes nothing there.
+  // A design that declares no `passes` lets all producer-side duplicates (`hop1`) through. `hop2` is the consumer side.
   const fallback = passes === undefined ? 'duplicates.hop1' : '';
   const sides = [figures.hop1Left ?? fallback, figures.hop2Left ?? ''].map((id) => amountOf(plan, id));
   const value = omitUndefined(sides).reduce((sum, side) => sum + side.value, 0);
@@ -49,7 +60,8 @@ export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefi
   const isComplete =
     sides.every((side) => side !== undefined && side.bound === undefined) ||
     (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
-  // An interruption can repeat an effect whose key commits separately, and a reconciliation exists because some repeat.
+  // With an uncounted cause, two kinds of design must not report 0: one whose keys commit separately, where a
+  // redelivery can repeat an interrupted effect, and reconciliation, which undoes repeats instead of preventing them.
   const isSeparate = guarantee === 'separate-store' || hasTable(designOf({ key }), 'claims');
   const repeatsUnknown = uncounted.some(
     (figure) => guarantee === 'reconciled' || (isSeparate && classifyCause(figure) === 'redelivery'),

@@ -1,3 +1,4 @@
+// Merges the list items ("remarks") that several profiles have in common, for the report of `check`.
 import { groupBy } from '../group-by.ts';
 import { type Remark, shorten } from './remarks.ts';
 
@@ -7,18 +8,20 @@ export function listNames(names: readonly string[], most = 3): string {
   return all.length > most ? `${shown} and ${(all.length - most).toLocaleString('en')} more` : shown;
 }
 
-/** A remark about one profile. Those with the same key differ only in their details. */
+/** A remark about one profile. Remarks with the same label (`about`) and `key` describe the same issue. */
 export interface ProfileRemark extends Remark {
   readonly profile: string;
   readonly key: unknown;
 }
 
 /**
- * One remark for each key, with the text of its first profile.
- * @param named how many profiles the heading names; a remark that is the same for all of them names none
+ * Merges the remarks of different profiles on the same issue into one, which lists the profiles and has the text of the
+ * first.
+ * @param named how many profiles the heading above already names; a remark that all of them have lists no profiles
  */
 export function mergeRemarks(remarks: readonly ProfileRemark[], named = 0): readonly Remark[] {
-  // A second remark on one profile is about something else, such as another setting.
+  // Number the remarks that have the same profile, label and key, so that they are not merged with each other. Each is
+  // about something else, such as another setting.
   const numbered = groupBy(remarks, ({ profile, about, key }) => [profile, about, key]).flatMap((group) =>
     group.map((remark, at) => ({ ...remark, at })),
   );

@@ -46,7 +46,10 @@ export async function findActiveSchemas<Name extends string>(
   return active;
 }
 
-/** A schema without a readable heartbeat is unfinished, from an older release, or not this user's to drop. */
+/**
+ * Error codes for a missing table, a missing schema or denied access, which count as no heartbeat instead of an error.
+ * Such a schema was not fully created, is from an older release, or is not this user's to drop.
+ */
 const unreadable = new Set(['42P01', '3F000', '42501', 'ER_NO_SUCH_TABLE', 'ER_BAD_DB_ERROR']);
 
 async function readBeats({ query }: SqlConnection, schema: string): Promise<string | undefined> {

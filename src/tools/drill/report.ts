@@ -1,3 +1,5 @@
+// Renders the results of a drill. A "crash" is one injected fault of any kind. A "control" is a run of the same fault
+// without dedup, whose duplicates are compared with the number that the plan predicts.
 import type { DrillClaims, DrillControl, DrillCrash, DrillDocument, DrillServers } from './document.ts';
 import type { SkipReason } from '../drill/ledger.ts';
 import type { Block, Table } from '../../report/content.ts';
@@ -38,7 +40,10 @@ const verdicts: Readonly<Record<DrillControl['verdict'], { readonly label: strin
   'not-planned': { label: 'not compared', note: 'the plan has no metric for this fault with this broker and load' },
 };
 
-/** Whether one fault, or all together, did something that the design must prevent. */
+/**
+ * Whether the counts of one fault, or the totals of a drill, show a failure: a lost message, a repeated effect, or a
+ * stalled worker that changed a claim after its takeover (`unfenced`). Claims allow interrupted effects to repeat.
+ */
 export const hasFailed = ({
   appliedTwice,
   lost,
@@ -76,7 +81,7 @@ export function renderDrillHeader(servers: DrillServers, layout: Layout): string
   return [...renderBlocks(describeServers(servers), layout), '', layout.color.dim(heads), ''].join('\n');
 }
 
-/** Rows are printed as they are counted, so the headings fix the column widths. */
+/** One row of the results table. Rows are printed while the drill runs, so the headings set the column widths. */
 export function renderCrash(crash: DrillCrash, { color }: Layout): string {
   const passed = crash.unfinished > 0 ? color.yellow('?') : color.green('✓');
   const counts = columns.map(([head, field]) => ` ${crash[field].toLocaleString('en').padStart(head.length + 1)}`);
@@ -172,7 +177,7 @@ function renderMarkdown(document: DrillDocument): string {
   ]);
 }
 
-/** As with the exit code, only what the design must prevent is a failure. */
+/** Renders JUnit XML. As with the exit code, only `hasFailed` counts: a control that disagrees with the plan passes. */
 function renderTestReport({ crashes, control, design }: DrillDocument): string {
   const faults = crashes.map((crash, index): JunitCase => ({
     name: `${index + 1}: ${crash.cause}`,

@@ -7,11 +7,11 @@ type Fault =
   | 'kill'
   /** SIGSTOP, and later SIGCONT. */
   | 'pause'
-  /** It disconnects from the broker and reconnects. */
+  /** The process disconnects from the broker and reconnects. */
   | 'cut'
   /** One message takes longer than the broker allows. */
   | 'stall'
-  /** Its committed offsets are reset to 0, and it is killed. */
+  /** The committed offsets of the process are reset to 0, and it is killed. */
   | 'rewind'
   /** The second process reads the same log in another group. */
   | 'second-owner'
@@ -24,9 +24,12 @@ export interface Scenario {
   readonly queue: QueueSettings;
   readonly handler: HandlerSettings;
   readonly application: Application;
-  /** Every process reads all lanes, so one fault gives one sample per lane. */
+  /**
+   * The number of lanes: queues or topics that each have their own load. Every process reads all lanes, so one fault
+   * gives one sample per lane.
+   */
   readonly lanes: number;
-  /** Processes that consume from the start. The fault hits the first. */
+  /** The number of processes that consume from the start. The fault is injected into the first. */
   readonly members: number;
   readonly messagesPerLane: number;
   /** Messages per second and lane. Without a rate, all messages are published before the consumers start. */
@@ -50,9 +53,12 @@ export interface Scenario {
   readonly seed: number;
 }
 
+/** The results of running a scenario. */
 export interface Outcome {
   readonly lanes: readonly LaneCount[];
-  /** Mean seconds per message. */
+  /**
+   * Mean seconds per message: for all of its processing (`work`), and for the part after the effect (`afterEffect`).
+   */
   readonly times: { readonly work: number; readonly afterEffect: number };
   /** The achieved rate per lane. */
   readonly rate: number;

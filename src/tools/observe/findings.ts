@@ -5,7 +5,10 @@ import { countLaterThan, type Repeats } from './repeats.ts';
 import { countRepeatsSetAside } from './set-aside.ts';
 import type { Summary } from './summary.ts';
 
-/** Input that was never compared with the rest. Leaving out headers, copies and what --where excludes hides no duplicate. */
+/**
+ * The reasons for skipping input that can hide a duplicate. Header lines, copies of files and records that `--where`
+ * excludes cannot, so they are not listed.
+ */
 const uncheckedReasons: readonly SetAsideReason[] = [
   'malformed',
   'no-key',
@@ -20,10 +23,18 @@ const uncheckedReasons: readonly SetAsideReason[] = [
 /** Absorbs the rounding error of a sum of fractional counts. */
 const epsilon = 1e-6;
 
-/** Rounds up, so that a part of a histogram cell beyond the window is not a pass. */
+/**
+ * Counts are fractional if the window ends inside a bucket of the delay histogram. Round up, so that a fraction of a
+ * missed duplicate still fails.
+ */
 const roundUp = (count: number): number => Math.max(0, Math.ceil(count - epsilon));
 
-/** Whether the window covers the log. A failure means that it does not, or that the log cannot show it. */
+/**
+ * Checks a dedup window, in seconds, against the duplicates in an event log. A failure means that the window misses
+ * some, or that the log cannot show whether it does.
+ * @param setAside the input that the duplicate rate leaves out. This includes repeats of a key that may not be
+ * duplicates, as when a scheduled job reuses keys.
+ */
 export function listFindings(
   window: number,
   setAside: ObserveDocument['setAside'],

@@ -1,3 +1,4 @@
+// Builds the notes that `observe` prints with its estimate of the duplicates in an event log.
 import type { ObserveDocument } from './document.ts';
 import { printQuantity, printSignificant } from '../../units/index.ts';
 import { sumOf } from './bursts.ts';
@@ -9,12 +10,16 @@ import type { Correction } from './duplicate-weights.ts';
 export const assumedUtcNote =
   'Timestamps have no UTC offset and were read as UTC. Use --zone to set another time zone.';
 
-/** Whether a log covers a window, allowing for the idle time around its first and last event. */
+/** Whether a log that is `seconds` long covers `window`. The extra 1% allows for idle time at both ends of the log. */
 export const isWithin = (window: number, seconds: number): boolean => window <= 1.01 * seconds;
 
 export const printCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
+/**
+ * The repeats that have the same timestamp as the previous event of their key. `late` holds all repeats, and `gap` is
+ * the number of the histogram bucket (cell) of their delay.
+ */
 function listImmediate({ late, windows }: Summary): readonly RepeatGroup[] {
   const cells = new DelayCells(windows);
   return late.filter(({ gap }) => cells.at(gap).to === 0);
@@ -33,7 +38,7 @@ function describeZeroDelays(summary: Summary): string | undefined {
     : 'Most duplicates have the same timestamp as the original. Either exports overlap and events are counted twice, or the time column is the creation time and cannot show delays.';
 }
 
-/** Ordinary retries do not reach this count. */
+/** A key with this many events is hot. Ordinary retries do not reach this count. */
 const hotKeyEvents = 100;
 
 function hasHotKeys({ late, copies }: Summary): boolean {
@@ -42,13 +47,16 @@ function hasHotKeys({ late, copies }: Summary): boolean {
   return duplicates - ordinary > 0.5 * duplicates;
 }
 
-/** A smaller correction needs no explanation. */
+/**
+ * The duplicate rate is corrected for duplicates that the start and end of the log cut off. A correction by less than
+ * this factor gets no note.
+ */
 const notableCorrection = 1.1;
 
 function describeCorrection({ duplicates, messages, factor, isApplied, longestDelay }: Correction): string | undefined {
   if (factor < notableCorrection) return undefined;
   const counts = `${printCount(Math.round(duplicates), 'duplicate')} of ${printCount(messages, 'message')} (${printSignificant(duplicates / messages, 'share', 3)})`;
-  // Delays are counted in cells that are 9% wide.
+  // Round a long delay to whole hours: it is only as precise as its histogram bucket, which is 9% wide.
   const delay = longestDelay > 5 * 3600 ? 3600 * Math.round(longestDelay / 3600) : longestDelay;
   return isApplied
     ? `Counted ${counts}. The estimate is higher because it allows for duplicates that the start and end of the log cut off.`
@@ -57,10 +65,13 @@ function describeCorrection({ duplicates, messages, factor, isApplied, longestDe
 
 const day = 86_400;
 
-/** A smaller sample does not even give a reliable throughput. */
+/** A sample with fewer events gets a note, because it does not even give a reliable throughput. */
 const minSampleEvents = 1000;
 
-/** With fewer bursts, the 95% interval covers the true value in only about 80% of logs. */
+/**
+ * A burst is a group of duplicates that arrive together, as in a replay. A count that rests on fewer bursts gets a
+ * note, because its 95% interval covers the true value in only about 80% of logs.
+ */
 const minBursts = 2;
 
 /** What was skipped or corrected, and what the log cannot show. */

@@ -9,7 +9,7 @@ import {
 } from './summary.ts';
 import type { Span } from './duplicate-weights.ts';
 
-/** The part of a log that rates are computed from. */
+/** The period of an event log that rates are computed from. Events outside it are "strays". */
 export interface ActiveSpan extends Span {
   /** First occurrences of keys outside the span. */
   readonly strayMessages: number;
@@ -17,10 +17,16 @@ export interface ActiveSpan extends Span {
   readonly longestGap: number;
 }
 
-/** Hours at either end with less than this fraction of the usual traffic hold stragglers and wrong clocks. */
+/**
+ * Hours at either end of the log with less than this fraction of the usual traffic are trimmed. They hold only
+ * stragglers and events from wrong clocks.
+ */
 const nearlyEmpty = 0.01;
 
-/** Events that are further from the rest have wrong dates, however many there are. */
+/**
+ * A longer gap splits the log into clusters. Events outside the largest cluster are assumed to have wrong dates,
+ * however many there are.
+ */
 const maxGapMinutes = 180 * 24 * 60;
 
 function findLargestCluster(minutes: readonly Minute[]): readonly Minute[] {
@@ -32,7 +38,10 @@ function findLargestCluster(minutes: readonly Minute[]): readonly Minute[] {
     .reduce((largest, cluster) => (countEvents(cluster) >= countEvents(largest) ? cluster : largest), []);
 }
 
-/** @param hours ordered from one end of the log inwards */
+/**
+ * The first hour, seen from one end of the log, that is not trimmed as nearly empty.
+ * @param hours ordered from that end inwards
+ */
 function findFirstBusyHour(hours: readonly (readonly [hour: number, events: number])[]): number {
   const total = sumOf(hours.map(([, events]) => events));
   const [outermost = 0] = hours[0] ?? [];
@@ -42,7 +51,8 @@ function findFirstBusyHour(hours: readonly (readonly [hour: number, events: numb
   let sinceFound = 0;
   for (const [hour, events] of hours) {
     const rest = (total - before) / (Math.abs(innermost - hour) + 1);
-    // Measured from the last candidate: after a long gap, every later hour would otherwise qualify.
+    // Move the start to this hour if the hours since `found` were nearly empty compared with `rest`, the mean of the
+    // remaining hours. If they were measured from the end of the log, every hour after a long gap would qualify.
     if (before < nearlyEmpty * total && sinceFound < nearlyEmpty * rest * Math.abs(hour - found)) {
       found = hour;
       sinceFound = 0;
@@ -72,10 +82,14 @@ export function findActiveSpan(summary: Summary): ActiveSpan {
     from,
     to: Math.min(start + summary.length / 1000, ((minutes.at(-1)?.minute ?? 0) + 1) * 60),
     minutes,
+    // `late` holds all repeats. A repeat is a stray if it is outside the span, or if its `age`, the delay since the
+    // first event of its key, puts that event before the span.
     late: summary.late.map((row) =>
       isOutside(row) || cells.at(row.age).from > (row.hour + 1) * 3600 - from ? { ...row, isStray: true } : row,
     ),
     windows: summary.windows,
+    // The duplicate rate cannot exceed that of the most frequent key, which occurs `copies` times. The last histogram
+    // bucket is open-ended, so it gives no limit.
     maxRate: copies < maxOccurrenceBucket ? Math.max(copies - 1, 1) : Infinity,
     strayMessages: summary.events - countEvents(minutes) - countEvents(summary.late.filter(isOutside)),
     longestGap:

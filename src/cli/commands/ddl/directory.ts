@@ -12,7 +12,10 @@ import { rejectUnstatedChange } from './replacement.ts';
 
 const isFile = (path: string): boolean => lstatSync(path).isFile();
 
-/** Why a file must not be replaced, if there is a reason. */
+/**
+ * Says why the file at `path` must not be replaced, or returns undefined if it may be written. Generated files carry a
+ * checksum, which tells `intact` from `edited`. Any other file is `foreign`.
+ */
 function findObstacle(path: string, force: boolean): string | undefined {
   if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return undefined;
   const state = isFile(path) ? readSignedFile(path).state : 'foreign';
@@ -38,7 +41,10 @@ function readGenerated(directory: string): readonly DdlFile[] {
 const selectConsumer = (files: readonly DdlFile[]): readonly string[] =>
   files.filter(({ name }) => name.startsWith('consumer.')).map(({ text }) => text);
 
-/** A schema and the upgrade to it are written by separate runs, and belong together. */
+/**
+ * Maps the name of an upgrade script to that of its schema script. Separate runs write the two, and neither run should
+ * report the other script as obsolete.
+ */
 const namePurpose = ({ name }: DdlFile): string => name.replace('.upgrade.', '.schema.');
 
 /** Writes the files of a plan and lists them. If any of them must not be replaced, none is written. */
@@ -68,7 +74,8 @@ export function writeDirectory(
   if (faults.length > 0) throw new InputError(faults);
   const generated = attempt(() => readGenerated(resolve(io.cwd, directory)));
   const replaced = generated.filter(({ name }) => files.some((file) => file.name === name));
-  // Queries do not name their design, and another design can have other file names.
+  // Look for the existing design in all generated files, starting with those to be replaced: a file of queries does not
+  // name its design, and the previous design may have used other file names.
   const existing = selectConsumer([...new Set([...replaced, ...generated])]);
   if (!force) rejectUnstatedChange(`--directory ${directory}`, existing, plan, (each) => selectConsumer(render(each)));
   attempt(() => mkdirSync(resolve(io.cwd, directory), { recursive: true }));

@@ -17,16 +17,23 @@ export interface ApplyResult {
 
 /** A consumer's offsets in one partition. */
 interface Cursor {
+  /** The offset of the last record that this consumer applied, or the stored offset before it has applied any. */
   applied: number;
   /** The last record delivered, applied or not. */
   last: number;
+  /**
+   * The offset before `last`. The fence is the check that the stored offset still has this value when it is updated.
+   */
   previous: number;
 }
 
-/** Above every message number, so that the key of a resend collides with no other key. */
+/**
+ * Added to the key of a resend to simulate keys that change between attempts (`unstable-key`). It exceeds every message
+ * number, so the result collides with no other key.
+ */
 const resendKeyOffset = 100_000_000;
 
-/** A retried record keeps its predecessor. */
+/** Moves the cursor to a delivered record. A retry of the same record leaves `previous` unchanged. */
 function advance(cursor: Cursor, offset: number): void {
   if (offset === cursor.last) return;
   cursor.previous = cursor.last;
@@ -35,7 +42,10 @@ function advance(cursor: Cursor, offset: number): void {
 
 type Offsets = NonNullable<Application['offsets']>;
 
-/** As text, the position before the first record is empty, and sequence numbers start at 1. */
+/**
+ * The bind parameters of the offset statements. If the table stores shard sequence numbers as text, offset n is written
+ * as n + 1, and -1 (before the first record) as the empty string.
+ */
 function writePosition({ isNumeric }: Offsets, partition: number, offset: number, previous: number): Values {
   if (isNumeric) return { partition_number: partition, offset, previous };
   const write = (value: number): string => (value < 0 ? '' : String(value + 1));
@@ -99,10 +109,11 @@ export class Applier {
     const { partition, offset } = delivery.position;
     const cursor = await this.#loadCursor(offsets, partition);
     if (offset <= cursor.applied) return { outcome: 'position passed' };
-    // The broker's committed offset may be ahead of the stored one, and the stored one counts.
+    // The broker's committed offset may be ahead of the stored offset, which is authoritative, so seek back. The
+    // outcome 'another owner' stands for any offset mismatch.
     if (offset > cursor.last + 1) return { outcome: 'another owner', seekTo: cursor.last + 1 };
     advance(cursor, offset);
-    // Without a fence, the update overwrites whatever offset is stored.
+    // To simulate a consumer without the fence, expect whatever offset is stored now, so that the update overwrites it.
     const previous = application.deviations.includes('no-fence')
       ? await this.#readOffset(offsets, partition)
       : cursor.previous;
@@ -140,7 +151,7 @@ export class Applier {
 
   #createKey({ message, isResend }: Delivery): Values {
     const { application } = this.#config;
-    // The printed table rejects the key 0.
+    // Start at 1, because the table that `ddl` generates rejects the key 0.
     const id = 1 + message + (isResend && application.deviations.includes('unstable-key') ? resendKeyOffset : 0);
     return Object.fromEntries(
       Object.entries(application.key).map(([name, column]) => [name, this.#encode(column.type, randomKey(column, id))]),

@@ -5,7 +5,11 @@ import type { ClaimEvent, SkipReason } from '../ledger.ts';
 
 const batchMilliseconds = 50;
 
-/** Records deliveries, skipped messages and claim events in batches, on a connection of its own, so that handlers do not wait. */
+/**
+ * Writes deliveries, skipped messages and claim events to the ledger: the tables from which a drill counts its results.
+ * It writes in batches on its own connection, so that handlers do not wait. `lane` is the number of the queue or topic
+ * that a message came from.
+ */
 export class LedgerWriter {
   readonly #session: Session;
   readonly #schema: SpaceName;

@@ -23,6 +23,7 @@ interface SqlRequest {
 }
 
 export interface FoundTables {
+  /** The definitions of the inbox and the outbox, if they were found, with notes on how they were read. */
   readonly readings: ReadonlyMap<TableSection, TableReading>;
   readonly skipped: readonly Fault[];
   /** Skipped SQL that can define or change one of the tables. */
@@ -31,31 +32,41 @@ export interface FoundTables {
   readonly absence?: Fault;
 }
 
+/**
+ * A table that may be the inbox or the outbox. `history` is the set of migrations that builds it, `path` is a path or
+ * glob for their files, and `copies` are identical definitions in other files.
+ */
 type Candidate = TableDefinition & {
   readonly path: string;
   readonly history: History;
   readonly copies: TableDefinition[];
 };
 
-/** Dumps may contain binary or Latin-1 data between the definitions. */
+/** Decodes a file and tolerates invalid UTF-8, because dumps may have binary or Latin-1 data between definitions. */
 const decode = ({ name, bytes }: SettingsFile): SqlFile => ({
   name: name.replaceAll('\\', '/'),
   text: decodeUnicode(bytes) ?? new TextDecoder().decode(bytes),
 });
 
-/** What a plan takes from a table, without the places and the order of its indexes. */
+/**
+ * A string that is equal for two tables if they have the same name and give a plan the same inputs. It ignores source
+ * locations (`at`) and the order of list items, such as indexes.
+ */
 function describeShape(table: TableDefinition): string {
   const records = listInputs('inbox', { table }).flatMap(([path, value]) =>
     [value]
       .flat()
       .map((item) => JSON.stringify([path, item], (key, field: unknown) => (key === 'at' ? undefined : field))),
   );
-  // A dump spells a serial column as an integer with a sequence.
+  // Treat serial as int, because a dump writes a serial column as an integer with a sequence.
   const spelled = records.map((record) => record.replace(/"type":"(big|small)?serial"/, '"type":"$1int"'));
   return [table.schema ?? 'public', table.name, ...spelled.toSorted()].join();
 }
 
-/** Of tables with one name, those in the stated dialect are preferred. Equal ones, as in a snapshot, count once. */
+/**
+ * Lists the tables of all migrations. Among tables of the same name, those in the stated dialect are preferred.
+ * Identical tables, as in a migration and a schema snapshot, are listed once.
+ */
 function listCandidates(histories: readonly History[], dialect: string | undefined): Candidate[] {
   const all = histories.flatMap((history) =>
     history.tables
@@ -93,7 +104,8 @@ export async function readSqlFiles(
   const histories = await readMigrations(scripts, declarations.map(decode), dialect);
   const unread = histories.flatMap((history) => history.unread);
   const foreign = histories.flatMap((history) => history.unsupported ?? []);
-  // The other directories of a database project would bury the file that matters.
+  // Of the SQL for unsupported databases, report only files that seem to create an inbox or outbox, if there are any.
+  // Errors for all the other directories of a project would hide those.
   const withTables = foreign.filter(({ hasTable }) => hasTable);
   const unsupported = (withTables.length > 0 ? withTables : foreign).map(({ fault }) => fault);
   const skipped = [...oversized, ...unsupported, ...unread.flatMap(({ faults }) => faults)];
@@ -114,7 +126,8 @@ export async function readSqlFiles(
     throw new InputError([...skipped.slice(0, 5), ...(tables.length === 0 && skipped.length > 0 ? [] : [absence])]);
   }
   const readings = selected.map(([role, table]): [TableSection, TableReading] => {
-    // An error in another definition of the table does not affect this one, but SQL that defines none might.
+    // Collect the unread SQL that names this table. Ignore other sets of migrations that define a table of the same
+    // name, because their errors concern that table. Sets without such a definition may alter this one.
     const relevant = histories
       .filter((history) => history === table.history || history.tables.every(({ name }) => name !== table.name))
       .flatMap((history) => history.unread)

@@ -1,3 +1,5 @@
+// A native setting name in `--set` can exist in several brokers or clients, and each such meaning is a `Candidate`.
+// This module judges whether a candidate fits the systems that the profile names.
 import { findEngine, findStore } from '../../../model/index.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { canDeliverTo, findBroker, findSourceKind } from '../../../systems/brokers.ts';
@@ -7,12 +9,13 @@ import { findImpliedInputs } from './evaluate.ts';
 /** The text of inputs by path; only those that name systems and stores matter here. */
 export type SystemInputs = ReadonlyMap<string, string>;
 
-/** How a meaning of a setting relates to the systems of a profile. */
+/** How a candidate relates to the systems of a profile. `implies` holds the inputs that the candidate would add. */
 export type Fit =
+  /** The profile names the candidate's system, or one with the same broker. */
   | { readonly is: 'named' }
-  /** Nothing contradicts it, and it adds these inputs. */
+  /** The profile neither names nor contradicts the candidate's system. */
   | { readonly is: 'possible'; readonly implies: SystemInputs }
-  /** It is of another broker, into which the source can deliver. */
+  /** The candidate belongs to another broker that the source delivers into, such as a queue behind a webhook. */
   | { readonly is: 'behind'; readonly implies: SystemInputs }
   /** The input at `path` names another system. */
   | { readonly is: 'foreign'; readonly path: string };
@@ -20,6 +23,7 @@ export type Fit =
 export const listNamedSystems = (inputs: SystemInputs): readonly string[] =>
   ['source.system', 'producer.system', 'effect.system'].flatMap((path) => inputs.get(path) ?? []);
 
+/** @param others the candidates of the other `--set` flags, which can change the system that this candidate implies */
 export function judgeFit(candidate: Candidate, inputs: SystemInputs, others: readonly Candidate[] = []): Fit {
   const { kind } = candidate;
   const store = kind.part === 'store' ? findStore(kind.system) : undefined;
@@ -49,13 +53,20 @@ export function judgeFit(candidate: Candidate, inputs: SystemInputs, others: rea
   return { is: 'possible', implies };
 }
 
-/** Lambda is filed under SQS and serves all its modes. A framework is named only by its own records. */
+/**
+ * Whether a candidate belongs to `system`. Functions and supporting resources (`link`) match any system of their
+ * broker: Lambda settings are registered under `sqs-standard`, but apply to every SQS mode. Other settings, such as
+ * those of a framework, match only their own system and its variants (`<system>-*`).
+ */
 const isSameProduct = (system: string, { kind }: Candidate): boolean =>
   kind.part === 'link' || kind.part === 'function'
     ? findBroker(system) === findBroker(kind.system)
     : system === kind.system || system.startsWith(`${kind.system}-`);
 
-/** A producer that is not a broker's client, such as an outbox relay, publishes to the source. */
+/**
+ * Judges a setting of a producer. If the profile's producer is not a broker client, as with an outbox relay, it
+ * publishes to the source, so the setting is compared with `source.system`.
+ */
 function judgeProducer(system: string, inputs: SystemInputs, implies: SystemInputs): Fit {
   const producer = inputs.get('producer.system');
   if (producer !== undefined && findBroker(producer) === findBroker(system)) return { is: 'named' };

@@ -16,30 +16,33 @@ export interface UnreadSql {
   readonly faults: readonly Fault[];
   /** The words that may name its table, in lower case. */
   readonly words: ReadonlySet<string>;
-  /** Otherwise the SQL may be valid, and the table is read without it. */
+  /** Whether the SQL is known to be invalid. If false, a server may accept it, and the table is read without it. */
   readonly isInvalid: boolean;
-  /** Its syntax was not understood, which speaks against the dialect. */
+  /** Whether the syntax was not understood, which suggests that the file is in another dialect. */
   readonly isForeign?: boolean;
 }
 
 /** What the migrations of one database build. */
 export interface History {
-  /** A path that reads only these migrations. */
+  /** A path or glob that selects only these migrations. */
   readonly path: string;
   readonly tables: readonly TableDefinition[];
   readonly unread: readonly UnreadSql[];
-  /** Why none of its SQL was read. */
+  /** Set if the migrations are for an unsupported database, so that none of them was read. */
   readonly unsupported?: UnsupportedSql;
 }
 
-/** Keywords to the parser that are ordinary names in PostgreSQL 12. */
+/** Words that the bundled parser treats as keywords, but that are ordinary names in PostgreSQL 12. */
 const newerKeyword =
   /^(?:system_user|merge_action|normalize|json_(?:array(?:agg)?|object(?:agg)?|exists|query|scalar|serialize|table|value))$/i;
 
 const quoteNewerKeyword = (token: Token): Token =>
   newerKeyword.test(token.text) ? { ...token, text: `"${token.text.toLowerCase()}"` } : token;
 
-/** @param isVerbatim whether the server gets this very text, so that the parser can tell that it is invalid */
+/**
+ * Parses a statement and applies it to the schema.
+ * @param isVerbatim whether the server receives exactly this text, so that a parse error proves it invalid
+ */
 function applyStatement(schema: Schema, tokens: readonly Token[], start: Place, isVerbatim: boolean): void {
   // A Flyway placeholder is read as part of a name.
   const texts = tokens.map(
@@ -68,14 +71,17 @@ function applyStatement(schema: Schema, tokens: readonly Token[], start: Place, 
     }
     const place = locate(error.sqlDetails?.cursorPosition ?? 0);
     if (!isVerbatim) throw sqlError(place, 'this statement was not read. Use a schema dump or a database URL');
-    // A string literal may be a secret.
+    // Remove a string literal from the error message, because it may be a secret.
     throw sqlError(place, error.message.replace(/ at or near "(?:\w?'|\$\w*\$).*/s, ' at a string'));
   }
 }
 
 const listWords = (text: string): ReadonlySet<string> => new Set(text.toLowerCase().match(/[\p{L}\d_-]+/gu));
 
-/** A definition names its table before its first parenthesis or query. Other text may name it anywhere. */
+/**
+ * The words of a statement that may name its table. In CREATE, ALTER, DROP and RENAME, those are the words before the
+ * first parenthesis, query or ADD. In other SQL, any word may.
+ */
 function listSubjects({ tokens, problem }: Step): ReadonlySet<string> {
   const text = tokens.map((token) => token.text).join(' ');
   return listWords(
@@ -85,10 +91,17 @@ function listSubjects({ tokens, problem }: Step): ReadonlySet<string> {
   );
 }
 
-/** psql, PostgreSQL's extensions and migration tools replace these before the server sees them. */
+/**
+ * Matches a token that marks a placeholder, as in `:name`, `@extschema@` or `${name}`. psql, PostgreSQL's extension
+ * loader and migration tools replace placeholders before the SQL is parsed.
+ */
 const placeholder = /^[:{@%]$|\$\{/;
 
-/** @param doubted the subjects of SQL that was not read, and may have added a column that this step refers to */
+/**
+ * Applies one statement of a script to the schema, and returns the parts that could not be read.
+ * @param doubted the possible table names in earlier SQL that was not read. That SQL may have added a column that this
+ * statement uses, so a failure to apply the statement to such a table does not prove it invalid.
+ */
 function applyStep(schema: Schema, step: Step, dialect: SqlDialect, doubted: ReadonlySet<string>): UnreadSql[] {
   const { tokens, file, problem, isUncertain } = step;
   const start = { file, line: tokens[0]?.line ?? 1 };
@@ -103,7 +116,7 @@ function applyStep(schema: Schema, step: Step, dialect: SqlDialect, doubted: Rea
     applyStatement(schema, rewritten, start, isVerbatim);
     const faults = rewritten.flatMap(({ line, unread }) => (unread ? sqlError({ file, line }, unread).faults : []));
     const words = faults.length === 0 ? new Set<string>() : listSubjects(step);
-    // A statement counts once against its dialect, as it does if the parser rejects it.
+    // Only the first error sets `isForeign`, so that the statement counts once in `countErrors`, like a parse error.
     return faults.map((fault, at) => ({ faults: [fault], words, isInvalid: false, isForeign: at === 0 }));
   } catch (error) {
     const words = listSubjects(step);
@@ -120,7 +133,10 @@ function applyStep(schema: Schema, step: Step, dialect: SqlDialect, doubted: Rea
   }
 }
 
-/** A dump declares keys after all tables, so one that was cut short looks like tables without keys. */
+/**
+ * Reports a truncated dump. A dump can declare keys after all tables, so truncation makes tables seem to have none.
+ * @param isAlone whether the dump is the only file of its database. A truncated PostgreSQL dump is then invalid.
+ */
 function checkDumpEnd({ name: file, text }: SqlFile, isAlone: boolean): UnreadSql[] {
   const tool = /^-- (PostgreSQL) database dump$|^-- (?:MySQL|MariaDB) dump \d/m.exec(text.slice(0, 300));
   if (tool === null || /^-- (?:PostgreSQL database dump complete|Dump completed)/m.test(text)) return [];
@@ -157,7 +173,7 @@ function replay(files: readonly SqlFile[], dialect: SqlDialect): Pick<History, '
 const countErrors = ({ unread }: Pick<History, 'unread'>): number =>
   unread.filter(({ isInvalid, isForeign }) => isInvalid || isForeign).length;
 
-/** Without a sign of the dialect, what PostgreSQL rejects may be MySQL that is not understood. */
+/** Adds to syntax errors that PostgreSQL was only assumed. The SQL may be MySQL that was not understood. */
 function noteAssumedDialect(unread: UnreadSql): UnreadSql {
   const expected = 'PostgreSQL, which is assumed unless the path or --database names MySQL';
   const faults = unread.faults.map((fault) =>
@@ -180,7 +196,8 @@ export async function readMigrations(
   const isOffered = ordered.some(({ name }) => findDatabaseInPath(name)?.dialect === stated);
   return listHistories(ordered).map((history): History => {
     const path = describePath(history, ordered);
-    // Where some files are named for the stated database, those named for another one are alternatives to them.
+    // If any path names the stated database (`isOffered`), migrations whose paths name a database are per-database
+    // variants. Each variant is read in its own dialect instead of the stated one.
     const isAlternative = isOffered && history.some(({ name }) => findDatabaseInPath(name));
     const ranking = rankDialects(history, declarations, isAlternative ? undefined : stated);
     if ('unsupported' in ranking) {

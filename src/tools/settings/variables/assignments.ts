@@ -2,7 +2,10 @@
 import { at, entriesOf, findIgnoringCase, type Node, type Place, scalar, textOf } from '../tree.ts';
 
 export interface Assignment {
-  /** A key of a mapping, an item with a name and a value, or `NAME=value` within a line. */
+  /**
+   * How the assignment is written. `key`: an entry of a mapping. `pair`: an item with a name field and a value field.
+   * `word`: `NAME=value` within a line.
+   */
   readonly form: 'key' | 'pair' | 'word';
   readonly name: string;
   /** The enclosing keys, joined by dots. For a word, the text just before it. */
@@ -25,7 +28,7 @@ export function listAssignments(node: Node, context = ''): readonly Assignment[]
     : [{ form: 'pair', name, context, value, place: node.place }, ...keys];
 }
 
-/** Line numbers stay the same. */
+/** Removes `#`, `//`, `;` and `!` comments. Line breaks are kept, so that line numbers stay the same. */
 export const removeComments = (text: string): string => text.replaceAll(/(?:^|[ \t])(?:#|\/\/).*|^[ \t]*[;!].*/gm, '');
 
 /** Finds `ENV A=1`, `-var a=1`, `-Da.b=1` and `parameter_overrides = "A=1 B=2"`. */
