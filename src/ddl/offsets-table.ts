@@ -65,7 +65,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
   const [start, resume] = [defineStart(sql, log, keys), defineResume(sql, log)];
   const routines = [start, resume].map(sql.routine);
   const isSharded = countShards(log.offsets.context.profile) > 1;
-  const early =
+  const newPartitionNotes =
     keys && log.isNumeric
       ? [
           'Before you add partitions to the topic, register them with offset -1: cleanup waits only for partitions that have a row.',
@@ -96,7 +96,7 @@ export function buildOffsetsTable(sql: Dialect, log: Log, keys: KeyTable | undef
         notes: [
           `Registers a partition, unless it has a stored offset. Each group needs rows for ${isSharded ? 'only the partitions of this shard' : 'all its partitions'}${keys ? ', including those of retry topics' : ''}.`,
           ...describeRegistration(log),
-          ...early,
+          ...newPartitionNotes,
           ...(isSharded && keys
             ? ['A row for a partition of another shard would never report progress, and no key would expire.']
             : []),

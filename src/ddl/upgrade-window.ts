@@ -71,7 +71,7 @@ export function upgradeDrop(sql: Dialect, keys: KeyTable, create: string): reado
   return rebuildDrop === undefined ? [] : [rebuildDrop(keys, selectWindow(sql, keys), isOutdated(sql, keys))];
 }
 
-function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: RoutineSql): readonly string[] {
+function checkWindow(sql: Dialect, keys: KeyTable, canStateWindow: boolean, inside: RoutineSql): readonly string[] {
   const { table, windowSeconds } = keys;
   const { failIf, warnIf } = inside;
   const input = nameWindowInput(keys);
@@ -79,7 +79,7 @@ function checkWindow(sql: Dialect, keys: KeyTable, hasInput: boolean, inside: Ro
   const differs = `installed <> ${windowSeconds}`;
   if (keys.keepsWindow !== true)
     return [read, warnIf(differs, `'The window of ${table} changes from ', installed, ' s to ${windowSeconds} s.'`)];
-  const advise = (sentence: string): string => (hasInput ? sentence : copyAdvice);
+  const advise = (sentence: string): string => (canStateWindow ? sentence : copyAdvice);
   const needsStatedWindow = retainsDeadLetters(keys) && sql.rebuildCleanup === undefined;
   return [
     read,
@@ -109,13 +109,13 @@ export function buildWindowCheck(sql: Dialect, tables: readonly KeyTable[]): rea
   if (first === undefined) return [];
   // Two dedup tables have different windows. Stating one window would merge them into a single table, so the messages
   // advise an upgrade by copying instead.
-  const hasInput = tables.filter(({ spec }) => spec.role === 'dedup-table').length < 2;
+  const canStateWindow = tables.filter(({ spec }) => spec.role === 'dedup-table').length < 2;
   const input = nameWindowInput(first);
   const upgrade = sql.runOnce({
     name: 'check_dedup_window',
     parameters: {},
     variables: { installed: 'bigint' },
-    body: (inside) => tables.flatMap((keys) => checkWindow(sql, keys, hasInput, inside)),
+    body: (inside) => tables.flatMap((keys) => checkWindow(sql, keys, canStateWindow, inside)),
   });
   const note =
     first.keepsWindow === true

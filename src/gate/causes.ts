@@ -78,13 +78,13 @@ function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Tri
 /** The first candidate that removes a failure which the baseline does not have. */
 function findFix(from: GateResult, terms: Terms): Trial | undefined {
   const base = terms.baseline.kind === 'plan' ? terms.baseline : undefined;
-  const open = listNewRules(from, terms);
-  if (open.length === 0) return undefined;
+  const newRules = listNewRules(from, terms);
+  if (newRules.length === 0) return undefined;
   // `protection` is absent if the baseline is a saved plan whose inputs this version cannot plan. No reverts to such a
   // baseline are tried.
   for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
     const trial = tryCandidate(candidate, from, terms);
-    if (open.some((rule) => trial?.rules.includes(rule))) return trial;
+    if (newRules.some((rule) => trial?.rules.includes(rule))) return trial;
   }
   return undefined;
 }

@@ -76,8 +76,10 @@ function listProfileReverts(base: Profile, head: Profile): Reverts {
   const revert = (undone: readonly InputChange[]): Candidate => {
     // Changing a choice, such as a system, also changes defaults, so those must be reverted with it.
     const hasChoice = undone.some((edit) => typeof (edit.head ?? edit.base)?.value === 'string');
-    const led = written.filter((edit) => findCausingEdit(edit, undone) !== undefined);
-    const paths = [...undone, ...led, ...(hasChoice || undone === edits ? implied : [])].map(({ path }) => path);
+    const sideEffects = written.filter((edit) => findCausingEdit(edit, undone) !== undefined);
+    const paths = [...undone, ...sideEffects, ...(hasChoice || undone === edits ? implied : [])].map(
+      ({ path }) => path,
+    );
     return {
       steps: undone.map((edit) => undo(edit, base, head)),
       apply: (current) => copyInputs(current, base, paths),

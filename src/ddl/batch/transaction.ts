@@ -13,7 +13,7 @@ export interface BatchDesign {
 }
 
 /** Notes on which messages of a batch belong in this table, if it does not take all of them. */
-function describeMembers({ table, spec, resendableOnly }: KeyTable): readonly string[] {
+function describeEligibleMessages({ table, spec, resendableOnly }: KeyTable): readonly string[] {
   if (resendableOnly === true)
     return ['Leave out messages that upstream cannot resend, unless you use retry topics. They count as new.'];
   return table === spec.name
@@ -25,7 +25,7 @@ function listKeyStatements(sql: Dialect, keys: KeyTable): KeyBatch {
   const { lookup, insert } = sql.batchKeys(keys);
   const annotate = (statement: WrittenStatement): WrittenStatement => ({
     ...statement,
-    notes: [...statement.notes, ...describeMembers(keys)],
+    notes: [...statement.notes, ...describeEligibleMessages(keys)],
   });
   return lookup === undefined ? { insert: annotate(insert) } : { lookup: annotate(lookup), insert };
 }

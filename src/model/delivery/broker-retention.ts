@@ -6,21 +6,22 @@ import { allDelays } from './delays.ts';
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
 /** An expression that caps a dedup window at the time for which the sender reuses a message's key. */
-const whileSent = (window: string): string => `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
+const capAtKeyLifetime = (window: string): string =>
+  `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
 
 /**
  * An expression for the number of replayed messages that arrive after their keys have expired from a dedup window. New
  * traffic slows a replay, which delays its later messages further.
  */
-export const replayedBeyond = (memory: string): string =>
-  `(horizon.replay > ${memory} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${memory}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
+export const replayedBeyond = (window: string): string =>
+  `(horizon.replay > ${window} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${window}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
 
 /** The dedup windows of the broker and of the provider of an external call. */
 export const brokerRetention = cite(sections.brokers, {
   'broker.window': {
     label: 'effective broker window',
     unit: 's',
-    expression: whileSent('shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond)'),
+    expression: capAtKeyLifetime('shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond)'),
     note: 'How long the broker is guaranteed to detect a repeated ID. The key lifetime of the sender also limits it.',
   },
   'broker.countLimitRate': {
@@ -63,7 +64,7 @@ export const brokerRetention = cite(sections.brokers, {
   'keys.window': {
     label: 'provider window',
     unit: 's',
-    expression: whileSent('effect.idempotencyKeyWindow'),
+    expression: capAtKeyLifetime('effect.idempotencyKeyWindow'),
     note: 'How long both the external API and the sender retain an idempotency key.',
   },
   'keys.coverage': {

@@ -73,7 +73,7 @@ export function waitsForKey(profile: Profile): boolean {
 }
 
 /** The inputs that determine which delivery of a message is finally acknowledged. */
-const settlingPaths = [
+const acknowledgementPaths = [
   ...keyPaths,
   ...intervalPaths,
   'source.lateAcknowledgement',
@@ -90,15 +90,15 @@ export function lateCounts(profile: Profile): boolean {
   // (precedence 2 or more) can state otherwise.
   if (flag(profile, 'source.pushes') === true && precedenceOf(profile, 'source.lateAcknowledgement') < 2) return false;
   const late = readOptionalChoice(profile, 'source.lateAcknowledgement') ?? 'counts';
-  return late === 'counts' || (late === 'until-redelivered' && receivers(profile) <= 1);
+  return late === 'counts' || (late === 'until-redelivered' && countBufferSlots(profile) <= 1);
 }
 
 /** The number of unacknowledged messages that all instances together can hold. */
-const receivers = (profile: Profile): number =>
+const countBufferSlots = (profile: Profile): number =>
   (quantity(profile, 'consumer.instances') ?? Number.NaN) * bufferOf(profile);
 
 /** The deliveries before a message with this processing time is acknowledged, without a delivery limit. */
-function begun(profile: Profile, work: number | undefined): number {
+function countDeliveriesUntilAck(profile: Profile, work: number | undefined): number {
   const intervals = listDeliveryTimeouts(profile);
   if (work === undefined || intervals.length === 0) return Number.NaN;
   const held = computeTimeToAck(profile, work);
@@ -114,15 +114,15 @@ function begun(profile: Profile, work: number | undefined): number {
  * The deliveries until a message is acknowledged, capped by the delivery limit. If late acknowledgements are accepted,
  * the deliveries overlap, so the buffers of all instances also cap them.
  */
-function copiesOf(profile: Profile, work: number | undefined): number {
-  const room = lateCounts(profile) ? receivers(profile) : Number.NaN;
-  return Math.min(begun(profile, work), limit(profile), Number.isNaN(room) ? Infinity : room);
+function countCappedDeliveries(profile: Profile, work: number | undefined): number {
+  const room = lateCounts(profile) ? countBufferSlots(profile) : Number.NaN;
+  return Math.min(countDeliveriesUntilAck(profile, work), limit(profile), Number.isNaN(room) ? Infinity : room);
 }
 
 /** Whether every attempt at the slowest message is acknowledged too late, and attempts are unlimited. */
 export const neverSettles = (profile: Profile): boolean =>
   [quantity(profile, 'consumer.workTime'), readSlowProcessingTime(profile) || undefined].some(
-    (work) => copiesOf(profile, work) === Infinity,
+    (work) => countCappedDeliveries(profile, work) === Infinity,
   );
 
 /** The timeout of a buffered message. Some clients renew it only once a handler has the message. */
@@ -144,7 +144,7 @@ const renewsFromHandler = (profile: Profile): boolean =>
   (quantity(profile, 'consumer.renewEvery') === undefined || renewsInTime(profile, listUnrenewedTimeouts(profile)[0]));
 
 /** Beyond this many timeouts, `wholeBufferRepeats` approximates its sum as an arithmetic series instead of looping. */
-const most = 10_000;
+const maxSummedTimeouts = 10_000;
 
 /**
  * The redeliveries of a full buffer, which is processed in rounds of one message per handler. A message is redelivered
@@ -153,17 +153,17 @@ const most = 10_000;
 function wholeBufferRepeats(profile: Profile): number {
   const buffer = bufferOf(profile);
   const handlers = handlersOf(profile);
-  const rounds = leaseInBuffer(profile) / computeMeanProcessingTime(profile);
+  const roundsPerTimeout = leaseInBuffer(profile) / computeMeanProcessingTime(profile);
   // If handlers renew the timeout, the round that is in progress when it expires is not redelivered either.
-  const head = renewsFromHandler(profile) ? 1 : 0;
+  const renewedRounds = renewsFromHandler(profile) ? 1 : 0;
   const lateAfter = (leases: number): number =>
-    Math.max(0, buffer - handlers * (Math.floor(leases * rounds * (1 + 1e-9)) + head));
+    Math.max(0, buffer - handlers * (Math.floor(leases * roundsPerTimeout * (1 + 1e-9)) + renewedRounds));
   const late = lateAfter(1);
   const further = limit(profile) - 1;
   if (Number.isNaN(late) || late === 0 || !Number.isFinite(buffer)) return late;
   if (!lateCounts(profile)) return late * further;
-  const copies = Math.min(further, Math.ceil(buffer / handlers / rounds));
-  if (copies > most) return (late * copies) / 2;
+  const copies = Math.min(further, Math.ceil(buffer / handlers / roundsPerTimeout));
+  if (copies > maxSummedTimeouts) return (late * copies) / 2;
   let repeats = 0;
   for (let leases = 1; leases <= copies; leases += 1) repeats += lateAfter(leases);
   return repeats;
@@ -174,7 +174,7 @@ function givenUpShare(profile: Profile): number {
   const slowShare = quantity(profile, 'consumer.slowShare');
   if (slowShare === undefined || !lateCounts(profile)) return Number.NaN;
   const outlasts = (path: 'consumer.slowTime' | 'consumer.workTime'): number =>
-    begun(profile, quantity(profile, path)) > limit(profile) ? 1 : 0;
+    countDeliveriesUntilAck(profile, quantity(profile, path)) > limit(profile) ? 1 : 0;
   const share = slowShare * outlasts('consumer.slowTime') + (1 - slowShare) * outlasts('consumer.workTime');
   return share > 0 ? share : Number.NaN;
 }
@@ -247,23 +247,23 @@ export const leaseInputs = {
     label: 'deliveries of a slow message',
     unit: '1',
     note: 'The deliveries until one is acknowledged, for a processing time of consumer.slowTime. Limited by source.deliveries and the buffers of all instances.',
-    from: [...settlingPaths, 'source.deliveries', 'consumer.slowTime'],
-    value: (profile) => copiesOf(profile, quantity(profile, 'consumer.slowTime')),
+    from: [...acknowledgementPaths, 'source.deliveries', 'consumer.slowTime'],
+    value: (profile) => countCappedDeliveries(profile, quantity(profile, 'consumer.slowTime')),
   },
   'lease.copiesOfWork': {
     label: 'deliveries of a normal message',
     unit: '1',
     note: 'The deliveries until one is acknowledged, for a processing time of consumer.workTime.',
-    from: [...settlingPaths, 'source.deliveries', 'consumer.workTime'],
-    value: (profile) => copiesOf(profile, quantity(profile, 'consumer.workTime')),
+    from: [...acknowledgementPaths, 'source.deliveries', 'consumer.workTime'],
+    value: (profile) => countCappedDeliveries(profile, quantity(profile, 'consumer.workTime')),
   },
   'lease.ordinaryShare': {
     label: 'fraction of normal messages',
     unit: 'share',
     note: '100% minus consumer.slowShare. If that is not set, 100% when even normal messages time out, and otherwise unknown.',
-    from: [...settlingPaths, 'source.deliveries', 'consumer.workTime', 'consumer.slowShare'],
+    from: [...acknowledgementPaths, 'source.deliveries', 'consumer.workTime', 'consumer.slowShare'],
     value: (profile) => {
-      const outlasts = copiesOf(profile, quantity(profile, 'consumer.workTime')) > 1;
+      const outlasts = countCappedDeliveries(profile, quantity(profile, 'consumer.workTime')) > 1;
       return 1 - (quantity(profile, 'consumer.slowShare') ?? (outlasts ? 0 : Number.NaN));
     },
   },
@@ -271,11 +271,11 @@ export const leaseInputs = {
     label: 'deliveries within one processing time',
     unit: '1',
     note: 'The most deliveries that start within the longest processing time, limited by the number of handlers.',
-    from: [...settlingPaths, ...workPaths, 'source.deliveries'],
+    from: [...acknowledgementPaths, ...workPaths, 'source.deliveries'],
     value: (profile) => {
       const work = longestWork(profile);
       const handlers = groupHandlersOf(profile);
-      const all = Math.min(begun(profile, work), limit(profile));
+      const all = Math.min(countDeliveriesUntilAck(profile, work), limit(profile));
       const within = work > 0 ? countPeakDeliveries(listDeliveryGaps(profile), work, all) : Number.NaN;
       return Number.isNaN(handlers) ? within : Math.min(within, handlers);
     },
@@ -284,21 +284,21 @@ export const leaseInputs = {
     label: 'late acknowledgements are rejected',
     unit: '1',
     note: '1 if an acknowledgement after the timeout has no effect, otherwise 0.',
-    from: settlingPaths,
+    from: acknowledgementPaths,
     value: (profile) => (lateCounts(profile) ? 0 : 1),
   },
   'lease.wholeBufferRepeats': {
     label: 'redeliveries per buffer',
     unit: 'msg',
     note: 'Each message is redelivered once per timeout that expires before it finishes, up to source.deliveries.',
-    from: [...settlingPaths, ...workPaths, 'consumer.slowShare', 'consumer.renewsFrom', 'source.deliveries'],
+    from: [...acknowledgementPaths, ...workPaths, 'consumer.slowShare', 'consumer.renewsFrom', 'source.deliveries'],
     value: wholeBufferRepeats,
   },
   'lease.givenUpShare': {
     label: 'fraction of messages that reach the delivery limit',
     unit: 'share',
     note: 'Messages whose processing takes longer than all allowed deliveries, on a broker that accepts late acknowledgements.',
-    from: [...settlingPaths, ...workPaths, 'consumer.slowShare', 'source.deliveries'],
+    from: [...acknowledgementPaths, ...workPaths, 'consumer.slowShare', 'source.deliveries'],
     value: givenUpShare,
   },
   'lease.meanOfVariedWork': {

@@ -33,7 +33,7 @@ export const smallInboxCrossings: readonly Crossing[] = smallInboxLimits.map(({ 
 }));
 
 /** Only this many of the longest delays are searched for thresholds, because shorter ones are far from any. */
-const most = 3;
+const maxDelays = 3;
 
 /**
  * The duration inputs that can set the length of a delay. `source.retention` counts only for a replay, because it
@@ -59,7 +59,7 @@ export function longestHorizons({ profile, value }: DesignContext): readonly Inp
   });
   return given
     .toSorted((one, other) => other.seconds - one.seconds)
-    .slice(0, most)
+    .slice(0, maxDelays)
     .map(({ path }) => path);
 }
 

@@ -16,10 +16,10 @@ const horizonIds = allDelays.map((delay) => ({
 }));
 
 /**
- * Compares each maximum delay with the effective window. `open` is the result of `unprotectedBy`: if it is set, no
- * delay counts as covered.
+ * Compares each maximum delay with the effective window. `unsafeInput` is the result of `unprotectedBy`: if it is set,
+ * no delay counts as covered.
  */
-export function judgeHorizons(read: FigureReader, open?: string): readonly HorizonVerdict[] {
+export function judgeHorizons(read: FigureReader, unsafeInput?: string): readonly HorizonVerdict[] {
   const effective = read('window.effective');
   const verdicts: HorizonVerdict[] = [];
   for (const { id, label, figure, escapes, metric } of horizonIds) {
@@ -27,7 +27,7 @@ export function judgeHorizons(read: FigureReader, open?: string): readonly Horiz
     // An event that never happens has no delay.
     if (Number.isNaN(seconds) || seconds === 0) continue;
     const verdict = { id, label, figure, escapes, seconds, covered: seconds <= effective };
-    verdicts.push(open === undefined ? verdict : { ...verdict, covered: false, unprotectedBy: open });
+    verdicts.push(unsafeInput === undefined ? verdict : { ...verdict, covered: false, unprotectedBy: unsafeInput });
   }
   return verdicts;
 }
@@ -59,14 +59,15 @@ export function withAssumptions(
   { figures, read, vary }: Evaluation,
 ): readonly HorizonVerdict[] {
   const isShorter = findWindowInput(profile) === 'inbox.window' && judgeCleanup(profile) === 'shorter';
-  const ofStore = evictionProviso(profile) ?? (isShorter ? 'the table, which holds less, is still filling' : undefined);
+  const storeProviso =
+    evictionProviso(profile) ?? (isShorter ? 'the table, which holds less, is still filling' : undefined);
   // The delivery limit is irrelevant if the redelivery delay is stated, or the broker deletes messages within the
   // window.
   const isBounded =
     profile.inputs.has('horizons.redelivery') || read('retention.effective') <= read('window.effective');
-  const ofLimit = hasPartialLimit(profile) && !isBounded ? partialLimitProviso : undefined;
+  const limitProviso = hasPartialLimit(profile) && !isBounded ? partialLimitProviso : undefined;
   return horizons.map((horizon) => {
-    const proviso = [ofStore, horizon.id === 'redelivery' && ofLimit].filter(Boolean).join(', and ');
+    const proviso = [storeProviso, horizon.id === 'redelivery' && limitProviso].filter(Boolean).join(', and ');
     const moves = (path: string, value: number): boolean =>
       [value / 2, value * 2].some((other) => vary([path], [horizon.figure])(other)(horizon.figure) !== horizon.seconds);
     const assumed = listInputsBehind(figures, [horizon.figure]).filter((path) => {

@@ -26,13 +26,13 @@ const ranges: Readonly<Partial<Record<Unit, readonly [least: number, greatest: n
   'B/row': [1, 1e9],
 };
 
-const otherwise = [1e-6, 1e12] as const;
+const defaultRange = [1e-6, 1e12] as const;
 
 /** Counts are searched as whole numbers, even where a mean could be fractional. */
 const counted: ReadonlySet<Unit> = new Set(['msg', 'row']);
 
 export function domainOf({ unit, positive, whole }: QuantityInput): Domain {
-  const [least, greatest] = ranges[unit] ?? otherwise;
+  const [least, greatest] = ranges[unit] ?? defaultRange;
   return { least, greatest, withZero: positive !== true, whole: whole === true || counted.has(unit) };
 }
 

@@ -60,13 +60,13 @@ function combine(first: SettingsVariant, all: readonly SettingsVariant[]): Setti
   );
   const layer = new Map([...inputs].filter(([, value]) => !differing.includes(value)));
   const [source, unknown] = ['source.system', 'practices.unknown'];
-  const open = differing.filter(({ path }) => !path.startsWith('practices.') && path !== source);
-  const [reason] = open;
+  const unknownInputs = differing.filter(({ path }) => !path.startsWith('practices.') && path !== source);
+  const [reason] = unknownInputs;
   if (reason !== undefined && !layer.has(unknown))
     layer.set(unknown, { path: unknown, value: [], written: '', origin: reason.origin });
   for (const [path, value] of layer) {
     if (!isBookkeeping(path)) continue;
-    const paths = open.map((each) => each.path);
+    const paths = unknownInputs.map((each) => each.path);
     layer.set(path, joinLists(value, listValues(path), paths));
   }
   // If the queue types differ, prefer the one that the bare broker name means, such as standard SQS for `sqs`.

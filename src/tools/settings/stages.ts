@@ -32,10 +32,10 @@ export function chooseStage(
   requested: readonly string[],
 ): Node {
   const { active, possible } = chooseEnvironment(available, requested, isForDevelopment(usual) ? [] : [usual]);
-  const [open] = possible;
-  return open === undefined
+  const [candidate] = possible;
+  return candidate === undefined
     ? scalar(active[0] ?? requested.find(isStageName) ?? usual, place)
-    : markEnvironmentDependent(open, place, place);
+    : markEnvironmentDependent(candidate, place, place);
 }
 
 function replaceAt(node: Node, [step, ...rest]: readonly RegExp[], replace: (found: Node) => Node): Node {

@@ -166,7 +166,7 @@ const listEndlessReplays = ({ section, unlimited }: SectionEvaluation, links: Li
  * Gives an entry a `node`, unless it has one: the value on its line, and any unevaluated Terraform `for_each`. The node
  * is hashed later, so that a comparison with a baseline detects edits.
  */
-function addText(entry: UnreadSetting, { lines, otherLines = [], instances }: SettingsSection): UnreadSetting {
+function addValueNode(entry: UnreadSetting, { lines, otherLines = [], instances }: SettingsSection): UnreadSetting {
   const own = [...lines, ...otherLines].filter(({ place }) => place === entry.place).map(({ node }) => node);
   return { node: listOf(instances ? [...own, instances] : own, entry.place), ...entry };
 }
@@ -180,7 +180,7 @@ export function listSilent({ section, questions, values }: SectionEvaluation): r
     .filter(
       ({ input, isUnread }) => isUnread === true && section.kind.part === 'store' && !affectsVerdict(section, input),
     )
-    .map(({ setting, place, input }) => addText({ setting, place, input, hidesInput: true }, section));
+    .map(({ setting, place, input }) => addValueNode({ setting, place, input, hidesInput: true }, section));
   const replaced = section.lines
     .filter((line) => values.some(({ place }) => place === line.place))
     .map(({ label, place, node }) => ({ setting: label, place, node: listOf(listOtherwise(node), place) }));
@@ -216,5 +216,5 @@ export function createUnreadFinder(sections: readonly SettingsSection[], links: 
       ...listUnresolved(evaluation),
       ...listOverrides(evaluation, known),
       ...listEndlessReplays(evaluation, links),
-    ].map((entry) => addText(entry, evaluation.section));
+    ].map((entry) => addValueNode(entry, evaluation.section));
 }
