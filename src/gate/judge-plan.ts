@@ -33,7 +33,7 @@ export function judgePlan(budgets: readonly Budget[], plan: Plan, baseline: Base
       describeUnselected(plan, verdict),
       describeRange(budgets[index], verdict, sampled),
       ...(verdict.outcome === 'unknown' ? [] : verdict.figures.flatMap((id) => describeScope(plan, id, ids))),
-      describeOpenCauses(plan, verdict),
+      describeUnknownCauses(plan, verdict),
       describeKeyLoad(plan, verdict),
       describeChoices(verdict),
     ].filter(Boolean);
@@ -54,7 +54,10 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
 }
 
 /** Names the inputs to set if a budget on `duplicates` cannot be judged because some causes have no count. */
-function describeOpenCauses({ unknownCauses, profile }: Plan, { outcome, figures }: BudgetVerdict): string | undefined {
+function describeUnknownCauses(
+  { unknownCauses, profile }: Plan,
+  { outcome, figures }: BudgetVerdict,
+): string | undefined {
   const names = new Set(unknownCauses.flatMap(({ inputs }) => inputs).map((path) => nameFlagOrKey(path, profile)));
   return outcome === 'unknown' && figures.includes('duplicates') && names.size > 0
     ? `To count all duplicates, set ${[...names].join(', ')}; a rate can be 0`

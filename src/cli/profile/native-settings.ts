@@ -43,10 +43,10 @@ export async function resolveFlags(
   sources: ProfileSources,
   onNote: NoteListener,
 ): Promise<ProfileRequest> {
-  const typed = keepLast(request.flags ?? [], conflictOnInput, onNote);
-  const { values, context, unset, notes } = await convertNative(typed, request, sources);
+  const latestFlags = keepLast(request.flags ?? [], conflictOnInput, onNote);
+  const { values, context, unset, notes } = await convertNative(latestFlags, request, sources);
   for (const note of notes) onNote(note);
-  const flags = typed.flatMap((flag) =>
+  const flags = latestFlags.flatMap((flag) =>
     isNative(flag) ? values.filter((value) => value === flag || value.setting?.name === flag.path) : flag,
   );
   const complete = (given: readonly FlagValue[]): ProfileRequest => ({

@@ -37,11 +37,11 @@ export const progressRules: readonly Rule[] = [
       const fact = findQuotedFact(profile.framework ?? profile.systems?.source, 'early-acknowledgement');
       const isDefault = fact !== undefined && isFromSystem(profile, 'practices.progress');
       const isFromFiles = profile.inputs.get('source.system')?.origin.kind === 'setting';
-      const unseen = isFromFiles ? ' Application code was not read, and may already set it.' : '';
+      const unreadCodeNote = isFromFiles ? ' Application code was not read, and may already set it.' : '';
       if (acknowledgesFirst(profile) && isDefault)
         return {
           ...remedy,
-          message: `By default, a crash loses the messages in progress${includeIfKnown(context, 'loss.atMostOnce', ': {loss.atMostOnce}')}. ${fact.text}${unseen}`,
+          message: `By default, a crash loses the messages in progress${includeIfKnown(context, 'loss.atMostOnce', ': {loss.atMostOnce}')}. ${fact.text}${unreadCodeNote}`,
           figures: ['loss.atMostOnce'],
           advice: `Enable ${findNativeSetting(profile, 'practices.progress')?.name}, or enqueue unfinished work again from your own records.`,
         };
@@ -59,7 +59,7 @@ export const progressRules: readonly Rule[] = [
       return {
         ...remedy,
         level: 'warning',
-        message: `By default, a crash loses the message in progress. ${fact.text}${unseen}`,
+        message: `By default, a crash loses the message in progress. ${fact.text}${unreadCodeNote}`,
         advice: `Set ${spellSetting(profile, 'practices.progress', 'after-effect')}, which the rest of this plan assumes.`,
       };
     },

@@ -59,12 +59,12 @@ export function applyRule(rule: Rule, context: RuleContext): Judged | undefined 
   if (choice.stated?.input === 'design') return undefined;
   // A finding about an alternative design becomes a note, with two exceptions. A delete job that the profile describes
   // runs whichever design is selected, and so does a design that the rule itself found in use (`found.about`).
-  const isIdle =
+  const isUnusedAlternative =
     concerns.role === 'alternative' && rule.concerns !== 'deletes' && !(rule.concerns === 'design' && found.about);
   return {
     ...finding,
     concerns,
-    ...(isIdle && { level: 'info' }),
+    ...(isUnusedAlternative && { level: 'info' }),
     message: `With the ${about.name} (${concerns.role === 'recommended' ? '' : 'not '}recommended): ${finding.message}`,
   };
 }

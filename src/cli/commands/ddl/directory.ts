@@ -38,14 +38,14 @@ function readGenerated(directory: string): readonly DdlFile[] {
     });
 }
 
-const selectConsumer = (files: readonly DdlFile[]): readonly string[] =>
+const listConsumerScripts = (files: readonly DdlFile[]): readonly string[] =>
   files.filter(({ name }) => name.startsWith('consumer.')).map(({ text }) => text);
 
 /**
  * Maps the name of an upgrade script to that of its schema script. Separate runs write the two, and neither run should
  * report the other script as obsolete.
  */
-const namePurpose = ({ name }: DdlFile): string => name.replace('.upgrade.', '.schema.');
+const toSchemaFileName = ({ name }: DdlFile): string => name.replace('.upgrade.', '.schema.');
 
 /** Writes the files of a plan and lists them. If any of them must not be replaced, none is written. */
 export function writeDirectory(
@@ -76,8 +76,9 @@ export function writeDirectory(
   const replaced = generated.filter(({ name }) => files.some((file) => file.name === name));
   // Look for the existing design in all generated files, starting with those to be replaced: a file of queries does not
   // name its design, and the previous design may have used other file names.
-  const existing = selectConsumer([...new Set([...replaced, ...generated])]);
-  if (!force) rejectUnstatedChange(`--directory ${directory}`, existing, plan, (each) => selectConsumer(render(each)));
+  const existing = listConsumerScripts([...new Set([...replaced, ...generated])]);
+  if (!force)
+    rejectUnstatedChange(`--directory ${directory}`, existing, plan, (each) => listConsumerScripts(render(each)));
   attempt(() => mkdirSync(resolve(io.cwd, directory), { recursive: true }));
   // The checksums have shown that the existing files are ours.
   const overwriting = { flag: '--directory', force: true } as const;
@@ -87,7 +88,7 @@ export function writeDirectory(
     output.write(text);
     io.stdout.write(`${toSingleLine(path)}\n`);
   }
-  for (const { name } of generated.filter((file) => !files.map(namePurpose).includes(namePurpose(file))))
+  for (const { name } of generated.filter((file) => !files.map(toSchemaFileName).includes(toSchemaFileName(file))))
     io.stderr.write(
       `${toSingleLine(join(directory, name))} is not part of this output. Delete it if you no longer use it.\n`,
     );

@@ -46,7 +46,7 @@ type Offsets = NonNullable<Application['offsets']>;
  * The bind parameters of the offset statements. If the table stores shard sequence numbers as text, offset n is written
  * as n + 1, and -1 (before the first record) as the empty string.
  */
-function writePosition({ isNumeric }: Offsets, partition: number, offset: number, previous: number): Values {
+function buildOffsetParameters({ isNumeric }: Offsets, partition: number, offset: number, previous: number): Values {
   if (isNumeric) return { partition_number: partition, offset, previous };
   const write = (value: number): string => (value < 0 ? '' : String(value + 1));
   return { shard_id: String(partition), offset: write(offset), previous: write(previous) };
@@ -120,7 +120,7 @@ export class Applier {
     const outcome = await applyMessage(
       this.#pool,
       application,
-      { ...values, ...writePosition(offsets, partition, offset, previous) },
+      { ...values, ...buildOffsetParameters(offsets, partition, offset, previous) },
       crashPoint,
     );
     if (outcome !== 'another owner') {
@@ -141,7 +141,7 @@ export class Applier {
   }
 
   #readOffset(offsets: Offsets, partition: number): Promise<number> {
-    const values = { ...this.#constants, ...writePosition(offsets, partition, -1, -1) };
+    const values = { ...this.#constants, ...buildOffsetParameters(offsets, partition, -1, -1) };
     return this.#pool.use(async (session) => {
       for (const statement of offsets.start) await execute(session, statement, values);
       const stored = Number((await execute(session, offsets.resume, values)).rows[0]?.['applied_offset']);
