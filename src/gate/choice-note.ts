@@ -9,13 +9,19 @@ import { nameKey, writeValues } from '../profile/input-names.ts';
 const readChosen = ({ decisions }: Plan, path: string): number =>
   Number(decisions.find(({ input }) => input === path)?.value);
 
-/** The metrics with a much smaller value in place of a chosen one, because a bill changes only in steps. */
+/**
+ * Plans again with one chosen input reduced (a duration to a tenth, a count to 1), to find the metrics that depend on
+ * it. The reduction is large because a bill changes only in steps, and a small change might not move it.
+ */
 function planWithout(planned: Plan, { path }: Pin): Figures {
   const other = withValues(planned.profile, { [path]: isDuration(path) ? readChosen(planned, path) / 10 : 1 });
   return readFigures(plan(other, unprinted));
 }
 
-/** A budget is judged without the recommended interval, because the tables may have been built without it. */
+/**
+ * A hint that hourly partitions would lower one of the metrics `ids`, or '' if they would not. Budgets are checked
+ * without the recommended partition interval, because the user's tables may have been built without it.
+ */
 function describeInterval(planned: Plan, ids: readonly string[]): string {
   const advice = proposeInterval(planned);
   if (advice === undefined) return '';
@@ -26,8 +32,8 @@ function describeInterval(planned: Plan, ids: readonly string[]): string {
 }
 
 /**
- * Returns a function that names the planner's choices on which a failed budget depends. The user may run something
- * else, such as the choice of an earlier release.
+ * Returns a function that writes a note for a failed budget: the inputs that the planner chose and that affect the
+ * budget. The user's service may run with other values, such as those that an earlier release chose.
  */
 export function prepareChoiceNote(planned: Plan): (verdict: BudgetVerdict) => string | undefined {
   const choices = listChoices(planned).map((pin) => ({ ...pin, readOther: once(() => planWithout(planned, pin)) }));

@@ -1,15 +1,18 @@
 import { byId, element } from './element.ts';
 import type { Download } from '../report/plan/profile-files.ts';
 
-/** What the buttons hand out, each for the plan that is shown then. */
+/**
+ * The content for the copy and download buttons. Each function is called on a click, so it reflects the current plan.
+ */
 export interface Exports {
   readonly markdown: () => string;
   readonly profileFiles: () => readonly Download[];
 }
 
+/** Posts a status message for screen readers. */
 type Announce = (words: string) => void;
 
-/** The buttons at the head of the page, and the one above the script. */
+/** Adds the toolbar at the top of the HTML report, and the copy button above the generated code (`#script`). */
 export function buildTools({ markdown, profileFiles }: Exports, announce: Announce): void {
   const place = byId('tools');
   place.append(
@@ -47,7 +50,7 @@ function buildCopyButton(what: string, read: () => string, announce: Announce): 
       button.textContent = 'Copied';
       setTimeout(() => (button.textContent = label), 2000);
     } catch {
-      // A browser that does not let the page write shows the text for the reader to copy.
+      // If the browser denies clipboard access, show the text in a field so that the user can copy it.
       field.hidden = false;
       field.value = text;
       field.select();

@@ -20,7 +20,8 @@ const fraction: FieldCheck = [(text) => (parseField(text, 'share') ?? Infinity) 
 
 function checkTable(merged: Layer, role: TableSection): Fault[] {
   const names = listRecords(merged.get(`${role}.table.columns`)?.value).map(({ name = '' }) => name);
-  // Overrides may wait in a profile for the columns that --from supplies.
+  // Column names are checked only if columns are listed. A profile may have overrides for columns that only a later run
+  // with --from reads from the SQL schema.
   const hasColumns = names.length > 0;
   const columns: FieldCheck = [
     (text) => parseIndexParts(text).every(({ name }) => names.includes(name)),

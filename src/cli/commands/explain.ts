@@ -55,7 +55,8 @@ export const explain = command({
           value !== undefined &&
           (name === 'PROFILE' || (name in describingFlags && name !== 'cost' && name !== 'prices')),
       ) || existsSync(resolve(io.cwd, defaultProfileFile));
-    // Without a service, a short name is a word to search for.
+    // Short names, such as `size` or `throughput`, are explained only if there is a profile to plan. Otherwise they are
+    // words to search for.
     const isShort = hasService && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
     if (
       id !== undefined &&
@@ -81,7 +82,7 @@ export const explain = command({
   },
 });
 
-/** Includes the prices, which exist only once a service is named. */
+/** Matches the ids of cost metrics. This includes `price.*`, which exist only once `--cost` names a cloud service. */
 const costFigure = /^(?:cost|provision|price|billing)\.\w+$/;
 
 function search(query: string): SearchResult {
@@ -91,7 +92,7 @@ function search(query: string): SearchResult {
       { place: 'explain', message, example: `dedup-planner explain size ${quoteForShell(query)}` },
     ]);
   }
-  // A mistyped id in a script must stay an error.
+  // A query that looks like an id is not searched for, so that a mistyped id in a script is an error.
   const looksLikeId = query.includes('.') && !sections.has(query);
   const matches = looksLikeId ? [] : searchNames(query);
   if (matches.length > 0) return { query, matches };

@@ -1,3 +1,4 @@
+// The conditions that a consumer of a log must meet for a design to work: client settings, ordering and seeking.
 import { printEstimate } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
 import { handlersPerPartition } from '../delivery/deliveries.ts';
@@ -16,11 +17,11 @@ import type { Condition } from '../results/design.ts';
 import { because, isSourceUnknown, definePractice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
 
-/** Whether Lambda reads Kinesis or DynamoDB Streams, and the files do not say which. */
+/** Whether AWS Lambda reads Kinesis or DynamoDB Streams, and the profile does not say which of the two. */
 export const readsUnnamedStream = (profile: Profile): boolean =>
   profile.systems?.source === undefined && isReadByLambda(profile) && profile.inputs.has('consumer.poisonBatch');
 
-/** Any other log that is not named is described in Kafka's terms. */
+/** Whether the source speaks the Kafka protocol. An unnamed log counts as Kafka, unless `readsUnnamedStream`. */
 export const readsKafka = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   (profile.systems?.source === undefined
@@ -34,11 +35,17 @@ const hasKafkaClient = (profile: Profile): boolean =>
   !isSourceUnknown(profile) &&
   !hasTrait(profile, 'effect', 'own-consumer');
 
-/** Spark and Flink resume from their checkpoints, and Spark rejects a consumer's settings for offsets. */
+/**
+ * Whether a stream engine such as Spark or Flink reads the topic. Kafka's offset reset setting does not apply then:
+ * both resume from their checkpoints, and Spark rejects the consumer settings for offsets.
+ */
 export const isReadByEngine = (profile: Profile): boolean =>
   hasTrait(profile, 'effect', 'table-format') && readsKafka(profile) && profile.systems?.source?.clientOf === undefined;
 
-/** Clients have different words for it, and not every client can stop on a missing offset. */
+/**
+ * The wording of the offset reset requirement. Kafka clients name `auto.offset.reset` and its values differently, and
+ * some have no equivalent of `none`, which stops the consumer if its offset is missing.
+ */
 function wordReset(
   profile: Profile,
   storesOffsets: boolean,
@@ -58,14 +65,17 @@ function wordReset(
   };
 }
 
-/** How far back a replay of the whole log goes. Undefined if that is unknown, which "no limit" is not. */
+/** How far back a replay of the whole log goes, in seconds: Infinity for unlimited retention, undefined if unknown. */
 export const findReplayDepth = ({ profile, value }: Pick<DesignContext, 'profile' | 'value'>): number | undefined =>
   value('retention.effective') ?? (isUnlimited(profile, 'source.retention') ? Infinity : undefined);
 
 const replaysUnknownRetention = (context: DesignContext): boolean =>
   readOptionalChoice(context.profile, 'consumer.offsetReset') === 'earliest' && findReplayDepth(context) === undefined;
 
-/** @param keptFor how long the keys of the design last, which decides whether a replay of the whole topic is safe */
+/**
+ * The condition that an offset reset neither skips the backlog nor replays messages whose keys have expired. `keptFor`
+ * is how many seconds the design retains keys, which decides whether a replay of the whole topic is safe.
+ */
 export function listOffsetReset(context: DesignContext, storesOffsets: boolean, keptFor: number): readonly Condition[] {
   const { profile, value } = context;
   if (!hasKafkaClient(profile) || isReadByEngine(profile)) return [];
@@ -100,7 +110,8 @@ export function listClientSettings(
   const hasTransactions = flag(profile, 'producer.transactional') === true;
   return [
     ...listOffsetReset(context, storesOffsets, keptFor),
-    // Without transactions the setting has no effect, until a producer starts to use them.
+    // The isolation level has no effect until a producer starts to use transactions. Without them, a wrong level leaves
+    // the condition open instead of failing it.
     isolation.holds === false && !hasTransactions
       ? { id: isolation.id, text: isolation.text, brief: isolation.brief, setting: isolation.setting, holds: undefined }
       : isolation,
@@ -154,7 +165,10 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
   };
 }
 
-/** The trigger of a function decides where it reads, so the function can only skip records up to a stored offset. */
+/**
+ * The reason not to recommend stored offsets for a serverless function on a log; otherwise undefined. The function's
+ * trigger decides where it reads, so the function cannot seek. It can only skip records up to a stored offset.
+ */
 export const objectToOffsets = (profile: Profile): string | undefined =>
   isFunction(profile) && choice(profile, 'source.kind') === 'log'
     ? 'A function cannot seek to a stored offset or report its progress.'
@@ -166,7 +180,10 @@ const offsetNames: ReadonlySet<string | undefined> = new Set([
   'stored-position',
 ]);
 
-/** A team that has built stored offsets into a function keeps them. */
+/**
+ * A failed condition that rules out stored offsets for a serverless function. It is omitted if the profile says that
+ * the function already uses stored offsets, so that the team can keep that design.
+ */
 export function listSeeking({ profile }: DesignContext): readonly Condition[] {
   const isBuilt = offsetNames.has(
     readOptionalChoice(profile, 'design') ?? readOptionalChoice(profile, 'practices.reliesOn'),

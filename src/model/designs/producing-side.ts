@@ -103,7 +103,10 @@ const dedupTableCoversResends = defineCoverage(
   ['the longest resend delay', 'narrowCheck.required'],
 );
 
-/** An assumed delay can fail a window, but cannot confirm one. */
+/**
+ * Leaves a met window condition open (not verified) if a resend delay is only assumed. An assumed delay can show that a
+ * window is too short, but not that it is long enough.
+ */
 const confirmIfStated = (context: DesignContext, condition: Condition): Condition =>
   condition.holds === true && listAssumedDelays(context).length > 0
     ? {
@@ -113,7 +116,10 @@ const confirmIfStated = (context: DesignContext, condition: Condition): Conditio
       }
     : condition;
 
-/** Messages that upstream cannot resend can have a table of their own, with a shorter window. */
+/**
+ * The metric of the shortest window in use. If upstream can resend only some messages, the rest can have a dedup table
+ * of their own, whose window is `narrowCheck.otherWindow`.
+ */
 const findShorterWindow = ({ profile, value }: DesignContext): FigureId =>
   (quantity(profile, 'producer.upstreamShare') ?? 1) < 1 &&
   (value('narrowCheck.otherWindow') ?? Infinity) < (value('narrowCheck.window') ?? 0)
@@ -125,7 +131,8 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
   keysExpire(context),
   ...listEvictionConditions(context),
   confirmIfStated(context, dedupTableCoversResends(context)),
-  // A plain table corrects this, so it does not rule the design out.
+  // Only a time-partitioned table has conditions on the event time. Switching to an unpartitioned table removes them,
+  // so they are marked `isPractice`: failing them does not rule the design out.
   ...(cleanupOf(context.profile, dedupTable) === 'drop-partitions'
     ? listEventTimeConditions(context, findShorterWindow(context)).map(
         (each) => ({ ...each, isPractice: true }) as const,
@@ -170,7 +177,10 @@ function retriesEnd({ value }: DesignContext): Condition {
   };
 }
 
-/** The table relies on the key alone, so a key that changes rules the design out. */
+/**
+ * The condition that every retry has the same key. The dedup table relies on the key alone, so a key that changes rules
+ * the design out.
+ */
 function keyIsStable(context: DesignContext): Condition {
   const { isPractice: _, ...condition } = businessKey(context);
   return { ...condition, step: 'correct' };
@@ -194,7 +204,7 @@ export const outbox: Mechanism = {
       id: 'publish-then-mark',
       text: 'The relay marks a row only after publishing it.',
     }),
-    // A single relay has no other to exclude.
+    // A single relay has no competitor for rows, so it may also run without claiming them (`none`).
     definePractice(
       context,
       'outbox.claim',
@@ -219,7 +229,10 @@ const publishing = {
   connector: 'Let the connector publish it, and delete rows after {outbox.rowRetention}.',
 };
 
-/** A connector waits for the broker by itself. */
+/**
+ * The condition that the relay waits for the broker's acknowledgement. It is omitted for a change data capture
+ * connector, which marks no rows and waits by itself.
+ */
 function listConfirmation({ profile }: DesignContext): readonly Condition[] {
   if (markedBy(profile) === undefined) return [];
   const limit =
@@ -227,7 +240,7 @@ function listConfirmation({ profile }: DesignContext): readonly Condition[] {
   return [{ id: 'publish-is-confirmed', text: `${limit}.`, limit, holds: undefined }];
 }
 
-/** The only design of a producer alone. */
+/** The only design for a profile that describes a producer and no consumer. */
 export const outboxAlone: Design = {
   ...outbox,
   id: atLeastOnce.id,

@@ -3,16 +3,23 @@ import { inputAt } from '../inputs/index.ts';
 import type { InputValue, Origin, Profile } from '../inputs/profile.ts';
 import { inputNumber, withDerivedInputs } from './input-values.ts';
 
-/** What was read from a profile. A Variation changes values in place, so they are copied. */
+/**
+ * The input values last derived from a profile, for reuse with similar profiles. A sheet is a compiled set of formulas.
+ */
 interface Reading extends Pick<Profile, 'systems' | 'pricing'> {
   readonly sheet: Sheet;
+  /** A copy of the profile's inputs, by path. A copy is needed because the `Variation` class changes them in place. */
   readonly stated: ReadonlyMap<string, readonly [InputValue, Origin]>;
+  /** The value of each of `sheet.inputs`. */
   readonly numbers: readonly number[];
 }
 
 let last: Reading | undefined;
 
-/** The paths at which a profile differs from a reading, provided that all are quantities. */
+/**
+ * The input paths at which a profile differs from the cached one. Undefined if the cache cannot be reused, because the
+ * sheet, the systems, the pricing or an input that is not a quantity differs.
+ */
 function listChanges(
   { inputs, systems, pricing }: Profile,
   sheet: Sheet,
@@ -28,8 +35,9 @@ function listChanges(
 }
 
 /**
- * The inputs of a sheet, in its order. Deriving them takes several times as long as the formulas, and one plan evaluates
- * hundreds of profiles that differ in a few numbers, so only what follows from those is derived again.
+ * The values of `sheet.inputs` for a profile. Deriving them takes several times as long as evaluating the formulas, and
+ * one plan evaluates hundreds of profiles that differ in a few numbers. So the last full result is cached, and only the
+ * inputs that depend on the changed numbers are derived again.
  */
 export function readInputs(profile: Profile, sheet: Sheet): readonly number[] {
   const changed = last && listChanges(profile, sheet, last);

@@ -1,3 +1,4 @@
+// Assembles the sheet for a profile: the formulas of all metrics, compiled in dependency order for evaluation.
 import { horizons, observed, window } from '../delivery/delay-figures.ts';
 import { duplicates, repeats, traffic } from '../delivery/duplicates.ts';
 import { errorFigures } from '../delivery/handler-errors.ts';
@@ -64,9 +65,10 @@ export const commonFigures: Declarations = {
 const isInput = (path: string): boolean =>
   derivedInputs.has(path) || inputAt(path)?.kind === 'quantity' || inputAt(path)?.kind === 'switch';
 
-/** Gives the store of each table, and the basis of its row size. */
+/** Gives the store of each table, and the method by which its row size is found. These select the table's formulas. */
 type Sizing = (table: TableSpec) => readonly [Store, SizeBasis];
 
+/** The cache key of the sheet for a sizing. */
 const identify = (sizing: Sizing): string =>
   allTables
     .map(sizing)
@@ -75,7 +77,10 @@ const identify = (sizing: Sizing): string =>
 
 const compiled = new Map<string, Sheet>();
 
-/** The common formulas, one scope of the table formulas per table, and the totals of each design. */
+/**
+ * Compiles the common formulas, a copy of the table formulas for each table, and the totals of each design. The result
+ * is cached.
+ */
 export function sheetWith(sizing: Sizing): Sheet {
   const key = identify(sizing);
   const known = compiled.get(key);
@@ -83,7 +88,7 @@ export function sheetWith(sizing: Sizing): Sheet {
   const all = new Map<string, ScopedDeclaration>(Object.entries(commonFigures));
   for (const table of allTables) declareTable(table, ...sizing(table)).forEach((figure, id) => all.set(id, figure));
   for (const [id, figure] of allDesigns.flatMap(declareDesign)) {
-    // Only some store models estimate WAL and page reads.
+    // Skip a total that reads a metric which does not exist: only some store models estimate WAL and page reads.
     if (listReads(figure).every((name) => all.has(name) || isInput(name))) all.set(id, figure);
   }
   const sheet = compileSheet(all, isInput);
@@ -97,6 +102,6 @@ const sizingOf =
 
 export const sheetFor = (profile: Profile): Sheet => sheetWith(sizingOf(profile));
 
-/** Compares without compiling a sheet, which takes as long as a plan. */
+/** Whether two profiles use the same formulas. It avoids compiling them, which takes as long as a whole plan. */
 export const haveSameSheet = (one: Profile, other: Profile): boolean =>
   identify(sizingOf(one)) === identify(sizingOf(other));

@@ -18,16 +18,23 @@ import { measureFilter } from './headline.ts';
 import { losesMessages } from './misses.ts';
 import { planCorrected } from './plan.ts';
 
-/** The designs that every format shows side by side. */
+/** The comparison table, as every output format shows it. Each row is one design with its figures. */
 export interface DesignComparison {
   readonly rows: readonly ComparedDesign[];
-  /** For JSON: each design with the inputs as they are, and then the rows that replace or add to those. */
+  /**
+   * The rows for JSON: each design before `improveInbox` tunes its window or partition interval, then the tuned rows.
+   */
   readonly allRows: readonly ComparedDesign[];
   /** The row of what to build: the user's design if it is correct, and otherwise the recommended one. */
   readonly advised: ComparedDesign | undefined;
+  /** The column by which the designs are compared, besides their size. */
   readonly load: LoadMeasure;
 }
 
+/**
+ * A row for the probabilistic filter that the service uses in place of exact keys, if it has one. Here and below, a
+ * `Side` is one version of the plan: as stated, or with its fixes.
+ */
 function listFilterRows(side: Side, design: Design): readonly ComparedDesign[] {
   const figures = measureFilter(side.plan, design);
   if (figures === undefined) return [];
@@ -42,8 +49,8 @@ const differs = (one = 0, other = 0): boolean => Math.abs(one - other) > Math.ma
 /** Whether a fix leaves the figures of a design as they were. */
 function isUnchanged(one: ComparedDesign, other: ComparedDesign): boolean {
   if (one.figures.window?.value !== other.figures.window?.value) return false;
-  // If the consumers cannot keep up, the planner tries a batch that the fix makes unnecessary. That changes the price,
-  // but the user never stated it.
+  // If the consumers cannot keep up, the planner tries a batch size that the fix makes unnecessary. The resulting
+  // change in price is ignored, because the user never stated that batch size.
   const findBatch = ({ plan }: ComparedDesign): unknown =>
     plan.decisions.find(({ input }) => input === batchInput)?.value;
   if (one.figures.rows?.value === other.figures.rows?.value && findBatch(one) !== findBatch(other)) return true;
@@ -56,13 +63,14 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
   return (one.design === other.design || isTwin) && isUnchanged(one, other);
 }
 
-/** A design that cannot run has no figures, except for the window that the user gave it. */
+/** Whether the selected design has figures to show. One that cannot run has none, unless it uses a dedup window. */
 const isSized = ({ review, assessment }: Plan): boolean =>
   review?.verdict !== 'impossible' || usesWindow(designOf(assessment));
 
 /**
- * Bills of different services are not comparable, because only one of them includes the user's own writes.
- * @param needsBills whether whole bills are to be compared in place of shares
+ * Chooses the load column: IOPS or writes if nothing is priced, otherwise the cost that dedup adds or the whole bill.
+ * Bills of different cloud services are not compared, because only one of them includes the user's own writes.
+ * `needsBills` says whether these rows call for whole bills.
  */
 function chooseLoad(
   { cost, profile }: Plan,
@@ -76,7 +84,10 @@ function chooseLoad(
   return cost.instance !== undefined && isOneService && needsBills(rows) ? 'bill' : 'cost';
 }
 
-/** The time-partitioned inbox, and offsets with a dedup table. Next to a small inbox, they must be clearly cheaper. */
+/**
+ * Rows for two further alternatives: the time-partitioned inbox, and stored offsets with a dedup table. If the
+ * recommended design is a small plain inbox or has no key table, an alternative is shown only if it is clearly cheaper.
+ */
 function listContenders(side: Side, recommended: ComparedDesign): readonly ComparedDesign[] {
   const { plan, context } = side;
   const isContested =
@@ -92,7 +103,11 @@ function listContenders(side: Side, recommended: ComparedDesign): readonly Compa
     .filter((row) => isContested || isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended])));
 }
 
-/** A log that retains 1 d allows no replay of 7 d. Against that default window alone, offsets would look too good. */
+/**
+ * An extra row for an inbox whose window is just long enough, if that makes it far smaller. For example, a log that
+ * retains 1 d cannot be replayed for the default window of 7 d. Compared only with a 7 d inbox, stored offsets would
+ * look better than they are.
+ */
 function listShortened(
   { plan: current, context, isFixed }: Side,
   rows: readonly ComparedDesign[],
@@ -110,7 +125,10 @@ function listShortened(
     : [];
 }
 
-/** The rows include the fixes, and a design whose figures a fix changes also has a row as stated. */
+/**
+ * Builds the comparison. Its rows have the plan's fixes applied. If a fix changes the figures of a design, that design
+ * also has a row without the fix.
+ */
 export function compareDesigns(stated: Plan): DesignComparison {
   if (publishesOnly(stated.profile)) return { rows: [], allRows: [], advised: undefined, load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;
@@ -125,7 +143,8 @@ export function compareDesigns(stated: Plan): DesignComparison {
     measureRow(after, design),
   ]);
   const isOwn = stated.review !== undefined;
-  // The plain inbox already shows the stated window, so a layout that only the planner chose for it needs no row.
+  // If the planner selected an inbox variant itself, the variant needs no row without the fix: the row of the plain
+  // inbox already shows the stated window.
   const isShown = !isOwn && hasTable(own, 'keys') && baselines.some(({ isFixed }) => !isFixed);
   const filters = listFilterRows(before, own);
   const all = [
@@ -133,15 +152,16 @@ export function compareDesigns(stated: Plan): DesignComparison {
     ...(after.isFixed && !isShown && isSized(stated) ? [{ ...measureRow(before, own), isOwn }] : []),
     ...(isSized(fixed) ? [{ ...measureRow(after, selected), isOwn: isOwn && selected === own }] : []),
     recommended,
-    // A service with a filter has no exact keys before the fix.
+    // Before the fix, a service with a probabilistic filter stores no exact keys, so the filter's row replaces the rows
+    // without the fix.
   ].filter(({ isFixed }) => filters.length === 0 || isFixed === after.isFixed);
-  // Equal rows take the place of the first, and the figures of the last.
+  // Equal rows are merged into one, which has the position of the first and the figures of the last.
   const distinct = all.flatMap((row) => {
     const equal = all.filter((other) => isSameRow(row, other));
     return equal[0] === row ? { ...(equal.at(-1) ?? row), isOwn: equal.some((each) => each.isOwn) } : [];
   });
   const contenders = baselines.length === 0 ? [] : listContenders(after, recommended);
-  // These come last, so that the other rows keep the positions in JSON that scripts know.
+  // Contenders are appended, so that the other rows keep the positions in JSON that scripts rely on.
   const usual = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
   const plain = [...usual, ...listShortened(after, usual)];
   const kept = keepsOwnDesign(stated)
@@ -150,7 +170,7 @@ export function compareDesigns(stated: Plan): DesignComparison {
   const advised = kept ?? distinct.find(({ isRecommended }) => isRecommended);
   const improved = plain.map(improveInbox(stated, after, plain, advised));
   const rows = improved.flat();
-  // A script that selects the recommended row must still get one.
+  // In `allRows`, tuned rows are not marked as recommended, so that a script that selects by that mark gets one row.
   const added = rows.filter((row) => !plain.includes(row)).map((row) => ({ ...row, isRecommended: false }));
   return {
     rows: [...filters, ...rows],

@@ -25,7 +25,7 @@ import { once } from '../evaluation/once.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { compareServices, findSaving } from './savings.ts';
 
-/** A metric of the selected design, even if its value is unknown. */
+/** Finds a cost or provisioning metric of the selected design, even if its value is unknown. */
 export function findCostFigure(profile: Profile, id: string): Figure | undefined {
   if (!isOfSelectedDesign(id) || inputAt(id) !== undefined) return undefined;
   const { context, choice } = configure(profile);
@@ -91,7 +91,7 @@ function listLines({ service, read, base }: Quote): readonly CostLine[] {
     const quantity = knownOrNull(read(`cost.${component}Quantity`));
     const isOptional = component === 'effectSurcharge' || component === 'iops';
     if (charge === undefined || (isOptional && (quantity === 0 || read(charge.price) === 0))) return [];
-    // Whether a faster volume is needed is unknown while the storage is.
+    // Omit the IOPS line if the storage is unknown, because it is then also unknown whether a faster volume is needed.
     if (component === 'iops' && Number.isNaN(read('cost.storage'))) return [];
     const isWholeServer = component === 'instance' && isDatabaseServer(service) && base === undefined;
     return [
@@ -125,7 +125,7 @@ function listNotes({ service, read }: Quote): readonly string[] {
   return service.note === undefined ? notes : [...notes, service.note];
 }
 
-/** The region is that of all prices, if they have one in common. */
+/** Where the prices come from: the provider's list, the user, or both. `region` is set if all prices share one. */
 function findBasis({ service, placement }: Quote): {
   readonly sources: readonly PriceSource[];
   readonly region?: string;
@@ -151,7 +151,10 @@ function findBasis({ service, placement }: Quote): {
 const describeSource = ({ owner, regions, dates }: PriceSource): string =>
   `${owner} prices${regions === undefined ? '' : ` for ${regions}`}${dates === undefined ? '' : ` as of ${dates}`}`;
 
-/** A note and not an error, because a service can inherit prices from one with another billing model. */
+/**
+ * A note for each price of the user's that the service never charges. This is not an error, because a cloud service can
+ * inherit prices from another service with a different billing model.
+ */
 function describeUnusedPrices({ service, listFigures }: Quote): readonly string[] {
   const used = new Set(listFigures().map(({ id }) => id));
   if (used.has('price.instance')) used.add('price.vcpu').add('price.memory');

@@ -4,7 +4,7 @@ import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { isUncleaned } from '../tables/uncleaned.ts';
 
-/** The windows and the row counts of the tables of each role. */
+/** For each kind of table (`keys` is the inbox): the ids of its window metrics, and of its row count metrics. */
 const origins = [
   ['keys', ['window.requested', 'window.effective', 'window.mean'], ['inbox.rows', 'inbox.coveringRows']],
   ['dedup-table', ['narrowCheck.window'], ['narrowCheck.rows']],
@@ -13,13 +13,17 @@ const origins = [
 
 const sizeUnits: ReadonlySet<string> = new Set(['row', 'page', 'B']);
 
-/** Marks the windows and the rows of the tables that are never cleaned, and every size that is computed from those rows. */
+/**
+ * Marks metrics as growing lower bounds, in place: the windows and row counts of tables that have no cleanup, and every
+ * size that is computed from those row counts.
+ */
 export function markGrowing(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
   const uncleaned = origins.filter(([role]) => isUncleaned(profile, role));
   const read = (id: string): number => figures.get(id)?.value ?? Number.NaN;
   const ids = new Set<string>(uncleaned.flatMap(([, , rows]) => rows));
   if (lacksRowRetention(profile, selected)) ids.add('provision.dataBytes');
-  // Eviction can still limit a window, and the keys in memory.
+  // A store can evict keys even without cleanup. So the keys in memory and the windows are marked only if they reach
+  // the full values of the uncleaned table.
   if (ids.has('inbox.rows') && read('memory.rows') > 0.999 * read('inbox.rows')) ids.add('memory.rows');
   const windows = uncleaned.flatMap(([, each]) => each).filter((id) => read(id) >= read('window.uncleaned'));
   for (const grown of ids)

@@ -20,11 +20,11 @@ import { costsLikeInbox } from './criteria.ts';
 import { batchInput, describesServer, isBusy, shardInput } from './scale.ts';
 import { namePartition } from '../inputs/system.ts';
 
-/** An input that the planner chooses or assumes if the profile leaves it open. */
+/** An input that the planner chooses or assumes if the profile does not set it. */
 interface Parameter {
   readonly input: InputPath;
   readonly kind: Decision['kind'];
-  /** Undefined if this design has no use for it. */
+  /** The value, with a sentence and a reason for the report. Undefined if the design does not use the input. */
   readonly decide: (context: DesignContext, design: Design, configuration: Configuration) => Decided | undefined;
 }
 
@@ -32,14 +32,14 @@ type Decided = Pick<Decision, 'value' | 'text' | 'reason'>;
 
 const printTime = (seconds: number): string => printEstimate(seconds, 's');
 
-/** A metric as the value, if the plan has it. */
+/** A decision whose value is that of the metric `id`. Undefined if the plan has no value for the metric. */
 function fromMetric({ value }: DesignContext, id: string, text: string, reason: string): Decided | undefined {
   const number = value(id);
   return number === undefined ? undefined : { value: number, text, reason };
 }
 
 function explainWindow({ value }: DesignContext): string {
-  // A delay without a bound has no value.
+  // An unbounded delay has no value, so it counts as 0 and is left out.
   const [longest] = allDelays
     .map(({ id, label, metric }) => ({ id: `horizon.${id}`, label, seconds: value(metric) ?? 0 }))
     .filter(({ seconds }) => seconds > 0)
@@ -71,7 +71,10 @@ export const describeBatch = (count: number): string => `Commit ${count} message
 export const describeShards = (count: number, store: string): string =>
   `Spread the load over ${count} shards of ${store}.`;
 
-/** The reason describes the plan without the value, so its numbers come from there. */
+/**
+ * Reports the batch size or shard count that the planner chose. The reason is taken ready-made from `scale`, because
+ * its numbers describe the plan without batching or sharding, not the final plan.
+ */
 function decideScale(input: string, describe: (count: number, store: string) => string): Parameter['decide'] {
   return ({ profile }, _design, { scale }) => {
     const value = scale?.values[input];
@@ -110,7 +113,7 @@ function decidePartitions(context: DesignContext, design: Design): Decided | und
   const matters =
     value > 1 ||
     hasTable(design, 'offsets') ||
-    // One partition can be too few for offsets, and so decide for another design.
+    // One partition can be too few for stored offsets, so assuming one may be why another design was selected.
     (isBusy(context) && findKeyTable(design) !== undefined && !costsLikeInbox(context)) ||
     profile.inputs.has('effect.transactionTime') ||
     profile.inputs.has('consumer.workTime');
@@ -236,7 +239,10 @@ const parameters: readonly Parameter[] = [
   assumeChoice('effect.harm', 'A duplicate has a financial impact.', 'That needs the strongest guarantee.'),
 ];
 
-/** What the planner chose and assumed for the design that it describes, and for the one to build. */
+/**
+ * The inputs that the planner chose or assumed for the selected design. An input that this design does not use is still
+ * listed if the design that the user is advised to build uses it.
+ */
 export function listDecisions(configuration: Configuration): readonly Decision[] {
   const { context, choice: designs } = configuration;
   return parameters.flatMap(({ input, kind, decide }) => {

@@ -1,5 +1,6 @@
-// A result that JSON documents contain as it is has one declaration: a schema, from which its type is inferred.
-// The model imports only the types, so that planning does not load valibot.
+// Helpers for declaring result types as valibot schemas. A result that appears unchanged in JSON output is declared
+// once, as a schema, and its TypeScript type is inferred from that. The planning code imports only the types, so that
+// planning does not load valibot.
 import * as v from 'valibot';
 
 /** The type of a schema's values, read-only at every depth. */
@@ -11,12 +12,13 @@ type Unchanging<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Key in keyof Value]: Unchanging<Value[Key]> }
     : Value;
 
-// Named, because a declaration file would otherwise spell out the value's type without its doc comments.
+// The return type of `described`. It needs a name, because the emitted .d.ts files would otherwise expand the type of
+// the value inline and lose its doc comments.
 export type Described<Schema extends v.GenericSchema> = v.SchemaWithPipe<
   readonly [Schema, v.DescriptionAction<v.InferOutput<Schema>, string>]
 >;
 
-/** Adds a description to the JSON Schema. An editor shows only doc comments. */
+/** Adds a description to the generated JSON Schema. Editors do not show it, so a field may also need a doc comment. */
 export function described<const Schema extends v.GenericSchema>(
   schema: Schema,
   description: string,

@@ -23,7 +23,7 @@ export const spellFigure = (name: string): string => headlineIds.find((id) => id
 export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((each) => each === id);
 
 export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' | 'bound' | 'grows'> {
-  /** The metrics or inputs whose sum it is, or from which it is scaled to its basis. */
+  /** The ids of the metrics or inputs that add up to the value. If `basis` is set, the value is scaled from them. */
   readonly metrics: readonly string[];
   /** Set if the total is unknown, and the value is only that of one partition or of 30 days. */
   readonly basis?: 'per partition' | 'per 30 d';
@@ -44,7 +44,7 @@ export type Qualifier = (typeof qualifiers)[number];
  * per month. Null is unknown, or does not apply.
  */
 export interface PlanSummary extends Readonly<Record<HeadlineId, number | null>> {
-  /** The stated design, or else the recommended one, as a value of `design`. Null for a producer alone. */
+  /** The stated design, or else the recommended one, as a value of the input `design`. Null if there is no consumer. */
   readonly design: string | null;
   readonly recommended: string | null;
   readonly safe: boolean | null;
@@ -54,7 +54,10 @@ export interface PlanSummary extends Readonly<Record<HeadlineId, number | null>>
 
 /** Duplicates that a design lets through, or the reason why it cannot be relied on. */
 export interface Miss {
-  /** A cause that it does not remove, a delay beyond its window, or another weakness. */
+  /**
+   * `ignored`: a cause of duplicates that the design does not remove. `late`: a delay beyond its window. `flaw`: any
+   * other weakness.
+   */
   readonly kind: 'ignored' | 'late' | 'flaw';
   readonly id: string;
   /** A few words, such as `older replays`. */
@@ -84,7 +87,10 @@ export interface ComparisonRow extends Pick<
 
 /** The summary of one plan, with the designs that it is compared with. */
 export interface ComparedSummary extends PlanSummary {
-  /** The `partition-interval` to set, in seconds. The other figures are without it. Null if the default is good enough. */
+  /**
+   * The recommended `partition-interval` in seconds, or null if the default is good enough. The other figures are
+   * computed without this recommendation.
+   */
   readonly recommendedInterval: number | null;
   readonly comparison: readonly ComparisonRow[];
 }

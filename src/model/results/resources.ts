@@ -15,11 +15,12 @@ export const resources = v.object({
   iops: v.exactOptional(described(number, 'At peak and per shard, including the commits of the effect.')),
   replicas: v.exactOptional(number),
   instance: v.exactOptional(text),
-  /** In USD. Absent without a service, null if unknown. */
+  /** The change in the bill, in USD per month. Absent if no cloud service is priced, null if unknown. */
   monthly: v.exactOptional(described(v.nullable(number), 'USD per month; null if unknown.')),
+  /** The part of the instance and storage price that the design uses, ignoring the steps between instance sizes. */
   usageMonthly: v.exactOptional(described(v.nullable(number), 'The stepless share of the bill; null if unknown.')),
   totalMonthly: v.exactOptional(described(v.nullable(number), 'The whole bill; null if unknown.')),
-  /** Always false, because a delay that a size needs is assumed. */
+  /** Always false here: if a size depends on an unknown delay, the planner assumes a value for that delay. */
   isLowerBound: described(flag, 'Whether the price leaves out a part of the design, such as the load of a unique key.'),
 });
 
@@ -47,8 +48,8 @@ export type InstanceChoice = Shape<typeof instanceChoice>;
 
 export const instanceChoice = v.object({
   name: text,
-  /** A sentence with the limit that chose it. */
+  /** A sentence that names the limit, such as memory, that decided the instance size. */
   reason: text,
-  /** A sentence, present if slightly more or less load selects another size. */
+  /** A sentence that warns that slightly more or less load would select another instance size, if that is so. */
   nearStep: v.exactOptional(text),
 });

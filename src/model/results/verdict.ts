@@ -1,7 +1,10 @@
 import * as v from 'valibot';
 import { described, flag, number, type Shape, text, texts } from './fields.ts';
 
-/** Something that must hold for a design to be safe. In a plan its texts are templates, see `Finding`. */
+/**
+ * Something that must hold for a design to be safe. In a `Plan`, its texts are templates: a placeholder such as
+ * `{inbox.bytes}` stands for that metric or input.
+ */
 export type Requirement = Shape<typeof requirement>;
 export const requirement = v.object({
   id: text,

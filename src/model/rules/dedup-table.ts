@@ -14,7 +14,10 @@ import { findDedupTableWindowPath } from '../tables/shared-window.ts';
 import type { ComputedFinding, RuleResult, Rule, RuleContext } from './rule.ts';
 import { adviseWindow, listMissed } from './window.ts';
 
-/** Runs a check only if the profile gives cause for it, and the design in use or to build has such a table. */
+/**
+ * Wraps a check of the dedup table's window. The check runs only if `applies` is true and the selected design, or else
+ * the design that the user is advised to build, has a dedup table. The finding is attributed to that design.
+ */
 const withDedupTableWindow =
   (
     applies: (context: RuleContext) => boolean,
@@ -47,7 +50,11 @@ const checkStatedLength = withDedupTableWindow(
   },
 );
 
-/** Any other limit on the keys. If a known delay outlasts the window too, the fix of that finding covers both. */
+/**
+ * Warns if a stated limit other than the dedup table's window, such as the inbox window, expires keys before the
+ * assumed resend delay. It is silent if a known delay also exceeds the window, because the fix for that finding
+ * (`window.not-covered`) covers both.
+ */
 function checkAssumedResend(context: RuleContext): RuleResult | undefined {
   if (!hasUnknownResends(context.profile)) return undefined;
   const about = context.choice().selected;

@@ -8,7 +8,7 @@ import type { RuleResult, Rule, RuleContext } from './rule.ts';
 
 export const modelNames = modelledStores.map(({ id }) => id).join(', ');
 
-/** The name to use for a store that the plan does not recognize. */
+/** Advice on what to set `inbox.store` to if the planner does not recognize its value as a storage engine. */
 function adviseName(profile: Profile): string {
   const { system, question, words } = findStoreName(profile) ?? {};
   if (question !== undefined) return `Name its ${question.part} instead: ${question.choices.join(', ')}.`;
@@ -45,7 +45,8 @@ function checkSharedKeys({ profile, choice }: RuleContext): RuleResult | undefin
   const { selected, stated } = choice();
   const hasState = findKeyPlace(profile, selected) === 'state-store';
   const needsStore = selected.tables.length > 0 || hasState;
-  // Until a design without a store is built, the keys in memory are all there is.
+  // A design that needs no store can still get this finding. If it is only recommended and duplicates matter, the keys
+  // in process memory are the service's only protection until that design is built.
   if (!needsStore && (keys === 'none' || stated !== undefined || toleratesDuplicates(profile))) return undefined;
   const database = hasState ? { id: 'rocksdb', name: "the stream processor's state store" } : databaseOf(profile);
   return {

@@ -38,10 +38,10 @@ const farTooLong = 10;
 
 const longerIntervals = [SECONDS.hour, SECONDS.day, 7 * SECONDS.day, 30 * SECONDS.day];
 
-/** Unless all of these are set, a window cannot be called too long. */
+/** The inputs for the outage, replay and dead-letter delays. A window is called too long only if all are stated. */
 const longestOnes = inputDelays.filter(({ trigger }) => trigger !== 'system').map(({ input }) => input);
 
-/** Any consumer has these, whatever its producer does. */
+/** The inputs for consumer-side delays, which apply to every consumer whatever its producer does. */
 const redeliveryInputs = allDelays.flatMap((delay) =>
   'input' in delay && delay.cause === 'redelivery' ? delay.input : [],
 );
@@ -55,11 +55,14 @@ interface LateOutcome {
   readonly figures: readonly string[];
 }
 
-/** What becomes of the repeats that come after the window. */
+/**
+ * A clause on what happens to duplicates that arrive after the window, and the metrics that it cites. `escapes` is the
+ * id of the metric that counts those missed duplicates.
+ */
 function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateOutcome {
   const { value } = context;
   const delay = findDelay(id);
-  // A count would present an event that nobody stated as a fact.
+  // Give no count for a replay or redrive that the user did not state, because it would present an assumption as fact.
   if (delay?.trigger === 'operator' && !isStated(context.profile, delay.input)) return { text: '', figures: [] };
   if (isPartitioned(context) && choice(context.profile, 'inbox.retention.partitionBy') === 'event-time') {
     const refused = 'rejected, because their partition has been dropped';
@@ -72,7 +75,8 @@ function outcomeOf(context: RuleContext, { id, escapes }: HorizonVerdict): LateO
   }
   if ((value(escapes) ?? 0) === 0) return { text: '', figures: [] };
   const mean = id === 'replay' && value('escape.replayMean') !== undefined;
-  // New traffic delays the rest of a replay by an amount that depends on the drain rate.
+  // New traffic delays the rest of a replay by an amount that depends on the drain rate. If that rate is unknown, the
+  // count is only a lower bound.
   const grows = id === 'replay' && !mean && value('drain.rate') === undefined;
   return {
     text: `, and ${grows ? 'at least ' : ''}{${escapes}} would be applied twice${mean ? ' at worst, {escape.replayMean} on average' : ''}`,
@@ -96,7 +100,10 @@ export function findCacheMetric({ profile, choice: choose }: RuleContext): strin
   return table && metricOf(table, 'maxBytes');
 }
 
-/** Such a window would be reported as too long as soon as the user followed the advice. */
+/**
+ * Whether the keys of `window` need more RAM than the largest cache has. Advising that window would only lead to a new
+ * finding that it is too long.
+ */
 function outgrowsCache(context: RuleContext, window: number): boolean {
   const size = findCacheMetric(context);
   return (
@@ -110,14 +117,17 @@ interface Limit {
   readonly action: string;
 }
 
-/** How to limit a delay. A stated dead-letter retention counts even next to a shorter redrive delay. */
+/**
+ * Finds the input to set so that the delay `id` is at most `seconds`. Other stated inputs for the same delay are tried
+ * too: a stated dead-letter retention, for example, still counts when a shorter redrive delay is set.
+ */
 function findLimit(profile: Profile, id: string, seconds: number): Limit | undefined {
   const delay = findDelay(id);
   if (delay === undefined) return undefined;
   const paths = [delay.input, ...(delay.alternatives ?? []).filter((path) => isStated(profile, path))];
   const limits = paths.map((path): Limit => {
     const name = nameOf<string>(profile, path);
-    // One setting can give several of them.
+    // One broker setting can supply several of these inputs, so they are changed together.
     const same = paths.filter((other) => nameOf<string>(profile, other) === name);
     return {
       values: Object.fromEntries(same.map((each) => [each, seconds])),
@@ -129,7 +139,10 @@ function findLimit(profile: Profile, id: string, seconds: number): Limit | undef
   );
 }
 
-/** A window for every delay, or a shorter one with a limit on what operators do. */
+/**
+ * Advises a window that covers all the given delays. Where possible, it also offers a shorter window combined with a
+ * limit on how far back operators replay or redrive.
+ */
 export function adviseWindow(
   context: RuleContext,
   open: readonly HorizonVerdict[],
@@ -177,7 +190,7 @@ export function adviseWindow(
   return { fix, advice: `${change}${canLimit ? `, or ${other}` : ''}.` };
 }
 
-/** Such delays would be printed with many digits to tell them apart. */
+/** Whether two delays differ by under 0.1%. A message would need many digits to tell them apart. */
 const isAlmostEqual = (one: number, other: number): boolean => one !== other && Math.abs(one / other - 1) < 0.001;
 
 /** The known delays that the window must cover, and does not. */
@@ -199,15 +212,18 @@ export const windowRules: readonly Rule[] = [
       const sorted = listMissed(context).toSorted((a, b) => b.seconds - a.seconds);
       const [longest] = sorted;
       if (longest === undefined) return reportEndlessDelay(context);
-      // A duplicate whose result is gone calls again, and the provider still knows its key.
+      // No finding if the external service retains its idempotency keys long enough. A duplicate whose stored result
+      // has expired repeats the call, but that service still recognizes the key.
       if ((context.value('keys.coverage') ?? 0) >= 1 && hasTable(windowDesignOf(context), 'call-results'))
         return undefined;
-      // What a sender allows on request is no reason for a failure, unlike its automatic retries.
+      // A replay delay that the user did not state may only be the most that the sender resends on request. The message
+      // then leads with the next delay that is not covered, such as the sender's automatic retries.
       const isAllowance =
         longest.id === 'replay' && assumesReplay(context.profile) && context.profile.inputs.has('horizons.replay');
       const cause = (isAllowance ? sorted[1] : undefined) ?? longest;
       const rest = sorted.filter((delay) => delay !== cause);
-      // A delay that needs no operator will occur, so it must not hide behind a longer one.
+      // Mention a second delay, preferably of the other kind (automatic or caused by an operator). An automatic delay
+      // is certain to occur, so a longer replay must not hide it.
       const second = rest.find((delay) => needsOperator(delay) !== needsOperator(cause)) ?? rest[0];
       const also =
         second === undefined
@@ -216,7 +232,8 @@ export const windowRules: readonly Rule[] = [
       const bounded = Number.isFinite(longest.seconds);
       const outcome = outcomeOf(context, cause);
       return {
-        // No window could be chosen, and the backlog has its own failure.
+        // Only a note if the delay is unbounded and the user set no window: no window could cover it, and
+        // `drain.never-ends` already reports the backlog as a failure.
         ...(!bounded && isOpen(context.profile, 'inbox.window') && { level: 'info' }),
         message: bounded
           ? `The window of {window.effective} is too short: ${describeDelay(context.profile, cause)} is not covered${outcome.text}.${also}`

@@ -1,6 +1,10 @@
 import type { Column } from '../inputs/input.ts';
 import type { SqlType } from './sql-types.ts';
 
+/**
+ * How a column's values vary between inserts, which decides where they land in an index: taken from a database
+ * sequence, otherwise ascending (a timestamp), random, or one of a few distinct values (a status).
+ */
 export const valuePatterns = ['sequence', 'ascending', 'random', 'few'] as const;
 export type ValuePattern = (typeof valuePatterns)[number];
 export const columnDefaults = ['generated', 'clock'] as const;
@@ -13,7 +17,7 @@ export interface TableColumn extends Column {
   /** The fraction of NULLs; undefined for NOT NULL. */
   readonly nulls: number | undefined;
   readonly values: ValuePattern;
-  /** A default that differs for every insert. */
+  /** Set if the column's default differs for every insert: a `generated` value, or the current time (`clock`). */
   readonly default: (typeof columnDefaults)[number] | undefined;
   /** `file:line` of the declaration. */
   readonly at: string | undefined;
@@ -40,8 +44,9 @@ export interface DeclaredTable {
   readonly key: TableColumn | undefined;
   /** The unique index that contains the key. */
   readonly keyIndex: TableIndex | undefined;
-  /** The nullable columns of that index in which a NULL defeats it. */
+  /** The nullable columns of `keyIndex` in which a NULL lets a duplicate row pass the unique check. */
   readonly nullableParts: readonly TableColumn[];
+  /** The time column that is taken to record when a row was inserted. */
   readonly arrival: TableColumn | undefined;
 }
 

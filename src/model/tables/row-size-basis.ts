@@ -4,10 +4,13 @@ import { contentLength, type Layout, type LayoutColumn, sumOf } from '../schema/
 import { isVariable } from '../schema/sql-types.ts';
 import { storeOf } from '../stores/index.ts';
 
-/** In a smaller table, empty pages and reserved extents outweigh the rows. */
+/** The smallest table whose measured size is used. Below it, empty pages and reserved extents outweigh the rows. */
 const leastMeasuredBytes = 10e6;
 
-/** Whether rows are sized from `inbox.measured`. A row size on the command line asks what another table would need. */
+/**
+ * Whether the row size is computed from `inbox.measured`. A row size from a flag or the API overrides a measurement
+ * from a file, because the user is then asking what a table with other rows would need.
+ */
 export function usesMeasuredSize(profile: Profile): boolean {
   const isOverride = (path: string): boolean =>
     ['flag', 'program'].includes(profile.inputs.get(path)?.origin.kind ?? '');
@@ -26,6 +29,7 @@ export function rowSizeBasis(profile: Profile): 'measured' | 'stated' | 'modelle
   return origin === undefined || ['default', 'preset', 'system'].includes(origin.kind) ? 'assumed' : 'stated';
 }
 
+/** The inputs, under `inbox.` or `outbox.`, that describe the shape of a table: its key, columns and indexes. */
 const shapeKeys = [
   'key.type',
   'key.length',
@@ -43,7 +47,7 @@ const listPaths = (section: TableSection): { readonly rowSize: string; readonly 
   shape: shapeKeys.map((key) => intern(`${section}.${key}`)),
 });
 
-/** Every evaluation reads these for each table. */
+/** Built once, because every evaluation reads these paths for each table. */
 const paths = { inbox: listPaths('inbox'), outbox: listPaths('outbox') };
 
 /** Whether key, columns or indexes come from a more specific source than the row size, such as a file over a preset. */
@@ -62,6 +66,7 @@ const usualOverhead = 90;
 export const countBytes = (column: LayoutColumn): number =>
   isVariable(column) ? contentLength(column) : column.type === 'uuid' ? 16 : 8;
 
+/** The smallest plausible row size in bytes: the key and the extra columns, plus `usualOverhead`. */
 export function findLeastRowSize({ columns }: Layout): number {
   const declared = columns.filter(({ use }) => use === 'key' || use === 'extra');
   return usualOverhead + sumOf(declared, countBytes);

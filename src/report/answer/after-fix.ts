@@ -6,8 +6,9 @@ import type { LabelledLine } from './parts.ts';
 const printLine = (line: LabelledLine | undefined): string | undefined => line?.sentences.map(plainText).join();
 
 /**
- * A line of the advised plan, which says that it follows the fixes if they make a difference. It then becomes one
- * paragraph, so that the words apply to all of its sentences.
+ * Returns the summary line that `describe` writes for the advised plan (the plan of what to build). If the fixes change
+ * the line, it gets the prefix "With the fix:" and is joined into one paragraph, so that the prefix covers every
+ * sentence.
  */
 export function markFixed(
   stated: Plan,
@@ -20,7 +21,7 @@ export function markFixed(
   return { ...line, sentences: [joinSentences(['With the fix:', ...line.sentences])] };
 }
 
-/** What the advised plan adds to the stated one. */
+/** Names what the advised plan changes in the user's plan: "the fix", "hourly partitions", or both. */
 export const nameChanges = (stated: Plan): string =>
   omitUndefined([stated.corrected && 'the fix', adviseInterval(stated) && 'hourly partitions']).join(' and ');
 

@@ -1,13 +1,14 @@
 import type { Table, Text, Tone } from '../content.ts';
 import { form, type LabelledTopic, type Topic } from './form.ts';
 
-/** A problem or a recommendation. Without a mark, it continues the statement before it. */
+/** A problem or a recommendation in the summary. */
 export interface Statement {
   readonly kind: 'statement';
   readonly topic: Topic;
+  /** The symbol in front of it, such as `✓` or `→`. Without one, it continues the previous statement. */
   readonly mark?: string;
   readonly tone?: Tone;
-  /** Its first line only names the recommended design. */
+  /** Set if the first line is only the name of the recommended design. */
   readonly startsWithName?: true;
   /** A numbered list after the first sentence. */
   readonly steps?: readonly Text[];
@@ -19,16 +20,18 @@ export interface Comparison {
   readonly kind: 'table';
   readonly topic: Topic;
   readonly table: Table;
-  /** The same within the width of the form, which only a terminal has. */
+  /** Returns the table shortened to fit the 80 columns of a summary. Only terminal output uses it. */
   readonly fit?: () => Table;
   /** Sentences below the table. */
   readonly notes?: readonly Text[];
 }
 
-/** A question without its flags, for a reader who answers it in a form. */
+/**
+ * A question to the user, worded without command-line flags, for the HTML page where it is answered in a form field.
+ */
 export interface Offer {
   readonly text: Text;
-  /** The inputs of the suggested answer by path, as `--set` takes them. The question is about the first. */
+  /** The suggested answer: values by input path, as `--set` takes them. The question is about the first input. */
   readonly values: Readonly<Record<string, string>>;
 }
 
@@ -43,12 +46,12 @@ export interface LabelledLine {
 
 export type Part = Statement | Comparison | LabelledLine;
 
-/** The summary of a plan, in no format. */
+/** The content of a plan's summary, independent of the output format. */
 export interface Answer {
   /** The name of the profile, if it has one. */
   readonly name: string | undefined;
   readonly workload: Text;
-  /** In the order of the form. */
+  /** In the order of the topics in `form`, which defines the layout of a summary. */
   readonly parts: readonly Part[];
 }
 

@@ -25,10 +25,12 @@ import { describeAcceptEntry, describeFinding, type ReportLimits, listRemarks, s
 import { markVerdict } from './verdict.ts';
 import { describeUnseen } from './unseen.ts';
 
-/** A changed profile, with what its entry in the report says. A removed one has no row. */
+/** A profile that differs from the baseline, with the content of its entry in the report of `check`. */
 export interface Changed {
   readonly change: CheckedChange;
+  /** The profile's current results. Undefined if the profile was removed. */
   readonly row: FleetRow | undefined;
+  /** The new failures. */
   readonly problems: readonly Problem[];
   /** The new warnings that belong to no problem. */
   readonly warnings: readonly SnapshotFinding[];
@@ -45,19 +47,28 @@ export function listChanged({ changes = [] }: Fleet): readonly Changed[] {
   });
 }
 
-/** Budgets have their own section. */
+/** The edited inputs, without the side effects of other edits, and without budgets, which have their own section. */
 const listPlanEdits = (change: CheckedChange): readonly InputChange[] =>
   listEdits(change).filter((edit, _, edits) => edit.path !== 'budgets' && findCausingEdit(edit, edits) === undefined);
 
-/** One variable can give each service another value. */
+/**
+ * A key for grouping equal edits: the input and its new value. For an edit to a configuration variable, the key is the
+ * location of the edit instead, because one variable can give each service a different value.
+ */
 function identifyInput({ path, head, edit }: InputChange): string {
   const isVariable = edit && head?.origin.kind === 'setting' && printPlace(edit) !== printPlace(head.origin);
   return isVariable ? printPlace(edit) : `${nameKey(path)}: ${describeInput(head)}`;
 }
 
+/**
+ * The grouping key of an unseen edit: a configuration edit that the plan does not reflect, such as an unreadable one.
+ */
 const identifyUnseen = (edit: UnseenEdit): string => (edit.kind === 'removed-path' ? edit.kind : printPlace(edit));
 
-/** An edit is the same if it gives the same inputs the same values, whatever they were before. */
+/**
+ * A key for grouping profiles. Two have the same edit if it gives the same inputs the same values, whatever those were
+ * before.
+ */
 function identifyEdit({ change }: Changed): unknown {
   if (change.status !== 'changed') return change.profile;
   const inputs = listPlanEdits(change).map(identifyInput);
@@ -65,7 +76,7 @@ function identifyEdit({ change }: Changed): unknown {
   return [[...new Set(edits)].toSorted(), change.pricesChanged, change.renamedFrom === undefined];
 }
 
-/** One entry for each edit, the most severe first. */
+/** One report section for each group of profiles with the same edit, the most severe first. */
 export function reviewEdits(changed: readonly Changed[], { profiles, remarks }: ReportLimits): readonly Section[] {
   const weigh = ({ change, row }: Changed): number => weighChange(change, row);
   const entries = groupBy(
@@ -124,7 +135,10 @@ function reviewEdit(group: Group<Changed>, most: number): Section {
   };
 }
 
-/** One message for all profiles. Each fix was tested only on its own profile, so different ones are all listed. */
+/**
+ * Shows a failure that several of a group's `count` profiles may share, with one message for all of them. Each fix was
+ * tested only on its own profile, so fixes that differ are listed separately.
+ */
 function showProblem(same: Group<Problem & { readonly profile: string }>, count: number, most: number): Block[] {
   const [{ lead, message, profile }] = same;
   const nameAll = (some: typeof same): string =>
@@ -164,7 +178,8 @@ export const remarkOnBudget = (profile: string, label: string, budget: FleetBudg
 
 function listOtherResults({ change, row, problems, warnings }: Changed): readonly ProfileRemark[] {
   const { profile, accepted, status, findings, unseen = [] } = change;
-  // A finding that gave way to a failure is not resolved, and neither is one whose setting is out of sight.
+  // A finding that disappeared is not called resolved if a new failure may have replaced it, or if the change has an
+  // unseen edit, which may only have hidden the setting from the planner.
   const resolved = findings.went.filter(
     ({ rule, level }) =>
       status !== 'removed' &&
@@ -181,7 +196,7 @@ function listOtherResults({ change, row, problems, warnings }: Changed): readonl
       text: describeAcceptEntry(entry),
     })),
     ...unseen
-      // The failure of a setting that became unreadable already names it.
+      // Skip an unreadable setting if the failure `baseline.setting-not-read` already reports it.
       .filter(({ kind }) => kind !== 'unread' || !problems.some(({ quoted }) => quoted.includes(unreadRegression)))
       .map((edit) => ({ profile, key: identifyUnseen(edit), ...describeUnseen(edit) })),
     ...warnings.map((each) => ({ profile, key: '', about: `New warning ${each.rule}`, text: describeFinding(each) })),
@@ -194,10 +209,12 @@ const totals = [
   ['total cost per month', 'USD', ({ headlineCost }: DesignSummary) => headlineCost],
 ] as const;
 
-/** The table of the first profile, and the totals that are known for all. */
+/**
+ * The rows of the before-and-after table: those of the group's first profile, then each total that is known for all.
+ */
 function compareGroup(group: Group<Changed>, most: number): readonly Cell[][] {
   const [{ change, problems }] = group;
-  // The rows on the guarantee would only repeat the message about the delay.
+  // If the only failure is a late duplicate and the guarantee is unchanged, rows on the guarantee would only repeat it.
   const isRepeated =
     problems.length === 1 &&
     problems.some(({ lead }) => isLate(lead)) &&

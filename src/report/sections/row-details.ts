@@ -19,7 +19,7 @@ import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
 import { omitUndefined } from '../template.ts';
 
-/** A table, and the plan that sizes it. */
+/** A database table of a design, and the plan that sizes it. */
 interface SizedTable {
   readonly table: TableSpec;
   readonly plan: Plan;
@@ -28,7 +28,10 @@ interface SizedTable {
 const read = ({ table, plan }: SizedTable, name: string): number =>
   plan.figures.get(metricOf(table, name))?.value ?? Number.NaN;
 
-/** What expired rows add to the sizes of these tables, as a time at the mean rate. */
+/**
+ * A sentence on the expired rows that the sizes of these tables include. The amount is given as a duration: how long it
+ * takes to insert that many rows at the mean rate.
+ */
 export function describeExpired(plan: Plan, sized: readonly SizedTable[]): string | undefined {
   const tables = sized.filter((each) => sized.find(({ table }) => table === each.table) === each);
   const grown = tables.filter((each) => keepsExpired(each.plan, each.table));
@@ -45,7 +48,10 @@ export function describeExpired(plan: Plan, sized: readonly SizedTable[]): strin
   return `Sizes include expired rows: ${grown.map(({ table }, at) => `${times[at]} in the ${name(table)}`).join(', ')}.`;
 }
 
-/** The rows have different windows, so a reviewer asks what an inbox needs with the window of the dedup table. */
+/**
+ * A sentence on what an inbox would need if its window were as short as that of the advised dedup table. The comparison
+ * shows the two designs with different windows, so a reviewer is likely to ask.
+ */
 export function compareEqualWindows(stated: Plan, comparison: DesignComparison): Text | undefined {
   const { advised, load } = comparison;
   const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));

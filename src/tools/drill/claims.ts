@@ -6,10 +6,13 @@ import type { ClaimCount } from './ledger.ts';
 import { predictRepeats } from './prediction.ts';
 import type { Outcome, Scenario } from './scenario.ts';
 
-/** Far above the processing time of a drill, and below the time in which its brokers redeliver. */
+/** The claim expiry in a drill: far above its processing time, and below the time after which its brokers redeliver. */
 export const claimSeconds = 2;
 
-/** The plan with the claim expiry of a drill. Planning again could select another design. */
+/**
+ * The plan with its claim expiry set to `claimSeconds`. The metric is replaced directly, because planning again with
+ * that expiry could select another design.
+ */
 export function shortenClaims(plan: Plan): Plan {
   const expiry = plan.figures.get('claim.expiry');
   if (expiry === undefined) return plan;
@@ -22,6 +25,7 @@ export const describeExpiry = (plan: Plan): DrillDocument['scaled'][number] => (
   drilled: printQuantity(claimSeconds, 's'),
 });
 
+/** The most effects that the injected fault can interrupt while they hold a claim, over all its repetitions. */
 function predictInterrupted(scenario: Scenario, outcome: Outcome): number {
   const { fault, repetitions } = scenario;
   if (fault === 'stall') return repetitions;
@@ -29,14 +33,18 @@ function predictInterrupted(scenario: Scenario, outcome: Outcome): number {
   return stopsProcess ? repetitions * (predictRepeats({ figure: 'crash.inProgress' }, scenario, outcome) ?? 0) : 0;
 }
 
-/** A repeat is allowed if a takeover caused it and an interruption explains that takeover. */
+/**
+ * Counts, as `interrupted`, the repeated effects that the design allows. A repeat is allowed if another worker took
+ * over an expired claim (`repeated`) and the first worker had been interrupted.
+ */
 export function judgeClaims(
   { repeated, overran, ...counts }: ClaimCount,
   scenario: Scenario,
   outcome: Outcome,
 ): DrillClaims {
   const planned = predictInterrupted(scenario, outcome);
-  // A busy machine can stall a worker without any injected fault.
+  // A busy machine can stall a worker without an injected fault, so the limit is the greater of the predicted
+  // interruptions and the claims that workers held past their expiry (`overran`).
   return { ...counts, planned, interrupted: Math.min(repeated, Math.max(planned, overran)) };
 }
 

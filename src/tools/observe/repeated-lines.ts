@@ -1,14 +1,15 @@
 import type { ObserveDocument } from './document.ts';
 import { sumOf } from './bursts.ts';
 
-/** Among fewer keys, all can repeat by chance. */
+/** With fewer keys than this, all of them could repeat by chance. */
 const minKeys = 10;
 
 /** Whether nearly every key has duplicates, which points to several log lines per delivery rather than to retries. */
 export function hasRepeatedLines({ copies, duplicates }: Pick<ObserveDocument, 'copies' | 'duplicates'>): boolean {
+  // `copies` is a histogram: each entry says how many `keys` occur `copies` times.
   const all = sumOf(copies.map(({ keys }) => keys));
   const repeated = sumOf(copies.filter((entry) => entry.copies > 1).map(({ keys }) => keys));
-  // Keys that a scheduled job reuses repeat too, but are not duplicates.
+  // The duplicate rate must be high too, because keys that a scheduled job reuses repeat without being duplicates.
   return all >= minKeys && repeated >= 0.9 * all && duplicates.share.likely >= 0.5;
 }
 

@@ -40,7 +40,11 @@ export async function countWrites(
   }
 }
 
-/** @param checked the statements whose row count decides whether the effect is applied */
+/**
+ * Runs the statements in order. `checked` names those that block the effect if they change no row: `remember`, which
+ * inserts the dedup key, and `advance`, which updates the stored offset. 'marker stands' means that the key already
+ * exists.
+ */
 async function runStatements(
   session: Session,
   statements: readonly ApplicationStatement[],
@@ -63,8 +67,9 @@ async function runStatements(
 }
 
 /**
- * Runs the printed transaction for one message, or the separate steps that a stated practice makes of it.
- * @param crashPoint awaited where a fault does the most harm: between the steps, if there are several
+ * Applies one message with the transaction that `dedup-planner ddl` generates. `deviations` reproduce unsafe practices
+ * that the profile states, such as committing the marker (the dedup key or offset) before or after the effect.
+ * `crashPoint` is awaited where a fault does the most harm: between the two commits, or else before the transaction.
  */
 export async function applyMessage(
   pool: Pool,
@@ -76,6 +81,7 @@ export async function applyMessage(
   const run = (statements: readonly ApplicationStatement[], checked = guards): Promise<ApplyOutcome> =>
     pool.use(async (session) => {
       const result = await runStatements(session, statements, values, checked);
+      // If the inbox has no partition for the message, `ensure` creates it, and the statements run once more.
       if (result !== 'no partition' || ensure === undefined) return result;
       await execute(session, ensure, values);
       return runStatements(session, statements, values, checked);
@@ -85,7 +91,7 @@ export async function applyMessage(
 
   const looksUpFirst = deviations.includes('marker-after') || deviations.includes('read-before-write');
   if (looksUpFirst) {
-    // The printed SQL has no lookup. Writing the marker and rolling back gives the same answer.
+    // The generated SQL has no lookup. Writing the marker and rolling back also tells whether it exists.
     const lookup = await run(marker.map((step) => (step.name === 'commit' ? { ...step, sql: 'ROLLBACK' } : step)));
     if (lookup !== 'applied') return lookup === 'marker stands' ? run(marker) : lookup;
   }

@@ -5,14 +5,14 @@ import { at, itemsOf, type Node, type SettingEntry, type SettingMapping, textOf 
 export interface DefinedQueue {
   readonly name: string;
   readonly vhost: string;
-  /** Its policies, and then its arguments. */
+  /** The settings from the queue's policies, followed by the queue's own `x-` arguments. */
   readonly body: SettingMapping;
 }
 
 interface Routes {
-  /** Whether it only keeps dead letters, or delays them. */
+  /** Whether the queue only stores dead letters, or only delays messages for a retry. */
   readonly isAuxiliary: (queue: DefinedQueue) => boolean;
-  /** The longest TTL of the queues that return messages to it. */
+  /** The longest message TTL among the delay queues that dead-letter into this queue. */
   readonly findRetryDelay: (queue: DefinedQueue) => SettingEntry | undefined;
 }
 
@@ -42,7 +42,10 @@ function groupPairs<Key, Value>(pairs: readonly (readonly [Key, Value])[]): Read
   return groups;
 }
 
-/** Only the text around the wildcards is compared, so this can find a route too many, but misses none. */
+/**
+ * Whether a routing key may match a binding pattern. Only the text before the first and after the last wildcard is
+ * compared, so false matches are possible, but no true match is missed.
+ */
 function mayMatch(pattern: string, key: string): boolean {
   if (!pattern.includes('*') && !pattern.includes('#')) return pattern === key;
   const parts = pattern.split(/\.?[*#]\.?/);
@@ -70,7 +73,7 @@ export function findRoutes(document: Node, queues: readonly DefinedQueue[]): Rou
     if (name === '') return [byName.get(`${queue.vhost}\n${key}`) ?? []].flat();
     const exchange = `${queue.vhost}\n${name}`;
     const bound = byExchange.get(exchange) ?? [];
-    // Without a key of its own, a dead letter keeps the one that it arrived with.
+    // Without a dead-letter routing key, a message keeps its original key, so the queue's own binding keys are used.
     const keys = key === undefined ? (byQueue.get(queue) ?? []).map((each) => each.key) : [key];
     const matching = bound.filter((binding) =>
       keys.some((each) => mayMatch(binding.key, each) || mayMatch(each, binding.key)),
@@ -79,7 +82,8 @@ export function findRoutes(document: Node, queues: readonly DefinedQueue[]): Rou
     return (reachesAll ? bound : matching).map((each) => each.queue).filter((each) => each !== queue);
   };
   const targets = new Map(queues.map((queue) => [queue, listTargets(queue)]));
-  // If both queues of a loop have a TTL, the name or else the shorter one marks the delay.
+  // Whether `queue` is a delay queue for `target`: it holds messages for its TTL, then dead-letters them to `target`.
+  // If both have a TTL, the delay queue is the one with a name such as "retry", or else the one with the shorter TTL.
   const delays = (queue: DefinedQueue, target: DefinedQueue): boolean => {
     const [own, other] = [findTtl(queue), findTtl(target)];
     if (own === undefined || (other !== undefined && isNamedForDelay(target) && !isNamedForDelay(queue))) return false;

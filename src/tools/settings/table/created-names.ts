@@ -10,11 +10,14 @@ const selectInto = new RegExp(
   String.raw`(?<! insert| merge) into (?:global |local )?(temp |temporary )?(?:unlogged )?(?:table )?${name}`,
 );
 
-/** In lower case, without strings and the quotes around names. */
+/** Joins the tokens into lower-case text for the patterns. String literals become `?`, and names lose their quotes. */
 const spell = (tokens: readonly Token[]): string =>
   tokens.map(({ text }) => (/^\w?['$]/.test(text) ? '?' : text.toLowerCase().replaceAll(/["`]/g, ''))).join(' ');
 
-/** The relations, checks and foreign keys that a statement creates, whether or not it can be applied. */
+/**
+ * The names of the tables, views, sequences, checks and foreign keys that a SQL statement creates. Later statements may
+ * refer to them, so they are found by pattern, even in a statement that the migration reader cannot interpret.
+ */
 export function listCreatedNames(tokens: readonly Token[]): string[] {
   const text = spell(tokens);
   return patterns.flatMap((pattern) => [...text.matchAll(pattern)].flatMap(([, created]) => created ?? []));

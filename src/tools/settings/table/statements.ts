@@ -7,14 +7,14 @@ export interface Token {
   readonly line: number;
   /** What separates it from the previous token. PostgreSQL's parser must see `1e-3` or `<->` as it was written. */
   readonly gap?: string;
-  /** Stands for SQL that was left out, and says which. */
+  /** Set on a placeholder for SQL that was skipped: the message that tells the user what was not read. */
   readonly unread?: string;
 }
 
-/** SQL that a server may accept, but that cannot be applied here. */
+/** SQL that a database server may accept, but that this tool cannot apply to its model of the schema. */
 export class UnreadError extends Error {}
 
-/** As many as the values of one configuration file. */
+/** The limit on tokens in one statement. It equals the limit on values in one configuration file. */
 const mostTokens = 100_000;
 
 export const sqlError = (position: Place, message: string): InputError =>
@@ -97,8 +97,8 @@ function scanToken(
 }
 
 /**
- * Splits a script as psql and the mysql client do, since client commands and COPY data are not SQL.
- * Only the first words of statements that define nothing are kept.
+ * Splits a script into statements as psql and the mysql client do, since client commands and COPY data are not SQL.
+ * INSERT and REPLACE statements define nothing, so they are normally reduced to their first word.
  */
 export function* splitStatements(text: string, start: Place, dialect: SqlDialect): Generator<readonly Token[]> {
   let [at, line, depth, blocks, delimiter] = [0, start.line, 0, 0, ';'];
@@ -135,7 +135,7 @@ export function* splitStatements(text: string, start: Place, dialect: SqlDialect
       const [last, isSql] = scanToken(text, at, dialect === 'mysql', isInside);
       if (last < 0) throw fail('a quote or comment is not closed');
       const scanned = text.slice(at, last);
-      // A name may contain a dollar sign, but END$$ ends with the delimiter.
+      // A name may contain a dollar sign, but with DELIMITER $$, the text END$$ is the word END and then the delimiter.
       const isCut = delimiter.startsWith('$') && /^\w[\w$]*$/.test(scanned);
       const token = (isCut ? scanned.split(delimiter)[0] : undefined) ?? scanned;
       const end = /^\\copy .* from stdin/i.test(token) ? findAfter(text, '\n\\.', at, text.length) : at + token.length;

@@ -1,3 +1,4 @@
+// Applies parsed DDL (columns, constraints, indexes and ALTER TABLE) to the in-memory definition of a table.
 import type { AlterTableCmd, ColumnDef, Constraint, IndexStmt, Node, TypeName } from 'libpg-query';
 import type { Place } from '../tree.ts';
 import {
@@ -10,10 +11,13 @@ import {
 import { generateName } from './postgres-names.ts';
 import { classifyDefault, classifyEngine, classifyMethod } from './table-traits.ts';
 
-/** Turns an offset in the parsed text into a place; without one, the place of the statement. */
+/** Converts an offset in the parsed SQL to a file and line. Without an offset, it gives those of the statement. */
 export type Locate = (offset?: number) => Place;
 
-/** PostgreSQL's limit on columns. It also bounds the work per statement. */
+/**
+ * The most columns, and the most indexes, per table. It is PostgreSQL's column limit, and bounds the work per
+ * statement.
+ */
 const mostItems = 1600;
 
 const serial = /^(?:big|small)?serial\d?$/;
@@ -95,7 +99,10 @@ export function requireColumn(table: TableDefinition, name = ''): ColumnDefiniti
   return column;
 }
 
-/** The name that the server gives an index, by which a later migration drops it. */
+/**
+ * The name that the server generates for an unnamed index, by which a later migration may drop it. `suffix` ends a
+ * PostgreSQL name (`key`, `idx` or `excl`). `labels` replace the column names, as needed for an expression index.
+ */
 function nameIndex(
   table: TableDefinition,
   { kind, parts, included = [] }: IndexDefinition,

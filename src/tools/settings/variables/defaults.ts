@@ -1,4 +1,4 @@
-// Records on each value which variable defaults it was computed from.
+// Records where the values in a parsed configuration file came from, such as the variable defaults they depend on.
 import {
   at,
   itemsOf,
@@ -48,14 +48,21 @@ export function inheritDefaults(result: Node, operands: readonly (Node | undefin
   return defaults.length === 0 ? result : mapScalars(result, (leaf) => addDefaults(leaf, defaults));
 }
 
-/** Records what switches a block on, so that the edit which switches it off can be found. */
+/**
+ * Adds the condition that enables a block, such as a Terraform conditional, to the sources of each value in the block.
+ * An edit that disables the block can then be traced to the condition.
+ */
 export const addCondition = (node: Node, condition: Node): Node =>
   mapScalars(node, (leaf) => ({ ...leaf, sources: [leaf, condition] }));
 
+/**
+ * For values from a deployment environment that was only guessed: records on each, as `otherwise`, the corresponding
+ * value in `usual`, which applies if the guess is wrong.
+ */
 export const markOtherwise = (node: Node, usual: Node): Node =>
   mapScalars(node, (leaf, path) => ({ ...leaf, otherwise: at(usual, ...path) ?? usual }));
 
-/** What would replace the values that a node was computed from, if their environment is not the deployed one. */
+/** Lists the `otherwise` values (see `markOtherwise`) of everything that a node was computed from. */
 export function listOtherwise(node: Node, seen = new Set<Node>()): readonly Node[] {
   if (node.kind !== 'scalar' || seen.has(node)) return [];
   seen.add(node);

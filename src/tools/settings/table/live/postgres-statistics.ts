@@ -41,7 +41,10 @@ const columnsQuery = `${withLeaves}
     max(n_distinct) AS distinct_values
   FROM ${statistics} GROUP BY attname`;
 
-/** Each histogram bound and common value represents a known number of rows. Only durations and counts leave the server. */
+/**
+ * SQL that estimates the distribution of row ages from pg_stats, where each histogram bound and most common value
+ * represents a known number of rows. Only ages and counts leave the server, never column values.
+ */
 const selectTimes = (type: string, seconds: string): string => `${withLeaves}, times AS (
     SELECT tuples, null_frac, most_common_freqs AS frequencies, most_common_vals::text::${type}[] AS common,
       histogram_bounds::text::${type}[] AS bounds
@@ -73,7 +76,9 @@ const sequenceQuery = `SELECT max(s.last_value) AS last_id, min(s.max_value) AS 
     JOIN pg_sequences s ON s.schemaname = n.nspname AND s.sequencename = c.relname
   WHERE d.classid = 'pg_class'::regclass AND d.refobjid = $1`;
 
-/** Twice the default autovacuum_analyze_scale_factor. */
+/**
+ * Statistics are stale once this fraction of the rows has changed: twice the default autovacuum_analyze_scale_factor.
+ */
 const staleFraction = 0.2;
 
 function applyColumnStatistics(table: TableDefinition, rows: readonly Row[], toastPerRow: number): void {
@@ -83,15 +88,17 @@ function applyColumnStatistics(table: TableDefinition, rows: readonly Row[], toa
     const row = byName.get(column.name);
     if (row === undefined) continue;
     const [width, correlation] = [readNumber(row, 'width') ?? 1, readNumber(row, 'correlation') ?? 0];
+    // avg_width includes the header of a variable-length value: 1 byte for a short value, otherwise 4.
     column.length = Math.max(0, width - (width > 127 ? 4 : 1));
     column.nulls = readNumber(row, 'nulls');
-    // Reused space lowers the correlation of an ascending key and of the arrival time alike.
+    // Reuse of freed space lowers the correlation of an ascending key and of the arrival time alike. So a column whose
+    // correlation matches that of the arrival time counts as ascending too.
     const followsTime = Math.abs(timeCorrelation) > 0.1 && Math.abs(correlation - timeCorrelation) < 0.03;
     if ((readNumber(row, 'repeats') ?? 0) >= 200) column.values ??= 'few';
     if (parseSqlType(column.type)?.isTime !== true)
       column.values ??= correlation > 0.9 || followsTime ? 'ascending' : 'random';
   }
-  // avg_width counts only the pointer to a value that is stored out of line.
+  // avg_width counts only the pointer to a TOASTed value, so the TOAST size is added to the likely payload column.
   const wide = table.columns.filter(({ type, nulls = 1 }) => nulls < 1 && /^(?:jsonb?|text|bytea|xml)$/.test(type));
   const payload = wide.find((column) => isNamedLike('payload', column)) ?? wide.at(-1);
   if (payload?.length !== undefined) payload.length += toastPerRow / (1 - (payload.nulls ?? 0));
@@ -103,8 +110,9 @@ function measurePartition(leaf: Row): number {
 }
 
 /**
- * The live counter starts again at zero after a crash or failover, and counts rows twice if they were analyzed before
- * their session reported them. So it corrects only an estimate that is out of date, and no further than the pages allow.
+ * Estimates the rows of one partition. The live tuple counter (n_live_tup) restarts at zero after a crash or failover,
+ * and counts rows twice if they were analyzed before their session reported them. So it is used only if reltuples is
+ * zero or stale. In the stale case, it is capped at reltuples scaled to the current number of pages.
  */
 function countRows(leaf: Row): number {
   const read = (field: string): number => sumField([leaf], field);
@@ -114,7 +122,10 @@ function countRows(leaf: Row): number {
   return Math.min(leaf['counted'] === true ? live : tuples + live, read('scaled'));
 }
 
-/** Keys that ascend behind leading columns with few values are inserted in one place for each of those values. */
+/**
+ * The number of places in the key index that receive inserts, for a key such as (handler, ascending id): one for each
+ * combination of the leading columns, which have few distinct values. Undefined for any other key.
+ */
 function countKeyStreams(table: TableDefinition, rows: readonly Row[]): number | undefined {
   const columns = interpretTable(table).keyIndex?.columns ?? [];
   const first = columns.findIndex(({ values }) => values !== 'few');
@@ -129,6 +140,7 @@ function countKeyStreams(table: TableDefinition, rows: readonly Row[]): number |
   return counts.reduce((product, count) => product * Math.max(1, Math.round(count)), 1);
 }
 
+/** Notes on why statistics are missing or unreliable. */
 function* listGaps(
   leaves: readonly Row[],
   state: TableReading['statisticsState'],
@@ -176,7 +188,8 @@ export async function readPostgresStatistics(query: Query, oid: string, table: T
     deadRows: leaves[0]?.['standby'] === true ? undefined : sumField(leaves, 'dead'),
     deletedRows: leaves[0]?.['standby'] === true ? undefined : sumField(leaves, 'deleted'),
     ...times,
-    // Old times still describe a table that has kept its size, but not how long ago its last insert was.
+    // Stale statistics still give the retention if the table has kept its size, but never the time since the last
+    // insert.
     ...(isResized && { retention: undefined }),
     ...(statisticsState !== undefined && { idleTime: undefined }),
     keyStreams: countKeyStreams(table, columns),
@@ -211,7 +224,8 @@ function countOlder(points: readonly Point[], age: number): number {
 function summarizePoints(points: readonly Point[]): Timing | undefined {
   const [oldest, newest] = [points[0], points.at(-1)];
   if (oldest === undefined || newest === undefined) return undefined;
-  // A histogram bound stands for slightly less than its percent of the rows.
+  // The first point after the oldest `fraction` of the rows. The factor 0.9 allows for a histogram bucket representing
+  // slightly less than its nominal 1% of the rows.
   const skip = (fraction: number): Point => points.find(({ rows }) => rows >= 0.9 * fraction * newest.rows) ?? newest;
   const [bulk, start] = [skip(stragglerFraction), skip(0.05)];
   const [span, rows] = [start.age - newest.age, newest.rows - start.rows];
