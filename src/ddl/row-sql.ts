@@ -1,3 +1,5 @@
+// Prints the SQL for the unique-key design, which stores the dedup key in the business row instead of an inbox.
+// Throughout this file, `row` describes the user's table that holds those rows.
 import type { Plan } from '../model/index.ts';
 import { type Dialect, printKeyCheck } from './dialect.ts';
 import {
@@ -13,7 +15,7 @@ import type { DdlPart, WrittenStatement } from './script.ts';
 import { listNames, printColumn, printType } from './table.ts';
 import { insertKey, whereKey } from './transactions.ts';
 
-/** The keys that an existing table accepts although they identify no message. */
+/** Tells the user which invalid keys the handler must reject, because a migrated table would accept them. */
 function describeUncheckedKeys({ migration }: Dialect, row: KeyTable): string {
   if (migration.checksOnline) return 'The constraint rejects an empty key, but your handler must reject a missing one.';
   const unset = listUnsetValues(row).includes('0') ? ' or 0' : ', empty or the nil UUID';
@@ -55,8 +57,9 @@ function buildTable(sql: Dialect, plan: Plan, row: KeyTable): DdlPart {
 }
 
 /**
- * Without a conflict target, the error is the same for every unique index. Its text names only the first that failed,
- * which need not be the dedup key even for a duplicate, so a lookup decides.
+ * Lists the handler's statements. If the dialect has no conflict target (`ON CONFLICT (key)`), every unique index
+ * raises the same duplicate-key error. The error names only the first index that failed, which may not be the dedup
+ * key's even for a duplicate. A second statement therefore looks up the key.
  */
 function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[] {
   const skips = sql.skipDuplicate(listNames(row.keyColumns)) !== '';

@@ -19,15 +19,15 @@ import type { Budget } from './budget.ts';
 import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
 import { isPassingOutcome, judgeBudgets } from './judge.ts';
 
-/** An input that a team chooses. The traffic and the delays are facts, so no fix changes them. */
+/** An input that a fix may change. Traffic and delays are facts about the service, so they are never levers. */
 interface Lever {
   readonly path: QuantityPath;
   readonly applies: (plan: Plan) => boolean;
-  /** What the team gives up. */
+  /** The loss of duplicate protection that the change causes, as a sentence for the report. */
   readonly price?: string;
 }
 
-/** Those that leave the protection as it is come first. */
+/** Tried in order. The levers that do not weaken duplicate protection come first. */
 const levers: readonly Lever[] = [
   {
     path: 'inbox.messagesPerTransaction',
@@ -46,7 +46,7 @@ const levers: readonly Lever[] = [
   },
 ];
 
-/** A limit relative to the baseline is a constraint too, because the baseline does not change. */
+/** Converts a budget to a constraint for `solve`. The baseline is constant, so a budget relative to it works too. */
 function toConstraint(budget: Budget, baseline: Counterpart): Constraint {
   const reads = [...budget.figures.values()].map(({ id }) => id);
   const judge = (read: FigureReader): BudgetVerdict | undefined => {
@@ -62,25 +62,35 @@ function toConstraint(budget: Budget, baseline: Counterpart): Constraint {
   };
 }
 
-/** A whole fleet can fail, so the search is coarse. Each lever moves a figure one way, so that finds its limit too. */
+/**
+ * Search steps per factor of 10. The search is coarse because it may run for many failing profiles in one CI job. A
+ * metric is monotonic in each lever, so a coarse search still finds the value at which the budget is met.
+ */
 const stepsADecade = 2;
 
-/** The values that people would choose at the limit of a constraint, the roundest first. */
+/**
+ * Lists round values of an input that only just meet the constraint: the smallest count, or the longest duration
+ * rounded down to whole days, hours and minutes, in that order.
+ */
 function listValues({ profile }: Plan, path: QuantityPath, constraint: Constraint): readonly number[] {
   const { intervals } = solve(profile, path, constraint, [], stepsADecade);
   const [least, most] = [intervals[0]?.from?.value, intervals.at(-1)?.to?.value ?? 0];
   if (!isDuration(path)) return least === undefined ? [] : [roundCapacity(path, least)];
   const rounded = [SECONDS.day, SECONDS.hour, 60].map((unit) => unit * Math.floor(most / unit));
-  // A round value is not worth more than a quarter of a window.
+  // Skip a value if rounding shortened it by a quarter or more.
   return [...new Set(rounded)].filter((seconds) => seconds > 0.75 * most);
 }
 
-/** A value in the profile would only hide the one in a configuration file. */
+/**
+ * Names the input to change. If it comes from a configuration file, names that setting instead: a value in the profile
+ * would override it in the plan, but leave the service unchanged.
+ */
 function nameInput({ profile }: Plan, path: QuantityPath): string {
   const origin = profile.inputs.get(path)?.origin;
   return origin?.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : nameKey(path, profile);
 }
 
+/** Identifies each warning, failure and failed budget, so that two results can be compared. */
 const listObjections = ({ plan: { findings }, gate }: GateResult): readonly string[] => [
   ...findings.flatMap(({ rule, level }) => (level === 'info' ? [] : `${level} ${rule}`)),
   ...gate.budgets.flatMap(({ expression, outcome }) => (isPassingOutcome(outcome) ? [] : expression)),
@@ -97,7 +107,7 @@ export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inhe
     const tried = judgeGate(plan(restate(stated.profile, { [path]: value }), unprinted), budgets, baseline);
     const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};
     const isSound = listObjections(tried).every((id) => before.includes(id));
-    // A window that is already too short adds no finding when it shrinks further.
+    // A window that is already too short gets no new finding when it shrinks, so check its coverage directly.
     const isCovered = price === undefined || assessProtection(tried.plan).uncovered.length === 0;
     if (!isSound || !isCovered || outcome !== 'met' || measured === undefined) return undefined;
     const change = `${nameInput(stated, path)} to ${printEstimate(value, isDuration(path) ? 's' : '1')}`;

@@ -4,7 +4,10 @@ import { parseQuantity } from '../units/index.ts';
 import { retypeFlag, locationOf } from './provenance.ts';
 import type { Statement } from './statement.ts';
 
-/** The factor for a peak that is written as a rate, or why there is none. Undefined if it is not a rate. */
+/**
+ * Converts a peak that is written as a rate to a multiple of the mean rate: 6000/s with a mean of 2000/s gives 3.
+ * Returns a `Fault` if it cannot be converted, and undefined if the peak is not a rate.
+ */
 export function convertPeak(
   peak: Omit<Statement, 'value'>,
   mean: Pick<ResolvedInput, 'value' | 'range' | 'written'> | undefined,
@@ -25,7 +28,9 @@ export function convertPeak(
   return Number((rate / mean.value).toPrecision(6));
 }
 
-/** Zero has no unit, so it is left to the rules for a factor. */
+/**
+ * Parses a positive rate in msg/s. `0` parses in any unit, so it is excluded here and validated as a factor instead.
+ */
 export function readRate(text: string): number | undefined {
   const rate = parseQuantity(text, 'msg/s');
   return rate.ok && rate.value > 0 ? rate.value : undefined;

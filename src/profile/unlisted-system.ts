@@ -8,7 +8,11 @@ import type { Statement } from './statement.ts';
 import { findQuestion, listSystemsNamed } from './system-names.ts';
 import { editDistance } from '../units/expectation.ts';
 
-/** The error for a name that leads to no system in this role. It asks, because a guessed class gives a false plan. */
+/**
+ * Builds the error for a system name that is not known in this role (producer, source or effect). If the name is
+ * ambiguous, the error lists the choices. The planner never guesses the kind of system, because a wrong guess gives a
+ * wrong plan.
+ */
 export function describeUnlistedSystem({ written: name, place, origin }: Statement, role: Role): Fault {
   const key = nameKey(`${role}.system`);
   const { question, note, sets = {} } = findQuestion(name, role) ?? {};
@@ -44,19 +48,20 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
   };
 }
 
+/** Says what to write for an unlisted product. A class is a generic system that stands for similar products. */
 function describeClasses(role: Role): string {
   if (role === 'producer') return 'producer.idempotent and retry-rate in place of the name';
   const classes = listSystems().filter(({ unchecked, roles }) => unchecked !== undefined && roles.includes(role));
   return `its class: ${[...classes.map(({ id }) => id), ...(role === 'source' ? ['webhook'] : [])].join(', ')}`;
 }
 
-/** The systems among the words of a name, as in `postgres-16`, or else a name with a similar spelling. */
+/** Suggests systems with a similar spelling, and systems that are a word of the name, as in `postgres-16`. */
 function suggestSystems(name: string, role: Role): readonly string[] {
   const able = [...listNames(role).keys()];
   const named = name
     .split(/[\s_+/-]+/, 8)
     .flatMap((word) => listSystemsNamed(word).find((id) => able.includes(id)) ?? []);
-  // A greater distance leads to another product, as from solace to slack.
+  // A larger edit distance would suggest unrelated products, such as slack for solace.
   const similar = able.filter(
     (id) => Math.abs(id.length - name.length) < 3 && editDistance(name.toLowerCase(), id) <= (id.length < 8 ? 1 : 2),
   );

@@ -9,7 +9,10 @@ type PlanSteps<Input> = Required<Omit<ReportSteps<'plan', Input>, 'checkReplacem
 
 const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument) && !hasFormatPrefix('plan', argument);
 
-/** One `--output` takes the place of standard output, and several are written besides it. A YAML file gets a profile. */
+/**
+ * Runs `plan` and writes its outputs. A single `--output` replaces standard output. With several, the report still goes
+ * to standard output as well. An output that is a YAML file receives the profile instead of a report.
+ */
 export async function reportOrSave<Input extends { readonly profile: Profile }>(
   steps: PlanSteps<Input>,
   args: SaveArguments,
@@ -30,7 +33,7 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
   return printVerdict(await verdict(await compute(input), input), io);
 }
 
-/** The steps, which also save the profile in these files. */
+/** Extends `steps` to save the profile to each of `files`. The files are checked before the plan is computed. */
 async function addProfiles<Input extends { readonly profile: Profile }>(
   steps: PlanSteps<Input>,
   files: readonly string[],

@@ -14,11 +14,18 @@ export interface Expiry {
   readonly timeColumn: string;
   readonly windowSeconds: number;
   readonly cleanup: PartitionedBy | DeletedBy;
-  /** Rows expire by the clock, by the progress that the cleanup job passes, or by the stored progress. */
+  /**
+   * The time from which the window is counted back. `clock` is the current time. The other two use the consumers'
+   * progress, the time up to which every message has been processed: with `passed-progress` the cleanup job passes it
+   * as an argument, and with `offsets` it is stored with the offsets.
+   */
   readonly follows: 'clock' | 'passed-progress' | 'offsets';
 }
 
-/** The tables that a table of the design becomes in SQL, with the cleanup that the script prints for each. */
+/**
+ * Lists the growing SQL tables for one table of the design, each with the cleanup that `ddl` prints for it. A dedup
+ * table can become two SQL tables with different windows. The offsets table does not grow and yields none.
+ */
 export function listGrowingTables(plan: Plan, table: SqlTable): readonly GrowingTable[] {
   const { role } = table.spec;
   if (role === 'outbox') {

@@ -1,14 +1,17 @@
 import type { InputPath } from '../inputs/index.ts';
 import { readOptionalChoice, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
 
-/** The mean number of retries: p + p² + … up to the last attempt. With 0 attempts, which means no limit, p ÷ (1 − p). */
+/**
+ * The mean number of retries if each attempt fails with probability p: p + p² + … up to the last attempt. An `attempts`
+ * of 0 means no limit, and the sum is then p ÷ (1 − p).
+ */
 function meanRepeats(probability: number, attempts: number): number {
   if (attempts === 0) return probability / (1 - probability);
   if (probability === 1) return attempts - 1;
   return (probability * (1 - probability ** (attempts - 1))) / (1 - probability);
 }
 
-/** Without a number of attempts, the rate is the fraction of messages that are sent once more. */
+/** Retries per message. If the number of attempts is unknown, a failed message is assumed to be retried only once. */
 const repeatsOf = (rate: number | undefined, attempts: number | undefined): number => {
   if (rate === undefined) return Number.NaN;
   return attempts === undefined ? rate : meanRepeats(rate, attempts);
@@ -94,7 +97,10 @@ const geometric = (first: number, factor: number, terms: number): number =>
 /** The broker keeps the sequence numbers of a producer's last five batches. */
 export const mostInFlight = 5;
 
-/** The client disables idempotence if other settings conflict with it. */
+/**
+ * Whether the broker discards producer retries. This needs an idempotent producer with acks=all and at most
+ * `mostInFlight` requests in flight, because the client disables idempotence otherwise.
+ */
 export const removesRetries = (profile: Profile): boolean =>
   flag(profile, 'producer.idempotent') === true &&
   (readOptionalChoice(profile, 'practices.acks') ?? 'all') === 'all' &&

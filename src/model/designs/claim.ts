@@ -1,3 +1,5 @@
+// The claim design, for an effect that cannot commit together with its dedup key. A worker writes the key before the
+// effect and marks it complete afterwards. In the texts, `{id}` is a placeholder for the value of a metric.
 import { deliversOnce } from '../delivery/loss.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice } from '../inputs/profile.ts';
@@ -22,6 +24,7 @@ import { type Design, type DesignContext, type Rationale, describeRowsAndBytes, 
 import { windowCrossings } from './inbox.ts';
 import { listClientSettings } from './log-conditions.ts';
 
+/** For every cause of duplicates, only those that arrive after the dedup window reach the effect. */
 const passes = coversWithin('window.effective');
 
 const isFenced: Condition = {
@@ -37,6 +40,7 @@ const heldClaimWaits: Condition = {
   holds: undefined,
 };
 
+/** For an append-only effect system, adds a condition that fails if that system does not support claims. */
 const listHandler = (context: DesignContext): readonly Condition[] =>
   hasTrait(context.profile, 'effect', 'append-only')
     ? [

@@ -1,3 +1,5 @@
+// Computes the metrics of a profile. As in a spreadsheet, a `Sheet` holds the compiled formulas in dependency order,
+// and each of its `figures` is one metric.
 import type { DesignContext } from '../designs/design.ts';
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import type { Lookup } from '../inputs/ids.ts';
@@ -27,7 +29,10 @@ export interface Evaluation {
   ) => (...values: readonly number[]) => FigureReader;
 }
 
-/** A plan and its summary evaluate the same profile many times, and then get the same array of inputs. */
+/**
+ * Caches results by the identity of the input array. A plan and its summary evaluate the same profile many times, and
+ * `readInputs` returns the same array while no input has changed.
+ */
 const evaluated = new WeakMap<readonly number[], Float64Array>();
 
 function runFormulas(sheet: Sheet, inputs: readonly number[]): Float64Array {
@@ -71,12 +76,12 @@ function snapshotAll(variation: Variation): FigureReader {
   return (id) => results[variation.position(id) ?? -1] ?? changed.get(id) ?? variation.read(id);
 }
 
-/** The context in which to decide for a changed profile. */
+/** Pairs a profile with its metrics, as designs and checks need it. `value` is undefined unless a metric is finite. */
 export function contextOf(profile: Profile, read: FigureReader = evaluateProfile(profile).read): DesignContext {
   return { profile, value: (id) => finite(read(id)), assumed: [] };
 }
 
-/** The context of a profile with other values. Whatever the planner chose stays as it is. */
+/** Like `contextOf`, with some inputs replaced. The planner's earlier choices, such as the batch size, are kept. */
 export const evaluateWith = (profile: Profile, values: Values): DesignContext => contextOf(withValues(profile, values));
 
 const finite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);

@@ -31,7 +31,10 @@ export interface ScenarioFinding {
 /** A rule to run for each scenario, or a finding that all scenarios have. */
 type PossibleFinding = Rule | ScenarioFinding;
 
-/** A variation that also gives the recommendation and findings for the current values, without building a plan. */
+/**
+ * A profile in which some inputs are varied, as in a sweep or in sampling. `Variation` recomputes the metrics, and this
+ * class adds the recommendation and the findings for the current values, without building a full plan.
+ */
 export class Scenario extends Variation {
   #context = this.#createContext();
   #choice: DesignChoice | undefined;
@@ -46,7 +49,7 @@ export class Scenario extends Variation {
   override set(index: number, value: number): void {
     super.set(index, value);
     this.#choice = undefined;
-    // Results are kept per context, so new values need a new one.
+    // Other modules cache results by context object, so new values need a new context.
     this.#context = this.#createContext();
   }
 
@@ -59,12 +62,13 @@ export class Scenario extends Variation {
     return (this.#choice ??= chooseDesigns(this.#context));
   }
 
-  /** Whether a plan would assume more partitions, or raise a count of its preset. */
+  /** Whether a full plan would assume several source partitions, or raise a preset's count, such as cleanup workers. */
   assumesCounts(): boolean {
     const { selected } = this.#choose();
     return countPartitions(this.#context, selected) > 1 || growCounts(this.#context, selected) !== undefined;
   }
 
+  /** The batch size, shard count and dedup table window that a full plan would choose. Undefined if it changes none. */
   chooseScale(): Values | undefined {
     return fitToServer(this.#context, this.#choose().selected)?.values;
   }
@@ -91,10 +95,15 @@ export class Scenario extends Variation {
       .filter((finding) => finding !== undefined);
   }
 
-  /** A rule that reads nothing that changes is run only once. Running every rule for every sample takes 1.7 times as long. */
+  /**
+   * Runs each rule once and records what it reads. A rule that reads a varied value is returned, to be run for every
+   * sample. Any other rule is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as
+   * long.
+   */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
     const moving = findDependents(this.figures, this.changingInputs);
     let sawChange = false;
+    /** Undefined stands for a read that cannot be traced to one input or metric, and so counts as varied. */
     const note = (id: string | undefined): void => void (sawChange ||= id === undefined || moving.has(id));
     const watched: RuleContext = {
       ...context,
@@ -115,7 +124,10 @@ export class Scenario extends Variation {
   }
 }
 
-/** Returns the scenario at some values, with the batch, the shards and the partitions that a plan would choose for them. */
+/**
+ * Returns a function that takes one value for each of `paths` and evaluates the scenario. The scenario has the batch
+ * size, shards and partitions that a full plan would choose for those values.
+ */
 export function prepareScenarios(
   stated: Profile,
   paths: readonly string[],
@@ -134,7 +146,7 @@ export function prepareScenarios(
   return (...values) => {
     const open = evaluate({}, values);
     if (open.assumesCounts()) {
-      // Their number differs at each value, so there is nothing to reuse.
+      // The assumed counts vary with the values, so this scenario is not cached.
       const scenario = new Scenario(configure(open.profile).context.profile, [], sheetOf);
       scenario.evaluate();
       return scenario;

@@ -1,24 +1,26 @@
+// Compares designs by the resources that they need. Of the two prices, `bill` is the whole monthly bill of the database
+// service, and `cost` is the part of it that dedup adds. `rows` are the designs in the summary's comparison table.
 import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
 import type { HeadlineFigures, HeadlineId } from '../results/headline.ts';
 
-/** What a design takes of a store. */
+/** The resources that a design needs in its dedup store. */
 export interface Expenses {
   readonly figures: HeadlineFigures;
-  /** RAM, vCPUs and IOPS are for each of them. */
+  /** The number of shards. RAM, disk, vCPUs and IOPS in `figures` are per shard. */
   readonly shards: number;
   /** The whole bill in USD per month, if a service was priced. */
   readonly bill: number | undefined;
-  /** It keeps no keys anywhere, so a missing size means 0. */
+  /** Whether the design stores no keys, in which case a missing size means 0. */
   readonly isStateless?: boolean;
 }
 
-/** The column by which a comparison weighs its designs, besides their size. */
+/** The measure that the comparison table uses to rank designs, in addition to their size. */
 export type LoadMeasure = Extract<Measure, 'bill' | 'cost' | 'iops' | 'writes'>;
 
 export const isPerShard = (measure: Measure | HeadlineId): boolean =>
   ['iops', 'vcpus', 'ram', 'disk'].includes(measure);
 
-/** Over all shards. NaN if it is unknown, or if it is only a growth per month. */
+/** The total over all shards. NaN if it is unknown, or if only its growth per 30 days is known. */
 export function readExpense({ figures, shards, bill, isStateless }: Expenses, measure: Measure): number {
   if (measure === 'bill') return bill ?? Number.NaN;
   const { value = isStateless && measure === 'size' ? 0 : Number.NaN, basis } = figures[measure] ?? {};
@@ -26,16 +28,22 @@ export function readExpense({ figures, shards, bill, isStateless }: Expenses, me
   return isPerShard(measure) ? shards * value : value;
 }
 
-/** A difference of less than a tenth is within the accuracy of the estimates, and a smaller share of the same bill saves nothing. */
+/**
+ * Whether `one` needs over 10% less than `other`. A smaller difference is within the accuracy of the estimates. A lower
+ * `cost` counts only if the whole bill is lower too.
+ */
 export const needsLess = (one: Expenses, other: Expenses, measure: Measure): boolean =>
   readExpense(one, measure) < 0.9 * readExpense(other, measure) &&
   !(measure === 'cost' && readExpense(one, 'bill') >= readExpense(other, 'bill'));
 
-/** Whether the first needs clearly less, by an amount that matters. */
+/** Whether `one` needs so much less than `other`, as a fraction and as an amount, that switching is worthwhile. */
 export const needsFarLess = (one: Expenses, other: Expenses, measure: Measure): boolean =>
   needsLess(one, other, measure) && readExpense(one, measure) <= clearlyBelow(readExpense(other, measure), measure);
 
-/** A price includes the storage. Without one, a saving in size or in load must not come at the expense of the other. */
+/**
+ * Whether `one` is far cheaper than `other`. A price already includes storage, so it decides alone. Without a price,
+ * `one` must save a lot in load or in size, and be no worse in the other.
+ */
 export function isClearlyCheaper(one: Expenses, other: Expenses, load: LoadMeasure): boolean {
   const isPriced = (load === 'bill' || load === 'cost') && !Number.isNaN(readExpense(one, load));
   const measures: readonly Measure[] = isPriced ? [load] : [load, 'size'];
@@ -44,7 +52,10 @@ export function isClearlyCheaper(one: Expenses, other: Expenses, load: LoadMeasu
   );
 }
 
-/** A design with the lower share can need the next larger instance, and one with a much lower share the same one. */
+/**
+ * Whether ranking the designs by `cost` would mislead. Bills jump at each instance size, so a design with a lower
+ * `cost` can have a higher bill, and a design with a much lower `cost` can have the same bill.
+ */
 export const rankBillsDifferently = (rows: readonly Expenses[]): boolean =>
   rows.some((one) =>
     rows.some(
@@ -59,6 +70,9 @@ export const rankBillsDifferently = (rows: readonly Expenses[]): boolean =>
 export const changeBill = (rows: readonly Expenses[]): boolean =>
   rankBillsDifferently(rows) || rows.some((one) => rows.some((other) => needsLess(one, other, 'bill')));
 
-/** Whether the first has the lower load. Row writes do not predict I/O, so fewer do not outweigh a far smaller table. */
+/**
+ * Whether `one` has the lower load. Row writes do not predict I/O, so fewer writes do not count if `other` has a far
+ * smaller table.
+ */
 export const isCheaper = (one: Expenses, other: Expenses, load: LoadMeasure): boolean =>
   needsLess(one, other, load) && !(load === 'writes' && needsFarLess(other, one, 'size'));

@@ -1,3 +1,4 @@
+// Marks metrics as lower bounds ("at least") if they omit something that the planner cannot estimate.
 import { designFigure } from '../designs/design-figures.ts';
 import type { Design } from '../designs/design.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
@@ -12,7 +13,7 @@ function markLowerBound(figures: Map<string, Figure>, id: string, without: reado
   if (figure !== undefined && figure.bound === undefined) figures.set(id, { ...figure, bound: 'at-least', without });
 }
 
-/** The state of a design is a sum over its parts, which leaves out a part whose size is unknown. */
+/** A design's rows, bytes and writes are sums over its parts. Marks each sum that omits a part of unknown size. */
 export function markPartialSums(designs: readonly Design[], figures: Map<string, Figure>): void {
   for (const design of designs) {
     for (const part of ['rows', 'bytes', 'writesPerSecond'] as const) {
@@ -23,16 +24,21 @@ export function markPartialSums(designs: readonly Design[], figures: Map<string,
   }
 }
 
-/** Keys outside a table have a size, but no load model. An id in a store that bills by item adds nothing but storage. */
+/**
+ * Whether the load of storing the dedup keys is unknown. Keys in the user's own rows or in a state store have a size,
+ * but no load model. The exception is a unique id in a store that bills per item, such as DynamoDB: it adds only
+ * storage.
+ */
 export const lacksKeyLoad = (profile: Profile, design: Design): boolean =>
   findKeyPlace(profile, design) !== undefined && !(design.hasUniqueRow && storeOf(profile).medium === 'items');
 
+/** The metrics that would include the load of storing the keys. */
 const keyLoad = [
   ...['memoryBytes', 'addedVcpus', 'pagesRead', 'readIops', 'writeUnits'].map((name) => `provision.${name}`),
   ...['instance', 'iops', 'writes'].map((name) => `cost.${name}`),
 ];
 
-/** Marks the load and the charges that leave out those keys, and what is computed from them. */
+/** If the load of the keys is unknown, marks the load and cost metrics and every metric computed from them. */
 export function markPartialLoad(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
   if (!lacksKeyLoad(profile, selected)) return;
   const own = [...figures.values()].filter(({ id }) => isOfSelectedDesign(id));

@@ -1,3 +1,5 @@
+// The criteria by which the planner rejects designs until it can recommend one. In a reason, `{id}` is a placeholder
+// for the value of a metric or input.
 import { type Check, listNeeded, makesInfeasible, runCheck } from '../capacity/check.ts';
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
@@ -26,7 +28,7 @@ export interface Candidate {
 
 type Explanation = Omit<Rejection, 'step'>;
 
-/** One test of the pipeline. A later test decides only between designs that all earlier tests rate equally. */
+/** One test of a design. A later criterion decides only between designs that all earlier ones rate equally. */
 export interface Criterion {
   readonly step: Rejection['step'];
   /** 0 if there is nothing against the design; the lower penalty wins. */
@@ -63,6 +65,10 @@ export function explainCondition(context: DesignContext, condition: Condition): 
   };
 }
 
+/**
+ * Matches the failed conditions that rule out a design at this step. A condition that a change of code or settings can
+ * meet (`isPractice`) never does.
+ */
 export function failsAt(wanted: 'possible' | 'correct'): (condition: Condition) => boolean {
   return ({ holds, isPractice, step = 'possible' }) => holds === false && isPractice !== true && step === wanted;
 }
@@ -80,7 +86,11 @@ function meetsConditions(step: 'possible' | 'correct'): Criterion {
   };
 }
 
-/** A library builds one design. One that removes no duplicates still owns the consumer loop, and with it the offsets. */
+/**
+ * Whether the design can be built with the profile's library. An inbox library supports only its own design and table
+ * layout. An outbox library removes no duplicates, but it controls the consumer loop and the offsets, which rules out
+ * stored offsets and broker transactions.
+ */
 export function suitsLibrary(profile: Profile, design: Design): boolean {
   const { library } = profile;
   if (library === undefined) return true;
@@ -95,6 +105,7 @@ const builtByLibrary: Criterion = {
   explain: ({ profile }) => ({ reason: `${profile.library?.name} does not build this design.` }),
 };
 
+/** The metrics for what a design fails to prevent: consumer-side duplicates, producer-side duplicates and losses. */
 const residuals = ['hop2Left', 'hop1Left', 'lost'] as const;
 
 /** Duplicates applied and messages lost per day. */
@@ -137,7 +148,8 @@ const exceededInStore = (context: DesignContext, { design }: Candidate) =>
 
 const fits: Criterion = {
   step: 'capacity',
-  // If nothing fits, the design that comes closest wins, so that one that was outgrown does not return.
+  // The penalty is the worst ratio of needed to available capacity. If nothing fits, the closest design wins.
+  // Otherwise, a design that was rejected at a lower load could be recommended again at a higher one.
   penalty: (context, candidate) =>
     exceededInStore(context, candidate).reduce((worst, check) => {
       const { needed = 0, available = 1 } = runCheck(context, check) ?? {};
@@ -155,11 +167,12 @@ const fits: Criterion = {
   },
 };
 
-/** A small item takes two write units in a transaction. */
+/** The price of writes per second plus storage, in write units. A transactional write of a small item takes two. */
 const weighItems = (writes: number, bytes = 0): number => 2 * writes + bytes / bytesPerWriteUnit;
 
 /**
- * Where each write is billed, a dedup table saves only storage, which is seldom much of the bill. No batch changes
+ * Whether a dedup table costs about as much as an inbox, in a store that bills each write, such as DynamoDB. If every
+ * message is checked, the dedup table saves only storage, which is seldom much of the bill. Batching does not change
  * that.
  */
 export function costsLikeInbox({ profile, value }: DesignContext): boolean {
@@ -172,7 +185,10 @@ export function costsLikeInbox({ profile, value }: DesignContext): boolean {
   return value('narrowCheck.share') === 1 && dedupTable >= clearlyBelow(inbox);
 }
 
-/** With a TTL an inbox has one write per message and no cleanup job, so it wins if it writes clearly less. */
+/**
+ * Whether stored offsets with a dedup table lose to an inbox with a TTL, which has one write per message and no cleanup
+ * job. They lose if the inbox writes clearly less, or if `costsLikeInbox` holds.
+ */
 function outwritesInbox(context: DesignContext): boolean {
   const { profile, value } = context;
   if (storeOf(profile).ttl === undefined) return false;
@@ -180,7 +196,10 @@ function outwritesInbox(context: DesignContext): boolean {
   return clearlyBelow(writes) >= (value('expiringTable.writesPerSecond') ?? Infinity) || costsLikeInbox(context);
 }
 
-/** The limits of a small inbox assume a database with some room. */
+/**
+ * The first load check that the design fails on the user's own database, if the profile states its vCPUs or IOPS. The
+ * limits in `inbox.small.*` assume spare capacity, so even a small inbox can overload that database.
+ */
 function findOverload(context: DesignContext, design: Design): Check | undefined {
   const { profile } = context;
   return statesDatabase(profile)
@@ -188,7 +207,10 @@ function findOverload(context: DesignContext, design: Design): Check | undefined
     : undefined;
 }
 
-/** An inbox that removes rows one by one is cheap enough while it is small; a second table must save rows. */
+/**
+ * An inbox that removes rows one by one is cheap enough while it is small and does not overload the database. A dedup
+ * table is a second table next to the offsets, so it must hold fewer rows than an inbox would.
+ */
 function isCheapEnough(context: DesignContext, design: Design): boolean {
   const { profile, value } = context;
   if (design.hasUniqueRow) return (value('uniqueKey.bytes') ?? 0) <= (value('uniqueKey.limit') ?? Infinity);
@@ -246,7 +268,10 @@ const cheapEnough: Criterion = {
   },
 };
 
-/** Possible on these systems, correct for this effect, fits, cheap enough. Simplicity breaks ties. */
+/**
+ * In order: the design is possible on these systems, is correct for this effect, fits the store and is cheap enough. Of
+ * the designs that pass equally, the simplest wins.
+ */
 export const criteria: readonly Criterion[] = [
   meetsConditions('possible'),
   builtByLibrary,

@@ -1,3 +1,6 @@
+// A preset assumes counts, such as source partitions and cleanup workers, that suit its own throughput. This module
+// raises them if a higher throughput would fail a capacity check. In an input's `growth`, `least` is the preset's
+// count, and `factor` is that count divided by the preset's throughput.
 import { isExceeded } from '../capacity/check.ts';
 import { listChecks, listStoreChecks } from '../capacity/checks.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
@@ -7,8 +10,8 @@ import type { QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity, type ResolvedInput, withCapacity } from '../inputs/profile.ts';
 
 /**
- * The counts that a preset assumes, in groups that grow together. Longer runs of the cleanup job come before more
- * workers, as in the job that `ddl` prints.
+ * The inputs that may be raised, in the order in which they are tried. Inputs in one group are raised together. Longer
+ * cleanup runs come before more cleanup workers, as in the job that `ddl` prints.
  */
 export const growingCounts: readonly (readonly QuantityPath[])[] = [
   ['source.partitions'],
@@ -16,6 +19,7 @@ export const growingCounts: readonly (readonly QuantityPath[])[] = [
   ['inbox.retention.workers'],
 ];
 
+/** Sets each of `paths` to `factor` times the preset's count. Inputs without `growth` are left unchanged. */
 function multiply(profile: Profile, paths: readonly QuantityPath[], factor: number): Profile {
   const changed = paths.flatMap((path): readonly ResolvedInput[] => {
     const input = profile.inputs.get(path);
@@ -36,7 +40,10 @@ function findRatio(profile: Profile, paths: readonly QuantityPath[]): number {
   return Number((ratio ?? 0).toPrecision(12));
 }
 
-/** A delete job that the profile describes is checked whichever design is selected. */
+/**
+ * Counts the failed capacity checks. Those of a plain inbox are always included, because a cleanup job that the profile
+ * describes is checked whichever design is selected.
+ */
 function countExceeded(context: DesignContext, design: Design): number {
   const checks = [...listChecks(context.profile, design), ...listStoreChecks(context.profile, designs.keyedInbox)];
   return checks.filter((check) => isExceeded(context, check)).length;
@@ -57,8 +64,8 @@ function growGroup(context: DesignContext, design: Design, paths: readonly Quant
 }
 
 /**
- * Doubles the counts of a preset while that removes a problem, at most until they have grown like the throughput.
- * Undefined if none has to grow.
+ * Returns the profile with the preset's counts doubled as often as needed to fail the fewest capacity checks. Doubling
+ * stops once a count has grown as much as the throughput. Undefined if no count has to grow.
  */
 export function growCounts(context: DesignContext, design: Design): Profile | undefined {
   const grown = growingCounts.reduce((sofar, paths) => growGroup(sofar, design, paths), context);

@@ -14,18 +14,20 @@ import type { TableSpec } from './table.ts';
 
 const withMargin = (delay: string): string => `${delay} + longest(windowMargin * ${delay}, oneMinute)`;
 
+/** A formula for the time in which the inserts fill `inbox.small.bytes`. */
 const smallTableTime =
   'inbox.small.bytes / (narrowCheck.insertsPerSecond * either(memory.hasTtl * expiringTable.bytesPerRow, plainTable.bytesPerRow))';
 
-/** The windows for an unknown resend delay in hours, the longest first. */
+/** The default windows to choose from if the resend delay is unknown, in hours, longest first. */
 export const usualShortHours: readonly number[] = [24, 6, 1];
 
+/** A formula for the longest of `usualShortHours` that keeps the table small, or 0 if none does. */
 const longestUsual = usualShortHours.reduceRight(
   (shorter, hours) => `(narrowCheck.smallWindow >= ${hours} * oneHour ? ${hours} : ${shorter})`,
   '0',
 );
 
-/** The table next to stored offsets that detects messages published twice. */
+/** The metrics of the dedup table, which is used with stored offsets to detect messages that were published twice. */
 export const dedupTableFigures = cite(sections.dedupTable, {
   'narrowCheck.relayDelay': {
     label: 'dedup table: delay by a relay outage',
@@ -130,7 +132,7 @@ export const dedupTableFigures = cite(sections.dedupTable, {
   },
 });
 
-/** The inputs for which the dedup table's window assumes a delay. */
+/** Lists the delay inputs that the dedup table's window depends on, but whose values have to be assumed. */
 export function listAssumedDelays({
   profile,
   value,
@@ -147,16 +149,20 @@ export function listAssumedDelays({
   return assumed;
 }
 
-/** The seconds that the dedup table's window assumes for one of those inputs. */
+/** The assumed value, in seconds, of an input that `listAssumedDelays` returns. */
 export function assumeDelay({ value }: { readonly value: Lookup<number | undefined> }, input: InputPath): number {
   if (input === 'producer.upstreamHorizon') return constants.assumedResendDelay.value;
   if (input === 'horizons.producerRetry') return constants.assumedRetryDelay.value;
   return input === 'outbox.outage' ? (value('narrowCheck.relayDelay') ?? Number.NaN) : constants.oneHour.value;
 }
 
+/** The variables of the shared table formulas that are bound to the `narrowCheck.*` metric of the same name. */
 const ownMetrics = ['window', 'insertsPerSecond', 'rows', 'peakRows', 'backlogRows'];
 
-/** A cleanup that follows the consumers exists only in SQL, whatever the profile states for its inbox. */
+/**
+ * A store with a TTL always uses it, whatever the profile states for its inbox. The alternative is a delete job that
+ * waits for the slowest consumer, which is implemented only for SQL databases.
+ */
 const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'delete' : 'ttl');
 
 export const dedupTable: TableSpec = {
@@ -165,7 +171,7 @@ export const dedupTable: TableSpec = {
   label: 'dedup table',
   role: 'dedup-table',
   from: ['inbox.shortWindow.retention', 'inbox.shortWindow.length'],
-  // A plain table is the default, because only there is the business key alone unique.
+  // Partitions are opt-in. They add the event time to the primary key, so the business key alone is no longer unique.
   cleanup: (profile, store) =>
     store.timePartitions && choice(profile, 'inbox.shortWindow.retention') === 'drop-partitions'
       ? 'drop-partitions'

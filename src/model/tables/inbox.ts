@@ -1,3 +1,4 @@
+// Declares the inbox table in its three variants: cleaned by batched deletes, by dropping partitions, or by a TTL.
 import {
   choice,
   readOptionalChoice,
@@ -20,7 +21,10 @@ const minute = 60;
 
 const usualPartitionLengths = [day, 60 * minute, 10 * minute];
 
-/** Seconds per inbox partition. A partition outlives the window by its length, so the default follows the window. */
+/**
+ * Seconds per inbox partition. Keys can outlive the window by one partition length, so the default is the longest of 1
+ * d, 1 h and 10 min that fits three times in the window, or else 1 min.
+ */
 export function partitionLength(profile: Profile): number {
   const stated = quantity(profile, 'inbox.retention.partition');
   if (stated !== undefined && !isOpen(profile, 'inbox.retention.partition')) return stated;
@@ -30,14 +34,20 @@ export function partitionLength(profile: Profile): number {
 
 const inboxPartitions: Intermediate = { from: ['inbox.retention.partition', 'inbox.window'], value: partitionLength };
 
-/** In Redis, "dedup:" and a consumer name of 12 characters precede the key. A stated length already includes them. */
+/**
+ * The prefix of a Redis key, as an extra column: "dedup:" and a consumer name of 12 characters. It is omitted if the
+ * profile states the key length, which is taken to include the prefix.
+ */
 function listPrefix({ profile, store }: TableContext, { key }: StatedColumns): readonly LayoutColumn[] {
   const hasLength = key.length === 1 && key.every(isVariable) && !isOpen(profile, 'inbox.key.length');
   if (store.medium !== 'memory' || hasLength || profile.inputs.has('inbox.key.groups')) return [];
   return [defineColumn('prefix', 'text', { use: 'prefix', values: 'few', length: 18 })];
 }
 
-/** A unique message key with the time of its insert, and whatever the cleanup method and the profile add. */
+/**
+ * Lays out a table of dedup keys: the unique key, the insert time, and the columns and indexes that the cleanup method
+ * and the profile add.
+ */
 export function layOutKeys(context: TableContext): Layout {
   const { profile, store, cleanup, steps } = context;
   const stated = readColumns(context);
@@ -77,7 +87,8 @@ export const plainTable: TableSpec = {
   steps: ({ inputs }) => (inputs.has('inbox.claim.expiry') ? ['claim-key', 'complete-claim'] : ['insert-key']),
   layOut: layOutKeys,
   bindings: { window: 'window.requested', insertsPerSecond: 'inbox.insertsPerSecond', rows: 'inbox.rows' },
-  // Keys without a TTL take less memory, but nothing could find them by age. That must not count as a saving.
+  // In Redis, this variant applies only if the profile asks for deletes. Keys without a TTL take less memory, but no
+  // job could find them by age, so the variant would appear cheaper although it cannot be cleaned.
   appliesTo: (profile) => storeOf(profile).medium !== 'memory' || inboxCleanup(profile) === 'delete',
 };
 
@@ -110,7 +121,7 @@ export const statedInbox: TableSpec = {
   from: [...partitionedTable.from, 'design'],
   cleanup: (profile, store) => {
     const design = readOptionalChoice(profile, 'design');
-    // A preset does not partition the user's own table.
+    // If the user declares the table's columns, a preset's `drop-partitions` does not apply to that table.
     const isPlain =
       design === 'inbox-table' ||
       precedenceOf(profile, 'inbox.table.columns') > precedenceOf(profile, 'inbox.retention.kind');
@@ -135,12 +146,16 @@ const declarePartitionBy = (time: 'event-time' | 'arrival-time'): DerivedInput =
       : Number.NaN,
 });
 
+/**
+ * The partition length for formulas, by partitioning column. Event-time partitions are "refusing": a message whose
+ * partition was dropped is rejected instead of being applied twice.
+ */
 export const partitionInputs = {
   'inbox.arrivalPartition': declarePartitionBy('arrival-time'),
   'inbox.refusingPartition': declarePartitionBy('event-time'),
 };
 
-/** The table of a design that has the layout of `statedInbox`. */
+/** The inbox variant (plain, time-partitioned or TTL) with the same cleanup method as `statedInbox`. */
 export function findStatedLayout(profile: Profile): TableSpec {
   const cleanup = inboxCleanup(profile);
   return [plainTable, partitionedTable].find((table) => cleanupOf(profile, table) === cleanup) ?? expiringTable;

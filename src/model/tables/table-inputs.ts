@@ -1,3 +1,6 @@
+// Derives the numbers that the size and load formulas need from a table's declaration, such as its updates per row. The
+// `table.*` names are resolved to separate ids for each table. A section is the part of the profile that describes the
+// table: `inbox` or `outbox`.
 import { markedBy, publishesOnly } from '../delivery/relay.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -24,17 +27,22 @@ import { addsNoCommit, placeTable, sectionOf, stepWrites, type TableContext, typ
 import { uncleanedPaths } from './uncleaned.ts';
 
 interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
-  /** Further inputs that it reads, without their section. */
+  /** Inputs that `value` reads besides the common ones, relative to the section: `rowSize` for `inbox.rowSize`. */
   readonly keys?: readonly string[];
-  /** Further inputs outside its section. */
+  /** Like `keys`, but as full input paths. */
   readonly paths?: readonly InputPath[];
   readonly value: (context: TableContext, table: TableSpec) => number;
 }
 
+/** The store's row size model. Undefined if a stated row size is used instead. */
 const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | undefined =>
   hasFlatRowSize(profile, section) ? undefined : store.model;
 
-/** A delete takes the place of the last update, and a key that is stored apart from the effect commits on its own. */
+/**
+ * The updates and extra commits per message of the library that owns the table, if any, adjusted for the profile. An
+ * outbox that deletes published rows saves the update that would mark them. A dedup key that is written outside the
+ * effect's transaction needs at least one commit of its own.
+ */
 function findLibraryWrites({ profile, section }: TableContext, { role }: TableSpec): Library['writes'] | undefined {
   const writes = role === 'offsets' ? undefined : findOwningLibrary(profile, section)?.writes;
   if (writes === undefined) return undefined;

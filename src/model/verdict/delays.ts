@@ -1,3 +1,6 @@
+// Builds a design's requirements on delays, such as "Nobody replays a message older than 7 d". For each kind of delay,
+// it finds the longest that is safe and compares the profile's value with it. A `Need` is a requirement before the
+// rules have run. All times are in seconds.
 import type { RuleId } from '../../generated/ids.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
@@ -23,7 +26,9 @@ import type { RuleContext } from '../rules/rule.ts';
 import { assumeDelay, listAssumedDelays } from '../tables/dedup-table.ts';
 import { leaveOpen, type Need } from './need.ts';
 
-/** The rules that report a delay beyond the window, or the backlog that leaves it without a bound. */
+/**
+ * The rules that report a delay longer than the window, or a backlog that never drains and so makes a delay unbounded.
+ */
 export const lateDuplicateRules: readonly RuleId[] = [
   'window.not-covered',
   'window.resend-not-covered',
@@ -42,13 +47,19 @@ function listWindows({ value }: DesignContext, { passes }: Design, id: string): 
   return typeof passage === 'object' ? passage.within.flatMap((figure) => value(figure) ?? []) : [];
 }
 
-/** A resend with a new key is a new message to every window. */
+/**
+ * How long the producer reuses a dedup key. A later resend has a new key, so no window detects it. Infinity for a
+ * redelivery, whose key never changes.
+ */
 const findKeyLifetime = ({ profile }: DesignContext, id: string): number =>
   causeOf(id) === 'redelivery' ? Infinity : (quantity(profile, 'producer.keyLifetime') ?? Infinity);
 
 type KnownDelay = Pick<UncoveredDelay, 'id' | 'label' | 'delay'>;
 
-/** Even if nothing bounds the last redelivery from a log, the first can take a whole commit interval. */
+/**
+ * The delay of a first redelivery from a log: one commit interval, if stated. The window must cover it even if the
+ * maximum redelivery delay is unknown.
+ */
 function findFirstRedelivery({ profile, read }: RuleContext): KnownDelay {
   const interval = isStated(profile, 'consumer.commitInterval') ? read('consumer.commitInterval') : 0;
   return { id: 'redelivery', label: delays.redelivery.label, delay: interval || 0 };
@@ -71,12 +82,15 @@ export function listUncovered(context: RuleContext, design: Design): readonly Un
   const late = dedupTableWindow.delays
     .filter(({ removedBy }) => removedBy === 'window')
     .flatMap(({ id, label, figure }) => compare({ id, label, delay: read(figure) }));
-  // The delays that reach this table add up, so their sum can exceed it although none of them does.
+  // A resend can suffer several delays in a row, so their sum can exceed the window although no single one does.
   const sum = { id: 'upstream', label: 'a resend', delay: read('narrowCheck.required') };
   return late.length === 0 && dedupTableWindow.covered === false ? compare(sum) : late;
 }
 
-/** Because those delays add up, only one of the assumed ones gets what the window has to spare. */
+/**
+ * The longest safe value of one delay in a design with a dedup table. The delays of a resend add up, so the window's
+ * unused time cannot be granted to every assumed delay. Only the first one gets it.
+ */
 function limitByDedupTableWindow(context: DesignContext, design: Design, { id, input }: InputDelay): number {
   const { profile, value } = context;
   const window = value('narrowCheck.window') ?? Infinity;
@@ -90,7 +104,10 @@ function limitByDedupTableWindow(context: DesignContext, design: Design, { id, i
   return stated === undefined ? Infinity : (value(stated.figure) ?? 0) + Math.max(0, spare);
 }
 
-/** A TTL runs on while a resend waits for the consumer, so each of those two delays leaves the other less time. */
+/**
+ * The longest safe value of one delay in a design without a dedup table. A TTL keeps running while a resend waits out a
+ * consumer outage. With a TTL, the resend delay therefore reduces the limit for an outage, and the reverse.
+ */
 function limitByWindow(context: RuleContext, design: Design, { id }: InputDelay): number {
   const { read } = context;
   const other = causeOf(id) === 'redelivery' ? 0 : read('outage.recoveryTime');
@@ -98,13 +115,19 @@ function limitByWindow(context: RuleContext, design: Design, { id }: InputDelay)
   return Math.min(...listWindows(context, design, id)) - (taken || 0);
 }
 
-/** The outage as a fraction of the time until its backlog is drained. A log without a TTL redelivers first. */
+/**
+ * The outage's fraction of the time from its start until the backlog is drained. On a queue or with a TTL, the window
+ * must cover that whole time. Otherwise the result is 1, because a log redelivers before it reads the backlog.
+ */
 function findOutageShare({ profile, read }: RuleContext): number {
   const share = 1 - read('traffic.perSecond') / read('drain.rate');
   return share > 0 && (isQueue(profile) || read('memory.hasTtl') > 0) ? share : 1;
 }
 
-/** The window of an uncleaned table is only the time for which it is sized. A provider's keys still expire. */
+/**
+ * Whether the design's keys never expire. A table without cleanup still has a window metric, but only for sizing. A
+ * table of call results does not qualify, because the external provider's idempotency keys still expire.
+ */
 const outlastsAnyDelay = ({ read }: RuleContext, design: Design): boolean =>
   hasDedupTable(design)
     ? read('narrowCheck.isUncleaned') > 0
@@ -117,27 +140,30 @@ function findLimit(context: RuleContext, design: Design, delay: InputDelay): num
     ? Infinity
     : (hasDedupTable(design) ? limitByDedupTableWindow : limitByWindow)(context, design, delay);
   const ofDesign = delay.id === 'outage' ? room * findOutageShare(context) : room;
-  // Beyond these, an outage loses messages whatever the design is.
+  // An outage that outlasts the source's retention or the sender's retries loses messages, whatever the design.
   const ends = delay.id === 'outage' ? [value('retention.longestOutage'), value('sender.retryTime')] : [];
   const lifetime = ofDesign === Infinity ? Infinity : findKeyLifetime(context, delay.id);
   return Math.min(ofDesign, lifetime, ...ends.map((end) => end ?? Infinity));
 }
 
-/** A delay that follows from a retention or a timeout is still open, because an operator or an archive can exceed it. */
+/**
+ * Whether the requirement stays open (not verified) although no known delay exceeds `limit`. That includes a delay that
+ * is only derived from a retention or a timeout: an operator or a replay from an archive can exceed it.
+ */
 function isUnsettled({ profile, value }: DesignContext, { id, input, settings }: InputDelay, limit: number): boolean {
-  // The plan uses the middle of a range.
+  // The plan uses one value within a range, but the upper end may exceed the limit.
   if ((profile.inputs.get(input)?.range?.high ?? 0) > limit) return true;
   if (id === 'replay') return assumesReplay(profile);
   if (settings !== undefined) return isOpen(profile, input);
   return listUnknownDelays(profile, value).some((unknown) => unknown.id === id);
 }
 
-/** A limit on an outage that is not the window would otherwise come without a reason. */
+/** Words the limit as a sentence. If an outage is limited by something other than the window, the sentence names it. */
 function describeLimit({ profile, value }: DesignContext, { id, words }: InputDelay, seconds: number): string {
   const time = printEstimate(seconds, 's');
   if (id === 'outage' && seconds === value('sender.retryTime'))
     return `No outage outlasts the sender's retries of ${time}, which would lose messages`;
-  // Few users keep a default retention of less than a day.
+  // Few users keep a default retention of less than a day, so the sentence says that the default is assumed.
   const retention =
     isFromSystem(profile, 'source.retention') &&
     seconds === quantity(profile, 'source.retention') &&
@@ -152,6 +178,7 @@ function describeLimit({ profile, value }: DesignContext, { id, words }: InputDe
   return `${words.limit} ${time}${isDrained ? ', so that its backlog drains before keys expire' : ''}`;
 }
 
+/** The requirement that `delay` is at most `seconds`. `late` is set if the delay is known to be longer. */
 function requireDelay(
   context: DesignContext,
   delay: InputDelay,
@@ -180,7 +207,7 @@ function requireDelay(
   return isUnsettled(context, delay, seconds) ? open : { ...heading, state: 'met', text: open.text, seconds };
 }
 
-/** What can end the protection before the window does. */
+/** Open requirements on what can end the protection before the window does, such as a cap on the number of keys. */
 function listEarlyEnds({ profile, value }: DesignContext, design: Design): readonly Need[] {
   const needs: Need[] = [];
   if (value('sender.retryTime') === 0 && isOpen(profile, 'horizons.outage'))
@@ -200,7 +227,10 @@ function listEarlyEnds({ profile, value }: DesignContext, design: Design): reado
   return needs;
 }
 
-/** The assumed delays of a dedup table add up, so one sentence gives their sum instead of an arbitrary split. */
+/**
+ * The assumed delays of a dedup table add up, and how the window is split between them is arbitrary. This gives their
+ * requirements one common `limit` sentence that states the sum.
+ */
 function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Need[] {
   const assumed = inputDelays.filter(({ input }) => listAssumedDelays(context).includes(input));
   const shared = needs.filter(({ id, state }) => state === 'open' && assumed.some((each) => id === `delay.${each.id}`));
@@ -213,7 +243,7 @@ function shareLimit(context: DesignContext, needs: readonly Need[]): readonly Ne
 /** One requirement for each delay that a design depends on, the most likely to be exceeded first. */
 export function listDelayNeeds(context: RuleContext, design: Design): readonly Need[] {
   const { profile, value } = context;
-  // What comes too late for such a design is undone afterwards.
+  // A design with reconciliation undoes repeated effects afterwards, so a late duplicate breaks no requirement.
   const isReconciled = design.guarantee?.(profile) === 'reconciled';
   const uncovered = isReconciled ? [] : listUncovered(context, design);
   const rated = inputDelays.flatMap((delay) => {
@@ -225,7 +255,7 @@ export function listDelayNeeds(context: RuleContext, design: Design): readonly N
       !needsRepeatedTimeouts(value, delay.id, seconds);
     const isNotRetried = delay.id === 'outage' && value('sender.retryTime') === 0;
     if (late === undefined && (!Number.isFinite(seconds) || isNotRetried || isExceeded)) return [];
-    // A dedup table is made for resends, which therefore stay first.
+    // A dedup table exists to catch resends. Equal likelihoods keep the order of `inputDelays`, which lists them first.
     const likelihood = hasDedupTable(design) ? 0 : (known ?? delay.usual) / seconds;
     return { need: requireDelay(context, delay, seconds, late), likelihood };
   });

@@ -1,3 +1,5 @@
+// Selects the requirements that a summary prints under "Safe if". A requirement's `limit` is its sentence there, and
+// `key` identifies a design.
 import { designOf, hasDedupTable } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import type { Plan } from '../results/plan.ts';
@@ -11,13 +13,14 @@ export const listOpenLimits = (plan: Plan, key: string): readonly Requirement[] 
   findRequirements(plan, key).filter(({ state, limit }) => state === 'open' && limit !== undefined);
 
 /**
- * A stated resend delay meets its requirement, but the dedup table's window has so little margin that it stays a
- * condition.
+ * Lists the open requirements that are not minor. With a dedup table, it also lists a stated resend delay, although
+ * that requirement is met: the table's window has so little margin that the user must know the limit.
  */
 export function listMainLimits(plan: Plan, key: string): readonly Requirement[] {
   const open = listOpenLimits(plan, key).filter(({ minor }) => minor !== true);
   const resend = inputNumber(plan.profile, 'narrowCheck.upstreamDelay');
-  // An assumed delay shares the window with the resends, and has already been given its margin.
+  // An assumed delay adds to the resend delay, and its limit already includes the window's unused time. If there is
+  // one, the resend requirement reuses its sentence.
   const partner = open.find(({ inputs: [input = ''] }) => plan.shortWindow?.assumed.includes(input));
   return findRequirements(plan, key).flatMap((each) => {
     if (open.includes(each)) return each;

@@ -1,3 +1,5 @@
+// Builds the worked calculation that `explain` prints for a metric. A `Term` is a simplified formula, and its operands
+// are metrics, inputs or constants. Only the most informative metrics are expanded into steps of their own.
 import { allTables, listOperands, type Operand, type Plan, type Term } from '../../model/index.ts';
 import { inputAt, isStated, type ResolvedInput, withValues } from '../../model/inputs.ts';
 import type { Block, Cell, Inline } from '../content.ts';
@@ -11,13 +13,14 @@ import { nameKey } from '../../profile/input-names.ts';
 export interface Step {
   /** The label and the result. */
   readonly head: readonly Inline[];
-  /** The arithmetic, or the id to explain next. */
+  /** The arithmetic or, if the step is not expanded, a hint to run `explain` on its metric. */
   readonly tail: readonly Inline[];
   readonly below: readonly Step[];
 }
 
 export interface Calculation {
   readonly steps: readonly Step[];
+  /** The tables of the inputs and constants that the steps use. */
   readonly blocks: readonly Block[];
 }
 
@@ -37,7 +40,11 @@ function weigh(term: Term, weight: number): readonly (readonly [Operand, number]
   );
 }
 
-/** A step is worth less the deeper it lies and the more numbers it brings in, above all constants of the model. */
+/**
+ * Factors for the score that decides which metrics are expanded. A step's score is multiplied by `perLevel` for each
+ * level of depth, by `perOperand` for each operand beyond two, and by `perConstant` for each model constant. `lopsided`
+ * replaces `perLevel` if an operand accounts for under 0.1% of the result. A step below `least` is not expanded.
+ */
 const worth = { perLevel: 0.9, perOperand: 0.85, perConstant: 0.65, lopsided: 0.5, least: 0.25 };
 
 function rate(term: Term): number {
@@ -51,14 +58,15 @@ function rate(term: Term): number {
   );
 }
 
-/** The metrics that are most worth a step below the first. */
+/** Chooses up to `count` metrics below the formula `first` to expand, the highest score first. */
 function chooseSteps(first: Term, findTerm: Trace['findTerm'], count: number): ReadonlySet<string> {
   const chosen = new Set<string>();
   const listBelow = (above: Term, share: number): { name: string; term: Term; weight: number }[] =>
     weigh(above, share).flatMap(([{ name = '' }, weight]) => {
       const term = findTerm(name);
       if (term === undefined) return [];
-      // A short step that ends in inputs takes no more room than a pointer to it.
+      // A short formula gets at least the minimum score in two cases: it has no metrics left to expand, and so takes no
+      // more room than a hint, or it contributes noticeably to the first step.
       const isLast = listOperands(term).every((each) => findTerm(each.name ?? '') === undefined);
       const isDue = (isLast || (above === first && weight > 0.001)) && rate(term) > 0.7;
       return { name, term, weight: Math.max(weight * rate(term), isDue ? worth.least : 0) };
@@ -87,7 +95,10 @@ function describeInput(plan: Plan, operand: Operand): readonly Cell[] | undefine
   ];
 }
 
-/** The stated inputs behind a number that the planner derives without a formula, except those that select the design. */
+/**
+ * Lists the stated inputs behind a number that is computed in code instead of by a formula. It omits the non-numeric
+ * inputs that select the design, and numeric inputs for which a trial change leaves the result the same.
+ */
 function listStated({ profile }: Plan, { name = '', value }: Operand): readonly ResolvedInput[] {
   const derived = findDerivedInput(name);
   return omitUndefined((derived?.from ?? []).map((path) => profile.inputs.get(path))).filter((input) => {
@@ -97,13 +108,13 @@ function listStated({ profile }: Plan, { name = '', value }: Operand): readonly 
   });
 }
 
-/** Splits off the table with which a label begins, so that it is said once. */
+/** Splits a label such as "dedup table: rows" into table and rest, so that nested steps need not repeat the table. */
 export function splitLabel(label: string): readonly [table: string | undefined, words: string] {
   const table = allTables.find((each) => label.startsWith(`${each.label}: `))?.label;
   return [table, label.slice(table === undefined ? 0 : table.length + 2).replace(': ', ', ')];
 }
 
-/** A constant, a price, or a derived number. */
+/** The table row for an operand that is neither an input nor a formula: a constant, a price or a derived number. */
 function describeFixed(plan: Plan, trace: Trace, operand: Operand): readonly Cell[] {
   const { name = '' } = operand;
   const figure = trace.findFigure(name);
@@ -137,7 +148,7 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
     const { name = '' } = result;
     if (seen.has(name) || isPlain(result)) return [];
     seen.add(name);
-    // Claims and call results share this metric, and are no inbox.
+    // `inbox.rows` also sizes the tables of claims and call results, so it gets a label that does not say "inbox".
     const [term, label = name] = [
       findTerm(name),
       name === 'inbox.rows' ? 'rows in the window' : trace.findFigure(name)?.label,

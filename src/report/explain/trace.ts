@@ -21,14 +21,19 @@ export interface Trace {
   readonly findFigure: (name: string) => SheetFigure | undefined;
   /** The simplified formula of a metric. Undefined for a fixed value and for any other name. */
   readonly findTerm: (name: string) => Term | undefined;
-  /** The number with this name, past all metrics that only pass it on. */
+  /** Looks up a metric, input or constant. A metric that only copies another number resolves to that number. */
   readonly resolve: (name: string) => Operand;
 }
 
-/** A message that becomes a row needs no step of its own, but a rate per second that becomes one per day does. */
+/**
+ * Maps equivalent units, such as row/s and msg/s, to one name, so that converting between them adds no step to an
+ * explanation. Units of different periods, such as per second and per day, stay distinct.
+ */
 const generalize = (unit: Unit): string => unit.replace(/^row/, 'msg').replace('share', '1').replace('B/row', 'B');
 
-/** The planner's decision on an input, which is also found by the metric that holds its value. */
+/**
+ * The value that the planner chose or assumed for an input. `name` is the input, or the metric that holds the value.
+ */
 export const findDecision = ({ decisions, figures }: Plan, name: string): Decision | undefined =>
   decisions.find(
     ({ input, text, value }) =>
@@ -64,7 +69,7 @@ export function tracePlan(plan: Plan): Trace {
     if (term !== undefined && 'operand' in term && isSame(term.operand.value, term.operand.unit)) {
       return term.operand;
     }
-    // A switch can equal one of its inputs by chance.
+    // A derived number resolves to the input that it equals, except for a 0-or-1 flag, which can equal one by chance.
     const isSwitch = unit === '1' && (value === 0 || value === 1);
     const input = derived?.from.find((path) => !isSwitch && isSame(inputNumber(plan.profile, path), inputUnit(path)));
     return { name: input ?? name, value, unit: input && inputUnit(input) === 'share' ? 'share' : unit };
@@ -79,5 +84,5 @@ export function tracePlan(plan: Plan): Trace {
   return { findFigure, findTerm, resolve };
 }
 
-/** Whether a number explains itself, as 2 and 1 h do. */
+/** Whether an operand needs no explanation: a literal such as 2, or a trivial constant such as `oneHour`. */
 export const isPlain = ({ name }: Operand): boolean => name === undefined || /^(?:one[A-Z]|noTime|noneLost)/.test(name);

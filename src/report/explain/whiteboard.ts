@@ -22,17 +22,23 @@ import { absenceBlocks, findDeclaredFigure, valueText } from './origins.ts';
 import { findDecision, tracePlan } from './trace.ts';
 import { printHeadline } from '../headline.ts';
 
-/** The short explanation of a metric or a headline figure, before any format. */
+/**
+ * A short explanation of a metric or headline figure, as one would sketch it on a whiteboard. It is not yet rendered.
+ */
 export interface Whiteboard {
   readonly label: string;
   readonly value: string;
   /** The id of the metric, or the design that a headline figure describes. */
   readonly subject: string;
   readonly notes: readonly string[];
-  /** With at most this many steps after the first, or missing inputs. */
+  /**
+   * Builds the calculation with at most `count` steps after the first. For a metric without a value, it lists at most
+   * `count` missing inputs instead.
+   */
   readonly calculate: (count: number) => Calculation;
 }
 
+/** The usual `count` for `Whiteboard.calculate`. */
 export const mostSteps = 10;
 
 const capitalize = (label: string): string => (label.startsWith('vCPU') ? label : sentenceCase(label));
@@ -49,7 +55,8 @@ function explainSum(
   const { name = '' } = result;
   const decision = findDecision(plan, name);
   const own = 'operand' in sum ? trace.findTerm(name) : sum;
-  // A trace stops at a decision, so the value that it passes on is followed here.
+  // `trace.resolve` stops at a value that the planner chose or assumed. If that value only copies another metric, show
+  // the formula of that metric.
   const term = decision && own && 'operand' in own ? trace.findTerm(own.operand.name ?? '') : own;
   const start = { label: trace.findFigure(name)?.label ?? total.label, result, term };
   const unknown = new Set(names.flatMap((id) => plan.figures.get(id)?.without ?? []));
@@ -100,6 +107,7 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
   const label = capitalize(headlineDeclarations[id].label);
   const value = figure === undefined ? 'n/a' : plainText(printHeadline(figure));
   const advice = adviseInterval(plan);
+  // The figure as printed with the plan's fixes, and with the recommended partition interval as well.
   const [fixed = value, hourly = fixed] = [planCorrected(plan), advice?.plan].map((each) => {
     const other = each && readHeadline(each)[id];
     return other && plainText(printHeadline(other));

@@ -9,7 +9,10 @@ import { listOf, paragraph, omitUndefined, sectionOf, toItem } from '../template
 import { arithmeticSection } from './arithmetic.ts';
 import { listThresholds } from './thresholds.ts';
 
-/** "Why" has the two designs that it compares, and the table shows what each of its rows fails to catch. */
+/**
+ * Lists the rejected designs that the summary does not already explain. Its "Why" paragraph explains the main design
+ * and its rival, and its comparison table explains the rows that were rejected for missing duplicates.
+ */
 function listUndiscussed({ plan, key, rivalKey, comparison, rows }: FullAnswer): readonly ListItem[] {
   const discussed = plan.designs
     .filter(
@@ -23,7 +26,10 @@ function listUndiscussed({ plan, key, rivalKey, comparison, rows }: FullAnswer):
   return listAlternatives(others, comparison).map(({ text }) => toItem(text));
 }
 
-/** What the summary leaves to a reviewer's note, in sections. */
+/**
+ * The sections that follow the summary in the Markdown design note: arithmetic, alternatives, thresholds and further
+ * assumptions. `stated` is the plan without fixes.
+ */
 export function listSupplements(stated: Plan, answer: FullAnswer): readonly Section[] {
   const { plan, comparison, omitted } = answer;
   const list = (title: string, texts: readonly Text[]): Section | undefined =>

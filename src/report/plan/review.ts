@@ -26,8 +26,8 @@ export interface PlanSection extends Section {
 }
 
 /**
- * What follows the summary in the full report. As in the summary, what to build is described with the fixes, and what
- * is wrong without them.
+ * Lists the sections that follow the summary in the full report. As in the summary, sections on what to build use the
+ * plan with its fixes applied (`fixed`). Sections on problems and inputs use the plan without fixes (`stated`).
  */
 export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): readonly PlanSection[] {
   const fixed = planAdvised(stated, stated.cost !== undefined);

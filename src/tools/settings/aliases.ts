@@ -1,4 +1,7 @@
-// Besides its name, a queue can be selected by its module call, its resource, its event source or its function.
+// Resolves the names by which a user selects a queue or client in configuration files, as in `infra#orders`. Besides
+// its own name, a queue has aliases: its Terraform module call, its resource label, and its Lambda event source or
+// function. An `Alternative` is one candidate for a role in the plan (its `part`), such as one of several source
+// queues. Its `heads` are the configuration sections that declare it.
 import { type Alternative, findCall, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { listAliases } from './identity.ts';
@@ -36,7 +39,10 @@ export class Aliases {
     return this.#byName.has(name) || this.#byAlias.has(name);
   }
 
-  /** The names of what the aliases among these select. Two that overlap select what they have in common. */
+  /**
+   * Translates the aliases in `names` to the own names of the alternatives that they select. If two of `names` match
+   * some of the same alternatives for a part, only those shared alternatives are selected for that part.
+   */
   resolve(names: readonly string[]): readonly string[] {
     return names.flatMap((name) => {
       const others = names.flatMap((other) => (other === name ? [] : [this.#match(other)]));
@@ -52,8 +58,9 @@ export class Aliases {
   }
 
   /**
-   * A name comes first, then the label of a resource in the paths, then one in a followed module. The name of a call also
-   * selects what else the call creates.
+   * Finds the alternatives that `name` selects. For each part, the first kind of match wins: an own name, a resource
+   * label in the paths that the user passed, a label in a module outside those paths, then any other alias. Aliases are
+   * not tried if `name` is the own name of an alternative that no module call created.
    */
   #match(name: string): readonly Alternative[] {
     const named = this.#byName.get(name) ?? [];

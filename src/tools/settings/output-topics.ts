@@ -1,4 +1,5 @@
-// A chart often creates the topic that its application writes to. The retention of that topic delays none of its input.
+// A Helm chart often creates the Kafka topic that its application writes to. That topic must not be planned as the
+// source, because its retention says nothing about how late the application can receive a duplicate.
 import type { SettingsSection } from './section.ts';
 import { itemsOf, type TextDocument, textOf } from './tree.ts';
 import { listAssignments } from './variables/assignments.ts';
@@ -6,7 +7,10 @@ import { findProject } from './variables/kinds.ts';
 
 const output = /output|outbound|outgoing|sink|target|produce|publish/i;
 
-/** Disables each topic of a chart with a consumer, if the chart names that topic only as an output. */
+/**
+ * Marks a topic as `disabled`, which excludes it from the plan, if its chart has a consumer and refers to the topic
+ * only as an output. The direction is inferred from the keys whose values name the topic, such as `OUTPUT_TOPIC`.
+ */
 export function disableOutputTopics(
   sections: readonly SettingsSection[],
   documents: readonly TextDocument[],

@@ -117,7 +117,7 @@ export const drill = command({
       };
       return runReport(steps, args, io);
     }
-    // A drill takes minutes, so text output is printed as it is counted.
+    // A drill takes minutes, so the text report prints each result as soon as it is available.
     const layout = readLayout(args, io, openOutput(undefined, io));
     const document = await runWithProgress(args, await readDrillRequest(args, servers, io), io, {
       onConnected: (versions) => io.stdout.write(renderDrillHeader(versions, layout)),

@@ -17,8 +17,8 @@ const rateNeeded: Statement = {
 };
 
 /**
- * The summary of a profile that has no message rate. If the rate decides the design, only its problems are left.
- * @param command plans the profile again
+ * Renders the summary of a profile that has no message rate. If the recommended design depends on the rate, the summary
+ * shows only the profile's problems and asks for the rate. `command` is the command line that the user should run next.
  */
 export function renderWithoutRate(profile: Profile, command: string, layout: Layout): string {
   const planned = plan(profile, { details: false });

@@ -11,19 +11,22 @@ import type { LedgerWriter } from './ledger-writer.ts';
 import type { Counters } from './messages.ts';
 import type { Pool } from './pool.ts';
 
-/** What the lanes of a process share. */
+/** What all lanes of one consumer process share. A lane is one queue or topic, and gives one sample of each fault. */
 export interface LaneContext {
   readonly config: ConsumerConfig;
   readonly pool: Pool;
+  /** Records deliveries, skipped messages and claim events in the database, for the drill to count. */
   readonly ledger: LedgerWriter;
   readonly counters: Counters;
   readonly random: () => number;
+  /** Called whenever `counters` change because a message arrives or is finished. */
   readonly onProgress: () => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** Consumes one queue or topic. */
+/** Consumes one lane of a drill: simulates the handler's work, applies each message and acknowledges it. */
 export class LaneConsumer {
+  /** Whether at least one message has been processed. */
   hasStarted = false;
   readonly #lane: LaneConfig;
   readonly #context: LaneContext;
@@ -32,8 +35,11 @@ export class LaneConsumer {
   readonly #handlers: Semaphore;
   readonly #failedOnce = new Set<number>();
   #subscription: Promise<Subscription> | undefined;
+  /** Incremented on each `detach`. A message from an earlier connection is not acknowledged. */
   #connection = 0;
+  /** Incremented on each partition assignment. A message from an earlier assignment is not acknowledged. */
   #assignment = 0;
+  /** The number of messages whose work has started, not counting the deliberately slow ones. */
   #begun = 0;
   #onHold: (() => void) | undefined;
   #release: (() => void) | undefined;
@@ -92,7 +98,10 @@ export class LaneConsumer {
     return this.#acknowledger.flush();
   }
 
-  /** Resolves when the next message has stopped at its crash point. */
+  /**
+   * Pauses the next message at its crash point, the moment at which a fault does the most harm, and blocks
+   * acknowledgements until `release`. Resolves once the message is paused.
+   */
   hold(): Promise<void> {
     return new Promise((resolve) => (this.#onHold = resolve));
   }
@@ -178,7 +187,8 @@ export class LaneConsumer {
     const seconds = before * (1 + jitter * (2 * random() - 1));
     this.#begun += 1;
     if (this.#begun > concurrency) return seconds;
-    // The first messages put lanes and handlers out of step, as they are in a consumer that has run for a long time.
+    // Stagger the lanes and handlers with their first messages, as in a consumer that has run for a long time. `phase`,
+    // from 0 to 1, is where this lane starts in its acknowledgement cycle.
     if (ack.by === 'fetch') return this.#lane.phase * ack.messages * before;
     return ((before + after) * (this.#begun - this.#lane.phase)) / concurrency;
   }
@@ -190,7 +200,7 @@ export class LaneConsumer {
     return true;
   }
 
-  /** Returns a message to its queue, or seeks back to a record. */
+  /** Requests a redelivery. On a queue, it rejects the message. On a log, it returns the offset to seek back to. */
   async #retry(delivery: Delivery, needsReply: boolean): Promise<number | undefined> {
     // If the connection is lost, the broker requeues the message anyway.
     if (needsReply) await (await this.#subscription)?.reject?.(delivery).catch(() => undefined);

@@ -6,15 +6,19 @@ import type { SummaryRow } from '../summary.ts';
 import { isReadable, recordStatus } from './record-status.ts';
 import type { StagedGroup } from './stage.ts';
 
-/** Which records are events, and why the others are not. */
+/** Which records of the user's event log `observe` can use as events, and why it skips the others. */
 export interface Accounting {
-  /** An SQL condition on `status`. */
+  /** A SQL condition that selects the usable records by their `status` column, which holds a `recordStatus` code. */
   readonly isEvent: string;
+  /** The number of skipped records for each reason. */
   readonly skipped: readonly SummaryRow[];
   readonly notes: readonly string[];
 }
 
-/** Up to this fraction, timestamps without an offset among ones that have it are treated as damaged. */
+/**
+ * If some timestamps have a UTC offset, records without one are skipped as damaged, up to this fraction of the former.
+ * More than that requires `--zone`.
+ */
 const maxStrayLocalTimes = 0.01;
 
 const epochUnits = ['seconds', 'milliseconds', 'microseconds', 'nanoseconds'] as const;

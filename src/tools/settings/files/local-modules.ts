@@ -8,13 +8,16 @@ import { folderOf } from '../tree.ts';
 
 const isModuleFile = (path: string): boolean => /(?:^|[/\\])[^./\\][^/\\]*\.tf(?:\.json)?$/.test(path);
 
-/** Anyone who can open a pull request can write a source or a link, and reports quote what it leads to. */
+/**
+ * Resolves symbolic links, and returns undefined for a path outside the repository. Anyone who can open a pull request
+ * controls module sources and links, and could otherwise make a report quote any file on the CI machine.
+ */
 function findRealPath(path: string, repository: string): string | undefined {
   try {
     const real = realpathSync(path);
     return isInRepository(real, repository) ? real : undefined;
   } catch {
-    // The call is reported as not read.
+    // The path cannot be resolved. The module call is later reported as not read.
     return undefined;
   }
 }
@@ -25,7 +28,7 @@ function listModuleFiles(directory: string, repository: string): readonly string
       (name) => isModuleFile(name) && statSync(findRealPath(join(directory, name), repository) ?? directory).isFile(),
     );
   } catch {
-    // The same holds for a source that is no directory.
+    // The module's `source` is not a readable directory. The module call is later reported as not read.
     return [];
   }
 }
@@ -34,8 +37,8 @@ function listModuleFiles(directory: string, repository: string): readonly string
 type FileOpener = (path: string, name: string) => Promise<SettingsFile | undefined>;
 
 /**
- * The files, with those of the modules that they call. A file that a search left empty, such as one below `examples`,
- * is opened again if it is part of a called module.
+ * Returns `files` plus the files of the local modules that they call, recursively. The directory search keeps a skipped
+ * file, such as one below `examples`, with empty content. Such a file is read again if it belongs to a called module.
  */
 export async function addLocalModules(
   files: readonly SettingsFile[],
@@ -47,7 +50,7 @@ export async function addLocalModules(
   if (callers.length === 0) return files;
   const locate = (folder: string): string => resolveLinks(resolve(cwd, folder));
   const given = [...new Set(callers.map(({ name }) => folderOf(name)))];
-  // A directory has one name, even if links give it several.
+  // Maps each real directory to one display name, even if symbolic links give it several paths.
   const folders = new Map(given.toReversed().map((folder) => [locate(folder), folder]));
   const repositories = new Map<string, string>();
   const visited = new Set<string>();
@@ -59,7 +62,7 @@ export async function addLocalModules(
       repositories.set(own, repository);
       const directory = findRealPath(resolve(locate(own), source), repository);
       if (directory === undefined) continue;
-      // A relative name is the same in a baseline.
+      // Prefer a relative name, which stays the same when the baseline's files are read from another directory.
       const path = isAbsolute(own) ? directory : relative(locate('.'), directory);
       const folder = folders.get(directory) ?? (path === '' ? '' : `${path.split(sep).join('/')}/`);
       folders.set(directory, folder);
@@ -71,6 +74,7 @@ export async function addLocalModules(
         const name = `${folder}${base}`;
         const added = (all.get(name)?.bytes.length ?? 0) > 0 ? undefined : await open(join(directory, base), name);
         if (added === undefined) continue;
+        // `isFollowed` marks a file that is read only because of a module call.
         const followed = { ...added, isFollowed: true };
         all.set(name, followed);
         callers.push(followed);

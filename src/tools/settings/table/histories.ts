@@ -1,7 +1,11 @@
+// Splits SQL migration files into histories. A history is the ordered list of migrations that builds one database.
 import { findDatabaseInPath } from './dialect.ts';
 import { readFlywayVersion, type SqlFile } from './migration-order.ts';
 
-/** Subdirectories that are named by version or date belong to their parent. */
+/**
+ * The directory by which a file is grouped. Path segments that name a version, a date or a kind of migration, such as
+ * `v2` or `tables`, are dropped, so that their files are grouped with the parent directory.
+ */
 const findDirectory = ({ name }: SqlFile): string =>
   name
     .split('/')
@@ -10,15 +14,20 @@ const findDirectory = ({ name }: SqlFile): string =>
     .map((part) => `${part}/`)
     .join('');
 
+/** The enclosing `migration`, `migrations` or `flyway` directory, or else the parent directory. */
 const findRoot = (directory: string): string =>
   /^(?:.*\/)?(?:migrations?|flyway)\//i.exec(directory)?.[0] ?? directory.replace(/[^/]*\/$/, '');
 
+/** A directory of migrations, with the Flyway version numbers of its files. */
 interface Group {
   readonly directory: string;
   readonly versions: Set<string>;
 }
 
-/** Flyway reads a location with all its subdirectories, and allows each version once. */
+/**
+ * Whether two directories belong to one Flyway location. Flyway reads a location with all its subdirectories and allows
+ * each version only once, so directories that share a version are separate histories.
+ */
 const isSameLocation = (a: Group, b: Group): boolean =>
   a.versions.size > 0 &&
   b.versions.size > 0 &&
@@ -28,7 +37,10 @@ const isSameLocation = (a: Group, b: Group): boolean =>
   findDatabaseInPath(a.directory) === findDatabaseInPath(b.directory) &&
   ![...b.versions].some((version) => a.versions.has(version));
 
-/** Files for different databases in one directory are alternatives. Each also gets the files that name none. */
+/**
+ * Splits a history whose paths name several database products, such as MySQL and PostgreSQL, into one history per
+ * product. A file that names no product is included in all of them.
+ */
 function splitByDatabase(files: readonly SqlFile[]): (readonly SqlFile[])[] {
   const named = new Set(files.flatMap(({ name }) => findDatabaseInPath(name) ?? []));
   if (named.size < 2) return [files];

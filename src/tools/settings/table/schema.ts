@@ -29,7 +29,9 @@ import { classifyEngine } from './table-traits.ts';
 /** CREATE_TABLE_LIKE_INDEXES in PostgreSQL's parsenodes.h. */
 const likeIndexes = 1 << 6;
 
-/** The server may still have what the files do not define. */
+/**
+ * The error for an object that the files never create. It may exist on the server, so the SQL is not called invalid.
+ */
 const reportUnknown = (what: string, name = ''): UnreadError =>
   new UnreadError(`${what} ${name} is not defined in these files, so this statement is not applied`);
 
@@ -40,18 +42,21 @@ const reportUnread = (name: string | undefined, why: string): UnreadError =>
 const findPass = ({ subtype = 'AT_AddConstraint' }: AlterTableCmd): number =>
   /^AT_Drop(?:Column|Constraint)$/.test(subtype) ? 0 : subtype === 'AT_AddColumn' ? 1 : 2;
 
-/** The tables that result from a sequence of parsed statements. */
+/** Replays parsed DDL statements to work out the resulting tables. MySQL statements arrive rewritten as PostgreSQL. */
 export class Schema {
   readonly #dialect: SqlDialect;
   /** By name in lower case, then by schema. */
   readonly #tables = new Map<string, Map<string | undefined, TableDefinition>>();
   readonly #indexOwners = new Map<string, TableDefinition>();
   readonly #enums = new Set<string>();
-  /** The highest value of each sequence. It does not follow the type of its column. */
+  /**
+   * The maximum value of each sequence. It is tracked separately, because altering a column's type does not change it.
+   */
   readonly #sequences = new Map<string, number | undefined>();
   /**
-   * Everything that the files create, in lower case. Those that are not recorded, such as views, partitions and their
-   * indexes, affect no plan, so statements about them are passed over.
+   * The names of all objects that the files create, in lower case. This class does not model objects that affect no
+   * plan, such as views, partitions and their indexes. Statements about them are skipped instead of reported as
+   * unknown.
    */
   readonly #created = new Set<string>();
 
@@ -117,7 +122,7 @@ export class Schema {
     );
   }
 
-  /** Returns nothing for a relation that is not recorded. */
+  /** Finds a table. Returns undefined for a known relation that is not modelled, and throws for an unknown one. */
   #require(relation: RangeVar | undefined): TableDefinition | undefined {
     const table = this.#find(relation);
     if (table === undefined && !this.#isCreated(relation?.relname) && !this.#findIndexOwner(relation))
@@ -231,7 +236,8 @@ export class Schema {
       }
       if (def !== undefined && 'ColumnDef' in def && this.#skipsColumn(table, isConditional, def.ColumnDef.colname))
         continue;
-      // Checks and foreign keys are not recorded, so only the name tells that a key was meant.
+      // CHECK and foreign key constraints are not modelled, so dropping an unknown constraint is usually harmless. It
+      // is reported only if its name ends like a default name of a primary or unique key: `_pkey` or `_key`.
       const dropsKey = subtype === 'AT_DropConstraint' && mayBeMissing !== true && /_p?key\d*$/.test(name);
       if (dropsKey && findNamed(table.indexes, name) === undefined && !this.#isCreated(name))
         throw reportUnknown('constraint', name);
@@ -240,7 +246,10 @@ export class Schema {
     this.#put(table);
   }
 
-  /** MariaDB's IF EXISTS on a column arrives as that of its table. */
+  /**
+   * Whether to skip a MariaDB clause with IF EXISTS because its column is missing. The rewrite to PostgreSQL syntax
+   * turns that IF EXISTS into ALTER TABLE IF EXISTS, so it arrives as `isConditional`.
+   */
   #skipsColumn(table: TableDefinition, isConditional: boolean | undefined, column: string | undefined): boolean {
     return this.#dialect === 'mysql' && isConditional === true && findNamed(table.columns, column) === undefined;
   }
