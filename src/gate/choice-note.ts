@@ -13,7 +13,7 @@ const readChosen = ({ decisions }: Plan, path: string): number =>
  * Plans again with one chosen input reduced (a duration to a tenth, a count to 1), to find the metrics that depend on
  * it. The reduction is large because a bill changes only in steps, and a small change might not move it.
  */
-function planWithout(planned: Plan, { path }: Pin): Figures {
+function planWithSmallerValue(planned: Plan, { path }: Pin): Figures {
   const other = withValues(planned.profile, { [path]: isDuration(path) ? readChosen(planned, path) / 10 : 1 });
   return readFigures(plan(other, unprinted));
 }
@@ -36,7 +36,10 @@ function describeInterval(planned: Plan, ids: readonly string[]): string {
  * budget. The user's service may run with other values, such as those that an earlier release chose.
  */
 export function prepareChoiceNote(planned: Plan): (verdict: BudgetVerdict) => string | undefined {
-  const choices = listChoices(planned).map((pin) => ({ ...pin, readOther: once(() => planWithout(planned, pin)) }));
+  const choices = listChoices(planned).map((pin) => ({
+    ...pin,
+    readOther: once(() => planWithSmallerValue(planned, pin)),
+  }));
   return ({ outcome, figures }) => {
     if (outcome !== 'broken') return undefined;
     const deciding = choices.filter(({ path, readOther }) =>

@@ -16,7 +16,7 @@ import { runReport } from '../report-steps.ts';
 import { findShortName, shortNames } from '../../profile/short-names.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
-const describingFlags = { ...serviceFlags, ...profileFlags };
+const inputFlags = { ...serviceFlags, ...profileFlags };
 
 /** `dedup-planner explain`: traces one value of a plan, or searches inputs and metrics by keyword. */
 export const explain = command({
@@ -29,7 +29,7 @@ export const explain = command({
     ...profilePositional,
   },
   flags: {
-    ...describingFlags,
+    ...inputFlags,
     full: {
       type: 'boolean',
       group: 'Output',
@@ -49,18 +49,17 @@ export const explain = command({
     const rule = ruleCatalogue.find((candidate) => candidate.id === id);
     if (rule !== undefined)
       return runReport({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
-    const hasService =
+    const hasProfile =
       Object.entries(args).some(
         ([name, value]) =>
-          value !== undefined &&
-          (name === 'PROFILE' || (name in describingFlags && name !== 'cost' && name !== 'prices')),
+          value !== undefined && (name === 'PROFILE' || (name in inputFlags && name !== 'cost' && name !== 'prices')),
       ) || existsSync(resolve(io.cwd, defaultProfileFile));
     // Short names, such as `size` or `throughput`, are explained only if there is a profile to plan. Otherwise they are
     // words to search for.
-    const isShort = hasService && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
+    const isShortName = hasProfile && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
     if (
       id !== undefined &&
-      !isShort &&
+      !isShortName &&
       inputAt(id) === undefined &&
       !listKnownFigures().has(id) &&
       !costFigure.test(id)
@@ -72,7 +71,7 @@ export const explain = command({
         document: 'explain',
         read: () => loadProfileFromArguments(args, io),
         compute: (profile) => {
-          if (id !== undefined && !isShort) requireInProfile(id, profile);
+          if (id !== undefined && !isShortName) requireInProfile(id, profile);
           return { plan: plan(profile), id, full: args.full };
         },
       },

@@ -46,7 +46,7 @@ export const isReadByEngine = (profile: Profile): boolean =>
  * The wording of the offset reset requirement. Kafka clients name `auto.offset.reset` and its values differently, and
  * some have no equivalent of `none`, which stops the consumer if its offset is missing.
  */
-function wordReset(
+function describeOffsetReset(
   profile: Profile,
   storesOffsets: boolean,
   replaysSafely: boolean,
@@ -87,7 +87,7 @@ export function listOffsetReset(context: DesignContext, storesOffsets: boolean, 
   return [
     definePractice(context, 'consumer.offsetReset', storesOffsets ? ['none'] : ['none', 'earliest'], {
       id: 'no-silent-offset-reset',
-      ...wordReset(context.profile, storesOffsets, replaysSafely),
+      ...describeOffsetReset(context.profile, storesOffsets, replaysSafely),
     }),
   ];
 }

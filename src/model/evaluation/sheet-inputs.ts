@@ -6,7 +6,7 @@ import { inputNumber, withDerivedInputs } from './input-values.ts';
 /**
  * The input values last derived from a profile, for reuse with similar profiles. A sheet is a compiled set of formulas.
  */
-interface Reading extends Pick<Profile, 'systems' | 'pricing'> {
+interface CachedInputs extends Pick<Profile, 'systems' | 'pricing'> {
   readonly sheet: Sheet;
   /** A copy of the profile's inputs, by path. A copy is needed because the `Variation` class changes them in place. */
   readonly stated: ReadonlyMap<string, readonly [InputValue, Origin]>;
@@ -14,7 +14,7 @@ interface Reading extends Pick<Profile, 'systems' | 'pricing'> {
   readonly numbers: readonly number[];
 }
 
-let last: Reading | undefined;
+let last: CachedInputs | undefined;
 
 /**
  * The input paths at which a profile differs from the cached one. Undefined if the cache cannot be reused, because the
@@ -23,7 +23,7 @@ let last: Reading | undefined;
 function listChanges(
   { inputs, systems, pricing }: Profile,
   sheet: Sheet,
-  known: Reading,
+  known: CachedInputs,
 ): readonly string[] | undefined {
   if (sheet !== known.sheet || systems !== known.systems || pricing !== known.pricing) return undefined;
   const changed = [...known.stated.keys()].filter((path) => !inputs.has(path));

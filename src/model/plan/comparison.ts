@@ -145,11 +145,11 @@ export function compareDesigns(stated: Plan): DesignComparison {
   const isOwn = stated.review !== undefined;
   // If the planner selected an inbox variant itself, the variant needs no row without the fix: the row of the plain
   // inbox already shows the stated window.
-  const isShown = !isOwn && hasTable(own, 'keys') && baselines.some(({ isFixed }) => !isFixed);
+  const isCoveredByBaseline = !isOwn && hasTable(own, 'keys') && baselines.some(({ isFixed }) => !isFixed);
   const filters = listFilterRows(before, own);
   const all = [
     ...baselines,
-    ...(after.isFixed && !isShown && isSized(stated) ? [{ ...measureRow(before, own), isOwn }] : []),
+    ...(after.isFixed && !isCoveredByBaseline && isSized(stated) ? [{ ...measureRow(before, own), isOwn }] : []),
     ...(isSized(fixed) ? [{ ...measureRow(after, selected), isOwn: isOwn && selected === own }] : []),
     recommended,
     // Before the fix, a service with a probabilistic filter stores no exact keys, so the filter's row replaces the rows
@@ -162,20 +162,20 @@ export function compareDesigns(stated: Plan): DesignComparison {
   });
   const contenders = baselines.length === 0 ? [] : listContenders(after, recommended);
   // Contenders are appended, so that the other rows keep the positions in JSON that scripts rely on.
-  const usual = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
-  const plain = [...usual, ...listShortened(after, usual)];
+  const withContenders = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
+  const untuned = [...withContenders, ...listShortened(after, withContenders)];
   const kept = keepsOwnDesign(stated)
     ? distinct.find((row) => row.design === selected && row.plan === fixed)
     : undefined;
   const advised = kept ?? distinct.find(({ isRecommended }) => isRecommended);
-  const improved = plain.map(improveInbox(stated, after, plain, advised));
+  const improved = untuned.map(improveInbox(stated, after, untuned, advised));
   const rows = improved.flat();
   // In `allRows`, tuned rows are not marked as recommended, so that a script that selects by that mark gets one row.
-  const added = rows.filter((row) => !plain.includes(row)).map((row) => ({ ...row, isRecommended: false }));
+  const added = rows.filter((row) => !untuned.includes(row)).map((row) => ({ ...row, isRecommended: false }));
   return {
     rows: [...filters, ...rows],
-    allRows: [...filters, ...plain, ...added],
-    advised: advised && improved[plain.indexOf(advised)]?.[0],
+    allRows: [...filters, ...untuned, ...added],
+    advised: advised && improved[untuned.indexOf(advised)]?.[0],
     load: chooseLoad(fixed, rows, changeBill),
   };
 }

@@ -5,7 +5,7 @@ import type { Profile } from '../inputs/profile.ts';
 import { isUncleaned } from '../tables/uncleaned.ts';
 
 /** For each kind of table (`keys` is the inbox): the ids of its window metrics, and of its row count metrics. */
-const origins = [
+const metricsByRole = [
   ['keys', ['window.requested', 'window.effective', 'window.mean'], ['inbox.rows', 'inbox.coveringRows']],
   ['dedup-table', ['narrowCheck.window'], ['narrowCheck.rows']],
   ['outbox', [], ['outbox.rows']],
@@ -18,7 +18,7 @@ const sizeUnits: ReadonlySet<string> = new Set(['row', 'page', 'B']);
  * size that is computed from those row counts.
  */
 export function markGrowing(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
-  const uncleaned = origins.filter(([role]) => isUncleaned(profile, role));
+  const uncleaned = metricsByRole.filter(([role]) => isUncleaned(profile, role));
   const read = (id: string): number => figures.get(id)?.value ?? Number.NaN;
   const ids = new Set<string>(uncleaned.flatMap(([, , rows]) => rows));
   if (lacksRowRetention(profile, selected)) ids.add('provision.dataBytes');

@@ -39,7 +39,7 @@ const farTooLong = 10;
 const longerIntervals = [SECONDS.hour, SECONDS.day, 7 * SECONDS.day, 30 * SECONDS.day];
 
 /** The inputs for the outage, replay and dead-letter delays. A window is called too long only if all are stated. */
-const longestOnes = inputDelays.filter(({ trigger }) => trigger !== 'system').map(({ input }) => input);
+const longDelayInputs = inputDelays.filter(({ trigger }) => trigger !== 'system').map(({ input }) => input);
 
 /** The inputs for consumer-side delays, which apply to every consumer whatever its producer does. */
 const redeliveryInputs = allDelays.flatMap((delay) =>
@@ -145,12 +145,12 @@ function findLimit(profile: Profile, id: string, seconds: number): Limit | undef
  */
 export function adviseWindow(
   context: RuleContext,
-  open: readonly HorizonVerdict[],
+  uncovered: readonly HorizonVerdict[],
 ): Pick<RuleResult, 'fix' | 'advice'> {
-  const window = chooseWindow(context, open);
-  const automatic = open.filter((delay) => !needsOperator(delay));
+  const window = chooseWindow(context, uncovered);
+  const automatic = uncovered.filter((delay) => !needsOperator(delay));
   const least = automatic.length === 0 ? 0 : chooseWindow(context, automatic);
-  const manual = open.filter(({ seconds }) => seconds > least);
+  const manual = uncovered.filter(({ seconds }) => seconds > least);
   const kept = least || (context.value('window.effective') ?? 0);
   const limits = manual.flatMap(({ id }) => findLimit(context.profile, id, kept) ?? []);
   const canLimit = manual.length > 0 && limits.length === manual.length;
@@ -218,9 +218,9 @@ export const windowRules: readonly Rule[] = [
         return undefined;
       // A replay delay that the user did not state may only be the most that the sender resends on request. The message
       // then leads with the next delay that is not covered, such as the sender's automatic retries.
-      const isAllowance =
+      const isAssumedReplay =
         longest.id === 'replay' && assumesReplay(context.profile) && context.profile.inputs.has('horizons.replay');
-      const cause = (isAllowance ? sorted[1] : undefined) ?? longest;
+      const cause = (isAssumedReplay ? sorted[1] : undefined) ?? longest;
       const rest = sorted.filter((delay) => delay !== cause);
       // Mention a second delay, preferably of the other kind (automatic or caused by an operator). An automatic delay
       // is certain to occur, so a longer replay must not hide it.
@@ -272,7 +272,7 @@ export const windowRules: readonly Rule[] = [
       !isOpen(profile, 'inbox.window') &&
       !keepsKeysForever(profile) &&
       !redeliversWithoutEnd(profile) &&
-      longestOnes.every((path) => isStated(profile, path)),
+      longDelayInputs.every((path) => isStated(profile, path)),
     message:
       'The window of {window.effective} is {window.coverage} times the required {window.required}, which wastes storage.',
     figures: ['window.effective', 'window.required', 'window.coverage'],

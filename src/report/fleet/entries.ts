@@ -96,19 +96,19 @@ const name = ({ change }: Changed): string => shorten(change.profile) + describe
 const mostNames = 20;
 const unreadRegression: RuleId = 'baseline.setting-not-read';
 
-function reviewEdit(group: Group<Changed>, most: number): Section {
+function reviewEdit(group: Group<Changed>, maxItems: number): Section {
   const [first] = group;
   const problems = groupBy(
     group.flatMap((each) => each.problems.map((problem) => ({ ...problem, profile: each.change.profile }))),
     ({ quoted, message }) => [quoted, group.length === 1 && message],
   );
-  const lines = compareGroup(group, most);
+  const lines = compareGroup(group, maxItems);
   const body = [
-    ...problems.slice(0, most).flatMap((same) => showProblem(same, group.length, most)),
-    ...noteHidden(problems.length - most, 'new failures are not shown'),
-    ...listRemarks(mergeRemarks(group.flatMap(listOtherResults), group.length), most),
+    ...problems.slice(0, maxItems).flatMap((same) => showProblem(same, group.length, maxItems)),
+    ...noteHidden(problems.length - maxItems, 'new failures are not shown'),
+    ...listRemarks(mergeRemarks(group.flatMap(listOtherResults), group.length), maxItems),
     ...(lines.length === 0 ? [] : [tabulate(lines)]),
-    ...noteHidden(listPlanEdits(first.change).length - most, 'changed inputs are not shown'),
+    ...noteHidden(listPlanEdits(first.change).length - maxItems, 'changed inputs are not shown'),
     ...listNotes(first.change, lines.length > 0).map(paragraph),
   ];
   if (body.length === 0) return { title: '', blocks: [] };
@@ -117,7 +117,7 @@ function reviewEdit(group: Group<Changed>, most: number): Section {
     return { title: mark(first) + name(first), blocks: [...body, ...unpinned] };
   }
   const names = groupBy(group, mark).map((same) =>
-    paragraph(mark(same[0]) + listNames(same.map(name), Math.min(most, mostNames))),
+    paragraph(mark(same[0]) + listNames(same.map(name), Math.min(maxItems, mostNames))),
   );
   const unpinned = group.flatMap(({ row }) =>
     row?.unpinned ? { profile: row.profile, key: '', about: 'Unstated inputs', text: describeUnpinned(row) ?? '' } : [],
@@ -130,7 +130,7 @@ function reviewEdit(group: Group<Changed>, most: number): Section {
       ...(lines.length === 0
         ? []
         : [paragraph(`Except for totals, the table describes ${shorten(first.change.profile)}.`)]),
-      ...listRemarks(mergeRemarks(unpinned, group.length), most),
+      ...listRemarks(mergeRemarks(unpinned, group.length), maxItems),
     ],
   };
 }
@@ -139,12 +139,12 @@ function reviewEdit(group: Group<Changed>, most: number): Section {
  * Shows a failure that several of a group's `count` profiles may share, with one message for all of them. Each fix was
  * tested only on its own profile, so fixes that differ are listed separately.
  */
-function showProblem(same: Group<Problem & { readonly profile: string }>, count: number, most: number): Block[] {
+function showProblem(same: Group<Problem & { readonly profile: string }>, count: number, maxItems: number): Block[] {
   const [{ lead, message, profile }] = same;
   const nameAll = (some: typeof same): string =>
     listNames(
       some.map((each) => each.profile),
-      Math.min(most, mostNames),
+      Math.min(maxItems, mostNames),
     );
   const advise = (part: 'fix' | 'waiver'): readonly Text[] => {
     const groups = groupBy(same, (each) => each[part]).toSorted((one, other) => one.length - other.length);
@@ -155,7 +155,10 @@ function showProblem(same: Group<Problem & { readonly profile: string }>, count:
     });
   };
   const fixes = advise('fix');
-  const items = [...fixes.slice(0, most), ...advise('waiver').slice(0, most)].map((text) => ({ mark: '•', text }));
+  const items = [...fixes.slice(0, maxItems), ...advise('waiver').slice(0, maxItems)].map((text) => ({
+    mark: '•',
+    text,
+  }));
   return [
     paragraph(
       joinSentences([
@@ -165,7 +168,7 @@ function showProblem(same: Group<Problem & { readonly profile: string }>, count:
       ]),
     ),
     ...(items.length === 0 ? [] : [{ kind: 'list', items } as const]),
-    ...noteHidden(fixes.length - most, 'fixes are not shown'),
+    ...noteHidden(fixes.length - maxItems, 'fixes are not shown'),
   ];
 }
 
@@ -212,14 +215,14 @@ const totals = [
 /**
  * The rows of the before-and-after table: those of the group's first profile, then each total that is known for all.
  */
-function compareGroup(group: Group<Changed>, most: number): readonly Cell[][] {
+function compareGroup(group: Group<Changed>, maxItems: number): readonly Cell[][] {
   const [{ change, problems }] = group;
   // If the only failure is a late duplicate and the guarantee is unchanged, rows on the guarantee would only repeat it.
   const isRepeated =
     problems.length === 1 &&
     problems.some(({ lead }) => isLate(lead)) &&
     change.base?.protection?.guarantee === change.head?.protection?.guarantee;
-  const lines = compareSides(change, listPlanEdits(change), most, !isRepeated);
+  const lines = compareSides(change, listPlanEdits(change), maxItems, !isRepeated);
   if (group.length === 1) return lines;
   const sums = totals.flatMap(([label, unit, read]): Cell[][] => {
     const add = (side: 'base' | 'head'): number =>

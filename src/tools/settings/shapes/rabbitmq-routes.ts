@@ -84,29 +84,29 @@ export function findRoutes(document: Node, queues: readonly DefinedQueue[]): Rou
   const targets = new Map(queues.map((queue) => [queue, listTargets(queue)]));
   // Whether `queue` is a delay queue for `target`: it holds messages for its TTL, then dead-letters them to `target`.
   // If both have a TTL, the delay queue is the one with a name such as "retry", or else the one with the shorter TTL.
-  const delays = (queue: DefinedQueue, target: DefinedQueue): boolean => {
+  const isDelayQueueFor = (queue: DefinedQueue, target: DefinedQueue): boolean => {
     const [own, other] = [findTtl(queue), findTtl(target)];
     if (own === undefined || (other !== undefined && isNamedForDelay(target) && !isNamedForDelay(queue))) return false;
     if (isNamedForDelay(queue) && !isNamedForDelay(target) && !isDeadLetterName(target.name)) return true;
     return targets.get(target)?.includes(queue) === true && (other === undefined || compareValues(own, other) < 0);
   };
-  const returns = [...targets].flatMap(([queue, all]) =>
-    all.filter((target) => delays(queue, target)).map((target) => [target, queue] as const),
+  const delayRoutes = [...targets].flatMap(([queue, all]) =>
+    all.filter((target) => isDelayQueueFor(queue, target)).map((target) => [target, queue] as const),
   );
-  const waitingFor = groupPairs(returns);
-  const waiting = new Set(returns.map(([, queue]) => queue));
-  const others = queues.filter((queue) => !waiting.has(queue));
+  const delayQueuesByTarget = groupPairs(delayRoutes);
+  const delayQueues = new Set(delayRoutes.map(([, queue]) => queue));
+  const others = queues.filter((queue) => !delayQueues.has(queue));
   const exchanges = new Set(others.map((queue) => `${queue.vhost}\n${readDeadLetter(queue, 'exchange')}`));
   const reached = new Set(others.flatMap((queue) => targets.get(queue) ?? []));
   const keepsDeadLetters = (queue: DefinedQueue): boolean =>
     reached.has(queue) &&
-    !waitingFor.has(queue) &&
+    !delayQueuesByTarget.has(queue) &&
     targets.get(queue)?.some((target) => targets.get(target)?.includes(queue)) !== true &&
     (byQueue.get(queue) ?? []).every(({ exchange }) => exchanges.has(exchange));
   return {
-    isAuxiliary: (queue) => waiting.has(queue) || keepsDeadLetters(queue),
+    isAuxiliary: (queue) => delayQueues.has(queue) || keepsDeadLetters(queue),
     findRetryDelay: (queue) =>
-      (waitingFor.get(queue) ?? [])
+      (delayQueuesByTarget.get(queue) ?? [])
         .flatMap((each) => findTtl(each) ?? [])
         .toSorted(compareValues)
         .at(-1),

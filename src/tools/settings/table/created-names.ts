@@ -11,7 +11,7 @@ const selectInto = new RegExp(
 );
 
 /** Joins the tokens into lower-case text for the patterns. String literals become `?`, and names lose their quotes. */
-const spell = (tokens: readonly Token[]): string =>
+const normalizeTokens = (tokens: readonly Token[]): string =>
   tokens.map(({ text }) => (/^\w?['$]/.test(text) ? '?' : text.toLowerCase().replaceAll(/["`]/g, ''))).join(' ');
 
 /**
@@ -19,13 +19,13 @@ const spell = (tokens: readonly Token[]): string =>
  * refer to them, so they are found by pattern, even in a statement that the migration reader cannot interpret.
  */
 export function listCreatedNames(tokens: readonly Token[]): string[] {
-  const text = spell(tokens);
+  const text = normalizeTokens(tokens);
   return patterns.flatMap((pattern) => [...text.matchAll(pattern)].flatMap(([, created]) => created ?? []));
 }
 
 /** The table that PostgreSQL's SELECT INTO creates. */
 export function findSelectTarget(tokens: readonly Token[]): { name: string; isTemporary: boolean } | undefined {
   if (!/^(?:select|with)$/i.test(tokens[0]?.text ?? '')) return undefined;
-  const [, temporary, target] = selectInto.exec(spell(tokens)) ?? [];
+  const [, temporary, target] = selectInto.exec(normalizeTokens(tokens)) ?? [];
   return target === undefined ? undefined : { name: target, isTemporary: temporary !== undefined };
 }

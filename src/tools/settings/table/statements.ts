@@ -77,7 +77,7 @@ function scanToken(
   text: string,
   start: number,
   isMysql: boolean,
-  isInside: boolean,
+  isInCreateOrAlter: boolean,
 ): readonly [end: number, isSql: boolean] {
   simpleToken.lastIndex = start;
   const head = simpleToken.exec(text)?.[0] ?? '';
@@ -85,7 +85,8 @@ function scanToken(
   if (head === '--' || head.startsWith(isMysql ? '#' : '\\')) return [findAfter(text, '\n', end, text.length), false];
   if (head === '/*') {
     // MySQL runs version comments. mysqldump puts attributes and the partitioning of a table into them.
-    const pattern = isMysql && isInside ? /^M?!\d*/ : /^M?!\d* ?(?=PARTITION|ALTER TABLE|CREATE (?:UNIQUE )?INDEX)/i;
+    const pattern =
+      isMysql && isInCreateOrAlter ? /^M?!\d*/ : /^M?!\d* ?(?=PARTITION|ALTER TABLE|CREATE (?:UNIQUE )?INDEX)/i;
     const version = pattern.exec(text.slice(end, end + 30))?.[0];
     return [version === undefined ? findCommentEnd(text, end, !isMysql) : end + version.length, false];
   }
@@ -131,13 +132,13 @@ export function* splitStatements(text: string, start: Place, dialect: SqlDialect
       if (tokens.length > 0) yield tokens;
       [tokens, depth, blocks] = [[], 0, 0];
     } else {
-      const isInside = /^(?:create|alter)$/i.test(tokens[0]?.text ?? '');
-      const [last, isSql] = scanToken(text, at, dialect === 'mysql', isInside);
+      const isInCreateOrAlter = /^(?:create|alter)$/i.test(tokens[0]?.text ?? '');
+      const [last, isSql] = scanToken(text, at, dialect === 'mysql', isInCreateOrAlter);
       if (last < 0) throw fail('a quote or comment is not closed');
       const scanned = text.slice(at, last);
       // A name may contain a dollar sign, but with DELIMITER $$, the text END$$ is the word END and then the delimiter.
-      const isCut = delimiter.startsWith('$') && /^\w[\w$]*$/.test(scanned);
-      const token = (isCut ? scanned.split(delimiter)[0] : undefined) ?? scanned;
+      const mayEndWithDelimiter = delimiter.startsWith('$') && /^\w[\w$]*$/.test(scanned);
+      const token = (mayEndWithDelimiter ? scanned.split(delimiter)[0] : undefined) ?? scanned;
       const end = /^\\copy .* from stdin/i.test(token) ? findAfter(text, '\n\\.', at, text.length) : at + token.length;
       depth += Number(token === '(' || token === '[') - Number(token === ')' || token === ']');
       if (depth > maxNestingDepth) throw fail(`nests deeper than ${maxNestingDepth} levels`);
