@@ -1,3 +1,4 @@
+// Builds and prints the script of `ddl --short`: the minimum SQL for one consumer, in 40 lines if possible.
 import { InputError } from '../errors/input-error.ts';
 import { designOf, listSetup, type Plan, type TableSpec } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
@@ -35,7 +36,9 @@ function trimTable(plan: Plan, table: SqlTable): SqlTable {
 
 const isKeyTable = ({ role }: TableSpec): boolean => role === 'keys' || role === 'claims';
 
-/** Points to `--short` if that has the same table, and the design needs no other. */
+/**
+ * A note for the full script that suggests `--short`, if the design has one table and `--short` prints it unchanged.
+ */
 export function suggestShortScript(plan: Plan, [table, ...others]: readonly SqlTable[]): readonly string[] {
   if (table === undefined || others.length > 0 || !isKeyTable(table.spec) || table.context.cleanup !== 'delete')
     return [];
@@ -45,7 +48,7 @@ export function suggestShortScript(plan: Plan, [table, ...others]: readonly SqlT
   return [`If only one consumer uses the table${pause}, --short is enough.`];
 }
 
-/** The one table of the design. */
+/** Lays out the design's table of dedup keys or claims, with its cleanup schedule. Rejects any other design. */
 function layOutKeys(plan: Plan, sql: Dialect): KeyTable {
   const [spec] = listSpecs(plan, 'consumer');
   if (spec === undefined || !isKeyTable(spec)) return rejectDesign(plan);
@@ -53,7 +56,7 @@ function layOutKeys(plan: Plan, sql: Dialect): KeyTable {
   return spec.role === 'claims' ? scheduleClaims(plan, lean) : scheduleKeys(plan, lean);
 }
 
-/** The statements of the full script that a handler needs, by name and in the order of use, each with a short note. */
+/** Short notes by statement name. The keys select the statements to take from the full script, in order of use. */
 function listNotes(plan: Plan, sql: Dialect, keys: KeyTable): Readonly<Record<string, string>> {
   const invalid = [describeInvalidKey(sql, keys), ...describeKeyForms(sql, keys)].join(' ');
   const claim = (then: string): Record<string, string> => ({
@@ -93,7 +96,10 @@ function listHandlerStatements(plan: Plan, sql: Dialect, keys: KeyTable): readon
   );
 }
 
-/** The batch takes the place of the handler's transaction. Only the insert for one message is still needed. */
+/**
+ * Converts the handler's transaction for one message into one for a batch. The insert for one message is kept, to retry
+ * a failed batch one message at a time.
+ */
 function batchHandler(sql: Dialect, keys: KeyTable, size: number, handler: DdlPart): readonly DdlPart[] {
   const { lookup, insert } = sql.batchKeys(keys);
   const transaction = handler.application.flatMap((statement) => {
@@ -136,7 +142,7 @@ function buildCleanup(plan: Plan, sql: Dialect, keys: KeyTable): readonly Applic
   ]);
 }
 
-/** What the full script says at length or has in addition, in one sentence each. */
+/** One-sentence notes for the top of the script. They summarize what only the full script explains or contains. */
 function listRemarks(plan: Plan): readonly string[] {
   const { selected, recommendation } = plan;
   const required = [...selected.conditions, ...listSetup(plan.profile, designOf(selected))].flatMap(
@@ -205,7 +211,11 @@ function buildKeyTableScript(plan: Plan, sql: Dialect): Omit<DdlScript, 'design'
 
 const joinLines = (text: string): string => text.replaceAll(/(?<=\()\n *|\n(?=\))/g, '').replaceAll(/\n */g, ' ');
 
-/** How much of the layout gives way to the limit on lines. Each level includes the ones before it. */
+/**
+ * Levels of compaction for fitting the script into `mostLines`. Each level includes the ones before it. In order, they
+ * put each application statement on one line, join notes into one paragraph, remove blank lines, and put each setup
+ * statement, such as CREATE TABLE, on one line.
+ */
 const density = { roomy: 0, statementPerLine: 1, runningNotes: 2, noGaps: 3, tablePerLine: 4 } as const;
 
 function printAt(level: number, { title, notes, parts }: DdlScript): string {
@@ -243,7 +253,7 @@ function printAt(level: number, { title, notes, parts }: DdlScript): string {
   return joinBlocks(level >= density.noGaps ? [blocks.flat()] : blocks);
 }
 
-/** The script in the most generous layout that fits. */
+/** Prints the script at the lowest level of `density` that fits into `mostLines`, or at the highest if none does. */
 export function printShortScript(script: DdlScript): string {
   const fits = (level: number): boolean => printAt(level, script).trimEnd().split('\n').length <= mostLines;
   return printAt(Object.values(density).find(fits) ?? density.tablePerLine, script);

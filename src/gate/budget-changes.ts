@@ -1,11 +1,17 @@
 import type { BudgetChange } from '../model/index.ts';
 import type { Budget } from './budget.ts';
 
-/** What a budget limits, whatever the limit is. */
+/**
+ * Identifies the quantity that a budget limits, without the limit: `size < 1 GB` and `size < 2 GB` have one subject.
+ */
 const nameSubject = ({ rule, measured, expression }: Budget): string =>
   `${rule.kind}:${rule.kind === 'baseline' ? measured.text : (rule.bound?.subject ?? expression)}`.replaceAll(' ', '');
 
-/** The room that a budget leaves, as numbers that grow as it allows more. Only those of one scale are comparable. */
+/**
+ * Expresses how much a budget allows as `room`: numbers that are larger for a looser budget. For a limit on the change
+ * from the baseline, they are the allowed increase, the allowed decrease and the change that always passes. Two budgets
+ * are comparable only if they have the same `scale`, which is the kind of limit, such as relative or upper.
+ */
 function measureRoom({ rule }: Budget): { readonly scale: string; readonly room: readonly number[] } {
   if (rule.kind === 'baseline') {
     const { kind, direction, amount, floor = 0 } = rule.limit;
@@ -37,7 +43,10 @@ const sharesMetric = (base: Budget, head: Budget): boolean =>
   base.rule.kind === head.rule.kind &&
   [...base.figures.values()].some(({ id }) => [...head.figures.values()].some((other) => other.id === id));
 
-/** Budgets have no names, so the closest ones are paired first. */
+/**
+ * The tests that match an old budget with a new one, each with the kind of change that a match means. Budgets have no
+ * names to match by, so the tests run from the closest match to the loosest.
+ */
 const pairings: readonly (readonly [BudgetChange['kind'] | 'same', (base: Budget, head: Budget) => boolean])[] = [
   ['same', (base, head) => isEquivalent(base, head) && base.message === head.message],
   ['reworded', isEquivalent],

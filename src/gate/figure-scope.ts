@@ -1,4 +1,4 @@
-// What the figures of a budget count, over which period, and what they leave out.
+// Writes the notes that tell the user what a metric in a budget counts, over which period, and what it leaves out.
 import {
   designOf,
   type HeadlineId,
@@ -20,7 +20,10 @@ const isSize = (id: string): boolean => ['size', 'provision.dataBytes', 'provisi
 /** The prices that include the storage. */
 const isPrice = (id: string): boolean => /^cost(?:\.(?:storage|monthly|total|usage\w+))?$/.test(id);
 
-/** Whether a figure is the size or the price of keys in the user's own rows. Only a unique key has a price. */
+/**
+ * Whether a metric is the size or the cost of dedup keys that are stored in the application's own rows instead of a
+ * separate table. The cost is estimated only if the design uses a unique index, and not if it uses an upsert.
+ */
 export function measuresOwnKeys({ profile, assessment }: Plan, id: string): boolean {
   const design = designOf(assessment);
   return keepsKeysInOwnRows(profile, design) && (isSize(id) || (isPrice(id) && design.hasUniqueRow === true));
@@ -35,7 +38,10 @@ function describeOwnKeys(plan: Plan, id: string): string {
     : `In this plan, ${id} counts ${keys}, but not the rest of your rows`;
 }
 
-/** The figure of the outbox that corresponds to one of the consumer. Its load and its price have no metric. */
+/**
+ * The outbox's headline figure that corresponds to the consumer's metric `id`. Undefined for database load and cost,
+ * which have no outbox metric.
+ */
 function findCounterpart(id: string): HeadlineId | undefined {
   if (id === 'rows') return id;
   if (id === 'writes' || id === 'provision.writesPerSecond') return 'writes';
@@ -57,12 +63,12 @@ function describeOutbox(plan: Plan, id: string, counted: readonly string[]): str
   return isLimited ? undefined : `${omission}; to limit it, use ${figure.metrics.join(' + ')} (${value})`;
 }
 
-/** Duplicates are counted before any design removes them. */
+/** Whether a metric depends on the selected design. `duplicates` does not, because it is counted before dedup. */
 export const dependsOnDesign = (id: string): boolean => isOfSelectedDesign(id) && id !== 'duplicates';
 
 /**
- * Says what a figure covers, where its name alone would promise more.
- * @param counted the figures of all budgets of the plan
+ * Sentences that say what a metric covers, if its name alone would suggest more.
+ * @param counted the ids of the metrics that any budget of the plan uses
  */
 export function describeScope(plan: Plan, id: string, counted: readonly string[]): readonly string[] {
   const basis = isHeadlineId(id) ? readResults(plan)[id]?.basis : undefined;

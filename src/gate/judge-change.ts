@@ -10,14 +10,18 @@ import {
 import type { Profile } from '../model/inputs.ts';
 import { compareProtection } from './regressions.ts';
 
+/** The results of the changed plan that a comparison with the baseline can alter. */
 interface Version<Found> {
   readonly findings: readonly Found[];
+  /** The entries of the profile's `accept` list, each with the finding that it excuses, if any. */
   readonly accepted?: readonly Acceptance<Found>[];
+  /** How well the design protects the effect: its guarantee, its risks and the delays that it does not cover. */
   readonly protection?: Protection;
 }
 
 /**
- * The findings of a plan with its regressions first, and its protection under the impact and the delays of the baseline.
+ * Compares a changed plan with its baseline, and puts the regressions before the plan's own findings. The returned
+ * `protection` is assessed with the baseline's impact and delays, so that editing those inputs excuses nothing.
  * An entry under `accept` excuses only the change that adds it; otherwise it would excuse every later regression too.
  */
 export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): Version<Found | Finding> {
@@ -40,9 +44,11 @@ export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): V
   return { findings: [...open, ...findings], ...(all.length > 0 && { accepted: all }), protection };
 }
 
+/** The advice for a regression whose `accept` entry was added by an earlier change, and so no longer excuses it. */
 export const spentAdvice =
   'The entry under accept is already in the baseline, so it does not apply to this change. If the change is intended, give a new reason.';
 
+/** Whether the profile's `accept` list has an entry with this rule and this reason. */
 export const isListed = ({ rule, reason }: SnapshotAcceptance, profile: Profile): boolean =>
   listAcceptEntries(profile).some((entry) => entry.rule === rule && entry.reason === reason);
 

@@ -1,3 +1,5 @@
+// Applies the `library` input, which names an inbox or outbox library: adds the library's defaults and table layout to
+// a profile. A layer holds the input values of one source, such as the flags, a file or a preset.
 import type { Fault } from '../errors/input-error.ts';
 import { findEngine, listDesignsNamed, showsCleanup } from '../model/index.ts';
 import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
@@ -27,6 +29,7 @@ function selectLibrary(said: Layer): Library | undefined {
   return isBuilt && said.get('effect.kind')?.value !== 'none' ? library : undefined;
 }
 
+/** The known library whose table matches the inbox or outbox table that the profile declares, if any. */
 function recognize(said: Layer, section: TableSection): Library | undefined {
   const columns = said.get(`${section}.table.columns`);
   const names = listRecords(columns?.value).map(({ name = '' }) => name);
@@ -35,14 +38,17 @@ function recognize(said: Layer, section: TableSection): Library | undefined {
 
 const nameTable = (origin: Origin | undefined): string => (origin?.kind === 'setting' ? origin.setting : '');
 
-/** The inputs in which a preset describes a table and a handler of its own. */
+/** Matches the inputs with which a preset describes its own table and handler. A library replaces those. */
 const ofOwnTable: Readonly<Record<TableSection, RegExp>> = {
   inbox:
     /^(?:design|inbox\.(?:store|window|row|key|columns|indexes|table|retention|shortWindow|claim|messagesPer|unique)|practices\.(?:reliesOn|marker|uniqueness|expiry|fence))/,
   outbox: /^(?:design|outbox\.(?:store|row|key|columns|indexes|table|retention|mark|payload))/,
 };
 
-/** The layers without what a library replaces: the table of a preset, and its own log if that was read as an inbox. */
+/**
+ * Removes from the layers what a library replaces: a preset's table inputs, and a preset's values for which the library
+ * has defaults. If the library's outbox or message log table was read as an inbox, those inbox inputs are removed too.
+ */
 export function withoutReplaced(layers: readonly Layer[]): readonly Layer[] {
   if (!layers.some((layer) => layer.has('library'))) return layers;
   const said = merge(layers);
@@ -57,7 +63,10 @@ export function withoutReplaced(layers: readonly Layer[]): readonly Layer[] {
   return layers.map((layer) => filterLayer(layer, (statement) => !isReplaced(statement)));
 }
 
-/** A default that says what a library lacks gives way to inputs that show that the user has added it. */
+/**
+ * Some defaults say that a library lacks a feature, such as cleanup. Each key is such a default, which is dropped if
+ * the user sets an input that matches the pattern, because that shows that the user has added the feature.
+ */
 const addedBy: Readonly<Record<string, RegExp>> = {
   'practices.expiry': /^inbox\.(?:window|retention\.(?:kind|interval|batch))/,
   'outbox.retention.kind': /^outbox\.rowRetention/,
@@ -67,7 +76,7 @@ const addedBy: Readonly<Record<string, RegExp>> = {
 function listValues(library: Library, said: Layer): Readonly<Record<string, string>> {
   const { section, table, defaults, defaultsOn } = library;
   const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findEngine(said.get(path)?.value));
-  // A handler that writes to a cache still has the table in a database.
+  // If the effect's system has no transactions, as with a cache, the library's table is still in a database.
   const store =
     own?.id ?? (effect?.transactions === false ? undefined : findOwnStore(said.get('effect.system'))) ?? library.store;
   const typed = [...filterLayer(said, ({ origin }) => origin.kind !== 'preset').keys()];
@@ -75,7 +84,7 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
     Number(said.get(`inbox.measured.${name}`)?.value),
   );
   if (showsCleanup(deleted, rows)) typed.push('inbox.retention.kind');
-  // The row retention of a library is part of its cleanup.
+  // A library's row retention is enforced by its cleanup, so that default is dropped if keys never expire.
   const isUncleaned = said.get('practices.expiry')?.value === 'none';
   const kept = Object.entries(defaults).filter(
     ([path]) => !typed.some((each) => addedBy[path]?.test(each)) && !(isUncleaned && path === 'inbox.rowRetention'),
@@ -85,7 +94,7 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
     [`${section}.store`]: store,
     ...Object.fromEntries(kept),
     ...defaultsOn?.[store],
-    // The model adds the widths, as it does to a table that was read.
+    // Only names and types are set. The planner assumes the column widths, as for a table read from a schema file.
     ...(table &&
       !said.has(`${section}.table.columns`) && {
         [`${section}.table.columns`]: JSON.stringify(table.columns.map(({ name, type }) => ({ name, type }))),
@@ -119,7 +128,7 @@ function rejectUnknown(statement: Statement): Fault {
   };
 }
 
-/** For a library that is given as the source or the database. */
+/** The error for a library's name that was given as the source system or the database. Undefined for other names. */
 export function describeMisplacedLibrary(statement: Statement): Fault | undefined {
   const library = findLibrary(statement.written);
   const example = `${statement.origin.kind === 'flag' ? '--library' : 'library:'} ${library?.id}`;
@@ -139,6 +148,7 @@ export function describeMisplacedLibrary(statement: Statement): Fault | undefine
 interface LibraryDefaults {
   readonly layer: Layer;
   readonly faults: readonly Fault[];
+  /** The catalogue entries of the library in use or, if none is named, of one whose table matches the profile's. */
   readonly records: Pick<Profile, 'library' | 'likelyLibrary'>;
 }
 

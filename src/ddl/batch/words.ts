@@ -2,15 +2,16 @@ import type { Plan } from '../../model/index.ts';
 import { listSpecs } from '../design.ts';
 import { describeBatchSize, onePartitionNote, readBatchSize, retrySinglyNote } from './size.ts';
 
-/** What a batch writes in addition to its effects. */
+/** The size of a batch, and whether it writes dedup keys and stored offsets in addition to its effects. */
 export interface BatchWrites {
   readonly size: number;
+  /** The text about the batch size that opens the instructions. */
   readonly sizeNote: string;
   readonly hasKeys: boolean;
   readonly hasOffsets: boolean;
 }
 
-/** The words for the plan's batch, or none if it has no batch. */
+/** Builds the instructions for processing messages in batches by calling `describe`. Empty if the plan has no batch. */
 export function describeBatch(plan: Plan, describe: (writes: BatchWrites) => readonly string[]): readonly string[] {
   const size = readBatchSize(plan);
   if (size === undefined) return [];

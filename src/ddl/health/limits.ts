@@ -1,4 +1,5 @@
-// The values at which production has left the plan. The summary and the alert rules print the same ones.
+// Alert limits: the values beyond which a running service no longer matches its plan. The summary and the alert rules
+// both take their limits from here.
 import {
   cleanupOf,
   countShards,
@@ -22,15 +23,17 @@ const readHeadroom = ({ profile }: Plan): number =>
 export const countDatabases = ({ profile }: Plan, { role }: TableSpec): number =>
   role === 'outbox' && !publishesOnly(profile) ? 1 : countShards(profile);
 
-/** Half of the outage that the plan allows for. */
+/** Half of the outage that the plan allows for, in seconds. Undefined if the plan allows for none. */
 export function limitOutage({ profile }: Plan): number | undefined {
   const outage = quantity(profile, 'horizons.outage') ?? 0;
   return outage > 0 ? Math.ceil(outage / 2) : undefined;
 }
 
 /**
- * Seconds for which a backup may delay a drop. It can be scheduled between two daily drops, but not between hourly
- * ones. Meanwhile the table takes a quarter of its headroom, and a stopped job is still reported within a day.
+ * Seconds for which a backup may delay dropping an expired partition before an alert fires. A backup can be scheduled
+ * between two daily drops, but not between hourly ones. The delay is capped so that the table uses at most a quarter of
+ * its headroom, and so that a stopped cleanup job is still reported within a day.
+ * @param lengthSeconds the time span of one partition
  */
 export const limitDropDelay = (plan: Plan, windowSeconds: number, lengthSeconds: number): number =>
   Math.min(dayInSeconds - lengthSeconds, Math.round((windowSeconds * readHeadroom(plan)) / 4));
@@ -39,7 +42,10 @@ const assumedLagSeconds = 900;
 /** Consumers report their progress as seldom as once per minute. */
 const leastLagSeconds = 120;
 
-/** Seconds. Only stored offsets with a dedup table record the progress of consumers. */
+/**
+ * The consumer lag, in seconds, above which an alert fires. Undefined unless the design has both stored offsets and a
+ * dedup table, because only then does the database record how far consumers have read.
+ */
 export function limitLag(plan: Plan): number | undefined {
   const roles = listSpecs(plan).map(({ role }) => role);
   if (!roles.includes('offsets') || !roles.includes('dedup-table')) return undefined;
@@ -49,13 +55,16 @@ export function limitLag(plan: Plan): number | undefined {
 /** Below this, the size depends on pages and vacuum more than on rows, and it threatens no disk. */
 const leastBytes = 1e8;
 
-/** The printed SQL keeps published events in a way that the plan did not size. */
+/** Whether the outbox SQL that `ddl` prints retains published events in a way that the plan's size does not cover. */
 const isUnsized = ({ profile }: Plan, spec: TableSpec): boolean =>
   spec.role === 'outbox' &&
   markedBy(profile) !== 'delete' &&
   (!profile.inputs.has('outbox.rowRetention') || cleanupOf(profile, spec) === 'drop-partitions');
 
-/** Bytes per database: the size that the disk is planned for, with half of the headroom. */
+/**
+ * The size limit of a table, in bytes per database: the data size that the disk is planned for, plus half of the
+ * headroom.
+ */
 export function limitSize(plan: Plan, spec: TableSpec): number | undefined {
   const [most, factor = 1] = ['weekdayBytes', 'spaceFactor'].map((name) => readMetric(plan, spec, name));
   if (spec.role === 'offsets' || most === undefined || !Number.isFinite(most) || isUnsized(plan, spec))
@@ -64,14 +73,18 @@ export function limitSize(plan: Plan, spec: TableSpec): number | undefined {
   return round(Math.max(leastBytes, bytes / countDatabases(plan, spec)));
 }
 
-/** With fewer than 10,000 messages per day, chance alone moves the daily mean. */
+/** Rates below 10,000 messages per day get no limit, because chance alone moves their daily mean. */
 const leastRate = 10_000 / 86_400;
 
 /** A planned rate per second with its headroom. */
 export const limitRate = (plan: Plan, planned: number): number | undefined =>
   planned < leastRate ? undefined : round(planned * (1 + readHeadroom(plan)));
 
-/** Seconds: twice the longest usual wait for a polling relay. A connector leaves no mark in the table. */
+/**
+ * The age limit of an unpublished outbox row, in seconds: twice the longest usual wait for a polling relay. Undefined
+ * if published rows are not marked, as with a change data capture connector, because the table then does not show which
+ * rows are waiting.
+ */
 export function limitOutboxAge(plan: Plan): number | undefined {
   const { profile } = plan;
   if (listSpecs(plan, 'producer').length === 0 || markedBy(profile) === undefined) return undefined;

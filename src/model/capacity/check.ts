@@ -5,50 +5,62 @@ import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import type { Change, CheckOutcome, Choice } from '../results/plan.ts';
 import type { TableSpec } from '../tables/table.ts';
 
+/** The ids of one or more metrics or inputs. */
 export type Terms = readonly [string, ...string[]];
 
 type Measure = (context: DesignContext) => number;
 
-/** A need compared with a capacity. The finding, `feasible`, the rejection, the threshold and the remedy all come from it. */
+/**
+ * Compares what a design needs with an available capacity. One check supplies the finding, the plan's `feasible` flag,
+ * the reason for rejecting the design, the threshold and the suggested fixes.
+ * A template is a text in which `{id}` stands for the value of a metric or input.
+ */
 export interface Check {
-  /** The rule that reports it. */
+  /** The rule that reports an exceeded capacity. */
   readonly rule: RuleId;
-  /** The metrics that add up to the need, which is unknown without the first, or a function that computes it. */
+  /**
+   * The metrics that add up to the need, or a function that computes it. If the first metric is absent, the need is
+   * unknown. Any other absent metric counts as 0.
+   */
   readonly needed: Terms | Measure;
-  /** The metrics and inputs of a computed need, if they are few. That speeds up the search for a threshold. */
+  /**
+   * The metrics and inputs that a `needed` function reads, if they are few. Listing them speeds up the search for a
+   * threshold.
+   */
   readonly reads?: Terms;
   /** The metric or input with the capacity, or a fixed limit, in the same unit. */
   readonly available: string | number;
   /** Running exactly at capacity fails too, because a backlog never drains. */
   readonly needsHeadroom?: true;
-  /** Exceeding it slows a design down or repeats a few messages, but leaves it feasible. */
+  /** Exceeding the capacity slows the design down or repeats a few messages, but leaves the design feasible. */
   readonly isAdvisory?: true | ((context: DesignContext) => boolean);
-  /** The rules that report its further consequences. */
+  /** The rules that report further consequences of exceeding the capacity. */
   readonly related?: readonly RuleId[] | undefined;
-  /** The rule of a weaker check, which need not be reported as well. */
+  /** The rule of a weaker check, whose finding is omitted if this check fails. */
   readonly implies?: RuleId;
+  /** The table that the check is about, if any. */
   readonly table?: TableSpec;
   /** A template: a clause that states the problem. */
   readonly problem: (context: DesignContext) => string;
-  /** The same without the peak, for a text that has given it already. */
+  /** `problem` without its opening clause about the peak rate, for a message that has already given that rate. */
   readonly briefProblem?: string;
-  /** The input with the capacity, and a template for "Safe if" while it is not set. */
+  /** For an unknown capacity: the input that would state it, and a template for the summary's "Safe if" list. */
   readonly ifUnknown?: { readonly input: InputPath; readonly limit: string };
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
-  /** The inputs that take their place if the library of the profile has settings for them. */
+  /** Inputs to suggest instead of `raisedBy`, if the profile's inbox or outbox library has settings for them. */
   readonly raisedInLibrary?: readonly QuantityPath[];
-  /** The choices that may remove the limit. */
+  /** Values of choice or boolean inputs that may make the check pass. Each is tested before it is suggested. */
   readonly switches?: readonly (Omit<Choice, 'limit'> & { readonly input: InputPath })[];
-  /** A change that is computed instead of searched for, such as a larger machine. It takes the place of shards. */
+  /** Computes a fix directly, such as a larger machine. If that fix works, more shards are not suggested. */
   readonly resize?: (context: DesignContext) => Omit<Change, 'limit'> | undefined;
-  /** A remedy must also bring this to 1 or less. */
+  /** A further ratio that a fix must bring to 1 or less, such as utilization divided by target utilization. */
   readonly goal?: Measure;
-  /** The inputs to find a threshold for, and a template for each side of it. */
+  /** The inputs to find a threshold for, with templates for when the finding appears and for when it clears. */
   readonly threshold?: { readonly inputs: readonly QuantityPath[]; readonly appears: string; readonly clears: string };
 }
 
-/** The metrics of the need. One that is computed has none. */
+/** The metrics that add up to the need. Empty if a function computes the need. */
 export const listNeeded = ({ needed }: Check): readonly string[] => (typeof needed === 'function' ? [] : needed);
 
 function readNeed(context: DesignContext, { needed }: Check): number {

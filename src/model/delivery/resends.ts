@@ -3,7 +3,10 @@ import { choice, type DerivedInput, type Profile, quantity } from '../inputs/pro
 import type { NamedSystem } from '../inputs/system.ts';
 import { outboxPaths, usesOutbox } from './relay.ts';
 
-/** The producer or broker that lacks an idempotent producer. A consumer library says nothing about that. */
+/**
+ * The named producer client or broker that has no idempotent producer, if any. A consumer library is skipped, because
+ * it takes no part in publishing.
+ */
 export function findSystemWithoutIdempotence({ systems = {} }: Profile): NamedSystem | undefined {
   const publishing = [systems.producer, systems.source].filter((system) => system?.hops.hop1 !== 'not-applicable');
   return publishing.find(
@@ -15,12 +18,13 @@ export function findSystemWithoutIdempotence({ systems = {} }: Profile): NamedSy
 export const lacksIdempotentProducer = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' && findSystemWithoutIdempotence(profile) !== undefined;
 
-/** The input that rules out upstream resends, as a clause. */
+/** If an input rules out upstream resends, a clause that says so, such as "producer.upstreamShare is 0%". */
 export function resendsNothing(profile: Profile): string | undefined {
   if (quantity(profile, 'producer.upstreamShare') === 0) return 'producer.upstreamShare is 0%';
   return quantity(profile, 'producer.upstreamHorizon') === 0 ? 'producer.upstreamHorizon is none' : undefined;
 }
 
+/** Whether any message can be published twice, so that the dedup table must check every message. */
 const checksAll = (profile: Profile): boolean => lacksIdempotentProducer(profile) || usesOutbox(profile);
 
 /** Whether the dedup table's window covers resends whose delay the profile does not state. */

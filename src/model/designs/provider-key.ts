@@ -1,3 +1,4 @@
+// The designs that send an idempotency key to an external API (the provider), and those that reconcile duplicates.
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice, flag, type Profile } from '../inputs/profile.ts';
 import { findQuotedFact } from '../inputs/system.ts';
@@ -43,8 +44,9 @@ const providerHasKeys = ({ profile }: DesignContext): Condition => ({
 const retentionInput = 'effect.idempotencyKeyWindow';
 
 /**
- * Whether neither a provider's record nor the user gives one retention for its keys, which then counts as too short.
- * Nothing is known against a provider without a record, so there the retention is an open condition.
+ * Whether the profile names a known provider, but neither its entry in the system catalogue nor the user gives a single
+ * key retention. The retention then counts as too short. For a provider that is not in the catalogue, a missing
+ * retention only leaves the condition unverified.
  */
 export const lacksKeyRetention = (profile: Profile): boolean =>
   !profile.inputs.has(retentionInput) && namesProvider(profile);
@@ -53,6 +55,7 @@ export const lacksKeyRetention = (profile: Profile): boolean =>
 export const describeKeyPeriods = ({ systems }: Profile): string =>
   findQuotedFact(systems?.effect, 'key-retention')?.text ?? 'Many providers keep a key for only 24 h.';
 
+/** If the retention is not set: the input to ask for, and the sentence for the summary's "Safe if" list. */
 function leaveRetentionOpen({ profile, value }: DesignContext): Pick<Condition, 'input' | 'limit'> {
   if (profile.inputs.has(retentionInput)) return {};
   const time =
@@ -217,7 +220,7 @@ export const reconcileProviderKey: Design = {
   crossings: (context) => [...providerCrossings(context), ...transactionCrossings],
 };
 
-/** Where the provider's keys expire before the last duplicate can arrive. */
+/** The thresholds to search for: input values at which the longest duplicate delay exceeds the provider's retention. */
 function providerCrossings(context: DesignContext): readonly Crossing[] {
   const smaller = 'effect.idempotencyKeyWindow';
   return ([smaller, ...longestHorizons(context)] as const).map((input) => ({

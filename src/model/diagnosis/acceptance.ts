@@ -7,9 +7,12 @@ import { listRecords } from '../schema/declared-table.ts';
 export const listAcceptEntries = (profile: Profile): readonly Pick<Acceptance, 'rule' | 'reason'>[] =>
   listRecords(profile.inputs.get('accept')?.value).map(({ rule = '', reason = '' }) => ({ rule, reason }));
 
-/** Moves the accepted findings out of the list that counts and `--fail-on` read. */
+/**
+ * Moves the findings that the profile lists under `accept` from `findings` to `accepted`, so that they are not counted
+ * and do not trigger `--fail-on`.
+ */
 export function acceptFindings(profile: Profile, all: readonly Finding[]): Pick<Plan, 'findings' | 'accepted'> {
-  // Without a baseline, nothing can be said about an entry for one of its rules.
+  // Entries for rules that compare a plan with a baseline are skipped, because there is no baseline here.
   const entries = listAcceptEntries(profile).filter(({ rule }) => !isBaselineRule(rule));
   if (entries.length === 0) return { findings: all };
   return {

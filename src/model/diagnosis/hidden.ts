@@ -1,4 +1,5 @@
-// A stated value overrides the configuration files. This finds out whether it hides a problem of the deployed service.
+// A value that the user states overrides, or hides, the one read from the service's configuration files. This module
+// reports the problems that the deployed service has with the hidden value, and that the plan would otherwise miss.
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { pinWindows } from '../evaluation/pinned-windows.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
@@ -12,11 +13,15 @@ import { lateDuplicateRules } from '../verdict/delays.ts';
 import { listAcceptEntries } from './acceptance.ts';
 import { diagnose } from './diagnosis.ts';
 
-/** Code often sets what the file of a client omits, but the definition of a queue or topic is complete. */
+/**
+ * Whether a value from a configuration file can be taken as the deployed one. The default of an omitted client setting
+ * cannot, because code often sets it. The default of a queue or topic (`source.*`) can, because its definition is
+ * complete.
+ */
 const isDeployed = ({ path, origin }: ResolvedInput): boolean =>
   origin.kind === 'setting' && (origin.isDefault !== true || path.startsWith('source.'));
 
-/** The settings that differ from the stated values. */
+/** The deployed settings that the user has overridden with a different value. */
 const listHidden = ({ inputs }: Profile): readonly ResolvedInput[] =>
   [...inputs.values()].flatMap(({ value, hides }) =>
     hides && isDeployed(hides) && JSON.stringify(hides.value) !== JSON.stringify(value) ? hides : [],
@@ -26,7 +31,10 @@ const isHarm = (finding: Finding): boolean =>
   finding.level === 'failure' ||
   (finding.level === 'warning' && (findRisk(finding.rule) !== undefined || isOfRule(finding, ...lateDuplicateRules)));
 
-/** The problems that the same design and windows have only with these settings. */
+/**
+ * The failures and harmful warnings that appear only when `settings` replace the stated values. The design and the
+ * dedup windows stay as planned, and rules listed under `accept` are left out.
+ */
 export function listHiddenProblems(
   stated: Profile,
   choice: DesignChoice,

@@ -1,3 +1,6 @@
+// Finds the stated inputs that have no effect on a plan, and explains why. Each input is probed: the plan is evaluated
+// again with other values of the input, and the metrics and aspects are compared. An aspect is a result other than a
+// metric, such as the recommended design or the finding of one rule.
 import { findStatedNode } from '../cost/headline.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { listTables } from '../designs/design.ts';
@@ -27,12 +30,17 @@ import { createMetricTest } from './shown-metrics.ts';
 
 /** The plan whose inputs are examined. */
 interface Base extends Result {
+  /** Each aspect, with the inputs that it reads. */
   readonly readers: () => readonly Reader[];
   readonly choice: DesignChoice;
+  /** Whether any of the metrics describes the workload or a design that the output shows. */
   readonly isShown: (metrics: readonly string[]) => boolean;
 }
 
-/** The inputs that formulas read together with this one. A metric that is absent stands for what it reads. */
+/**
+ * Groups of inputs that a formula reads together with `path`. A metric without a value is replaced by the names that it
+ * reads, because one of those may be the missing input.
+ */
 function listFormulaNeighbours(
   { evaluation: { figures, read } }: Result,
   path: string,
@@ -57,7 +65,10 @@ const mostCandidates = 16;
 
 const sectionOf = (path: string): string => path.slice(0, path.indexOf('.'));
 
-/** The fewest unset inputs with which this one would be used, or else the input that is used in its place. */
+/**
+ * Explains an unused input by the fewest unset inputs that would make it matter, or else by an input that overrides it.
+ * @param groups lists of inputs that are read together with `input`, and are the candidates to try
+ */
 function findCompanions(
   base: Result,
   input: string,
@@ -98,7 +109,10 @@ const describeLack = (input: string, lacks: readonly string[]): UnusedInput => (
   lacks,
 });
 
-/** Each opens its section, and has no value that could be tried. */
+/**
+ * Inputs without which their siblings are ignored, as `cost.*` is without `cost.service`. They are listed here because
+ * probing cannot make up a value for them.
+ */
 const sectionHeads = ['cost.service', 'inbox.table.columns', 'outbox.table.columns'];
 
 const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[] =>
@@ -106,7 +120,10 @@ const listMissingHeads = ({ inputs }: Profile, input: string): readonly string[]
     (head) => input.startsWith(head.replace(/\w+$/, '')) && !input.endsWith('.table.name') && !inputs.has(head),
   );
 
-/** The rate still enters a count of retries, but no count of duplicates. */
+/**
+ * Whether `path` is the retry rate of a producer whose retries cause no duplicates. It counts as unused, although it
+ * still changes the number of retries.
+ */
 const isRemovedRetryRate = ({ evaluation }: Base, path: string): boolean =>
   path === 'producer.retryRate' && evaluation.read('producer.removesRetries') === 1;
 
@@ -143,7 +160,10 @@ function explain(base: Base, input: string): UnusedInput {
   );
 }
 
-/** The loader, the gates, sampling and the projection of growth read these. */
+/**
+ * Inputs that always count as used, because the profile loader, the CI checks, sampling or the growth projection reads
+ * them.
+ */
 const readByAll =
   /\.(?:system|store|table\.name)$|^(?:cost\.(?:service|prices)|inbox\.measured\.retention|budgets|accept|ties|workload\.growth)$/;
 
@@ -154,9 +174,10 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (path === 'consumer.framework')
     return readOptionalChoice(profile, path) === 'lambda' || readOptionalChoice(profile, 'source.kind') !== 'log';
   if (path === 'inbox.window') return hasOneWindow(profile);
-  // A cache node decides which price leads.
+  // If this input names a cache node, it decides which cost metric is the headline figure.
   if (path === 'cost.existing.instance') return findStatedNode(profile) !== undefined;
-  // The printed code answers a sender that pushes, and has a delete job with its vacuum settings.
+  // The code that `ddl` prints depends on `source.pushes`, which decides how a handler replies. If cleanup deletes
+  // rows, that code also uses the batch, interval and vacuum inputs below.
   if (path === 'source.pushes') return true;
   const [, section] = /^(\w+)\.retention\.(?:batch|batchesPerRun|interval|vacuum\w+)$/.exec(path) ?? [];
   if (section === undefined) return false;
@@ -166,7 +187,10 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   );
 }
 
-/** An aspect can depend on an input that it reads, or on any that changes a metric. */
+/**
+ * Whether probing an input changes a shown metric or an aspect. If no metric changes at all, only the aspects that may
+ * read the input are compared.
+ */
 const matters = (base: Base, path: string): boolean =>
   changes(
     base,

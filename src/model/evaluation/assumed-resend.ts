@@ -1,3 +1,5 @@
+// Finds how long a design retains its dedup keys, and whether that covers the resend delay that the planner assumes
+// when the profile states none.
 import { delays } from '../delivery/delays.ts';
 import { hasUnknownResends } from '../delivery/unknown-delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
@@ -11,13 +13,16 @@ import type { UncoveredDelay } from '../results/protection.ts';
 import { readerOf } from './input-values.ts';
 import { inboxWindowLimit } from './horizons.ts';
 
-/** How long keys last, and the input that ends them. */
+/** How long dedup keys are retained, and the path of the input that sets this limit. */
 interface KeyLimit {
   readonly input: string;
   readonly seconds: number;
 }
 
-/** A provider's key and the stored results each detect a resend, so the longest window counts. */
+/**
+ * The longest of the design's windows that detect a resend, as a list of at most one. If the design has both a
+ * provider's idempotency key and stored call results, either is enough, so the longer window counts.
+ */
 function listWindow(context: DesignContext, { passes }: Design): readonly KeyLimit[] {
   const inputs: Readonly<Record<string, string | undefined>> = {
     'window.effective': inboxWindowLimit(readerOf(context))?.limitedBy,
@@ -30,7 +35,12 @@ function listWindow(context: DesignContext, { passes }: Design): readonly KeyLim
     .slice(0, 1);
 }
 
-/** What first ends the keys of a design. The window of a dedup table next to offsets has its own check. */
+/**
+ * The shortest limit on how long a design recognizes a key. Undefined if the design does not deduplicate by key. The
+ * window of a dedup table that is used with stored offsets is left out, because it has its own check.
+ * @param isResend whether the duplicate is a resend. The window of a warehouse MERGE limits only resends, because other
+ * duplicates keep their event time.
+ */
 export function findKeyLimit(context: DesignContext, design: Design, isResend = true): KeyLimit | undefined {
   const { profile } = context;
   const isInRows = keepsKeysInOwnRows(profile, design);
@@ -42,7 +52,7 @@ export function findKeyLimit(context: DesignContext, design: Design, isResend = 
   return [...lifetimes, ...listWindow(context, design)].toSorted((one, other) => one.seconds - other.seconds)[0];
 }
 
-/** A resend after the assumed delay, if a stated limit ends the keys before it. */
+/** Describes the missed resend if the resend delay is only assumed, and a stated limit expires the keys sooner. */
 export function findAssumedResend(
   context: DesignContext,
   design: Design,
@@ -50,7 +60,7 @@ export function findAssumedResend(
   const { profile } = context;
   if (!hasUnknownResends(profile) || toleratesDuplicates(profile)) return undefined;
   const [limit, delay] = [findKeyLimit(context, design), constants.assumedResendDelay.value];
-  // A set that is cleared as a whole has no window at all, which another rule reports.
+  // A limit of 0 means that all keys are cleared at once. Another rule reports that, so it is skipped here.
   if (limit === undefined || limit.seconds === 0 || limit.seconds >= delay || !isStated(profile, limit.input))
     return undefined;
   const { id, label, cause } = delays.upstream;

@@ -8,10 +8,16 @@ import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
 import { chooseSheet } from './selected-sheet.ts';
 
-/** A decision takes far longer than the formulas, and frequencies need fewer samples than percentiles. */
+/**
+ * Only this many samples get a recommendation and findings. Those take far longer to compute than the metrics, and
+ * their frequencies need fewer samples than the percentiles of a metric do.
+ */
 const mostJudged = 10_000;
 
-/** Monte Carlo sampling of the range inputs; undefined if there are none. Tied inputs share a draw. */
+/**
+ * Monte Carlo sampling of the inputs that are stated as ranges; undefined if there are none. The inputs of one `Draw`
+ * share a random number in each sample, which is how the profile's `ties` input correlates them.
+ */
 export function sampleProfile(
   profile: Profile,
   { samples, seed }: Sampling,
@@ -103,7 +109,10 @@ export function sampleFigures(
   return samples;
 }
 
-/** The same seed gives the same sequence, whatever its length. */
+/**
+ * Sets the inputs of `variation` for each sample in turn, and calls `read`. For a given seed, the first samples are the
+ * same however many are requested.
+ */
 function eachSample(
   variation: Variation,
   draws: readonly Draw[],
@@ -119,6 +128,7 @@ function eachSample(
   }
 }
 
+/** Sets the inputs for one sample. `uniforms` has one random number between 0 and 1 for each draw. */
 export function setDraws(variation: Variation, draws: readonly Draw[], uniforms: Float64Array): void {
   let place = 0;
   for (let index = 0; index < uniforms.length; index++) {
@@ -143,6 +153,7 @@ function designShares(counts: ReadonlyMap<string, Counted<ScenarioDesign>>, of: 
     .map(({ value, count: times }) => ({ ...value, share: times / of }));
 }
 
+/** The fraction of samples that has each finding. Findings that occur in every sample are left out. */
 function findingShares(counts: ReadonlyMap<string, Counted<ScenarioFinding>>, of: number): FindingShare[] {
   return [...counts.values()]
     .filter(({ count: times }) => times < of)

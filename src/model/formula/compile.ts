@@ -1,3 +1,6 @@
+// Compiles metric declarations into a sheet: a set of formulas that is evaluated in dependency order, like a
+// spreadsheet. A declaration that several database tables share has a `scope`, which maps a generic name such as
+// `table.rows` to the metric id of one table.
 import { formulas } from '../../generated/formulas.ts';
 import type { FigureDeclaration, ScopedDeclaration } from './figure.ts';
 import type { Formula } from './formula.ts';
@@ -32,9 +35,11 @@ export interface Sheet {
   ) => Evaluate;
 }
 
-/** A formula linked to its slots. The metrics take the first slots, in order, and the inputs follow. */
+/** A formula linked to slots, which are indexes into one array of values: first the metrics, then the inputs. */
 interface Step extends Pick<Formula, 'compute' | 'isAbsent'> {
+  /** The slot that receives the result. */
   readonly slot: number;
+  /** The slot of each name that the formula reads. */
   readonly at: readonly number[];
 }
 
@@ -58,7 +63,7 @@ export function hashShape(shape: string): string {
   return (hash >>> 0).toString(36);
 }
 
-/** Every table and sheet asks for the same expressions again. */
+/** Caches formulas by expression, because many tables and sheets use the same expressions. */
 const found = new Map<string, Formula>();
 
 function findFormula({ expression }: FigureDeclaration): Formula {

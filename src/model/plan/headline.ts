@@ -1,3 +1,4 @@
+// Computes the headline figures of a design, such as its size and cost, from the metrics of a plan.
 import type { Unit } from '../../units/index.ts';
 import { headlineMetric } from '../cost/headline.ts';
 import { type Design, findKeyTable, listOwnTables, reliesOnWindow, usesWindow } from '../designs/design.ts';
@@ -39,18 +40,20 @@ interface Subject extends Source {
 interface Declaration {
   readonly label: string;
   readonly unit: Unit;
-  /** The metrics whose sum it is. */
+  /** The ids of the metrics that add up to the figure. Empty if the figure does not apply. */
   readonly select: (subject: Subject) => readonly string[];
 }
 
-/** A smaller addition is lost in the three digits of a size. */
+/** Sizes print with three digits, so a difference below 1% is ignored. */
 const noticeable = 0.01;
 
+/** Whether expired rows that await cleanup make a table noticeably larger than its steady size. */
 export function keepsExpired({ figures }: Source, table: TableSpec): boolean {
   const [peak = 0, steady = 0] = ['peakBytes', 'bytes'].map((name) => figures.get(metricOf(table, name))?.value);
   return peak > (1 + noticeable) * steady;
 }
 
+/** Whether `table` holds stored offsets and the number of partitions is not set, so that its total size is unknown. */
 const isUncounted = ({ profile }: Source, table: TableSpec): boolean =>
   table === offsetsTable && isDefault(profile, 'source.partitions');
 
@@ -79,7 +82,10 @@ function selectWindow({ design, figures }: Subject): readonly string[] {
     : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id) && figures.get(id) !== undefined);
 }
 
-/** A design without tables needs nothing of a store. */
+/**
+ * Selects a metric for a resource of the dedup store, such as disk or vCPUs. Selects nothing if the design has no
+ * tables, or if `medium` is given and the store uses the other one.
+ */
 const selectDemand =
   (id: string, medium?: 'disk' | 'memory'): Declaration['select'] =>
   ({ profile, tables }) =>
@@ -124,7 +130,7 @@ function readFigure(
   return { label, unit, metrics, value, ...(bound && { bound }), ...(grows && { grows }), ...(basis && { basis }) };
 }
 
-/** A design by what it stores, which is short enough for a table. */
+/** Names a design after what it stores, such as "unique key". This name is short enough for a table in a report. */
 function nameState({ profile, design, tables }: Subject): string {
   if (design.hasUniqueRow) return 'unique key';
   const names = tables.map((table) => {
@@ -135,7 +141,10 @@ function nameState({ profile, design, tables }: Subject): string {
   return names.join(' + ') || design.name;
 }
 
-/** The headline of a design, or of some of its tables. Disk, RAM, load and cost are always those of the assessed design. */
+/**
+ * The headline figures of a design, or of some of its tables. Disk, RAM, vCPUs, IOPS and cost always describe the
+ * design that the plan selected, whatever `design` is.
+ */
 export function measureTables(
   { profile, figures }: Source,
   design: Design,
@@ -155,7 +164,10 @@ const filters = [
   { name: 'cuckoo filter', metric: 'cuckoo.bytes' },
 ] as const;
 
-/** A filter that the service has in place of the exact keys of a design. Its load is not modelled. */
+/**
+ * The headline figures of a Bloom or cuckoo filter that the service uses in place of the design's table of exact keys.
+ * Undefined if there is no filter. The load of a filter is not modelled.
+ */
 export function measureFilter({ profile, figures }: Source, design: Design): Headline | undefined {
   const filter = filters.find(({ metric }) => figures.get(metric) !== undefined);
   if (filter === undefined || findKeyTable(design) === undefined) return undefined;

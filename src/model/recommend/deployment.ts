@@ -1,3 +1,5 @@
+// Compares designs as each would be deployed: with the batch size, shards and partitions that the planner would choose
+// for that design, instead of those that it chose for the selected one.
 import { printEstimate } from '../../units/index.ts';
 import { joinKeys } from '../capacity/demand-figures.ts';
 import { listStoredTables } from '../capacity/demand.ts';
@@ -12,13 +14,14 @@ import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
 import { partitionInput } from './partitions.ts';
 import { batchInput, shardInput } from './scale.ts';
 
-/** A design's own batch, shards and partitions. Only one that differs from the plan has an evaluation. */
+/** The profile and metrics of a design with its own batch size, shard count and partition count. */
 interface Deployment {
   readonly context: DesignContext;
+  /** Present only if one of those three values differs from the plan's. */
   readonly evaluation?: Evaluation;
 }
 
-/** Designs with the same tables have the same load, so they share one search. */
+/** Caches the deployments of each plan by their set of tables. Designs with the same tables have the same load. */
 const deployments = new WeakMap<DesignContext, Map<string, Deployment>>();
 
 function searchDeployment(context: DesignContext, design: Design): Deployment {
@@ -29,7 +32,7 @@ function searchDeployment(context: DesignContext, design: Design): Deployment {
   return isSame ? { context } : own;
 }
 
-/** Gives a design the values that it would get as the stated one, so that it is compared as it would be built. */
+/** Gives a design the batch size, shards and partitions that it would get if the user had selected it. */
 export function deployDesign(context: DesignContext, design: Design): Deployment {
   const keyOf = (each: Design): string => joinKeys(listStoredTables(context.profile, each));
   const key = keyOf(design);
@@ -50,7 +53,10 @@ export function compareDeployed(context: DesignContext, design: Design, recommen
   return { ...rejection, reason: fillDifferences(rejection.reason, context, deployDesign(context, design)) };
 }
 
-/** A report fills a template with the metrics of the plan, so those that differ are filled in here. */
+/**
+ * Fills in the `{metric}` placeholders whose value in the deployment differs from the plan's. A report would otherwise
+ * fill them with the plan's values.
+ */
 const fillDifferences = (template: string, planned: DesignContext, { context, evaluation }: Deployment): string =>
   template.replaceAll(placeholder, (written, id: string) => {
     const [value, unit] = [context.value(id), evaluation?.figures.find((figure) => figure.id === id)?.unit];

@@ -9,7 +9,7 @@ import { countShards } from '../tables/load-settings.ts';
 import { countTimePartitions, intervalInput } from '../tables/time-partitions.ts';
 import { configureFor } from './configuration.ts';
 
-/** What makes up for 24 times as many partitions. */
+/** Hourly partitions are 24 times as many as daily ones, so they must save both this fraction and this many IOPS. */
 const leastSaving = { fraction: 1 / 3, iops: 1000 };
 
 /**
@@ -27,7 +27,7 @@ export function chooseInterval(planned: Profile, design: Design): number | undef
     partitionLength(planned) === SECONDS.day &&
     partitions <= (storeOf(planned).provenPartitions ?? 0);
   if (!isCandidate) return undefined;
-  // A price list has other machines, but must not change the tables.
+  // Prices are left out: a price list brings its own machine sizes, which must not change the layout of the tables.
   const { pricing: _pricing, ...unpriced } = planned;
   const { context } = configureFor(unpriced, design);
   const [daily = 0, hourly = 0] = [

@@ -6,7 +6,10 @@ import { choice, readOptionalChoice } from '../inputs/profile.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import type { RuleResult } from './rule.ts';
 
-/** The values that state the recommended design with all of its parts, in place of the selected one. */
+/**
+ * A fix and its advice for switching from the selected design to the recommended one. The fix sets `design`, and any
+ * other input that is needed to select all parts of the recommended design.
+ */
 export function proposeRecommended(
   context: DesignContext,
   choices: Pick<DesignChoice, 'recommended' | 'selected'>,
@@ -32,7 +35,9 @@ function proposeParts(
     return { fix: { design, 'effect.kind': 'append' }, advice };
   const window = hasDedupTable(recommended) ? value('narrowCheck.window') : undefined;
   const isStateStore = recommended.tables.length === 0;
-  // These names also stand for a design without keys, so only a window says that there are some.
+  // One value of `design`, such as `stored-offsets`, covers the variants with and without dedup keys. If the user has
+  // already set that value, or the keys go in a stream processor's state store, the fix also sets their window, which
+  // selects the variant with keys.
   if (window === undefined || (!isStateStore && readOptionalChoice(profile, 'design') !== design))
     return { fix: { design }, advice };
   const keys = `Keep dedup keys in a ${isStateStore ? 'state store' : 'table'} for ${printEstimate(window, 's')}, and skip a record whose key is there.`;

@@ -1,3 +1,5 @@
+// Rules about the dedup mechanism that the service relies on (`design` or `practices.reliesOn`): whether it is
+// unnecessary, missing, or unable to protect this effect with this source.
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
 import { resendsNothing } from '../delivery/resends.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
@@ -14,6 +16,7 @@ import { describeUnmet } from '../recommend/criteria.ts';
 import { ifRepeatable, needsOrder } from './harmless.ts';
 import { includeIfKnown, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
+/** The mechanisms that add deduplication work, and so are wasted if duplicates have no impact. */
 const machinery: ReadonlySet<string> = new Set([
   'broker-transactions',
   'keyed-inbox',
@@ -28,7 +31,10 @@ function isStatedDelay(context: DesignContext): boolean {
   return longest !== undefined && isStated(context.profile, longest);
 }
 
-/** A redelivery needs no operator, so nobody is there to look its call up. */
+/**
+ * Whether the provider's stated key retention ends before a redelivery arrives. That is worse than ending before a
+ * replay: a redelivery is automatic, so no operator is there to check whether the first call succeeded.
+ */
 const expiresBeforeRedelivery = ({ profile, value }: DesignContext): boolean =>
   isStated(profile, 'effect.idempotencyKeyWindow') &&
   (value('redelivery.oneTimeout') ?? value('horizon.redelivery') ?? 0) > (value('keys.window') ?? Infinity);
@@ -36,7 +42,10 @@ const expiresBeforeRedelivery = ({ profile, value }: DesignContext): boolean =>
 const adviseRecommended = (context: RuleContext): string =>
   `Use the recommended design: ${context.choice().recommended.name}.`;
 
-/** A log keeps the order, until a redrive or an undetected resend appends an old message after a newer one. */
+/**
+ * Whether the messages of a log can arrive out of order: a redrive or an undetected resend appends an old message after
+ * a newer one.
+ */
 function reordersLog({ profile, choice: choose }: RuleContext): boolean {
   const occurs = (path: QuantityPath): boolean =>
     isUserEntered(profile.inputs.get(path)) && (quantity(profile, path) ?? 0) > 0;
@@ -149,7 +158,7 @@ export const relianceRules: readonly Rule[] = [
           advice,
         };
       }
-      // The other timings of the key have their own rules.
+      // Other rules cover a dedup key that is written before or after the effect, or as a claim.
       const isInTransaction =
         readOptionalChoice(profile, 'practices.marker') === 'same-transaction' &&
         context.choice().stated?.input === 'practices.marker';

@@ -1,3 +1,5 @@
+// Rules for an inbox or outbox that has no cleanup, and so grows without limit. A `section` is `inbox` or `outbox`: the
+// part of the profile that describes the table.
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { findKeyTable, hasTable } from '../designs/design.ts';
@@ -77,7 +79,8 @@ function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
   const { selected, stated } = context.choice();
   const expiry = { 'practices.expiry': 'each-key' };
   const window = evaluateWith(profile, expiry).value(table === dedupTable ? 'narrowCheck.window' : 'window.configured');
-  // With a cleanup, nothing else would say that the service has this table.
+  // The planner may have inferred that the service has an inbox only from the missing cleanup. The fix then also sets
+  // `design`, so that adding a cleanup does not switch the plan to another design.
   const [design] =
     stated?.input === 'inbox.retention.kind' && hasTable(selected, 'keys') ? (selected.choices ?? []) : [];
   return {
@@ -86,7 +89,10 @@ function proposeKeyCleanup(context: RuleContext, table: TableSpec): Proposal {
   };
 }
 
-/** The cleanup that a table lacks. More capacity would only postpone the limits that its growth exceeds. */
+/**
+ * The fix and advice that add a cleanup, if the table lacks one. More capacity is no fix, because the table would only
+ * reach the limit later.
+ */
 export function proposeCleanup(context: RuleContext, section: TableSection): Proposal | undefined {
   const table = findUncleaned(context, section);
   if (table === undefined) return undefined;
@@ -95,7 +101,10 @@ export function proposeCleanup(context: RuleContext, section: TableSection): Pro
     : proposeKeyCleanup(context, table);
 }
 
-/** When the stated space is full. The check of the disk reports that itself if it is within a year. */
+/**
+ * A clause that says when the table fills the stated free disk or memory. Empty if the disk fills within a year,
+ * because the disk capacity check reports that.
+ */
 function describeFilling({ profile, read }: RuleContext, table: TableSpec, bytesPerSecond: number): string {
   const [section, time] = [sectionOf(table), metricOf(table, 'timeToFull')];
   if (storeOf(profile, section).medium !== 'memory')
@@ -128,7 +137,7 @@ const checkSection =
     return table && proposal && { ...describeGrowth(context, table), ...proposal };
   };
 
-/** A service is seldom planned for longer. */
+/** Free disk that lasts longer than this makes a missing cleanup harmless: a service is seldom planned for longer. */
 const lifetimeYears = 10;
 
 const ifRoomLasts =

@@ -59,10 +59,11 @@ const derived = {
   },
 } as const satisfies Record<string, LayoutInput>;
 
+/** The factor for page overhead: the size of an InnoDB page divided by the bytes that it has for records. */
 const page = 'innodbPageBytes / innodbPageUsable';
 const layout = 'InnoDB page layout; compared with MySQL 9.6 and MariaDB 10.11';
 
-/** A fill measured on MariaDB, adjusted to the pages that this server reserves. */
+/** Scales a page fill factor that was measured on MariaDB by the free pages that the planned server reserves. */
 const withReserve = (fill: string): string => `${fill} * innodbReserved / table.mysql.reserved`;
 
 /** Bytes per row in the half-empty last extent of an index with this many bytes per row in its pages. */

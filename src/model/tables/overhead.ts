@@ -18,7 +18,10 @@ export const overheadInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-/** Budgets and saved plans name these ratios for any profile, so they fall back to a reference value. */
+/**
+ * Declares a metric for the throughput with dedup divided by the throughput without. It falls back to `reference` if
+ * the transaction time is unknown, because budgets and saved plans can refer to the metric for any profile.
+ */
 const relativeThroughput = (label: string, addedTime: string, reference: string): FigureDeclaration => ({
   label: `relative throughput with ${label}`,
   unit: 'share',
@@ -44,6 +47,10 @@ export const overhead = {
   'overhead.offsetHigh': relativeThroughput('stored offsets, high', 'fastStatement', 'positionRateHigh'),
 } as const satisfies Record<string, FigureDeclaration>;
 
+/**
+ * Declares the low or high estimate of the relative throughput with one table, scaled from that with an inbox.
+ * @param factor formula text that increases the overhead for cache misses, or an empty string
+ */
 const slowDown = (end: 'Low' | 'High', factor: string): FigureDeclaration => ({
   label: `relative throughput, ${end.toLowerCase()} estimate`,
   unit: 'share',

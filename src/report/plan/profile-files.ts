@@ -13,8 +13,8 @@ export interface Download {
 }
 
 /**
- * The profile in YAML, followed by its price file if it has one. It has only what was stated, so that the command line
- * chooses and assumes the rest as the page did.
+ * The files that the interactive HTML report offers for download: the profile in YAML, and its price file if it has
+ * one. The profile has only stated values, so that the CLI chooses and assumes the rest as the report did.
  */
 export function listProfileFiles(profile: Profile): readonly Download[] {
   const { name, priceFile } = profile;
@@ -36,7 +36,8 @@ export function listStatedLines(
   prices: string | undefined,
   describe?: (input: ResolvedInput) => string,
 ): readonly ProfileLine[] {
-  // A preset's values yield to the user's in ways that a copy of them would not.
+  // The written profile extends the preset instead of copying its values. Copies would count as the user's own values,
+  // which the planner does not adjust or replace as it does those of a preset.
   const extendsPreset = findExtendedPreset(profile) !== undefined;
   return [...profile.inputs.values()]
     .filter(({ path, origin }) => isExplicit(profile, path) && !(origin.kind === 'preset' && extendsPreset))
@@ -64,7 +65,8 @@ function toYamlValue(input: ResolvedInput): unknown {
   const { path, value, written } = input;
   if (path === 'design') return spellDesign(input);
   if (typeof value === 'number') return written === String(value) ? value : written;
-  // The name of a broker would lose the client that its settings showed.
+  // Write the product name that the user gave, such as `msk`, only if it resolves to `value`. If configuration files
+  // showed a specific client of that broker, the product name would lose that information.
   if (typeof value !== 'object') return listMeanings(input.alias)[0]?.system === value ? input.alias : value;
   return value.map((item) => (typeof item === 'number' ? printExact(item, inputUnit(path) ?? '1') : item));
 }

@@ -30,19 +30,20 @@ const obstacles: Readonly<Record<string, readonly string[]>> = {
   'event times can change': ['partition-time-is-stable'],
 };
 
-/** Why the service rules a design out. Undefined if it only lost to another one. */
+/** Why a design cannot be used for this service, in a few words. Undefined if it merely ranks below another design. */
 export function findObstacle({ rejection, conditions }: DesignVerdict): string | undefined {
+  // `instead` is set only on a failed condition. It says what the profile has in place of what is required.
   const { id = '', instead } = conditions.find((each) => each.id === rejection?.condition) ?? {};
   return (
     instead && (Object.keys(obstacles).find((words) => obstacles[words]?.includes(id)) ?? 'not with these settings')
   );
 }
 
-/** The designs that were not recommended. One with the producer's outbox and the same without it are one choice. */
+/** The designs that were not recommended. Two designs that differ only in the producer's outbox are listed once. */
 export const listRejected = (plan: Plan): readonly DesignVerdict[] =>
   plan.designs.filter(
     (design, at, all) =>
-      // A library leaves no choice.
+      // If a library owns the table, it determines the design, so no alternatives are listed.
       findOwningLibrary(plan.profile) === undefined &&
       design.rejected !== undefined &&
       all.findIndex((other) => omitOutbox(plan, other) === omitOutbox(plan, design)) === at,
@@ -52,7 +53,7 @@ export const listRejected = (plan: Plan): readonly DesignVerdict[] =>
 export function describeInapplicable(plan: Plan): readonly Paragraph[] {
   const rejected = listRejected(plan).filter(findObstacle);
   const names = rejected.map(({ name }) => name);
-  // A combination is ruled out with its part.
+  // A combined design, "A + B", is not listed if A or B is already listed.
   const plain = rejected.filter(({ name }) => !name.split(' + ').some((part) => part !== name && names.includes(part)));
   const groups = groupBy(plain, findObstacle).map(
     (same) => `${joinWords(same.map(({ name }) => name))} (${findObstacle(same[0])})`,

@@ -97,7 +97,10 @@ function selectPath(path: string, types: ColumnTypes): string {
   return `(${column} #>> ARRAY[${steps.join(', ')}])`;
 }
 
-/** The column type is known here, so the conversion through text that a printed query needs can be avoided. */
+/**
+ * Builds the SQL that converts the time columns to epoch milliseconds. The column types are known here, so it avoids
+ * the cast to text that `summaryQuery` uses by default.
+ */
 function chooseTimeExpression(
   names: readonly string[],
   types: ColumnTypes,

@@ -1,4 +1,7 @@
-// A plan covers one queue, but one block of Terraform can create many. Nobody has to choose among those.
+// A plan covers one queue, but one Terraform block can create many, through `for_each` or repeated module calls. This
+// module traces queues back to their blocks, so that the user need not choose among the instances of one block. A
+// section is the configuration of one queue, client or server. An alternative is one candidate for a role in the plan,
+// such as the source. Its `heads` are its own section, followed by that of a Lambda event source that reads it.
 import { isDeadLetterName } from '../../systems/setting.ts';
 import type { Alternative, Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
@@ -6,15 +9,20 @@ import { merge } from './merge.ts';
 import { isDeadLetter } from './pipelines.ts';
 import type { SettingsSection } from './section.ts';
 
-/** Where the queues and clients of a variant come from. */
+/** Where the queues and clients of a variant, which is one combination of alternatives, are declared. */
 export interface Provenance {
-  /** Compared by identity. What is only in a followed module has none, because no path names it. */
+  /**
+   * One object for each declaring block, or for each section outside Terraform, compared by identity. A block is left
+   * out if its file is outside the `--from` paths and was read only through a module call.
+   */
   readonly declarations: readonly object[];
+  /** Whether a module call created any of the queues or clients. */
   readonly hasCall: boolean;
-  /** Whether the paths declare an event source for its queue. */
+  /** Whether the files in the `--from` paths declare a Lambda event source for the variant's queue. */
   readonly hasConsumer: boolean;
 }
 
+/** The object that identifies a section's declaration. Empty for a block outside the `--from` paths. */
 const listOwn = (section: SettingsSection): readonly object[] =>
   [section.block ? (section.block.declaration ?? []) : section].flat();
 
@@ -26,7 +34,8 @@ function listDeclarations(alternative: Alternative, links: Links): readonly obje
   const { heads, name } = alternative;
   const [source] = heads;
   if (source === undefined || !hasCall(alternative)) return heads.flatMap(listOwn);
-  // A dead-letter queue is an alternative only because of its consumer.
+  // A module's dead-letter queue is a candidate only because something consumes it. It is ignored unless that consumer
+  // is declared in the `--from` paths.
   const isIncidental = (isDeadLetter(source, links) || isDeadLetterName(name)) && !hasConsumer(alternative);
   return isIncidental ? [] : listOwn(source);
 }
@@ -66,6 +75,9 @@ function openConflicts(alternative: Alternative): Alternative {
   };
 }
 
-/** Servers cannot be selected. If the calls of a module create several, the values that differ are unknown. */
+/**
+ * Marks an input as unread if module calls give it conflicting values within one alternative. That happens if the calls
+ * create several servers, because the user cannot select a server as they can a queue.
+ */
 export const leaveConflictsOpen = (parts: Parts): Parts =>
   new Map([...parts].map(([part, all]) => [part, all.map(openConflicts)]));

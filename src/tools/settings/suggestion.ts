@@ -1,3 +1,5 @@
+// Suggests a `--from PATH#NAME` selection when the configuration files describe several queues or consumers, and the
+// user has to choose among these alternatives.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Alternative } from './alternatives.ts';
 
@@ -11,16 +13,17 @@ export const writeSelection = ({ paths: [first = '.', ...others], names }: Selec
   [`${first}#${names.join('+')}`, ...others].map((path) => `--from ${quoteForShell(path)}`).join(' ');
 
 /**
- * The `--from` flags that settle every open choice at once. They repeat all paths, because both the values and the
+ * The `--from` flags that make all remaining choices at once. They repeat every path, because both the values and the
  * names depend on all of the files.
- * @param open the alternatives that are still to be chosen from
+ * @param combinations the sets of alternatives that can be planned together, such as a queue with its consumer
+ * @param open the alternatives that the user has yet to choose from
  */
 export function suggestSelection(
   combinations: readonly (readonly Alternative[])[],
   open: readonly Alternative[],
   { paths, names }: Selection,
 ): string {
-  // Names that compete with each other would leave the choice open again.
+  // Drop the user's names that match an alternative in `open`. Keeping them would leave the choice ambiguous.
   const settled = names.filter((name) => !open.some((each) => each.name === name));
   const candidates = combinations.map((all) => {
     const wanted = new Set([...settled, ...all.filter((each) => open.includes(each)).map(({ name }) => name)]);

@@ -1,13 +1,20 @@
 import type { ClaimEvent } from '../ledger.ts';
 
-/** What a lane does while one of its deliveries is applied. */
+/** The callbacks through which a drill adds processing time and faults to the handling of one delivery. */
 export interface Hooks {
-  /** Takes the processing time. False if the handler failed. */
+  /** Sleeps for the simulated processing time. Resolves to false if the handler is to fail. */
   readonly work: () => Promise<boolean>;
-  /** Awaited where a fault does the most harm. */
+  /**
+   * The handler awaits this where a crash would do the most harm. It blocks if the drill is about to inject a fault.
+   */
   readonly crashPoint: () => Promise<void>;
-  /** Under a claim, a crash before the effect risks a loss, and one after it a duplicate. */
+  /**
+   * For a design with claims: whether the crash point is before the effect, where a crash risks a lost message, or
+   * after it, where a crash risks a duplicate.
+   */
   readonly crashesBeforeEffect: boolean;
+  /** Records what happened to the claim, such as a wait or a takeover, for the drill's results. */
   readonly record: (event: ClaimEvent) => void;
+  /** Whether another worker has taken over the expired claim on this message. */
   readonly wasTakenOver: () => Promise<boolean>;
 }

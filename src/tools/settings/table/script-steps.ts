@@ -7,11 +7,14 @@ type Tokens = readonly Token[];
 /** A statement that may change a table. */
 export interface Step {
   readonly tokens: Tokens;
-  /** A routine may be defined in another file than the one that calls it. */
+  /** The file that contains the statement. In a routine, that can differ from the file that calls the routine. */
   readonly file: string;
-  /** Why it cannot be applied. */
+  /** Why the statement cannot be applied to the schema that is being built. */
   readonly problem?: string;
-  /** The server may accept the script even if this step fails here, as when it depends on a condition. */
+  /**
+   * Whether the script can be valid even if the planner fails to apply this statement. For example, the statement may
+   * be inside a condition that the planner does not evaluate.
+   */
   readonly isUncertain: boolean;
 }
 
@@ -22,7 +25,10 @@ export interface Declaration {
 
 const tableChange =
   '(?:CREATE(?: OR REPLACE)?(?: UNLOGGED| UNIQUE| FULLTEXT| SPATIAL)? (?:TABLE|INDEX)|(?:ALTER(?: ONLINE)?(?: IGNORE)?|DROP|RENAME) TABLES?)(?: |$)';
-/** These words cannot be a clause of another statement, as DROP INDEX can. */
+/**
+ * Finds a statement that starts inside another one, after a missing semicolon. It leaves out ALTER INDEX and DROP
+ * INDEX, which can also be clauses of ALTER TABLE.
+ */
 const statementStart = new RegExp(`^${tableChange}`);
 const definition = new RegExp(`^(?:${tableChange}|(?:ALTER|DROP) INDEX )`);
 const postgresDefinition = new RegExp(
@@ -32,10 +38,11 @@ const otherStatement =
   /^(?:\(|(?:ABORT|ANALY[SZ]E|BEGIN|CALL|CHANGE|CHECK|CHECKPOINT|CHECKSUM|CLOSE|CLUSTER|COMMENT|COMMIT|COPY|DEALLOCATE|DECLARE|DELETE|DESC|DESCRIBE|DISCARD|DO|END|EXECUTE|EXPLAIN|FETCH|FLUSH|GRANT|IMPORT|INSERT|INSTALL|KILL|LISTEN|LOAD|LOCK|MERGE|MOVE|NOTIFY|OPTIMIZE|PREPARE|REASSIGN|REFRESH|REINDEX|RELEASE|REPAIR|REPLACE|RESET|REVOKE|ROLLBACK|SAVEPOINT|SECURITY|SELECT|SET|SHOW|START|TABLE|TRUNCATE|UNLISTEN|UNLOCK|UPDATE|USE|VACUUM|VALUES|WITH|XA)(?: |$))/;
 const otherObject =
   /^(?:CREATE|ALTER|DROP|RENAME) (?:(?:OR|REPLACE|GLOBAL|LOCAL|MATERIALIZED|RECURSIVE|CONSTRAINT|DEFAULT|UNLOGGED|TRUSTED|PROCEDURAL) )*(?:ACCESS|AGGREGATE|ALGORITHM|CAST|COLLATION|CONVERSION|DATABASE|DEFINER|DOMAIN|EVENT|EXTENSION|FOREIGN|FUNCTION|GROUP|LANGUAGE|LARGE|OPERATOR|OWNED|POLICY|PREPARE|PRIVILEGES|PROCEDURE|PUBLICATION|ROLE|ROUTINE|RULE|SCHEMA|SEQUENCE|SERVER|SQL|STATISTICS|SUBSCRIPTION|SYSTEM|TABLESPACE|TEMP|TEMPORARY|TEXT|TRANSFORM|TRIGGER|TYPE|USER|VIEW)\b/;
+/** Statements in which words such as CREATE TABLE do not indicate a missing semicolon, as in SHOW CREATE TABLE. */
 const mentionsDefinitions = /^(?:GRANT|REVOKE|SHOW|EXPLAIN|CREATE SCHEMA|ALTER (?:PUBLICATION|EXTENSION|EVENT)) /;
 const caller = /^(?:call|select|perform|:)$/i;
 const mysqlBlock = /^(?:BEGIN NOT ATOMIC|IF|CASE|WHILE|REPEAT|FOR) /;
-/** Partitions have the columns and indexes of their table. */
+/** Dynamic SQL that matches this is ignored, because partitions have the same columns and indexes as their table. */
 const partitionChange = /\bPARTITION OF\b|\b(?:ADD|DROP|ATTACH|DETACH|REORGANIZE|TRUNCATE) PARTITION\b/i;
 /** Bounds the work for routines that call each other. */
 const mostCalls = 1000;
@@ -70,7 +77,10 @@ export class ScriptSteps {
   readonly #definition: RegExp;
   readonly #routines = new Map<string, { readonly tokens: Tokens; readonly file: string }>();
   readonly #running = new Set<string>();
-  /** Definitions in strings, which take effect at the next EXECUTE. */
+  /**
+   * DDL found in string literals, which takes effect at the next EXECUTE. `isWhole` is false if the string may be only
+   * a fragment, because its statement concatenates or formats strings.
+   */
   #prepared: { readonly token: Token; readonly file: string; readonly sql: string; readonly isWhole: boolean }[] = [];
   #calls = 0;
 
@@ -101,7 +111,7 @@ export class ScriptSteps {
       yield { names: [...listCreatedNames(tokens), ...(target ? [target.name] : [])] };
       const isDefinition = this.#definition.test(keywords);
       const hidden = mentionsDefinitions.test(keywords) ? -1 : findStart(tokens, statementStart, 1);
-      // The parser judges a statement of an unknown kind.
+      // A statement of an unknown kind is passed on, so that the SQL parser accepts or rejects it.
       if (!isDefinition && !otherStatement.test(keywords) && !otherObject.test(keywords)) {
         yield { tokens, file, isUncertain: false };
       } else if (target?.isTemporary === false) {
@@ -119,7 +129,10 @@ export class ScriptSteps {
     }
   }
 
-  /** Conditions usually only make a migration repeatable, and are not evaluated. */
+  /**
+   * Lists the steps in the body of a block or routine. Conditions such as IF are not evaluated, because they usually
+   * only make a migration repeatable.
+   */
   *#listBody(tokens: Tokens, file: string): Generator<Step | Declaration> {
     const quoted =
       this.#dialect === 'postgres'
@@ -138,6 +151,7 @@ export class ScriptSteps {
     }
   }
 
+  /** Lists the steps that a statement runs through dynamic SQL or by calling a routine. */
   *#listIndirect(tokens: Tokens, file: string): Generator<Step | Declaration> {
     const isWhole = !tokens.some(({ text }) => /^(?:\|\||\w*concat\w*|format|replace)$/i.test(text));
     for (const token of tokens) {

@@ -9,7 +9,7 @@ import { qualifyName, type TableName, type TableReading } from './definition.ts'
 type Candidate = TableName & {
   readonly place?: Place;
   readonly columns?: readonly { readonly name: string }[];
-  /** A path that reads this table and no other of its name. */
+  /** A `--from` path that contains this table, but no other table with the same name. */
   readonly path?: string;
 };
 
@@ -18,7 +18,10 @@ const inboxWords =
 
 export const isInboxName = (name: string): boolean => inboxWords.test(toSnakeCase(name));
 
-/** A database lists only the names of its tables. */
+/**
+ * Whether a table is the inbox of a known library. The name must match, and so must the columns if they are known. The
+ * tables of a live database are listed without their columns.
+ */
 function isLibraryInbox({ name, columns }: Candidate): boolean {
   const named = libraries.filter(
     ({ section, table }) => section === 'inbox' && table && name.toLowerCase().endsWith(table.name.toLowerCase()),
@@ -95,7 +98,8 @@ function findRequested<Table extends Candidate>(tables: readonly Table[], reques
 }
 
 /**
- * Selects the inbox and the outbox: the requested tables, or else the only ones with such a name, if any.
+ * Selects the inbox and the outbox: the tables requested with `--table`, or else the only table whose name suggests
+ * that role, if any.
  * @throws InputError that lists the candidates.
  */
 export function selectTables<Table extends Candidate>(
