@@ -66,14 +66,14 @@ function toConstraint(budget: Budget, baseline: Counterpart): Constraint {
  * Search steps per factor of 10. The search is coarse because it may run for many failing profiles in one CI job. A
  * metric is monotonic in each lever, so a coarse search still finds the value at which the budget is met.
  */
-const stepsADecade = 2;
+const stepsPerDecade = 2;
 
 /**
  * Lists round values of an input that only just meet the constraint: the smallest count, or the longest duration
  * rounded down to whole days, hours and minutes, in that order.
  */
 function listValues({ profile }: Plan, path: QuantityPath, constraint: Constraint): readonly number[] {
-  const { intervals } = solve(profile, path, constraint, [], stepsADecade);
+  const { intervals } = solve(profile, path, constraint, [], stepsPerDecade);
   const [least, most] = [intervals[0]?.from?.value, intervals.at(-1)?.to?.value ?? 0];
   if (!isDuration(path)) return least === undefined ? [] : [roundCapacity(path, least)];
   const rounded = [SECONDS.day, SECONDS.hour, 60].map((unit) => unit * Math.floor(most / unit));
@@ -106,10 +106,10 @@ export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inhe
   const tryValue = ({ path, price }: Lever, value: number, budget: Budget): string | undefined => {
     const tried = judgeGate(plan(restate(stated.profile, { [path]: value }), unprinted), budgets, baseline);
     const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};
-    const isSound = listObjections(tried).every((id) => before.includes(id));
+    const addsNoObjection = listObjections(tried).every((id) => before.includes(id));
     // A window that is already too short gets no new finding when it shrinks, so check its coverage directly.
     const isCovered = price === undefined || assessProtection(tried.plan).uncovered.length === 0;
-    if (!isSound || !isCovered || outcome !== 'met' || measured === undefined) return undefined;
+    if (!addsNoObjection || !isCovered || outcome !== 'met' || measured === undefined) return undefined;
     const change = `${nameInput(stated, path)} to ${printEstimate(value, isDuration(path) ? 's' : '1')}`;
     const result = printEstimate(measured.value, measured.unit ?? '1');
     return [`Fix: set ${change}, which gives ${result}`, price ?? []].flat().join('. ');

@@ -57,12 +57,12 @@ function describeClasses(role: Role): string {
 
 /** Suggests systems with a similar spelling, and systems that are a word of the name, as in `postgres-16`. */
 function suggestSystems(name: string, role: Role): readonly string[] {
-  const able = [...listNames(role).keys()];
+  const idsInRole = [...listNames(role).keys()];
   const named = name
     .split(/[\s_+/-]+/, 8)
-    .flatMap((word) => listSystemsNamed(word).find((id) => able.includes(id)) ?? []);
+    .flatMap((word) => listSystemsNamed(word).find((id) => idsInRole.includes(id)) ?? []);
   // A larger edit distance would suggest unrelated products, such as slack for solace.
-  const similar = able.filter(
+  const similar = idsInRole.filter(
     (id) => Math.abs(id.length - name.length) < 3 && editDistance(name.toLowerCase(), id) <= (id.length < 8 ? 1 : 2),
   );
   return [...new Set([...similar, ...named])];

@@ -24,17 +24,17 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
     const output = files.filter((file) => !profiles.includes(file));
     const { readTargets, rejectSharedFile } = await import('./targets.ts');
     rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);
-    return runReport(await addProfiles(steps, profiles, args, io), { ...args, output }, io);
+    return runReport(await addProfileSaving(steps, profiles, args, io), { ...args, output }, io);
   }
   const [output] = files;
   if (args.format !== undefined || !isProfile(output ?? '')) return runReport(steps, { ...args, output }, io);
-  const { read, compute, verdict } = await addProfiles(steps, files, args, io);
+  const { read, compute, verdict } = await addProfileSaving(steps, files, args, io);
   const input = await read([]);
   return printVerdict(await verdict(await compute(input), input), io);
 }
 
 /** Extends `steps` to save the profile to each of `files`. The files are checked before the plan is computed. */
-async function addProfiles<Input extends { readonly profile: Profile }>(
+async function addProfileSaving<Input extends { readonly profile: Profile }>(
   steps: PlanSteps<Input>,
   files: readonly string[],
   args: SaveArguments,

@@ -78,20 +78,22 @@ export function totalBackoff({ base, factor, cap = Infinity, attempts }: Backoff
   const pauses = Math.max(0, Math.floor(attempts) - 1);
   if (factor === 1) return pauses * Math.min(base, cap);
   // Delays are monotonic, so the capped ones are all at one end.
-  const towardsCap = Math.log(cap / base) / Math.log(factor);
+  const stepsToCap = Math.log(cap / base) / Math.log(factor);
   if (factor > 1) {
-    const uncut = between(0, Math.ceil(towardsCap), pauses);
-    return geometric(base, factor, uncut) + cut(pauses - uncut, cap);
+    const uncappedCount = clamp(0, Math.ceil(stepsToCap), pauses);
+    return sumGeometricSeries(base, factor, uncappedCount) + sumCappedDelays(pauses - uncappedCount, cap);
   }
-  const first = base > cap ? between(0, Math.ceil(towardsCap), pauses) : 0;
-  return cut(first, cap) + geometric(base * factor ** first, factor, pauses - first);
+  const cappedCount = base > cap ? clamp(0, Math.ceil(stepsToCap), pauses) : 0;
+  return (
+    sumCappedDelays(cappedCount, cap) + sumGeometricSeries(base * factor ** cappedCount, factor, pauses - cappedCount)
+  );
 }
 
-const between = (least: number, value: number, most: number): number => Math.min(Math.max(value, least), most);
+const clamp = (least: number, value: number, most: number): number => Math.min(Math.max(value, least), most);
 
-const cut = (pauses: number, cap: number): number => (pauses > 0 ? pauses * cap : 0);
+const sumCappedDelays = (pauses: number, cap: number): number => (pauses > 0 ? pauses * cap : 0);
 
-const geometric = (first: number, factor: number, terms: number): number =>
+const sumGeometricSeries = (first: number, factor: number, terms: number): number =>
   terms === 0 ? 0 : (first * (factor ** terms - 1)) / (factor - 1);
 
 /** The broker keeps the sequence numbers of a producer's last five batches. */

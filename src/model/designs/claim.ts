@@ -41,7 +41,7 @@ const heldClaimWaits: Condition = {
 };
 
 /** For an append-only effect system, adds a condition that fails if that system does not support claims. */
-const listHandler = (context: DesignContext): readonly Condition[] =>
+const listHandlerConditions = (context: DesignContext): readonly Condition[] =>
   hasTrait(context.profile, 'effect', 'append-only')
     ? [
         {
@@ -55,8 +55,8 @@ const listHandler = (context: DesignContext): readonly Condition[] =>
 function explainClaims({ profile, value }: DesignContext): Rationale {
   const isCall = choice(profile, 'effect.kind') === 'external-call';
   const effect = isCall ? 'call' : 'effect';
-  const isLost = deliversOnce(profile);
-  const isShort = (value('window.coverage') ?? 1) < 1;
+  const isDeliveredOnce = deliversOnce(profile);
+  const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: [
       `Claim a dedup key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards.`,
@@ -66,19 +66,19 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
       ? 'If the provider accepts an idempotency key, that is safer.'
       : 'An inbox table in the database of the effect would be safer.',
     reasons: [
-      `This removes resends and the redeliveries of completed messages. ${isLost ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isLost ? 'lost' : 'repeated'}.`,
+      `This removes resends and the redeliveries of completed messages. ${isDeliveredOnce ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${isCall ? 'a call' : 'an effect'} that a crash interrupts can be ${isDeliveredOnce ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),
       isCall
         ? 'The provider has no idempotency key. With one, an interrupted call is safe too: set effect.idempotencyKeyWindow.'
         : 'No key can commit with the effect. An inbox table in its database would leave nothing at risk.',
       ...when(
-        isShort || !knowsOnlyTimeout(profile, value),
-        `The window is ${isShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
+        isWindowTooShort || !knowsOnlyTimeout(profile, value),
+        `The window is ${isWindowTooShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
       ),
     ],
     decidedBy: ['duplicates.total', 'claim.repeatedPerDay', 'claim.expiry', 'window.required'],
     uncovered: [
-      `A crash or stall between the ${effect} and its completion, and ${isCall ? 'a call' : 'a write'} that succeeds but times out. Both are repeated${isLost ? ' if you ask for a redelivery' : ''}.`,
+      `A crash or stall between the ${effect} and its completion, and ${isCall ? 'a call' : 'a write'} that succeeds but times out. Both are repeated${isDeliveredOnce ? ' if you ask for a redelivery' : ''}.`,
       'Duplicates that arrive after the window ({window.effective}).',
       `A ${canLoseKeysInFailover(profile) ? 'failover or ' : ''}restore of ${storeName(profile)} that loses recent claims.`,
     ],
@@ -104,7 +104,7 @@ export const claim: Design = {
   uncovered:
     'a crash before the claim is marked complete, which repeats the effect; duplicates whose key has expired or changed',
   conditions: (context) => [
-    ...listHandler(context),
+    ...listHandlerConditions(context),
     windowCoversDelays(context),
     uniqueAtCommit(context),
     isFenced,

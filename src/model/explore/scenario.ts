@@ -101,18 +101,18 @@ export class Scenario extends Variation {
    * long.
    */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
-    const moving = findDependents(this.figures, this.changingInputs);
+    const variedIds = findDependents(this.figures, this.changingInputs);
     let sawChange = false;
     /** Undefined stands for a read that cannot be traced to one input or metric, and so counts as varied. */
-    const note = (id: string | undefined): void => void (sawChange ||= id === undefined || moving.has(id));
+    const recordRead = (id: string | undefined): void => void (sawChange ||= id === undefined || variedIds.has(id));
     const watched: RuleContext = {
       ...context,
-      profile: watchInputs(context.profile, note),
-      value: (id) => (note(id), context.value(id)),
-      read: (id) => (note(id), context.read(id)),
-      choice: () => (note(undefined), context.choice()),
+      profile: watchInputs(context.profile, recordRead),
+      value: (id) => (recordRead(id), context.value(id)),
+      read: (id) => (recordRead(id), context.read(id)),
+      choice: () => (recordRead(undefined), context.choice()),
       get horizons() {
-        note(undefined);
+        recordRead(undefined);
         return context.horizons;
       },
     };
@@ -144,15 +144,15 @@ export function prepareScenarios(
     return scenario;
   };
   return (...values) => {
-    const open = evaluate({}, values);
-    if (open.assumesCounts()) {
+    const unscaled = evaluate({}, values);
+    if (unscaled.assumesCounts()) {
       // The assumed counts vary with the values, so this scenario is not cached.
-      const scenario = new Scenario(configure(open.profile).context.profile, [], sheetOf);
+      const scenario = new Scenario(configure(unscaled.profile).context.profile, [], sheetOf);
       scenario.evaluate();
       return scenario;
     }
-    const scale = open.chooseScale();
-    return scale === undefined ? open : evaluate(scale, values);
+    const scale = unscaled.chooseScale();
+    return scale === undefined ? unscaled : evaluate(scale, values);
   };
 }
 

@@ -54,12 +54,12 @@ function growGroup(context: DesignContext, design: Design, paths: readonly Quant
   const exceeded = ratio > 1 ? countExceeded(context, design) : 0;
   if (exceeded === 0) return context;
   const grow = (doublings: number): DesignContext => contextOf(multiply(context.profile, paths, 2 ** doublings));
-  const most = Math.ceil(Math.log2(ratio));
-  const least = countExceeded(grow(most), design);
-  if (least >= exceeded) return context;
+  const maxDoublings = Math.ceil(Math.log2(ratio));
+  const fewestExceeded = countExceeded(grow(maxDoublings), design);
+  if (fewestExceeded >= exceeded) return context;
   for (let doublings = 1; ; doublings++) {
     const grown = grow(doublings);
-    if (countExceeded(grown, design) <= least) return grown;
+    if (countExceeded(grown, design) <= fewestExceeded) return grown;
   }
 }
 

@@ -150,7 +150,7 @@ function findLimit(context: RuleContext, design: Design, delay: InputDelay): num
  * Whether the requirement stays open (not verified) although no known delay exceeds `limit`. That includes a delay that
  * is only derived from a retention or a timeout: an operator or a replay from an archive can exceed it.
  */
-function isUnsettled({ profile, value }: DesignContext, { id, input, settings }: InputDelay, limit: number): boolean {
+function isUnverified({ profile, value }: DesignContext, { id, input, settings }: InputDelay, limit: number): boolean {
   // The plan uses one value within a range, but the upper end may exceed the limit.
   if ((profile.inputs.get(input)?.range?.high ?? 0) > limit) return true;
   if (id === 'replay') return assumesReplay(profile);
@@ -204,7 +204,7 @@ function requireDelay(
     const unreported = { advice: `Lengthen ${limiting} ${length}, or shorten the delay.` };
     return { ...open, state: 'broken', problem, reportedBy: lateDuplicateRules, unreported };
   }
-  return isUnsettled(context, delay, seconds) ? open : { ...heading, state: 'met', text: open.text, seconds };
+  return isUnverified(context, delay, seconds) ? open : { ...heading, state: 'met', text: open.text, seconds };
 }
 
 /** Open requirements on what can end the protection before the window does, such as a cap on the number of keys. */

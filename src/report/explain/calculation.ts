@@ -45,16 +45,16 @@ function weigh(term: Term, weight: number): readonly (readonly [Operand, number]
  * level of depth, by `perOperand` for each operand beyond two, and by `perConstant` for each model constant. `lopsided`
  * replaces `perLevel` if an operand accounts for under 0.1% of the result. A step below `least` is not expanded.
  */
-const worth = { perLevel: 0.9, perOperand: 0.85, perConstant: 0.65, lopsided: 0.5, least: 0.25 };
+const scoring = { perLevel: 0.9, perOperand: 0.85, perConstant: 0.65, lopsided: 0.5, least: 0.25 };
 
-function rate(term: Term): number {
+function scoreTerm(term: Term): number {
   const operands = listOperands(term);
   const constants = operands.filter((operand) => !isPlain(operand) && findConstant(operand.name ?? '') !== undefined);
   const isLopsided = weigh(term, 1).some(([, weight]) => weight < 0.001);
   return (
-    (isLopsided ? worth.lopsided : worth.perLevel) *
-    worth.perOperand ** (operands.length - 2) *
-    worth.perConstant ** constants.length
+    (isLopsided ? scoring.lopsided : scoring.perLevel) *
+    scoring.perOperand ** (operands.length - 2) *
+    scoring.perConstant ** constants.length
   );
 }
 
@@ -68,15 +68,15 @@ function chooseSteps(first: Term, findTerm: Trace['findTerm'], count: number): R
       // A short formula gets at least the minimum score in two cases: it has no metrics left to expand, and so takes no
       // more room than a hint, or it contributes noticeably to the first step.
       const isLast = listOperands(term).every((each) => findTerm(each.name ?? '') === undefined);
-      const isDue = (isLast || (above === first && weight > 0.001)) && rate(term) > 0.7;
-      return { name, term, weight: Math.max(weight * rate(term), isDue ? worth.least : 0) };
+      const getsMinimumScore = (isLast || (above === first && weight > 0.001)) && scoreTerm(term) > 0.7;
+      return { name, term, weight: Math.max(weight * scoreTerm(term), getsMinimumScore ? scoring.least : 0) };
     });
-  const open = listBelow(first, 1);
+  const candidates = listBelow(first, 1);
   while (chosen.size < count) {
-    const [next] = open.filter(({ name }) => !chosen.has(name)).toSorted((a, b) => b.weight - a.weight);
-    if (next === undefined || next.weight < worth.least) break;
+    const [next] = candidates.filter(({ name }) => !chosen.has(name)).toSorted((a, b) => b.weight - a.weight);
+    if (next === undefined || next.weight < scoring.least) break;
     chosen.add(next.name);
-    open.push(...listBelow(next.term, next.weight));
+    candidates.push(...listBelow(next.term, next.weight));
   }
   return chosen;
 }
@@ -131,7 +131,7 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
   const findTerm: Trace['findTerm'] = (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name));
   const chosen = start.term && chooseSteps(start.term, findTerm, count);
   const seen = new Set<string>();
-  const ends: Operand[] = [];
+  const leafOperands: Operand[] = [];
 
   function write({ label, result, term }: Start, above: string): Step {
     const [table = above, words] = splitLabel(label);
@@ -154,14 +154,14 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
       name === 'inbox.rows' ? 'rows in the window' : trace.findFigure(name)?.label,
     ];
     if (term !== undefined) return [write({ label, result, term: chosen?.has(name) ? term : undefined }, table)];
-    ends.push(result);
+    leafOperands.push(result);
     return [];
   }
 
   const [only, other] = plan.assessment.tables;
   const steps = start.term === undefined ? follow(start.result, '') : [write(start, only && !other ? only.label : '')];
-  const inputs = ends.map((operand) => describeInput(plan, operand));
-  const fixed = ends.map((operand, index) => (inputs[index] ? undefined : describeFixed(plan, trace, operand)));
+  const inputs = leafOperands.map((operand) => describeInput(plan, operand));
+  const fixed = leafOperands.map((operand, index) => (inputs[index] ? undefined : describeFixed(plan, trace, operand)));
   const prose = { head: '', align: 'left', prose: true } as const;
   return {
     steps,

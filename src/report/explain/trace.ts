@@ -29,7 +29,7 @@ export interface Trace {
  * Maps equivalent units, such as row/s and msg/s, to one name, so that converting between them adds no step to an
  * explanation. Units of different periods, such as per second and per day, stay distinct.
  */
-const generalize = (unit: Unit): string => unit.replace(/^row/, 'msg').replace('share', '1').replace('B/row', 'B');
+const normalizeUnit = (unit: Unit): string => unit.replace(/^row/, 'msg').replace('share', '1').replace('B/row', 'B');
 
 /**
  * The value that the planner chose or assumed for an input. `name` is the input, or the metric that holds the value.
@@ -61,7 +61,7 @@ export function tracePlan(plan: Plan): Trace {
     const value = (constant ?? plan.figures.get(name))?.value ?? read(name);
     const unit = (constant ?? derived ?? findFigure(name))?.unit ?? inputUnit(name) ?? '1';
     const isSame = (other: number, otherUnit: Unit | undefined): boolean =>
-      other === value && otherUnit !== undefined && generalize(otherUnit) === generalize(unit);
+      other === value && otherUnit !== undefined && normalizeUnit(otherUnit) === normalizeUnit(unit);
     if (inputUnit(name) !== undefined && Number.isNaN(value))
       return { name, value, unit, isUnset: !plan.profile.inputs.has(name) };
     if (!Number.isFinite(value) || findDecision(plan, name) !== undefined) return { name, value, unit };

@@ -108,15 +108,15 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
   const value = figure === undefined ? 'n/a' : plainText(printHeadline(figure));
   const advice = adviseInterval(plan);
   // The figure as printed with the plan's fixes, and with the recommended partition interval as well.
-  const [fixed = value, hourly = fixed] = [planCorrected(plan), advice?.plan].map((each) => {
+  const [fixed = value, withInterval = fixed] = [planCorrected(plan), advice?.plan].map((each) => {
     const other = each && readHeadline(each)[id];
     return other && plainText(printHeadline(other));
   });
   const fix = [
     ...(fixed === value ? [] : [`With the fix: ${fixed}.`]),
-    ...(advice === undefined || hourly === fixed
+    ...(advice === undefined || withInterval === fixed
       ? []
-      : [`With the recommended ${writeValues(advice.values)}: ${hourly}.`]),
+      : [`With the recommended ${writeValues(advice.values)}: ${withInterval}.`]),
   ];
   const head = { label, value, subject: design };
   if (figure === undefined) {

@@ -145,7 +145,7 @@ function warnAboutPlaintext({ broker: { kind, password, tls, mechanism = 'PLAIN'
   io.stderr.write('Warning: SASL PLAIN without TLS sends the password unencrypted. Use kafkas:// or SCRAM.\n');
 }
 
-const interrupted =
+const interruptedCleanupMessage =
   'Stopped before cleanup finished. Run dedup-planner drill --clean with the same --broker and --database.\n';
 
 async function runWithProgress(
@@ -156,7 +156,7 @@ async function runWithProgress(
 ): Promise<DrillDocument> {
   const repeat = writeRepeatCommand(args, request);
   const activity = new StatusLine(io);
-  const cancel = createCancelSignal(io, interrupted);
+  const cancel = createCancelSignal(io, interruptedCleanupMessage);
   const observer: DrillObserver = {
     onStep: (step) => activity.show(step),
     onConnected: (versions) => activity.printAbove(() => printer?.onConnected(versions)),

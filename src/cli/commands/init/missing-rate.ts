@@ -23,10 +23,12 @@ const rateNeeded: Statement = {
 export function renderWithoutRate(profile: Profile, command: string, layout: Layout): string {
   const planned = plan(profile, { details: false });
   const answer = answerOf(planned);
-  const isDecided = trialRates.every(
+  const isSameAtAnyRate = trialRates.every(
     (rate) => planAtRate(planned, rate).recommendation.key === planned.recommendation.key,
   );
-  const parts = isDecided ? answer.parts : [...answer.parts.filter(({ topic }) => topic === 'problem'), rateNeeded];
+  const parts = isSameAtAnyRate
+    ? answer.parts
+    : [...answer.parts.filter(({ topic }) => topic === 'problem'), rateNeeded];
   const next = [
     'Next: add your rate to the profile, such as ',
     { code: 'throughput: 2000/s' },

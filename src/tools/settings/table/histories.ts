@@ -19,7 +19,7 @@ const findRoot = (directory: string): string =>
   /^(?:.*\/)?(?:migrations?|flyway)\//i.exec(directory)?.[0] ?? directory.replace(/[^/]*\/$/, '');
 
 /** A directory of migrations, with the Flyway version numbers of its files. */
-interface Group {
+interface MigrationDirectory {
   readonly directory: string;
   readonly versions: Set<string>;
 }
@@ -28,7 +28,7 @@ interface Group {
  * Whether two directories belong to one Flyway location. Flyway reads a location with all its subdirectories and allows
  * each version only once, so directories that share a version are separate histories.
  */
-const isSameLocation = (a: Group, b: Group): boolean =>
+const isSameLocation = (a: MigrationDirectory, b: MigrationDirectory): boolean =>
   a.versions.size > 0 &&
   b.versions.size > 0 &&
   (findRoot(a.directory) === findRoot(b.directory) ||
@@ -49,7 +49,7 @@ function splitByDatabase(files: readonly SqlFile[]): (readonly SqlFile[])[] {
 
 /** Groups migrations by the database that they build, and keeps their order. */
 export function listHistories(files: readonly SqlFile[]): (readonly SqlFile[])[] {
-  const groups = new Map<string, Group>();
+  const groups = new Map<string, MigrationDirectory>();
   for (const file of files) {
     const directory = findDirectory(file);
     const group = groups.get(directory) ?? { directory, versions: new Set<string>() };
@@ -57,7 +57,7 @@ export function listHistories(files: readonly SqlFile[]): (readonly SqlFile[])[]
     if (version !== undefined) group.versions.add(version);
     groups.set(directory, group);
   }
-  const histories = new Map<Group, SqlFile[]>();
+  const histories = new Map<MigrationDirectory, SqlFile[]>();
   for (const [directory, group] of groups) {
     const location = [...histories.keys()].find((other) => isSameLocation(other, group)) ?? group;
     for (const version of group.versions) location.versions.add(version);
