@@ -35,13 +35,13 @@ export function judgeAgainst<Found>(base: PlanSnapshot, head: Version<Found>): V
       const finding = isListed(entry, base.profile) ? undefined : regressions.find(({ rule }) => rule === entry.rule);
       return { ...entry, ...(finding && { finding }) };
     });
-  const open = regressions
+  const unaccepted = regressions
     .filter((regression) => !entries.some(({ finding }) => finding === regression))
     .map((finding) =>
       entries.some(({ rule }) => rule === finding.rule) ? { ...finding, advice: spentAdvice } : finding,
     );
   const all = [...entries, ...accepted];
-  return { findings: [...open, ...findings], ...(all.length > 0 && { accepted: all }), protection };
+  return { findings: [...unaccepted, ...findings], ...(all.length > 0 && { accepted: all }), protection };
 }
 
 /** The advice for a regression whose `accept` entry was added by an earlier change, and so no longer excuses it. */

@@ -17,21 +17,21 @@ const filterLayer = (layer: Layer, keeps: (statement: Statement) => boolean): La
   new Map([...layer].filter(([, statement]) => keeps(statement)));
 
 /** The library that the profile names, unless the user states a design that it does not build. */
-function selectLibrary(said: Layer): Library | undefined {
-  const library = findLibrary(said.get('library')?.written);
+function selectLibrary(statedInputs: Layer): Library | undefined {
+  const library = findLibrary(statedInputs.get('library')?.written);
   if (library?.section !== 'inbox') return library;
-  const stated = [said.get('design'), said.get('practices.reliesOn')].find(
+  const stated = [statedInputs.get('design'), statedInputs.get('practices.reliesOn')].find(
     (each) => each && each.origin.kind !== 'preset',
   );
   const own = listDesignsNamed(library.defaults.design ?? '');
   const isBuilt =
     typeof stated?.value !== 'string' || listDesignsNamed(stated.value).some((design) => own.includes(design));
-  return isBuilt && said.get('effect.kind')?.value !== 'none' ? library : undefined;
+  return isBuilt && statedInputs.get('effect.kind')?.value !== 'none' ? library : undefined;
 }
 
 /** The known library whose table matches the inbox or outbox table that the profile declares, if any. */
-function recognize(said: Layer, section: TableSection): Library | undefined {
-  const columns = said.get(`${section}.table.columns`);
+function recognize(statedInputs: Layer, section: TableSection): Library | undefined {
+  const columns = statedInputs.get(`${section}.table.columns`);
   const names = listRecords(columns?.value).map(({ name = '' }) => name);
   return columns && recognizeTable(nameTable(columns.origin), names);
 }
@@ -51,11 +51,11 @@ const ofOwnTable: Readonly<Record<TableSection, RegExp>> = {
  */
 export function withoutReplaced(layers: readonly Layer[]): readonly Layer[] {
   if (!layers.some((layer) => layer.has('library'))) return layers;
-  const said = merge(layers);
-  const library = selectLibrary(said);
+  const statedInputs = merge(layers);
+  const library = selectLibrary(statedInputs);
   if (library === undefined) return layers;
-  const isLog = library.section === 'outbox' && recognize(said, 'inbox') === library;
-  const log = nameTable(said.get('inbox.table.columns')?.origin);
+  const isLog = library.section === 'outbox' && recognize(statedInputs, 'inbox') === library;
+  const log = nameTable(statedInputs.get('inbox.table.columns')?.origin);
   const isReplaced = ({ path, origin }: Statement): boolean =>
     origin.kind === 'preset'
       ? ofOwnTable[library.section].test(path) || path in library.defaults
@@ -73,21 +73,23 @@ const addedBy: Readonly<Record<string, RegExp>> = {
   'practices.reliesOn': /^(?:design|inbox\.table\.columns)/,
 };
 
-function listValues(library: Library, said: Layer): Readonly<Record<string, string>> {
+function listValues(library: Library, statedInputs: Layer): Readonly<Record<string, string>> {
   const { section, table, defaults, defaultsOn } = library;
-  const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findEngine(said.get(path)?.value));
+  const [own, effect] = [`${section}.store`, 'effect.system'].map((path) => findEngine(statedInputs.get(path)?.value));
   // If the effect's system has no transactions, as with a cache, the library's table is still in a database.
   const store =
-    own?.id ?? (effect?.transactions === false ? undefined : findOwnStore(said.get('effect.system'))) ?? library.store;
-  const typed = [...filterLayer(said, ({ origin }) => origin.kind !== 'preset').keys()];
+    own?.id ??
+    (effect?.transactions === false ? undefined : findOwnStore(statedInputs.get('effect.system'))) ??
+    library.store;
+  const userPaths = [...filterLayer(statedInputs, ({ origin }) => origin.kind !== 'preset').keys()];
   const [deleted = 0, rows = 0] = ['deletedRows', 'rows'].map((name) =>
-    Number(said.get(`inbox.measured.${name}`)?.value),
+    Number(statedInputs.get(`inbox.measured.${name}`)?.value),
   );
-  if (showsCleanup(deleted, rows)) typed.push('inbox.retention.kind');
+  if (showsCleanup(deleted, rows)) userPaths.push('inbox.retention.kind');
   // A library's row retention is enforced by its cleanup, so that default is dropped if keys never expire.
-  const isUncleaned = said.get('practices.expiry')?.value === 'none';
+  const isUncleaned = statedInputs.get('practices.expiry')?.value === 'none';
   const kept = Object.entries(defaults).filter(
-    ([path]) => !typed.some((each) => addedBy[path]?.test(each)) && !(isUncleaned && path === 'inbox.rowRetention'),
+    ([path]) => !userPaths.some((each) => addedBy[path]?.test(each)) && !(isUncleaned && path === 'inbox.rowRetention'),
   );
   return {
     'inbox.store': store,
@@ -96,16 +98,16 @@ function listValues(library: Library, said: Layer): Readonly<Record<string, stri
     ...defaultsOn?.[store],
     // Only names and types are set. The planner assumes the column widths, as for a table read from a schema file.
     ...(table &&
-      !said.has(`${section}.table.columns`) && {
+      !statedInputs.has(`${section}.table.columns`) && {
         [`${section}.table.columns`]: JSON.stringify(table.columns.map(({ name, type }) => ({ name, type }))),
         [`${section}.table.indexes`]: JSON.stringify(table.indexes),
       }),
   };
 }
 
-function readDefaults(library: Library, said: Layer): Layer {
+function readDefaults(library: Library, statedInputs: Layer): Layer {
   const provenance = systemProvenance(library.id, library.version, library.source);
-  const statements = Object.entries(listValues(library, said)).map(([path, text]): [string, Statement] => {
+  const statements = Object.entries(listValues(library, statedInputs)).map(([path, text]): [string, Statement] => {
     const declaration = inputAt(path);
     const tree = parseFlagValue(text, declaration, provenance, new FaultList());
     const reading = declaration && tree && readValue(path, declaration, tree);
@@ -152,11 +154,11 @@ interface LibraryDefaults {
   readonly records: Pick<Profile, 'library' | 'likelyLibrary'>;
 }
 
-export function resolveLibrary(said: Layer): LibraryDefaults {
-  const [name, library] = [said.get('library'), selectLibrary(said)];
-  const likelyLibrary = recognize(said, 'inbox') ?? recognize(said, 'outbox');
+export function resolveLibrary(statedInputs: Layer): LibraryDefaults {
+  const [name, library] = [statedInputs.get('library'), selectLibrary(statedInputs)];
+  const likelyLibrary = recognize(statedInputs, 'inbox') ?? recognize(statedInputs, 'outbox');
   return {
-    layer: library === undefined ? new Map() : readDefaults(library, said),
+    layer: library === undefined ? new Map() : readDefaults(library, statedInputs),
     faults: name !== undefined && findLibrary(name.written) === undefined ? [rejectUnknown(name)] : [],
     records: { ...(library && { library }), ...(likelyLibrary && name === undefined && { likelyLibrary }) },
   };

@@ -61,10 +61,10 @@ export function reportHidden({ profile, choice }: RuleContext): readonly Finding
   const hidden = listHidden(profile);
   const [problem] = hidden.length === 0 ? [] : listHiddenProblems(profile, choice());
   if (problem === undefined) return [];
-  const alone = hidden.filter(
+  const sufficientCauses = hidden.filter(
     (input) => hidden.length > 1 && listHiddenProblems(profile, choice(), [input]).length > 0,
   );
-  const causes = alone.length > 0 ? alone : hidden;
+  const causes = sufficientCauses.length > 0 ? sufficientCauses : hidden;
   const differences = causes.map((input) => describeHidden(input, profile)).join('; ');
   const inputs = causes.map(({ path }) => path);
   return [

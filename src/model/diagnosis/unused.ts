@@ -164,12 +164,12 @@ function explain(base: Base, input: string): UnusedInput {
  * Inputs that always count as used, because the profile loader, the CI checks, sampling or the growth projection reads
  * them.
  */
-const readByAll =
+const alwaysUsed =
   /\.(?:system|store|table\.name)$|^(?:cost\.(?:service|prices)|inbox\.measured\.retention|budgets|accept|ties|workload\.growth)$/;
 
 /** Whether an input is read outside the formulas and the rules, where no probe shows its effect. */
 function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
-  if (readByAll.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
+  if (alwaysUsed.test(path) || Object.values(profile.systems ?? {}).some(({ selectors }) => selectors?.includes(path)))
     return true;
   if (path === 'consumer.framework')
     return readOptionalChoice(profile, path) === 'lambda' || readOptionalChoice(profile, 'source.kind') !== 'log';

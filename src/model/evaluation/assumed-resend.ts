@@ -45,9 +45,9 @@ export function findKeyLimit(context: DesignContext, design: Design, isResend = 
   const { profile } = context;
   const isInRows = keepsKeysInOwnRows(profile, design);
   if (!isInRows && !dropsByKey(design)) return undefined;
-  const merged = isResend && limitsResends(context) ? (['inbox.window'] as const) : [];
+  const mergeWindowInputs = isResend && limitsResends(context) ? (['inbox.window'] as const) : [];
   const lifetimes = (
-    ['producer.keyLifetime', ...(isInRows ? (['inbox.rowRetention', ...merged] as const) : [])] as const
+    ['producer.keyLifetime', ...(isInRows ? (['inbox.rowRetention', ...mergeWindowInputs] as const) : [])] as const
   ).map((input) => ({ input, seconds: quantity(profile, input) ?? Infinity }));
   return [...lifetimes, ...listWindow(context, design)].toSorted((one, other) => one.seconds - other.seconds)[0];
 }

@@ -17,7 +17,7 @@ import { ifRepeatable, needsOrder } from './harmless.ts';
 import { includeIfKnown, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
 /** The mechanisms that add deduplication work, and so are wasted if duplicates have no impact. */
-const machinery: ReadonlySet<string> = new Set([
+const costlyMechanisms: ReadonlySet<string> = new Set([
   'broker-transactions',
   'keyed-inbox',
   'stored-position',
@@ -65,7 +65,7 @@ export const relianceRules: readonly Rule[] = [
     why: 'For logs and metrics, deduplication costs more than the duplicates do.',
     check: ({ profile, value }) => {
       const mechanism = reliesOn(profile);
-      if (isHarmful(profile) || mechanism === undefined || !machinery.has(mechanism)) return undefined;
+      if (isHarmful(profile) || mechanism === undefined || !costlyMechanisms.has(mechanism)) return undefined;
       const cost = value('inbox.bytes') === undefined ? '{inbox.rows}' : '{inbox.rows} ({inbox.bytes})';
       return {
         message: `Duplicates ({duplicates.total}) have no impact here, so ${mechanism} is unnecessary. An inbox table would store ${cost}.`,

@@ -23,21 +23,21 @@ export interface Provenance {
 }
 
 /** The object that identifies a section's declaration. Empty for a block outside the `--from` paths. */
-const listOwn = (section: SettingsSection): readonly object[] =>
+const listOwnDeclaration = (section: SettingsSection): readonly object[] =>
   [section.block ? (section.block.declaration ?? []) : section].flat();
 
 const hasCall = ({ heads }: Alternative): boolean => heads.some(({ block }) => block?.call !== undefined);
 
-const hasConsumer = ({ heads }: Alternative): boolean => heads.slice(1).flatMap(listOwn).length > 0;
+const hasConsumer = ({ heads }: Alternative): boolean => heads.slice(1).flatMap(listOwnDeclaration).length > 0;
 
 function listDeclarations(alternative: Alternative, links: Links): readonly object[] {
   const { heads, name } = alternative;
   const [source] = heads;
-  if (source === undefined || !hasCall(alternative)) return heads.flatMap(listOwn);
+  if (source === undefined || !hasCall(alternative)) return heads.flatMap(listOwnDeclaration);
   // A module's dead-letter queue is a candidate only because something consumes it. It is ignored unless that consumer
   // is declared in the `--from` paths.
   const isIncidental = (isDeadLetter(source, links) || isDeadLetterName(name)) && !hasConsumer(alternative);
-  return isIncidental ? [] : listOwn(source);
+  return isIncidental ? [] : listOwnDeclaration(source);
 }
 
 export const traceProvenance = (all: readonly Alternative[], links: Links): Provenance => ({
@@ -46,7 +46,7 @@ export const traceProvenance = (all: readonly Alternative[], links: Links): Prov
   hasConsumer: all.some(hasConsumer),
 });
 
-function openConflicts(alternative: Alternative): Alternative {
+function markConflictsUnread(alternative: Alternative): Alternative {
   const { evaluations } = alternative;
   const called = evaluations.filter(({ section }) => section.block?.call !== undefined);
   if (called.length === 0) return alternative;
@@ -80,4 +80,4 @@ function openConflicts(alternative: Alternative): Alternative {
  * create several servers, because the user cannot select a server as they can a queue.
  */
 export const leaveConflictsOpen = (parts: Parts): Parts =>
-  new Map([...parts].map(([part, all]) => [part, all.map(openConflicts)]));
+  new Map([...parts].map(([part, all]) => [part, all.map(markConflictsUnread)]));

@@ -110,7 +110,7 @@ export class ScriptSteps {
       const target = this.#dialect === 'postgres' ? findSelectTarget(tokens) : undefined;
       yield { names: [...listCreatedNames(tokens), ...(target ? [target.name] : [])] };
       const isDefinition = this.#definition.test(keywords);
-      const hidden = mentionsDefinitions.test(keywords) ? -1 : findStart(tokens, statementStart, 1);
+      const nestedStart = mentionsDefinitions.test(keywords) ? -1 : findStart(tokens, statementStart, 1);
       // A statement of an unknown kind is passed on, so that the SQL parser accepts or rejects it.
       if (!isDefinition && !otherStatement.test(keywords) && !otherObject.test(keywords)) {
         yield { tokens, file, isUncertain: false };
@@ -121,9 +121,14 @@ export class ScriptSteps {
           isUncertain: true,
           problem: `table ${target.name} was not read: a query defines its columns`,
         };
-      } else if (hidden > 0) {
+      } else if (nestedStart > 0) {
         const problem = 'the previous statement has no terminating semicolon';
-        yield { tokens: [...tokens.slice(hidden), ...tokens.slice(0, hidden)], file, isUncertain: false, problem };
+        yield {
+          tokens: [...tokens.slice(nestedStart), ...tokens.slice(0, nestedStart)],
+          file,
+          isUncertain: false,
+          problem,
+        };
       } else if (isDefinition) yield { tokens, file, isUncertain: false };
       else if (!/^(?:COMMENT|CREATE|UPDATE|DELETE) /.test(keywords)) yield* this.#listIndirect(tokens, file);
     }
