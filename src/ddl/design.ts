@@ -1,3 +1,4 @@
+// Reads from a plan what the `ddl` command needs for any store: the tables to create, and the notes to print with them.
 import {
   countShards,
   designOf,
@@ -11,15 +12,22 @@ import {
 import { findOwningLibrary } from '../model/inputs.ts';
 import type { Side } from './schema.ts';
 
-/** The tables of the selected design, and the producer's outbox unless a library brings that. */
+/**
+ * The tables of the selected design, and the producer's outbox table unless the profile's library provides one.
+ * @param side limits the result to the tables of the consumer or of the producer
+ */
 export const listSpecs = ({ profile, selected }: Plan, side?: Side): readonly TableSpec[] =>
   listTables(profile, designOf(selected)).filter(({ role }) =>
     role === 'outbox' ? side !== 'consumer' && profile.library?.hasOutbox !== true : side !== 'producer',
   );
 
+/** Whether the handler stores the dedup key in the business row that it inserts, and not in a separate table. */
 export const keysOwnRow = ({ profile, selected }: Plan): boolean => keysInsertedRow(profile, designOf(selected));
 
-/** The consumer if there is one and no library has its table, and the producer if it has an outbox. */
+/**
+ * The applications that get a script: the consumer, unless there is none or a library owns its dedup table, and the
+ * producer, if it needs an outbox table.
+ */
 export const listSides = (plan: Plan): readonly Side[] => [
   ...(publishesOnly(plan.profile) || findOwningLibrary(plan.profile) ? [] : (['consumer'] as const)),
   ...(listSpecs(plan, 'producer').length > 0 ? (['producer'] as const) : []),
@@ -33,7 +41,7 @@ export const describeDesign = ({ selected, recommendation }: Plan): readonly str
   ...(selected.key === recommendation.key ? [] : [`The plan recommends another design: ${recommendation.name}.`]),
 ];
 
-/** A shard knows only its own keys and offsets. */
+/** A note that duplicates must be routed to the same shard as the original, because shards share no keys or offsets. */
 export function describeShards(plan: Plan): readonly string[] {
   const shards = countShards(plan.profile);
   const tables = listSpecs(plan, 'consumer');
@@ -46,13 +54,16 @@ export function describeShards(plan: Plan): readonly string[] {
   ];
 }
 
-/** What the named systems and the library require of the code on these sides. */
+/**
+ * Notes on what the profile's broker, database and library require of the consumer's or the producer's code.
+ * @param isShort omits the requirements that have a `brief` wording, which a short script prints instead
+ */
 export function describeSetup(
   plan: Plan,
   sides: readonly Side[] = ['consumer', 'producer'],
   isShort = false,
 ): readonly string[] {
-  // Without an outbox, the producer has no script of its own.
+  // Without an outbox, the producer has no script, so its requirements go into the consumer's script.
   const ofProducer = listSides(plan).at(-1) ?? 'consumer';
   return listSetup(plan.profile, designOf(plan.selected))
     .filter(({ role }) => role === undefined || sides.includes(role === 'producer' ? ofProducer : 'consumer'))
@@ -60,7 +71,10 @@ export function describeSetup(
     .map(({ text }) => `Required: ${text}.`);
 }
 
-/** A client that may not reset an offset has nowhere to start. Spring stops even before its listener can seek. */
+/**
+ * A note to commit initial offsets for a new consumer group if the design disables the automatic offset reset. The
+ * client then has no offset to start from, and Spring stops even before its listener can seek.
+ */
 export const describeNewGroup = ({ selected }: Plan): readonly string[] =>
   selected.conditions.some(
     ({ id, setting = '' }) => id === 'no-silent-offset-reset' && /=(?:none|error)\b/.test(setting),

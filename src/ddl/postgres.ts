@@ -41,7 +41,8 @@ const createRelaySql = (table: string): RelaySql => ({
 const createHealthSql = (qualify: Dialect['qualify']): HealthSql => ({
   epoch: (time) => `floor(extract(epoch FROM ${time}))::bigint`,
   forceIndex: () => '',
-  // A name gives the start in UTC. The text of a bound would depend on the time zone and date style of the session.
+  // The start time of a partition is parsed from its table name, which has it in UTC. The partition bound is not used,
+  // because its text depends on the time zone and date style of the session.
   listPartitions: (table) => `(
       SELECT inhrelid AS child,
         extract(epoch FROM replace(substring(inhrelid::regclass::text FROM '_([0-9]{8}[_0-9]*)$'), '_', 'T')::timestamp)::bigint AS starts
@@ -102,7 +103,8 @@ export function createDialect(schema: string | undefined): Dialect {
         : undefined,
     uuidLiteral: (uuid) => `'${uuid}'`,
     bytesLiteral: (hex) => `decode('${hex}', 'hex')`,
-    // information_schema would also print the constraints of other tables, and fail if one is being dropped.
+    // Uses pg_constraint, because information_schema would also render the constraints of other tables, and fail if one
+    // of those tables is being dropped. PostgreSQL renders NOT IN as <> ALL.
     hasListCheck: (table, name) => `coalesce((SELECT pg_get_constraintdef(oid) LIKE '%<> ALL%' FROM pg_constraint
     WHERE conrelid = '${qualify(table)}'::regclass AND conname = '${name}'), false)`,
     schemaName: schema?.replaceAll('"', "'") ?? 'current_schema()',
@@ -131,7 +133,8 @@ export function createDialect(schema: string | undefined): Dialect {
     partitions: {
       clause: (column) => `PARTITION BY RANGE (${column})`,
       slot: (by, time = 'CAST(:event_time AS timestamptz)') => {
-        // Only then is the expression immutable. A lookup by a stable one plans and locks every partition.
+        // Converting to UTC makes the expression immutable. If it depended on the session's time zone, it would only be
+        // stable, and a lookup by it would plan and lock every partition.
         const utc = `${time} AT TIME ZONE 'UTC'`;
         return by.column === 'event_date' ? `(${utc})::date` : roundToPartition(utc, by);
       },

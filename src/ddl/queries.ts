@@ -6,7 +6,7 @@ import { type ApplicationStatement, type DdlPart, type DdlScript, describeEpochs
 /** The stand-in for the user's writes. It names a table that no schema creates. */
 const isEffect = ({ name }: ApplicationStatement): boolean => name === 'effect';
 
-/** What a query returns, in the words of sqlc. */
+/** The sqlc annotation for what a statement returns, such as `:one` or `:execrows`. */
 function classify({ sql, hasResult, hasRows }: ApplicationStatement): string {
   if (/^(?:INSERT|UPDATE|DELETE)\b/.test(sql)) return ':execrows';
   if (hasRows === true || (hasResult !== true && /\bLIMIT\b/.test(sql))) return ':many';
@@ -27,13 +27,19 @@ function nameQueries(statements: readonly ApplicationStatement[]): ReadonlyMap<s
 /** The statements with which the handling of a message or event begins. */
 const handlerStatements: ReadonlySet<string> = new Set(['effect', 'claim', 'write', 'write event']);
 
-/** A script starts with the tables and their maintenance, but a reader of its queries looks for the handler. */
+/**
+ * Rotates the sections of a script so that the message handler comes first. A script starts with the tables and their
+ * maintenance, but a reader of the query file looks for the handler.
+ */
 function putHandlerFirst(parts: readonly DdlPart[]): readonly DdlPart[] {
   const at = parts.findIndex(({ application }) => application.some(({ name }) => handlerStatements.has(name)));
   return at < 0 ? parts : [...parts.slice(at), ...parts.slice(0, at)];
 }
 
-/** How the queries of a part work together. The notes of a part with tables or routines are in the schema. */
+/**
+ * Comment lines on how the queries of one script section work together. The notes of a section that creates tables or
+ * routines are printed in the schema file, and are repeated here only if the section has a transaction.
+ */
 function describePart({ title, notes, setup, application }: DdlPart, names: readonly string[]): readonly string[] {
   const isExplained = setup.length === 0 ? notes.length > 0 : application.some(({ name }) => name === 'begin');
   const effect = application.filter(isEffect).flatMap((statement) => statement.notes);
@@ -44,8 +50,9 @@ function describePart({ title, notes, setup, application }: DdlPart, names: read
 }
 
 /**
- * The application's statements as named queries. Loaders take everything up to the next name for a part of the query,
- * so a part is described in the comment of its first query.
+ * Prints the application's statements as a file of named queries, in the format of sqlc. Query loaders treat all text
+ * up to the next `-- name:` line as part of the current query. A script section therefore cannot have a heading of its
+ * own, and is described in the comment of its first query.
  */
 export function printQueries(
   dialect: Dialect,

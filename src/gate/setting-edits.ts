@@ -1,4 +1,5 @@
-// Finds the line that a change edited in the configuration files. It is not that of the setting if a variable has the value.
+// Finds the edits to configuration files between the baseline profile (`base`) and the changed one (`head`). If a
+// setting takes its value from a variable, the edited line can be the variable's and not the setting's.
 import type { SettingEdit, UnseenEdit } from '../model/index.ts';
 import {
   type Evidence,
@@ -12,10 +13,13 @@ import {
 import { listInputChanges } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 
-/** One version of a setting, whether or not it was read. */
+/**
+ * A setting as it is in the baseline or after the change, whether or not the planner could read its value. `excerpts`
+ * has the location and hash of each piece of text that the value depends on.
+ */
 type Version = Pick<UnreadTrace, 'setting' | 'file' | 'line' | 'excerpts'>;
 
-/** The excerpts that the other side does not have, or has less often. */
+/** The multiset difference `some` minus `others`, with excerpts compared by hash. */
 function subtract(some: readonly Excerpt[], others: readonly Excerpt[]): readonly Excerpt[] {
   const counts = new Map<string, number>();
   for (const { digest } of others) counts.set(digest, (counts.get(digest) ?? 0) + 1);
@@ -28,7 +32,10 @@ function subtract(some: readonly Excerpt[], others: readonly Excerpt[]): readonl
 
 const listExcerpts = (versions: readonly Version[]): readonly Excerpt[] => versions.flatMap(({ excerpts }) => excerpts);
 
-/** Deleting a line of variables also brings in the default of another file, so the first place in a changed file counts. */
+/**
+ * Locates the edit that turned `before` into `after`, preferring the first location in a file whose hash changed. An
+ * added excerpt alone is not proof: deleting a variable's value activates its default in another, unedited file.
+ */
 function locateEdit(
   base: Profile,
   head: Profile,
@@ -59,10 +66,11 @@ function listVersions(profile: Profile, path: string): readonly Version[] {
   return unread.length > 0 ? unread : toVersions(findConfigured(profile, path));
 }
 
-/** The edit that changed the configured value of an input. Undefined if neither side has one. */
+/** The edit that changed the configured value of an input. Undefined if neither profile's files configure the input. */
 export function findSettingEdit(base: Profile, head: Profile, path: string): SettingEdit | undefined {
   const [before, after] = [listVersions(base, path), listVersions(head, path)];
-  // Without a dead-letter exchange, it is the unchanged delivery limit that says that there is none.
+  // Skips an unedited setting that has only taken over the input from another one. For example, once a dead-letter
+  // exchange is deleted, the input "no dead letters" is attributed to the unchanged delivery limit.
   const wasThere = ({ setting, excerpts }: Version): boolean =>
     before.some((other) => other.setting !== setting) &&
     [...base.inputs.values()]
@@ -79,7 +87,10 @@ export function findSettingEdit(base: Profile, head: Profile, path: string): Set
 export const printPlace = ({ file, line }: Omit<SettingEdit, 'setting'>): string =>
   line === undefined ? file : `${file}:${line}`;
 
-/** A setting that is read now, or no longer, changes an input, which the report shows. */
+/**
+ * The edits to settings whose value the planner cannot read. A setting that has become readable is left out, because
+ * the report already shows it as a changed input.
+ */
 function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.unread);
   return [...new Set([...after, ...before].map(({ setting }) => setting))].flatMap((name): UnseenEdit[] => {
@@ -93,7 +104,10 @@ function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   });
 }
 
-/** One setting can give several inputs. Its edit is listed once, and only if it changes none of them in the plan. */
+/**
+ * The edits that have no effect because a value stated in the profile overrides the setting. One setting can supply
+ * several inputs. Its edit is listed once, and only if it changes none of them in the plan.
+ */
 function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   const listed = new Set(
     listInputChanges(base, head)
@@ -125,8 +139,8 @@ export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEd
 }
 
 /**
- * The edited files of environments that no profile selects. No service reads them, so they get no comment.
- * @param pairs the baseline and the change of each profile
+ * The edited configuration files that belong to an environment which no profile selects, so that no plan reads them.
+ * @param pairs for each profile, what its configuration files contained in the baseline and after the change
  */
 export function listUnselectedEdits(pairs: readonly (readonly [base: Evidence, head: Evidence])[]): readonly string[] {
   const edited = pairs.flatMap(([base, head]) =>

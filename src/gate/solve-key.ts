@@ -15,9 +15,14 @@ import { listPathsSet } from '../profile/short-values.ts';
 import { SECONDS } from '../units/index.ts';
 import { readFigures, missingFigureReasons } from './metric-lookup.ts';
 
+/** In seconds. Trial values that show whether the planner would choose a design that ignores the window. */
 const extremeWindows = [60, 365 * SECONDS.day];
 
-/** Solves for an input by any of its names, and says what the figures of the summary in the condition refer to. */
+/**
+ * Finds the values of one input that satisfy a constraint such as `size <= 50 GB`. If the constraint uses a headline
+ * figure, the solution's `reason` also says which design that figure describes.
+ * @param key the path or the short name of the input
+ */
 export function solveKey(stated: Profile, key: string, constraint: Constraint): Solution {
   const paths = listPathsSet(key, stated);
   const [path, ...linked] = paths;
@@ -34,7 +39,7 @@ export function solveKey(stated: Profile, key: string, constraint: Constraint): 
   return reason === undefined ? solution : { ...solution, reason: shortenPaths(reason, profile) };
 }
 
-/** The plans at the ends of the solution, or else the plan as stated. */
+/** One plan for each endpoint of the solution's intervals. Without endpoints, the plan of the unchanged profile. */
 function planEnds(points: readonly SolvedPoint[], profile: Profile, paths: readonly string[]): readonly Plan[] {
   const ends = points.map(({ value }) => withValues(profile, Object.fromEntries(paths.map((path) => [path, value]))));
   return (ends.length === 0 ? [profile] : ends).map((each) => plan(each, unprinted));
@@ -75,7 +80,10 @@ function explainResults(
     .join(' ');
 }
 
-/** Choosing the batch again for each value of the search would take minutes, so only its ends are compared with a plan. */
+/**
+ * Whether a full plan at an endpoint differs by more than 1% from the value that the solver found there. The solver
+ * keeps the batch size fixed, because choosing it again for every trial value would take minutes.
+ */
 function differs(planned: Plan, end: SolvedPoint | undefined, { measure }: Constraint): boolean {
   const figure = measure((id) => readFigures(planned).get(id)?.value ?? Number.NaN);
   return end !== undefined && Math.abs(figure - end.figure) > 0.01 * Math.abs(end.figure);

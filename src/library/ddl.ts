@@ -16,7 +16,10 @@ function checkArguments(plan: Plan, target: DdlTarget | undefined): void {
   if (!possible) throw new InputError([{ place: 'design', message: fillRounded(headline, plan) }]);
 }
 
-/** The plan to print, and the findings that go at its top. A short script has room only for the first rule id. */
+/**
+ * Returns the plan adapted to the target store, and the problems to list at the top of the script. For a short script
+ * (`options.short`), the problems are reduced to the first rule id and a count of the rest.
+ */
 function prepare(
   plan: Plan,
   target: DdlTarget | undefined,
@@ -45,7 +48,8 @@ export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = 
       .map(({ text }) => text)
       .join('');
   }
-  // Words would break a module or a Lua script.
+  // The instructions for the profile's library are prose, which cannot be appended to a JavaScript module or Lua
+  // script.
   const isCode = !['postgres', 'mysql', 'steps'].includes(chooseTarget(printed, target, 'consumer'));
   const changes = isCode || options.short === true ? [] : ddl.renderLibraryFiles(plan, target, options, []);
   return [ddl.renderDdl(printed, target, options, problems), ...changes.map(({ text }) => text)].join('\n');

@@ -3,6 +3,7 @@ import { hasOneWindow, inputAt, isExplicit, type Profile } from '../model/inputs
 import { printExact } from '../units/index.ts';
 import { findShortNameOf, readSourceKind, type ShortName } from './short-names.ts';
 
+/** The short name of an input, if it has one. The dedup table's window is called `window` if that one value set it. */
 function findName(path: string, profile: Profile | undefined): ShortName | undefined {
   const isWindow =
     path === 'inbox.shortWindow.length' && profile !== undefined && hasOneWindow(profile) && isExplicit(profile, path);
@@ -24,10 +25,10 @@ export function writeArguments(path: string, text: string, profile?: Profile): s
   return `${name === path ? `--set ${path}=` : `${name} `}${quoteForShell(text)}`;
 }
 
-/** A whole word, so that no placeholder, file name or longer name of a setting matches. */
+/** Matches a dotted input path only as a whole word, and so not inside a placeholder, a file name or a setting name. */
 const pathInProse = /(?<=^|[\s(])[a-z]+(?:\.[a-zA-Z]+)+(?=$|[\s,;)]|[.:](?:\s|$))/g;
 
-/** A sentence of the model, which knows only paths, with flags in their place. */
+/** Replaces the input paths in a message from the planning model with their flags: `inbox.window` with `--window`. */
 export const shortenPaths = (text: string, profile?: Profile): string =>
   text
     .replaceAll(/(?<=--set )[\w.]+(?==)/g, (path) => nameKey(path, profile))

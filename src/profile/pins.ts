@@ -12,7 +12,7 @@ import {
 import { isDuration } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 
-/** A choice of the planner, as a profile states it. */
+/** A value that the planner chose, in the format in which a profile can state it so that it no longer changes. */
 export interface Pin {
   readonly path: string;
   readonly value: string | number;
@@ -32,8 +32,9 @@ export function listChoices({ assessment, decisions, review }: Plan): readonly P
 }
 
 /**
- * Those choices with the recommended partition interval, and the choice not to batch or shard, which another release
- * could make differently. Fixes are not applied, so `pinned` is the plan that the pins must reproduce.
+ * The values that make a plan reproducible in a later release: `listChoices`, the recommended partition interval, and a
+ * batch size and shard count of 1 where the planner left them at 1. `pinned` is the plan that these values must
+ * reproduce. It includes the interval, but no fixes.
  */
 export function listPins(stated: Plan): { readonly pins: readonly Pin[]; readonly pinned: Plan } {
   const isSelected = stated.assessment.key === stated.recommendation.key;
@@ -42,7 +43,7 @@ export function listPins(stated: Plan): { readonly pins: readonly Pin[]; readonl
   return { pins: [...listChoices(pinned), ...unscaled], pinned };
 }
 
-/** The level of each problem, by its level and rule in words. */
+/** Maps each warning and failure of a plan, named as `LEVEL RULE`, to its level. */
 const listProblems = ({ findings, verdict }: Plan): ReadonlyMap<string, string> =>
   new Map(
     [...findings, ...listObjections(verdict)]
@@ -50,7 +51,7 @@ const listProblems = ({ findings, verdict }: Plan): ReadonlyMap<string, string> 
       .map(({ level, rule }) => [`${level} ${rule}`, level]),
   );
 
-/** One way in which a plan answers differently. */
+/** One difference between the results of two plans. */
 export interface Difference {
   /** A clause, such as `changes the size`. */
   readonly text: string;

@@ -15,7 +15,10 @@ const messages = {
 
 const isMarker = (lexeme: string): boolean => lexeme === CST.DOCUMENT || lexeme === CST.FLOW_END;
 
-/** Finds the first mistake. Comments, quoted text, block scalars and values may contain the same characters. */
+/**
+ * Finds the first mistake. The text is tokenized and not simply searched, because the same characters are legal in
+ * comments, quoted strings, block scalars and most values.
+ */
 export function findMistake(text: string): Mistake | undefined {
   const carriageReturn = text.search(/\r[^\r\n]/);
   if (carriageReturn >= 0) return { offset: carriageReturn, message: messages.carriageReturn };
@@ -39,7 +42,10 @@ export function findMistake(text: string): Mistake | undefined {
   return undefined;
 }
 
-/** @param before the two tokens before it, the nearest first */
+/**
+ * Looks for a mistake in an unquoted scalar. `last` is the previous token and `key` the one before that, ignoring
+ * whitespace and comments. `adjacent` is the character directly before the scalar.
+ */
 function inspectPlain(token: string, [last, key = '']: readonly string[], adjacent = ''): Mistake | undefined {
   const locate = (pattern: RegExp, message: string): Mistake | undefined => {
     const offset = token.search(pattern);

@@ -17,7 +17,10 @@ export interface Estimate extends Quantity {
 const reliableDigits = 14;
 const withoutNoise = (value: number): number => Number(value.toPrecision(reliableDigits));
 
-/** Sizes, durations and percentages are rescaled for printing, so being whole in the base unit means nothing. */
+/**
+ * Whether values in this unit are scaled for printing (B to GB, s to d, a fraction to %). An integer in such a unit is
+ * not a count, so it is rounded like any other value.
+ */
 const isRescaled = (unit: Unit): boolean => /^(?:B|s|share)\b/.test(unit);
 
 const isWholeCount = ({ value, unit }: Quantity): boolean =>
@@ -25,7 +28,10 @@ const isWholeCount = ({ value, unit }: Quantity): boolean =>
 
 const indivisible: ReadonlySet<Unit> = new Set(['B', 'row', 'partition', 'page']);
 
-/** The least that is worth a number. A unit that is not listed has 0.001. */
+/**
+ * The smallest value of each unit that is printed in digits. A smaller one prints as, say, `<1 B`. The default is
+ * 0.001.
+ */
 const floors: Readonly<Partial<Record<Unit, number>>> = {
   B: 1,
   'B/s': 1,
@@ -77,7 +83,10 @@ function roundEstimate(estimate: Estimate, digits: number): number {
   return isCount ? Math.max(1, rounded) : rounded;
 }
 
-/** The fewest digits at which the value still compares correctly with its neighbours; undefined if it needs all. */
+/**
+ * The fewest significant digits at which rounding keeps the order between a value and the `neighbours` printed with it.
+ * Undefined if the value needs full precision.
+ */
 function digitsNeeded(estimate: Estimate, neighbours: readonly Estimate[]): number | undefined {
   if (estimate.exact) return undefined;
   // 99.99% must not read as 100%.

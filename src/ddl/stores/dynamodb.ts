@@ -64,7 +64,10 @@ const isFree = 'attribute_not_exists(message_key) OR expires_at < :now';
 
 const seeRejection = 'An error: pass it to readRejection.';
 
-/** A failed condition alone does not show a duplicate. The item that the error carries does. */
+/**
+ * Prints `readRejection`, which classifies a failed conditional write. It inspects the existing item that the error
+ * carries, because that item can be a completed key, an unfinished claim or unrelated data.
+ */
 function printRejection(keys: StoreKeys, log: Log | undefined): Snippet {
   const isClaimed = keys.claimSeconds !== undefined;
   const request = isClaimed ? 'claimKey' : keys.withEffect ? 'applyOnce' : 'insertKey';
@@ -181,7 +184,7 @@ const printClaims = (keys: StoreKeys): readonly Snippet[] => [
 function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[] {
   const table = `TableName: '${log.offsets.table}'`;
   const key = 'partition_id: { S: readPartition(message) }';
-  // A Kinesis sequence number has more than the 38 digits of a DynamoDB number.
+  // A Kinesis sequence number exceeds the 38 digits of a DynamoDB number, so it is stored as a string.
   const printOffset = (name: string): string => `{ ${log.isNumeric ? 'N' : 'S'}: String(message.${name}) }`;
   return [
     printPartitionReader(log),
@@ -257,6 +260,7 @@ const clientNotes = [
   'Write in one Region: by default, a global table does not check a condition against recent writes elsewhere.',
 ];
 
+/** The code for a design without a dedup table, in which the dedup key is the primary key of the user's own item. */
 const buildRow = (row: KeyTable): Module => ({
   notes: [
     `${row.table} stands for your own table. The dedup key can be its partition key or its sort key, but the whole primary key must be the same in every resend. If your table cannot have such a key, use --design inbox-table.`,

@@ -58,6 +58,7 @@ const printTransaction = (name: string, checks: readonly string[], parameters = 
 
 const checkOffset = "if (!(await moveOffset(db, message, { session }))) return 'fenced';";
 
+/** Generated helpers: `isNew` detects a document that the upsert is creating, and `requireOwn` rejects foreign data. */
 const recognize: Snippet = {
   notes: ['Only a document that this code wrote makes a message a duplicate. Others are left as they are.'],
   code: `const isNew = { $eq: ['$$ROOT', { _id: '$_id' }] };
@@ -235,6 +236,9 @@ function printKeys(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
 
 const driverNotes = ['db is a Db of the Node.js driver, version 5.6 or later.', invalidKeyNote];
 
+/**
+ * The code for a design without a dedup table, in which the dedup key is the primary key of the user's own document.
+ */
 const buildRow = (row: KeyTable): Module => ({
   notes: [
     `${row.table} stands for your own collection. It must have the simple collation, and must not be a time series. If it is sharded, the shard key must be the same in every resend.`,

@@ -1,3 +1,6 @@
+// Proposes setting changes that fix an overrun (processing that outlasts a timeout) or a harmful retry policy.
+// A lease is a visibility timeout. In a `Deadline`, `input` is the timeout setting, `limit` the timeout in effect,
+// `span` the time that the timeout must cover, and `size` the setting for how many messages share it.
 import { printQuantity } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
 import { isRenewed, readSlowProcessingTime } from '../delivery/deliveries.ts';
@@ -17,10 +20,10 @@ import { adviseLease, type Deadline } from './deadlines.ts';
 import { roundDuration } from './usual-values.ts';
 import { hasTrait } from '../inputs/system.ts';
 
-/** A corrected timeout is this many times what it spans. */
+/** A proposed timeout is this many times the duration that it must cover. */
 const margin = 2;
 
-/** To one digit and a half, such as 15, 20 or 150. */
+/** Rounds a count down to a multiple of half its power of ten: 17 to 15, 24 to 20, 180 to 150. The minimum is 1. */
 function roundDown(most: number): number {
   const count = Math.max(1, most || 1);
   const step = Math.max(1, 10 ** Math.floor(Math.log10(count)) / 2);
@@ -45,7 +48,10 @@ function describeWhere(profile: Profile, input: SettingPath, value: number): str
 const findMaximum = (profile: Profile, input: SettingPath): number =>
   findNativeSetting(profile, input)?.maximum ?? Infinity;
 
-/** A longer timeout, as far as the system allows one. The lease of a function's queue grows with its timeout. */
+/**
+ * Raises a timeout above `span` seconds, up to the system's maximum. Empty if the maximum is too low. A longer function
+ * timeout can also need a longer visibility timeout on the function's queue, which is then raised with it.
+ */
 function raise(profile: Profile, input: SettingPath, span: number): readonly Correction[] {
   const isFunctionLease = input === 'source.lease' && !isRenewed(profile);
   const timeout = isFunctionLease ? quantity(profile, 'consumer.functionTimeout') : undefined;
@@ -70,7 +76,10 @@ export function choosePrefetch(context: DesignContext): number {
   return Math.max(handlers, Math.min(safe, handlers * mostPrefetchPerHandler));
 }
 
-/** A batch, poll or prefetch that takes half of the timeout. A slow message that needs more is left to a longer timeout. */
+/**
+ * How many messages of a batch, poll or prefetch can be processed in half of the timeout. Time for one slow message is
+ * reserved if it fits. Otherwise `shrink` proposes a longer timeout for it.
+ */
 function countSafe(context: DesignContext, { size, span, limit }: Deadline): number {
   const read = readerOf(context);
   if (size === 'outbox.batch') return roundDown(read(limit) / margin / read('outbox.publishTime'));
@@ -80,13 +89,15 @@ function countSafe(context: DesignContext, { size, span, limit }: Deadline): num
   return roundDown((slow > mean && slow < time ? time - slow + mean : time) / mean);
 }
 
-/** Whether the client can be told to renew its lease. An unnamed one is assumed to. */
+/** Whether the client has a setting to renew the visibility timeout. Assumed true if the profile names no source. */
 const canRenew = (profile: Profile, { input, span }: Deadline): boolean =>
   input === 'source.lease' &&
   span !== 'lease.bufferTime' &&
   (profile.systems?.source === undefined || findNativeSetting(profile, 'consumer.leaseRenewal') !== undefined);
 
-/** Fewer messages under the timeout, and then with the timeout that one slow message among them needs. */
+/**
+ * Two alternative fixes: a smaller batch or prefetch, and the same with a timeout that also covers one slow message.
+ */
 function shrink(context: DesignContext, deadline: Deadline): readonly (readonly Correction[])[] {
   const { profile } = context;
   const { input, size } = deadline;
@@ -99,7 +110,7 @@ function shrink(context: DesignContext, deadline: Deadline): readonly (readonly 
   return [[set(profile, size, count)], longer.length === 0 ? [] : [set(profile, size, count), ...longer]];
 }
 
-/** Where the timeout cannot be raised far enough, the slow work must leave the handler. */
+/** The last resort: move the slow work to a background job, so that a batch takes about a tenth of the timeout. */
 function respondFirst(context: DesignContext, limit: number): readonly Correction[] {
   const batch = Math.max(quantity(context.profile, 'consumer.batch') ?? 1, readerOf(context)('run.size') || 1);
   const value = Number((limit / 10 / batch).toPrecision(1));
@@ -115,7 +126,7 @@ const handOff: Correction = {
   text: 'run the handler on another thread than the connection (practices.handsOff)',
 };
 
-/** The ways to end an overrun, the best first. Each is tested by planning it. */
+/** Alternative fixes for an overrun, the best first. The caller tests each one by planning with its values. */
 export function proposeCorrections(context: DesignContext, deadline: Deadline): readonly (readonly Correction[])[] {
   const { profile } = context;
   const read = readerOf(context);

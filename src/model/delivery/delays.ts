@@ -8,7 +8,10 @@ import { isRelayOutageUnknown } from './relay.ts';
 import { resendsNothing } from './resends.ts';
 import { removesRetries } from './retries.ts';
 
-/** The causes of duplicates that a design can treat differently, with their names and daily counts. */
+/**
+ * The causes of duplicates that a design can treat differently. `words` and `brief` are the long and the short name in
+ * reports, and `count` is the id of the metric with the duplicates per day.
+ */
 export const duplicateCauses = {
   redelivery: { words: 'redeliveries', brief: 'redeliveries', count: 'duplicates.hop2' },
   producerRetry: { words: 'producer retries', brief: 'retries', count: 'duplicates.producerRetry' },
@@ -18,14 +21,16 @@ export const duplicateCauses = {
 
 export type DuplicateCause = keyof typeof duplicateCauses;
 
-/** Each has the metric `horizon.<id>`, and `escape.<id>` if the duplicates that it lets through can be counted. */
+/**
+ * Each delay has a metric `horizon.<id>` for its maximum, and `escape.<id>` if its missed duplicates can be counted.
+ */
 export type DelayId =
   'producerRetry' | 'upstream' | 'outbox' | 'redelivery' | 'outage' | 'delayedResend' | 'replay' | 'deadLetter';
 
 /** One way in which a duplicate arrives late. */
 export interface Delay {
   readonly id: DelayId;
-  /** Its length, which is absent if no duplicate comes this way. */
+  /** The id of the metric with the length of the delay. The metric has no value if no duplicate arrives this way. */
   readonly metric: string;
   readonly cause: DuplicateCause;
   /** One such duplicate, as the subject of a sentence. */
@@ -39,23 +44,28 @@ export interface Delay {
 /** A delay that a profile can state, as opposed to a sum of others. */
 export interface InputDelay extends Delay {
   readonly input: QuantityPath;
-  /** The inputs that state it in another way, such as a retry schedule. */
+  /** Inputs that state the delay in another way than `input` does, such as a retry schedule. */
   readonly alternatives?: readonly InputPath[];
-  /** The timeouts and limits by which the source bounds it. It is calculated from them unless `input` takes precedence. */
+  /** The source's timeouts and limits from which the delay is calculated, unless `input` takes precedence. */
   readonly settings?: readonly InputPath[];
   /** Further inputs that can lengthen it, but never replace `input`. */
   readonly terms?: readonly InputPath[];
-  /** Whether it can occur and nothing says how long it is, given that `input` is not set. By default, if it has no length. */
+  /**
+   * Whether the delay can occur but its length is unknown. Called only if `input` is not set. `hasLength` says whether
+   * a length could be calculated from other inputs, and the default is `!hasLength`.
+   */
   readonly isUnknown?: (profile: Profile, hasLength: boolean) => boolean;
-  /** A length that occurs in practice. It only orders the limits by how likely they are to be exceeded. */
+  /**
+   * A typical length in seconds. Used only to sort the summary's "Safe if" conditions by how likely they are to fail.
+   */
   readonly usual: number;
-  /** Its place among the limits and assumptions of a summary that are equally likely to matter. */
+  /** The tie-breaker for the order of the summary's "Safe if" and "Assumed" entries. Lower values come first. */
   readonly rank: number;
   readonly words: {
     readonly plural: string;
-    /** The plural where the sentence already says who acts. */
+    /** A shorter plural, for a sentence that already names the actor: "retries" for "producer retries". */
     readonly brief?: string;
-    /** Two sentences that a duration completes: one for "Safe if", and one for "Assumed". */
+    /** Sentence openings that a duration completes: `limit` for the summary's "Safe if", `assumption` for "Assumed". */
     readonly limit: string;
     readonly assumption: string;
   };
@@ -204,16 +214,19 @@ export const inputDelays: readonly InputDelay[] = allDelays
   .filter((delay) => 'input' in delay)
   .toSorted((one, other) => one.rank - other.rank);
 
-/** The delays that reach a dedup table next to stored offsets: a second record, and an outage that holds it up. */
+/**
+ * The delays that the window of a dedup table must cover if stored offsets already remove redeliveries: those of
+ * producer-side duplicates, and a consumer outage, which holds such a duplicate up.
+ */
 export const resendDelays: readonly InputDelay[] = inputDelays.filter(
   ({ cause, trigger }) => cause !== 'redelivery' || trigger === 'outage',
 );
 
-/** The delays of the duplicates in the daily count of a cause, which leaves out what an operator does. */
+/** The delays of the duplicates that a cause's daily count includes. Replays and redrives are not counted. */
 export const listCountedDelays = (cause: DuplicateCause): readonly Delay[] =>
   allDelays.filter((delay) => 'input' in delay && delay.cause === cause && delay.trigger !== 'operator');
 
-/** Results and saved plans have their ids as strings. */
+/** Looks a delay up by a plain string, which is how results and saved plans store its id. */
 export const findDelay = (id: string): InputDelay | undefined => inputDelays.find((delay) => delay.id === id);
 
 /** Every input that gives a delay its length, the most direct first. */
@@ -226,6 +239,6 @@ export const listDelayInputs = ({
 
 export const nameBriefly = ({ words }: InputDelay): string => words.brief ?? words.plural;
 
-/** One limit for several delays that add up. */
+/** The "Safe if" sentence that limits the sum of several delays. */
 export const describeJointLimit = (joint: readonly InputDelay[], seconds: number): string =>
   `Together, ${joinWords(joint.map(nameBriefly))} delay a duplicate by at most ${printEstimate(seconds, 's')}`;

@@ -8,7 +8,10 @@ import { acknowledgesFirst, listUnrenewedTimeouts, intervalPaths, readList } fro
 export const keepsDeadLetters = (profile: Profile): boolean =>
   (quantity(profile, 'horizons.deadLetter') ?? quantity(profile, 'source.deadLetterRetention') ?? 0) > 0;
 
-/** A source with a retention is a broker, which keeps a message that it cannot push. */
+/**
+ * Whether the source pushes messages and drops them after its last retry, as a webhook sender does. A source with a
+ * retention does not count: it is a broker, which keeps a message that it cannot push.
+ */
 const pushesAndDrops = (profile: Profile): boolean =>
   flag(profile, 'source.pushes') === true &&
   quantity(profile, 'source.retention') === undefined &&

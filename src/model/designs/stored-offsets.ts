@@ -25,7 +25,10 @@ import {
 } from './log-conditions.ts';
 import { smallInboxCrossings } from './thresholds.ts';
 
-/** A queue passes, because `source-is-a-log` already reports it. */
+/**
+ * The condition that a partition has one consumer at a time. It is not failed merely because the source is a queue,
+ * since the condition `source-is-a-log` already reports that.
+ */
 const singleOwner = (context: DesignContext): Condition => ({
   id: 'single-owner',
   text: 'One consumer at a time owns a partition.',
@@ -133,7 +136,8 @@ export const sinkPosition: Design = {
   explain: explainSink,
   assumesIdempotence,
   combinesWhen: (context) =>
-    // A broker lists stored offsets for its role as a source.
+    // A write to a broker is excluded. A broker is listed as supporting stored offsets because it can be their source,
+    // not because it stores them as a sink.
     choice(context.profile, 'effect.kind') !== 'broker-write' &&
     flag(context.profile, 'effect.transactional') !== true &&
     supportsDesign(context, 'effect', 'stored-position') === true,

@@ -41,33 +41,40 @@ export interface Instance {
   readonly name: string;
   /** In bytes. */
   readonly memory: number;
-  /** What it sustains without bursting, the bandwidth in B/s. NaN if the price file does not say. */
+  /** This and the next two fields are sustained rates, without bursting. NaN if the price file omits them. */
   readonly vcpus: number;
   readonly iops: number;
+  /** In B/s. */
   readonly bandwidth: number;
   readonly hourly: Price;
 }
 
 /** The numbers in a service's billing rules. */
 export interface BillingRules {
+  /** The fraction of an instance's memory that is available for data. */
   readonly usableMemory?: number;
+  /** The smallest volume or cache that is billed. */
   readonly minimumGiB?: number;
   readonly maximumGiB?: number;
   readonly includedIops?: number;
+  /** From this volume size, `largeVolumeIops` and `largeVolumeMiBps` replace `includedIops` and `includedMiBps`. */
   readonly largeVolumeGiB?: number;
   readonly largeVolumeIops?: number;
   readonly maximumIops?: number;
+  /** The IOPS limit of the faster volume type, which is billed at the prices `fastStorage` and `fastIops`. */
   readonly fastMaximumIops?: number;
   readonly includedMiBps?: number;
   readonly largeVolumeMiBps?: number;
   readonly maximumMiBps?: number;
+  /** Like `mibpsPerGiB`, set for a volume type whose speed depends on its size. */
   readonly iopsPerGiB?: number;
   readonly mibpsPerGiB?: number;
   readonly maxShards?: number;
+  /** Multiplies the instance prices that are inherited from the service that this one extends. */
   readonly instanceFactor?: number;
 }
 
-/** A service with all overrides applied. */
+/** A cloud service, with the prices and discounts from the user's price file applied. */
 export interface Service {
   readonly id: string;
   readonly name: string;
@@ -96,7 +103,7 @@ export interface Pricing {
   readonly family?: readonly Service[];
   /** Every service of the provider, if a provider was named. */
   readonly compared: readonly Service[];
-  /** The one of those that prices the effect's database, if that product has a price list of its own. */
+  /** The service in `compared` that prices the effect's database, if that product has a price list of its own. */
   readonly ofDatabase?: Service;
   /** The provider's other ways to bill the same store, such as provisioned instead of on demand. */
   readonly otherModes?: readonly Service[];

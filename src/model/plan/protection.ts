@@ -29,10 +29,10 @@ export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
   none: 'no protection',
 };
 
-/** One check asks for the same plan several times. */
+/** Caches `assessProtection`, which one run of the `check` command calls several times for the same plan. */
 const assessed = new WeakMap<Verdict, Protection>();
 
-/** What a verdict means for the messages. */
+/** How well the design of a verdict protects the effect: its guarantee, its risks and the delays that it misses. */
 export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'verdict'>): Protection {
   const known = assessed.get(verdict);
   if (known !== undefined) return known;
@@ -69,13 +69,20 @@ export function assessDesignIn(profile: Profile, key: string): Protection {
   return assessProtection({ profile, verdict: reachVerdict(context, { findings: diagnose(context) }) });
 }
 
+/**
+ * The longest consumer outage, in seconds, in which no message is lost to retention. Undefined if the retention is
+ * unknown, or if the profile states an outage, which a rule then checks.
+ */
 function findSurvivedOutage({ profile, value }: DesignContext): number | undefined {
   if (isStated(profile, 'horizons.outage')) return undefined;
   if (isUnknown(profile, 'source.retention') && !isUnlimited(profile, 'source.retention')) return undefined;
   return deadLettersExpired(profile) ? Infinity : (value('retention.longestOutage') ?? Infinity);
 }
 
-/** A design removes no duplicates if it cannot run on these systems, or needs another effect than the stated one. */
+/**
+ * The design that is actually in force. That is plain at-least-once delivery if `design` cannot run on these systems,
+ * or needs a different effect from the stated one, as with an upsert that is recommended but not yet written.
+ */
 function findEffective(context: DesignContext, design: Design): Design {
   const isAdvice = design === designs.idempotentUpsert && !context.profile.inputs.has('design');
   const isContradicted = design === designs.naturalIdempotence && !toleratesDuplicates(context.profile);
@@ -84,6 +91,7 @@ function findEffective(context: DesignContext, design: Design): Design {
     : design;
 }
 
+/** The causes of duplicates that a design lets through entirely. */
 const listIgnored = ({ passes = letsThrough({}) }: Design): readonly string[] =>
   Object.entries(passes).flatMap(([cause, passage]) => (passage === 'all' ? cause : []));
 

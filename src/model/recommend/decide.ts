@@ -37,7 +37,8 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
     const candidate = candidateOf(context, design);
     if (best !== undefined && !beats(context, candidate, best.penalties)) continue;
     best = { design, penalties: penaltiesOf(context, candidate) };
-    // Nothing later can win, and a sweep decides once per point.
+    // No later design can beat zero penalties. Stopping early matters, because a sweep calls this for every input
+    // value.
     if (best.penalties.every((penalty) => penalty === 0)) break;
   }
   return best;
@@ -46,9 +47,12 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
 const findInsufficientWindow = ({ conditions }: Candidate): Condition | undefined =>
   conditions.find(({ step, holds }) => step === 'sizing' && holds === false);
 
-/** Whether a design is as safe as the best one and fits as well. A window that is too short is cheap, but must not win. */
+/**
+ * Whether a design may replace the best one on price: it is no worse under any criterion except cost. A design whose
+ * window is too short is excluded, although that makes it cheap.
+ */
 function isRival(context: DesignContext, design: Design, best: Ranked): boolean {
-  // The storage of a unique key has no price, so it would always seem cheaper.
+  // A unique key on the user's own table is excluded: its storage is not priced, so it would always seem cheaper.
   if (design === best.design || design.hasUniqueRow || !isCandidate(context, design)) return false;
   const candidate = candidateOf(context, design);
   return (
@@ -85,8 +89,8 @@ function beats(context: DesignContext, candidate: Candidate, penalties: readonly
 }
 
 /**
- * The step at which a design lost to the recommended one.
- * @param deploy the context in which the cost of a design is judged
+ * Explains why a design lost to the recommended one, and at which step of the criteria, such as `correct` or `cost`.
+ * @param deploy returns the context in which to calculate a design's cost
  */
 export function rejectionOf(
   context: DesignContext,
@@ -102,7 +106,8 @@ export function rejectionOf(
     );
   const lost = findLost(context, false);
   if (lost !== undefined) return { step: lost.step, ...lost.explain(context, candidate) };
-  // A window can be lengthened, so it never decides. As configured, though, the design misses duplicates.
+  // A short window does not affect the ranking, because it can be lengthened. It is still reported as the reason,
+  // because the design misses duplicates as configured.
   const tooShort = findInsufficientWindow(candidate);
   if (tooShort !== undefined) return { step: 'correct', ...explainCondition(context, tooShort) };
   const objection = design.objection?.(context.profile);

@@ -1,3 +1,6 @@
+// Checks that downgrade a rule's finding to a note. Each `if...` check returns the reason why the finding is harmless
+// in this plan, or undefined if it is not. The reach of a design is how late a duplicate can arrive and still be
+// detected.
 import type { DuplicateCause } from '../delivery/delays.ts';
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
 import { type Design, hasTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
@@ -10,10 +13,15 @@ import { unhandledCauses } from '../recommend/guarantee.ts';
 import { findStore, storeOf } from '../stores/index.ts';
 import { type HarmlessCheck, isHarmful, type RuleContext } from './rule.ts';
 
-/** The reach of keys that others keep for an unknown time. It is a condition of the design, but no key lasts forever. */
+/**
+ * The reach if another party, such as an API provider or a downstream consumer, keeps the keys for an unknown time. It
+ * covers any finite delay, because the design has that as a condition. It is not Infinity, because keys expire.
+ */
 const unknownReach = Number.MAX_VALUE;
 
-/** For how many seconds the consumer's side of a design detects the duplicates of a cause. */
+/**
+ * The reach of a design for one cause, in seconds. Only the consumer's dedup counts, not the broker's or producer's.
+ */
 function findReach(
   { profile, value }: Pick<RuleContext, 'profile' | 'value'>,
   design: Design,
@@ -33,7 +41,10 @@ function findReach(
   return hasDedupTable(design) && value('narrowCheck.share') === 1 ? (value('narrowCheck.window') ?? 0) : 0;
 }
 
-/** Whether no delay of these causes matters to a design. A window is checked against its delays even if the effect needs none. */
+/**
+ * Whether a design is safe however late the duplicates of these causes arrive. Always false for a design with a window,
+ * which is checked against the delays even if the effect tolerates duplicates.
+ */
 export const detectsAnyAge = (
   context: Pick<RuleContext, 'profile' | 'value'>,
   design: Design,
@@ -74,13 +85,15 @@ export const ifResendsRemoved = ifRemoved('upstreamResend', ({ value }) => value
 
 export const ifRelayResendsRemoved = ifRemoved('outboxRelay', ({ value }) => value('horizon.outbox'));
 
-/** A write without a version lets whichever message comes last win. */
+/** Whether reordered messages can corrupt the effect: it overwrites state without a version, so the last write wins. */
 export const needsOrder = ({ profile }: Pick<RuleContext, 'profile'>): boolean =>
   isHarmful(profile) &&
   choice(profile, 'effect.kind') === 'absolute' &&
   (choice(profile, 'source.order') === 'required' || sendsOutOfOrder(profile));
 
-/** Retries can also reorder records, which removing them does not repair. */
+/**
+ * For a setting that causes producer retries. Not harmless if order matters, because dedup does not undo reordering.
+ */
 export const ifRetriesRemoved: HarmlessCheck = (context) =>
   needsOrder(context) ? undefined : ifRemoved('producerRetry', ({ value }) => value('horizon.producerRetry'))(context);
 
@@ -89,7 +102,10 @@ export const ifOffsetsStored: HarmlessCheck = (context) =>
     ? "The design resumes from its own stored offsets, and not from the group's."
     : undefined;
 
-/** A stored offset does harm only if a timer commits it. With auto-commit off, the commit rule is unknown. */
+/**
+ * For a client that marks an offset for commit before the record is processed. That loses records only if a timer
+ * commits the mark. An unknown `consumer.commitBy` counts as manual, because that is what disabled auto-commit yields.
+ */
 export const ifCommittedByHand: HarmlessCheck = ({ profile }) =>
   ['after-effect', 'with-effect'].includes(readOptionalChoice(profile, 'practices.progress') ?? '') ||
   (readOptionalChoice(profile, 'consumer.commitBy') ?? 'timer') !== 'timer' ||
@@ -112,7 +128,10 @@ export const ifOverlapStopped: HarmlessCheck = (context) => {
   return ifRepeatable(context) ?? (isUnique ? 'The unique key lets only one of them apply a message.' : undefined);
 };
 
-/** A record keeps its place in a log, so an id of the broker changes only if it is published again. */
+/**
+ * For a dedup key that the broker assigns, such as an offset. In a log, such a key is the same in every redelivery, and
+ * changes only if the message is published again.
+ */
 export const ifNeverResent: HarmlessCheck = (context) =>
   ifTolerated(context) ??
   ifKeyUnused(context) ??
@@ -121,7 +140,9 @@ export const ifNeverResent: HarmlessCheck = (context) =>
     ? 'No message is published twice.'
     : undefined);
 
-/** For keys that can vanish. A provider's key replaces them only if it lasts as long. */
+/**
+ * For dedup keys that can be lost. An API provider's idempotency key makes up for that if it lasts the required window.
+ */
 export const ifKeysRedundant: HarmlessCheck = (context) =>
   (context.value('keys.coverage') ?? 0) >= 1 ? ifRepeatable(context) : ifTolerated(context);
 
@@ -134,11 +155,17 @@ export const ifKeysExpendable: HarmlessCheck = (context) => {
   return ifKeysRedundant(context);
 };
 
-/** A cache evicts values on purpose. A version that is evicted would let an old duplicate through. */
+/**
+ * For eviction from a store that is only a cache, where it is intended. A versioned write does not qualify, because
+ * evicting the version would let an old duplicate through.
+ */
 export const ifOnlyCached: HarmlessCheck = ({ profile }) =>
   choice(profile, 'effect.kind') === 'absolute' || !isHarmful(profile) ? 'The effect needs no dedup keys.' : undefined;
 
-/** Whether only the unknown retention of a log decides if the keys outlast a replay. That is a condition of the design. */
+/**
+ * Whether it is unknown if the keys outlast a replay of the whole log, because they expire and the log's retention is
+ * unknown. The design lists that as a condition, so no finding is needed.
+ */
 export function leavesReplayOpen(context: Pick<RuleContext, 'profile' | 'value' | 'choice'>): boolean {
   const reach = findReach(context, context.choice().selected, 'redelivery');
   return findReplayDepth(context) === undefined && reach > 0 && reach < Infinity;

@@ -10,7 +10,7 @@ const usesTransactions = (profile: Profile): boolean =>
   reliesOn(profile) === 'broker-transactions' ||
   flag(profile, 'producer.transactional') === true;
 
-/** The stated values that separate the consumed offsets from the transaction of the output. */
+/** Reports a stated value that makes the consumer resume from offsets which the output's transaction did not commit. */
 function findOffsetsOutside(profile: Profile): RuleResult | undefined {
   if (flag(profile, 'producer.transactional') === false)
     return {
@@ -45,7 +45,10 @@ function findOffsetsOutside(profile: Profile): RuleResult | undefined {
   };
 }
 
-/** RocksDB is the state store of Kafka Streams and Flink. Any other store is a server of its own. */
+/**
+ * Reports dedup keys in a store that does not commit with the broker transaction. Only RocksDB does, as the state store
+ * of Kafka Streams and Flink. Any other store is a separate server.
+ */
 function findKeysOutside(context: RuleContext): RuleResult | undefined {
   const { profile } = context;
   if (

@@ -1,3 +1,4 @@
+// The rule for settings that were found in the configuration files, but whose value or meaning could not be read.
 import { parseQuantity } from '../../units/index.ts';
 import { inputDelays, listDelayInputs } from '../delivery/delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
@@ -9,12 +10,22 @@ import { missesEndlessReplay } from './endless-delays.ts';
 import { detectsAnyAge, needsOrder } from './harmless.ts';
 import { type RuleResult, isHarmful, type Rule, type RuleContext } from './rule.ts';
 
-/** An entry of `practices.unread`. */
+/**
+ * One unread setting, as recorded in the input `practices.unread`.
+ * - `at`: its file and line.
+ * - `input`: the input whose deployed value is unknown as a result.
+ * - `default`: the default that was read for that input in place of the deployed value.
+ * - `belowWindow`: a duration. The setting matters only if the dedup window is shorter.
+ * - `only`: the `UnreadConsequence` of the setting. Absent if it may also lose messages.
+ */
 export type UnreadEntry = Readonly<
   Partial<Record<'setting' | 'at' | 'reason' | 'input' | 'default' | 'belowWindow' | 'only', string>>
 >;
 
-/** A written profile repeats the default that was read, which does not show that anybody checked it. */
+/**
+ * Whether the user has supplied the input of an unread setting. A profile value that equals the entry's default does
+ * not count, because a generated profile copies that default without anybody checking it.
+ */
 function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
   const stated = inputs.get<string>(entry.input ?? '');
   const isCopied = entry.default !== undefined && stated?.origin.kind === 'file' && stated.written === entry.default;
@@ -33,30 +44,33 @@ const coversConsequence = {
   // A late retry can also overtake a newer message.
   duplicates: (context, design) =>
     !needsOrder(context) && detectsAnyAge(context, design, ['redelivery', 'producerRetry', 'upstreamResend']),
-  // It also removes all but the last record of a key, which only a write of the whole state can do without.
+  // Compaction also removes all but the last record of a key, which is safe only if each message writes the whole
+  // state.
   compaction: (context, design) =>
     toleratesDuplicates(context.profile) && detectsAnyAge(context, design, ['redelivery']),
 } satisfies Record<string, (context: DesignContext, design: Design) => boolean>;
 
-/** All that a setting can do, if it is known to lose no message that the consumer needs. */
+/** The only consequence that an unread setting can have, if it is known to lose no message that the consumer needs. */
 export type UnreadConsequence = keyof typeof coversConsequence;
 
 const isCovered = (context: DesignContext, design: Design, { only }: UnreadEntry): boolean =>
   Object.entries(coversConsequence).some(([name, covers]) => name === only && covers(context, design));
 
-/** The entries that matter for the window, and that no value from the user settles. */
+/** The unread settings that matter at the planned window, and whose input the user has not supplied. */
 const listUnsettled = (context: DesignContext): readonly UnreadEntry[] =>
   listRecords(context.profile.inputs.get('practices.unread')?.value).filter(
     (entry) => !isSettled(context.profile, entry) && !isNegligible(context, entry),
   );
 
-/** Those of them that can harm a design. */
+/** The unread settings that remain a risk with this design. */
 export const listUnread = (context: DesignContext, design: Design): readonly UnreadEntry[] =>
   listUnsettled(context).filter((entry) => isHarmful(context.profile) && !isCovered(context, design, entry));
 
 const delayInputs: ReadonlySet<string> = new Set(inputDelays.flatMap(listDelayInputs));
 
-/** Those that can lengthen a delay. An entry without an input, such as a file, can hold any setting. */
+/**
+ * The results of `listUnread` that can lengthen a delay. An entry without an input, such as a whole file, always can.
+ */
 export const listUnreadDelays = (context: DesignContext, design: Design): readonly UnreadEntry[] =>
   listUnread(context, design).filter(({ input }) => input === undefined || delayInputs.has(input));
 
@@ -66,7 +80,7 @@ export const listSettlingInputs = (entries: readonly UnreadEntry[]): readonly st
   ...new Set(entries.flatMap(({ input }) => input ?? [])),
 ];
 
-/** A name in braces would be a placeholder in a template. */
+/** Removes control characters, and turns `{name}` into `(name)` so that a message template does not expand it. */
 export const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '').replaceAll(placeholder, '($1)');
 
 export const nameUnread = ({ setting = '', at }: UnreadEntry): string =>
@@ -102,7 +116,7 @@ export const unreadRule: Rule = {
   check: (context) => {
     const entries = listUnsettled(context);
     if (entries.length === 0) return undefined;
-    // The window then has a failure of its own, with the same fix.
+    // Another rule already fails the window for not covering a replay of an unlimited log, and has the same fix.
     if (entries.every(({ input }) => input === 'horizons.replay') && missesEndlessReplay(context)) return undefined;
     return describeUnread(isHarmless(context) ? entries : listUnread(context, context.choice().selected));
   },

@@ -46,11 +46,16 @@ const derived = {
 } as const satisfies Record<string, LayoutInput>;
 
 const source = "calculated from Microsoft's documented row and index layout";
+// Factors for the formulas below: `page` adds the page overhead, `withExpired` the rows that await cleanup, and
+// `churned` the free space that deletes of random keys leave.
 const page = 'sqlserverPageBytes / sqlserverPageUsable';
 const withExpired = '(table.deletesRows > 0 ? 1 + table.dueShare : 1)';
 const churned = '(table.deletesRows > 0 ? randomChurnBase : 1)';
 
-/** A split leaves at least one row on a page, and a row that exceeds a page continues on others. */
+/**
+ * The formula for the bytes per row of the clustered index, given the page fill. A page split leaves at least one row
+ * on a page, so `fill` applies only to the other rows. A row larger than a page continues on other pages.
+ */
 const sizeClustered = (fill: string): string =>
   `longest(sqlserverPageBytes / (rowPerPage + ${fill} * positive(table.sqlserver.rowsPerPage - rowPerPage)), table.sqlserver.rowData * ${page}) * (1 + table.sqlserver.keyData * rowPerPage / sqlserverPageUsable / ${fill})`;
 

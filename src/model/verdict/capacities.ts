@@ -1,3 +1,6 @@
+// Lists the capacity requirements (`Need`) of a design: consumer throughput, timeouts and database load.
+// `leaveOpen` makes a requirement that the profile does not confirm. Its `limit` is the sentence for the summary's
+// "Safe if". It is minor if it is much the same for every service, or rarely violated.
 import { printCount, printEstimate } from '../../units/index.ts';
 import { type Check, isExceeded, listNeeded, runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
@@ -23,7 +26,7 @@ const longWork = 60;
 /** In messages. Few clients prefetch more. */
 const largePrefetch = 10_000;
 
-/** What is left to say about the consumers if their number or their speed is unknown. */
+/** The open requirement that the consumers keep up, if their number or their processing time is unknown. */
 function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
   const [peak, busyTime] = [value('traffic.peakPerSecond'), value('consumer.busyTime')];
   const isLog = applies(profile, 'source.partitions');
@@ -40,7 +43,7 @@ function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
     const needed = Math.min(wanted, most ?? Infinity);
     const margin = needed === wanted && needed > 1 ? `, each under ${printEstimate(target, 'share')} busy` : '';
     const counts = isLog ? (['consumer.instances', 'source.partitions'] as const) : (['consumer.instances'] as const);
-    // Nobody chooses the number of instances of a function.
+    // Lambda scales by itself, so the user is not asked for its number of instances.
     const inputs = counts.filter((path) => isOpen(profile, path) && !(path === counts[0] && isReadByLambda(profile)));
     const limit = inputs.includes('consumer.instances')
       ? `You run at least ${printCount(needed, 'handler')}`
@@ -55,7 +58,10 @@ function requireHandlers({ profile, value }: DesignContext): readonly Need[] {
   return open(['consumer.workTime'], limit, peak / most < easyRate || value('position.ceiling') !== undefined);
 }
 
-/** The shortest timeout if the processing time is unknown, or the processing time if the timeout is. */
+/**
+ * The open requirement that processing ends before a timeout. It quotes the shortest timeout if the usual or the slow
+ * processing time is unknown, and the processing time if the visibility timeout is unknown.
+ */
 function requireDeadline(context: DesignContext, design: Design): readonly Need[] {
   const { profile } = context;
   const read = readerOf(context);
@@ -70,7 +76,8 @@ function requireDeadline(context: DesignContext, design: Design): readonly Need[
   const ofRuns = listRuns(profile).map(({ limit, size }) => (isTimed ? limit : limit / size));
   const shortest = Math.min(...[...ofMessage, ...ofRuns].filter((seconds) => seconds > 0));
   if (shortest === Infinity) return [];
-  // A transaction or an idempotent effect absorbs the redelivery, whereas an expired claim repeats the effect.
+  // Only a short timeout with claims is a major risk: an expired claim repeats the effect, whereas a transaction or an
+  // idempotent effect absorbs the redelivery.
   const isRepeated = hasTable(design, 'claims') && shortest <= longWork;
   const inputs = [
     ...(isTimed ? [] : ['consumer.workTime']),
@@ -82,7 +89,10 @@ function requireDeadline(context: DesignContext, design: Design): readonly Need[
   return [leaveOpen({ ...heading, inputs }, limit, isTimed || !isRepeated)];
 }
 
-/** Most clients set a prefetch, so the broker's lack of a limit says nothing about this consumer. */
+/**
+ * The open requirement that the prefetch is small enough, if it is unlimited only by the broker's default. That is not
+ * treated as a violation, because most clients set a prefetch of their own.
+ */
 function requirePrefetch({ profile, value }: DesignContext): readonly Need[] {
   const safe = value('lease.safePrefetch');
   if (safe === undefined || bufferOf(profile) !== Infinity || isStated(profile, 'consumer.prefetch')) return [];
@@ -102,7 +112,10 @@ export const listConsumerNeeds = (context: DesignContext, design: Design): reado
   ...requirePrefetch(context),
 ];
 
-/** Without the user's database, the load is only checked against the largest one. */
+/**
+ * The open requirement that the database has enough spare vCPUs and IOPS, if the profile does not give its capacity.
+ * The load checks then compare only with the largest available machine.
+ */
 function requireDatabase(context: DesignContext, design: Design): readonly Need[] {
   if (statesDatabase(context.profile) || listLoadChecks(context.profile, design).length === 0) return [];
   const { read } = sizeLoadAtLimit(context, design);
@@ -113,11 +126,14 @@ function requireDatabase(context: DesignContext, design: Design): readonly Need[
   return [leaveOpen({ id: 'database-takes-the-load', kind: 'capacity', inputs }, limit, true)];
 }
 
-/** The checks of an outbox and of the consumers are declared for every service. */
+/** Whether the service has the outbox or the consumer that a check is about. Checks are declared regardless of that. */
 const hasSubject = ({ profile }: DesignContext, { rule }: Check): boolean =>
   rule.startsWith('outbox.') ? usesOutbox(profile) : !publishesOnly(profile);
 
-/** A capacity that the profile does not give is minor, because the summary says what to provision. */
+/**
+ * Converts a capacity check to a requirement. If the profile does not give the capacity, the requirement is open and
+ * minor, because the summary already says what to provision.
+ */
 function requireCheck(context: DesignContext, check: Check, all: readonly Check[]): readonly Need[] {
   const { rule: id, related = [], raisedBy: inputs, ifUnknown } = check;
   const outcome = runCheck(context, check);
@@ -128,7 +144,8 @@ function requireCheck(context: DesignContext, check: Check, all: readonly Check[
       : [];
   }
   const heading = { id, kind: 'capacity', text: `The check ${id} passes.`, inputs } as const;
-  // Partitions only bound the handlers, so they can break this check but not meet it.
+  // Without an instance count, the partition count is only an upper bound on the handlers. It can show that this check
+  // fails, but not that it passes.
   const isBound = id === 'consumer.below-load' && !context.profile.inputs.has('consumer.instances');
   if (!outcome.exceeded) return isBound ? [] : [{ state: 'met', ...heading }];
   const stronger = all.filter(({ implies }) => implies === id).map(({ rule }) => rule);

@@ -1,3 +1,5 @@
+// Lists the correctness requirements (`Need`) of a design. `leaveOpen` makes one that the profile does not confirm, and
+// its third argument marks it as minor. `unreported` is the finding to give if no rule reports a broken requirement.
 import type { RuleId } from '../../generated/ids.ts';
 import { printEstimate } from '../../units/index.ts';
 import { weighSnapshots } from '../capacity/snapshots.ts';
@@ -33,13 +35,18 @@ function requireCondition(condition: Condition): Need {
     problem: describeUnmet([condition]),
     ...(risk !== undefined && { risk: `the design does not cover ${risk}` }),
     ...(!compares && !isPractice && { unreported: { advice } }),
-    // A practice that puts messages at risk says so here, or has a rule that no rate silences.
+    // A practice is a condition that a change of code or settings can meet. Without a `risk`, breaking it is only a
+    // warning: a practice that endangers messages either sets `risk` or has a rule that reports it at any rate.
     ...(isPractice && risk === undefined && { unreported: { level: 'warning' } }),
     ...(compares && { reportedBy: lateDuplicateRules }),
   };
 }
 
-/** Claims are the best design for such a call only in a library, where no input shows whether the call has a key too. */
+/**
+ * For a design with claims whose API provider accepts an idempotency key: requires that each call sends such a key.
+ * Broken if the design `isWeaker` than the recommended one. Otherwise the claims are those of a library, and the
+ * requirement stays open, because no input says whether the calls also send a key.
+ */
 function requireProviderKey(isWeaker: boolean): Need {
   const heading = { id: 'keys-commit-with-the-effect', kind: 'guarantee', inputs: [] } as const;
   const text = "Each call also carries the provider's idempotency key, so that a crash cannot repeat it";
@@ -78,7 +85,10 @@ function requireStrength(context: RuleContext, design: Design): readonly Need[] 
   ];
 }
 
-/** The definition of the user's table shows no cleanup, and may not show that its key identifies a message. */
+/**
+ * Open requirements for what the definition of the user's own dedup table cannot show: that its key identifies a
+ * message, and how its rows are cleaned up.
+ */
 function requireOfTable({ profile }: DesignContext, design: Design): readonly Need[] {
   const doubt = (id: string, condition: string | undefined, input: string, doubtedBy: RuleId): readonly Need[] =>
     condition === undefined
@@ -104,7 +114,7 @@ function requireOfTable({ profile }: DesignContext, design: Design): readonly Ne
   ];
 }
 
-/** No design is known to be safe with settings that the plan does not contain. */
+/** The open requirement that the settings which could not be read from the configuration files add no delay or loss. */
 function requireSettingsRead(context: DesignContext, design: Design): readonly Need[] {
   const entries = listUnread(context, design);
   const [first, ...others] = entries;
@@ -123,7 +133,10 @@ function requireSetup({ id, text, setting, metBy, holds, brief }: Setup): Need {
   return { ...need, isSetup: true, problem: `This condition is not met: ${text}.`, unreported };
 }
 
-/** The size of the tables can break a product's limit, but cannot confirm it, because the user's data counts too. */
+/**
+ * Like `requireSetup`, but broken if the dedup tables alone exceed the product's maximum database size (`maxBytes`).
+ * Smaller tables do not prove that the limit is met, because the user's other data counts too.
+ */
 function requireRoom({ profile, value }: DesignContext, design: Design, setup: Setup): Need {
   const bytes = designFigure(design, 'bytes');
   const shards = quantity(profile, 'provision.shards') ?? 1;
@@ -139,14 +152,17 @@ function requireRoom({ profile, value }: DesignContext, design: Design, setup: S
   };
 }
 
-/** A design protects one effect. Without a transaction around the handler, even a stated kind of effect leaves that open. */
+/**
+ * The open requirement that the handler has no second effect, which the design would not protect. For a design with
+ * keys or offsets in the handler's transaction, stating `effect.kind` is enough to confirm that.
+ */
 function requireOneEffect({ profile }: DesignContext, design: Design): readonly Need[] {
   const heading = { id: 'no-other-effect', kind: 'guarantee', inputs: ['effect.kind'] } as const;
   if (design.hasIdempotentEffect === true)
     return [leaveOpen(heading, 'The handler makes no other call and changes no counter')];
   if (design.id === 'broker-transactions') return [leaveOpen(heading, 'The handler writes only to this cluster')];
   const isTransactional = hasTable(design, 'keys') || hasTable(design, 'offsets');
-  // The summary gives this with the assumed kind of effect.
+  // Minor, because the summary already says this where it lists the assumed `effect.kind`.
   return isTransactional && isOpen(profile, 'effect.kind')
     ? [leaveOpen(heading, 'The handler calls no other service', true)]
     : [];
@@ -160,7 +176,10 @@ function requireLateCommit({ profile }: DesignContext, design: Design): readonly
   return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
 }
 
-/** A stated transaction has its own rule. One that lasts for days is no backup or report. */
+/**
+ * The open requirement that no long PostgreSQL transaction slows the offset updates. Omitted if the profile states its
+ * longest transaction, which a rule checks, or if over a day is tolerable, which backups and reports do not reach.
+ */
 function requireShortSnapshots(context: DesignContext, design: Design): readonly Need[] {
   const { tolerated = Infinity, proviso = '' } = weighSnapshots(context, design) ?? {};
   if (tolerated > constants.oneDay.value || !isOpen(context.profile, 'effect.longestTransaction')) return [];
@@ -169,7 +188,10 @@ function requireShortSnapshots(context: DesignContext, design: Design): readonly
   return [leaveOpen(heading, limit, true)];
 }
 
-/** A dump lists the tables before it locks them, and fails if one has changed in between. */
+/**
+ * The open requirement that no backup starts during a partition drop. A dump lists the tables before it locks them, and
+ * fails if one has changed in between.
+ */
 function requireBackupsBetweenDrops({ profile }: DesignContext, design: Design): readonly Need[] {
   if (!dropsKeyPartitions(profile, design)) return [];
   const heading = { id: 'backups-avoid-drops', kind: 'condition', inputs: [] } as const;

@@ -2,8 +2,9 @@ import { joinSentences, piecesOf, type Text } from '../content.ts';
 import { keepCodeUnbroken, linesOf, wordsOf } from '../text/wrap.ts';
 
 /**
- * The parts of a summary in reading order, with the most that each may have. A new fact takes the place of a weaker one.
- * Lines are counted at `formWidth`.
+ * The layout of a summary: its parts in reading order, each with its label and its maximum number of steps, table rows,
+ * lines, conditions or values. `withOutbox` replaces `conditions` if the service has an outbox. The limits are fixed,
+ * so a new sentence must displace a less important one. Lines are counted at `formWidth`.
  */
 export const form = {
   problem: {},
@@ -20,7 +21,7 @@ export const form = {
   library: { label: 'Library' },
   'safe-if': { label: 'Safe if', conditions: 4, withOutbox: 5 },
   assumed: { label: 'Assumed', values: 2 },
-  // The rest replies to something that the user supplied.
+  // The labelled parts below appear only in response to something that the user supplied, such as a table or a budget.
   harmless: { label: 'Harmless' },
   note: { label: 'Note' },
   ignored: { label: 'Ignored' },
@@ -37,19 +38,19 @@ export type Topic = keyof typeof form;
 
 export type LabelledTopic = { [Key in Topic]: (typeof form)[Key] extends { label: string } ? Key : never }[Topic];
 
-/** A summary has the same content at every width, so its limits are those of a standard terminal. */
+/** The width at which lines are counted. It is fixed, so that a summary has the same content in every terminal. */
 export const formWidth = 80;
 
 /** The longest label and two spaces. */
 export const labelWidth = 13;
 
-/** The full report gives each part all of its facts, whatever the limits of the form. */
+/** `summary` applies the limits in `form`. `full` prints every fact of each part. */
 export type Depth = 'summary' | 'full';
 
 /** A sentence that competes for the lines of a part. */
 export interface Fact {
   readonly text: Text;
-  /** A summary always has it, has it if there is room, or leaves it to the longer reports. */
+  /** `required`: always in the summary. `optional`: there if it fits. `detail`: only in the longer reports. */
   readonly rank: 'required' | 'optional' | 'detail';
 }
 
@@ -67,8 +68,8 @@ export interface Selection {
 }
 
 /**
- * Selects the facts that fit in a part. Of two optional ones, the earlier has precedence.
- * @param opening words that the caller may put before it
+ * Selects the facts that fit in `lines` lines. Of two optional facts, the earlier has precedence.
+ * @param opening text that the caller may print before the facts, which counts towards the lines
  */
 export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening = ''): Selection {
   const selected = new Set(facts.filter(({ rank }) => rank === 'required' || depth !== 'summary'));

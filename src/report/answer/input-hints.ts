@@ -5,7 +5,7 @@ import { nameFlagOrKey, printArgument, writeArguments } from '../../profile/inpu
 import { joinWithCommas, type Text } from '../content.ts';
 import { templateText } from '../template.ts';
 
-/** A template, followed by the inputs that settle it. */
+/** Fills in a sentence template, and appends in parentheses the flags or paths of the inputs that the user can set. */
 export function withInputs(plan: Plan, template: string, inputs: readonly string[]): Text {
   const names = [...new Set(inputs)].map((input) => ({ code: nameFlagOrKey(input, plan.profile) }));
   return [templateText(template, plan), names.length === 0 ? [] : [' (', ...joinWithCommas(names), ')']].flat();
@@ -13,7 +13,7 @@ export function withInputs(plan: Plan, template: string, inputs: readonly string
 
 export const hasFlag = ({ profile }: Plan, input: string): boolean => nameFlagOrKey(input, profile) !== input;
 
-/** The same for a summary, whose reader knows no dotted names. */
+/** Like `withInputs`, but omits inputs without a flag, because the reader of a summary does not know input paths. */
 export const withFlags = (plan: Plan, template: string, inputs: readonly string[]): Text =>
   withInputs(
     plan,
@@ -23,7 +23,11 @@ export const withFlags = (plan: Plan, template: string, inputs: readonly string[
 
 export const endSentence = (text: Text): Text => [text, '.'].flat();
 
-/** The arguments that set an input. The name that a library has for it is preferred, unless the user typed `--window`. */
+/**
+ * The command-line arguments that set an input. If the profile's library has its own setting for the input, that name
+ * is used, unless the user set the input with `--window`.
+ * @param typed the flag with which the user set this input on the command line, if any
+ */
 export function writeFlag(input: string, value: unknown, profile: Profile, typed?: string): string {
   const text = printArgument(input, value);
   const setting = typed === '--window' ? undefined : profile.library?.settings?.[input];

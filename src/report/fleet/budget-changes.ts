@@ -31,7 +31,11 @@ function describeChange(group: Group<BudgetChange>): ListItem {
   };
 }
 
-/** A check uses the edited budgets, so only a reviewer can object to them. */
+/**
+ * The report section that lists edits to budgets, the loosening ones first. The CI job applies the edited budgets, so
+ * only a reviewer can notice that one was weakened.
+ * @param most the maximum number of list items
+ */
 export function reviewBudgets(changes: readonly BudgetChange[], most: number): Section | undefined {
   if (changes.length === 0) return undefined;
   const sorted = changes.toSorted((one, other) => Number(mayAllowMore(other)) - Number(mayAllowMore(one)));

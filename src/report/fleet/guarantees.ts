@@ -19,7 +19,10 @@ export function describeAtRisk({ atRisk, exceededWindow }: ProtectionSummary): s
   return exceededWindow === undefined ? 'none' : 'late duplicates';
 }
 
-/** Says that a verdict is about the planner's choice, which follows each edit, and not about what runs. */
+/**
+ * A note for a profile that leaves inputs such as `design` to the planner (`unpinned`). The planner chooses them again
+ * after every edit, so the verdict may not describe the deployed service.
+ */
 export function describeUnpinned({ unpinned = [], selected }: FleetRow): string | undefined {
   if (unpinned.length === 0) return undefined;
   const subject = unpinned.includes('design') ? `the recommended design (${selected?.name})` : 'what the planner chose';

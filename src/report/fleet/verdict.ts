@@ -2,7 +2,10 @@ import { type Fleet, type FleetRow, isBaselineRule, type Level } from '../../mod
 
 const outcomes = ['passed', 'unsafe but accepted', 'over budget', 'unsafe', 'failed', 'invalid'] as const;
 
-/** Only `failed` and `invalid` affect the exit code, but a failure that the run allows is still no pass. */
+/**
+ * The outcome of one profile in a CI run. Only `failed` and `invalid` affect the exit code. A failure that does not
+ * fail the run, because of `--fail-on` or because it is accepted, is still not counted as `passed`.
+ */
 function classify({ status, passes, findings, accepted = [] }: FleetRow): (typeof outcomes)[number] {
   if (!passes) return status === 'error' ? 'invalid' : 'failed';
   if (status === 'failure') return findings.some(({ level }) => level === 'failure') ? 'unsafe' : 'over budget';
@@ -34,11 +37,15 @@ export function describeVerdict(fleet: Fleet): string {
 export function markVerdict({ passes, status, safe, protection }: FleetRow): string {
   if (!passes) return '✗';
   if (status !== 'ok') return '!';
-  // The summary ticks the advice to rewrite an effect, whereas a check is about what runs.
+  // `safe` alone is not enough. It is true if the planner only recommends rewriting the effect as an upsert, although
+  // the deployed handler then has no protection.
   return safe === false || protection?.guarantee === 'none' ? '→' : '✓';
 }
 
-/** The level of an annotation: a failure if and only if it fails the run, whatever `--fail-on` is. */
+/**
+ * The level at which CI shows a finding or a budget result. It is `failure` exactly if the result fails the run
+ * (`refused`), whatever `--fail-on` is. Any other failure is shown as a warning.
+ */
 export function gradeResult({ level, refused }: { readonly level: Level; readonly refused: boolean }): Level {
   if (refused) return 'failure';
   return level === 'failure' ? 'warning' : level;

@@ -1,10 +1,11 @@
+// The labels and drop-down options that the HTML form shows for profile inputs.
 import { listPriceFiles } from '../../generated/prices.ts';
 import { allDesigns, modelledStores } from '../../model/index.ts';
 import { inputAt, type Role, sentenceCase } from '../../model/inputs.ts';
 import { labelSystem, listNames } from '../../systems/index.ts';
 import { libraries } from '../../systems/libraries.ts';
 
-/** The values of an input, each with the words for it. */
+/** Maps each value of an input to its label. */
 export type Options = ReadonlyMap<string, string>;
 
 /** For inputs whose own label says too little outside their section of a profile. */
@@ -34,10 +35,10 @@ function listSystems(role: Role): Options {
   return new Map(options.toSorted(([, one], [, other]) => one.localeCompare(other, 'en')));
 }
 
-/** The values of `design`, without the other names that it accepts for them. */
+/** The values of the input `design`, without their synonyms. */
 function listDesigns(): Options {
   const options = new Map<string, string>();
-  // A family comes before its variants, so it gives the name.
+  // Several designs can share a value. The base design precedes its variants, so its name becomes the label.
   for (const { id, name, choices = [id] } of allDesigns) {
     for (const value of choices) {
       if (!options.has(value)) options.set(value, value.endsWith('-only') ? `${name} only` : name);
@@ -46,7 +47,7 @@ function listDesigns(): Options {
   return options;
 }
 
-/** What a selector offers for an input; undefined if the input is typed. */
+/** The drop-down options of an input. Undefined if the input has a text field. */
 export function listOptions(path: string): Options | undefined {
   const declaration = inputAt(path);
   switch (path) {
@@ -73,7 +74,7 @@ export function listOptions(path: string): Options | undefined {
   }
 }
 
-/** The text of a flag's value in the words of the form. */
+/** Converts a value from its command-line spelling to the one in the HTML form: `7d` to `7 d`, `true` to `yes`. */
 export function describeValue(path: string, text: string): string {
   const input = inputAt(path);
   if (input?.kind === 'switch') return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;

@@ -15,12 +15,16 @@ export function findProblem({ findings }: Plan): Finding | undefined {
   return isProblem ? first : undefined;
 }
 
-/** @param cause the sentences before it, whose count is not repeated */
+/**
+ * The "Result" line: the duplicates per day before and after the fix.
+ * @param cause the text of the "Failure" or "Warning" line. A count that it already has is not repeated.
+ */
 function describeResult({ case: kind, before, after }: NonNullable<Cure['duplicates']>, cause: Text): Text {
   const count = (value: number): Amount => ({ value, unit: 'msg/day', bare: true });
   const upTo = kind === 'worst' ? 'up to ' : '';
   const rest = after === 0 ? [] : [`, except for ${upTo}`, count(after), ' per day'];
-  // The worst case is a whole day at the peak, which would contradict the bound for a mean day in the cause.
+  // The worst-case count assumes a whole day at the peak rate. It is omitted if `cause` already has an upper bound for
+  // an average day, because the two numbers would seem to contradict each other.
   const isBounded = kind === 'worst' && /up to [\d,.]+ msg\/day/.test(plainText(cause));
   if (before === undefined || isBounded || plainText(cause).includes(`${amountText(count(before))} msg/day`))
     return ['This removes these duplicates', ...rest, '.'];
@@ -33,7 +37,7 @@ export function describeProblem(plan: Plan): readonly ProblemLine[] {
   const problem = findProblem(plan);
   if (problem === undefined) return [];
   const { rule, level, message, assumptions = [], advice, fix } = problem;
-  // The result gives the count, which the message of a cure would repeat.
+  // The fix's own `cause` is preferred to the finding's message, which would repeat the count of the "Result" line.
   const cause = templateText(
     fix?.rules[0] === rule && fix.cause !== message ? [fix.cause, ...assumptions].join(' ') : message,
     plan,

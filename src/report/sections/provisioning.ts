@@ -112,7 +112,10 @@ export function loadSection(plan: Plan): Section | undefined {
   };
 }
 
-/** The summary has the rate of growth and the first limit. */
+/**
+ * A table of the resources needed today and at each projected month. The growth rate and the first limit that is
+ * reached are left out, because the summary has them.
+ */
 export function growthSection(plan: Plan): Section | undefined {
   const today = plan.provisioning.designs.find(({ selected }) => selected);
   if (today?.growth === undefined) return undefined;

@@ -1,4 +1,6 @@
-// A path can lead to local modules without being meant for their queues, if the service uses another broker.
+// Handles queues in followed modules: local Terraform modules outside the paths that the user passed, which were read
+// only because a file calls them. Such a queue may be unrelated to the service, if the service uses another broker.
+// In this file, `names` are the queues and consumers that the user selected with `PATH#NAME`.
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Alternative, findCall, narrow, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
@@ -6,14 +8,18 @@ import { listBrokersOf, listSourcesAndConsumers } from './broker-filter.ts';
 import type { UnreadSetting } from './section.ts';
 import { listOf } from './tree.ts';
 
+/** Whether a queue or consumer is declared only in a followed module, and the user did not select it. */
 const isIncidental = ({ name, heads }: Alternative, names: ReadonlySet<string>): boolean =>
   !names.has(name) && heads.every(({ block }) => block !== undefined && block.declaration === undefined);
 
-/** Whether the paths themselves declare no queue or consumer, and the names select none. */
+/** Whether every queue and consumer comes from a followed module, and the user selected none of them. */
 export const hasOnlyFollowed = (parts: Parts, names: ReadonlySet<string>): boolean =>
   listSourcesAndConsumers(parts).every((each) => isIncidental(each, names));
 
-/** Leaves out the queues of followed modules if the paths themselves declare only those of other brokers. */
+/**
+ * Drops each queue of a followed module whose broker differs from those of the queues and consumers that the user
+ * passed or selected. The dropped queues are reported together as one unread setting.
+ */
 export function keepDeclaredBrokers(
   parts: Parts,
   names: ReadonlySet<string>,

@@ -2,12 +2,16 @@ import type { Alternative } from './alternatives.ts';
 import { type SettingsLayer } from './profile-layer.ts';
 import type { UnreadFinder } from './unread.ts';
 
-/** The consumers that set nothing of their own, in a file that configures another one or has already declared their like. */
+/**
+ * Finds the secondary consumers: those whose settings are all shared with another consumer in the same file. The other
+ * consumer must have more settings, or be of the same kind and come earlier.
+ */
 export function listSecondary(among: readonly Alternative[], findUnread: UnreadFinder): ReadonlySet<Alternative> {
   const consumers = among.flatMap((alternative) => {
     const { evaluations } = alternative;
     const section = evaluations[0]?.section;
-    // A resource with an id is a queue or a subscription, among which the user has to choose.
+    // A resource with an id is a queue or a subscription. It is never secondary, because the user must choose among
+    // those.
     if (section === undefined || section.ids.length > 0) return [];
     const said = evaluations.flatMap((each) =>
       [each.values, each.questions, each.dead, each.unlimited, findUnread(each)].flat(),
@@ -30,7 +34,10 @@ export function listSecondary(among: readonly Alternative[], findUnread: UnreadF
   return new Set(secondary.map(({ alternative }) => alternative));
 }
 
-/** Such a consumer is no sign that the settings of the service are in other files, so it gets no warning about that. */
+/**
+ * Sets `practices.settingsFound` for a secondary consumer, which suppresses the warning that no settings were found.
+ * Its lack of settings does not suggest that the user passed the wrong files.
+ */
 export function markRead(layer: SettingsLayer): SettingsLayer {
   const [path, origin] = ['practices.settingsFound', layer.get('source.system')?.origin];
   return origin === undefined ? layer : new Map(layer).set(path, { path, value: true, written: 'true', origin });

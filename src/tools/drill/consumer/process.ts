@@ -9,7 +9,9 @@ const stderrTailLength = 1000;
 
 const running = new Set<ChildProcess>();
 
-/** A paused process cannot notice that the drill has exited. */
+/**
+ * Kills all consumers when the drill exits. One that is paused with SIGSTOP could not notice that and exit by itself.
+ */
 function killAll(): void {
   for (const child of running) child.kill('SIGKILL');
 }

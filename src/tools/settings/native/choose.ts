@@ -1,3 +1,6 @@
+// Decides which system each typed setting belongs to. A typed setting is a broker's or client's own setting that the
+// user gives on the command line, as in `--set max.poll.records=100`. A `Candidate` is one possible meaning of its
+// name.
 import type { Fault, FlagValue } from '../../../profile/index.ts';
 import { isProfileKey, lastSegment } from '../../../profile/keys.ts';
 import { suggestPaths } from '../../../profile/suggestions.ts';
@@ -12,12 +15,15 @@ import { findOption } from './options.ts';
 export interface Choices {
   /** The most distinctive names first. */
   readonly chosen: readonly Candidate[];
-  /** Names that resemble no setting, and short names that are none of this system. The profile loader takes them. */
+  /**
+   * Flags that are passed on to the profile loader: names that resemble no known setting, and profile keys that are not
+   * settings of the profile's systems.
+   */
   readonly unknown: readonly FlagValue[];
   readonly faults: readonly Fault[];
 }
 
-/** Chooses by the systems of the profile, and by those that the other settings imply. */
+/** Chooses a meaning for each setting, using the systems that the profile names and that the other settings imply. */
 export function chooseMeanings(settings: readonly FlagValue[], stated: SystemInputs): Choices {
   const chosen: Candidate[] = [];
   const unknown: FlagValue[] = [];
@@ -45,7 +51,11 @@ export function chooseMeanings(settings: readonly FlagValue[], stated: SystemInp
 const isOfSource = (candidate: Candidate, inputs: SystemInputs): boolean =>
   ['named', 'possible'].includes(judgeFit(candidate, inputs).is);
 
-/** An option of a named system wins, unless a file's setting fills the same input: that one knows its special values. */
+/**
+ * The possible meanings of a typed setting. An option that `findOption` finds for one of the profile's systems is the
+ * only meaning, unless a setting known from configuration files supplies the same input. That definition is preferred,
+ * because it handles the setting's special values.
+ */
 function listMeanings(typed: FlagValue, stated: SystemInputs): readonly Candidate[] {
   const candidates = findCandidates(typed, listNamedSystems(stated));
   const option = findOption(typed, stated);
@@ -57,11 +67,14 @@ function listMeanings(typed: FlagValue, stated: SystemInputs): readonly Candidat
   return isCovered ? candidates : [option];
 }
 
-/** A word of the planner's own, such as `partitions`, implies no system. */
+/**
+ * Whether the typed name is also the last segment of an input that it sets, like `partitions`. It then implies no
+ * system.
+ */
 export const isOwnWord = (candidate: Candidate): boolean =>
   listInputs(candidate).some((path) => lastSegment(path) === candidate.typed.path);
 
-/** The systems that a setting adds to a profile. */
+/** The inputs, such as `source.system`, that a setting implies and the profile does not have yet. */
 export function listImplied(candidate: Candidate, inputs: SystemInputs, others: readonly Candidate[]): SystemInputs {
   const fit = judgeFit(candidate, inputs, others);
   return 'implies' in fit && !isOwnWord(candidate) ? fit.implies : new Map();
@@ -72,7 +85,7 @@ const listInputs = ({ lines }: Candidate): readonly string[] =>
 
 const isPlainWord = ({ typed }: Candidate): boolean => /^[a-z]+$/.test(typed.path);
 
-/** Candidates with the same key are alternatives within one system; any of them will do. */
+/** A grouping key. Candidates with the same result belong to one system, so any of them will do. */
 const identifySystem = (candidate: Candidate): string => {
   const { inputs } = findImpliedInputs(candidate);
   const system = inputs['source.system'] ?? (inputs['source.kind'] === undefined ? candidate.kind.system : undefined);
@@ -93,7 +106,7 @@ function choose(
   inputs: SystemInputs,
   chosen: readonly Candidate[],
 ): Candidate | Fault {
-  // The planner's own names, such as `partitions`, never mean a broker behind the source.
+  // A profile key, such as `partitions`, never refers to a second broker into which the source delivers.
   const possible = candidates.filter((each) =>
     isProfileKey(typed.path) ? isOfSource(each, inputs) : judgeFit(each, inputs).is !== 'foreign',
   );
@@ -110,7 +123,8 @@ function choose(
   const [first] = distinct;
   if (first === undefined) return describeAmbiguous(typed, distinct, []);
   if (isNamed(first)) return first;
-  // `ttl` and `timeout` are settings of one system each, but people mean many things by them.
+  // A plain word such as `ttl` or `timeout` is a setting of only one system, but users mean many things by it. It is
+  // therefore ambiguous if it also resembles a profile key that the setting does not set.
   const keys = isPlainWord(first) ? suggestPaths(typed.path) : [];
   const isClear =
     keys.every((key) => listInputs(first).includes(key)) && (!isPlainWord(first) || listInputs(first).length > 0);

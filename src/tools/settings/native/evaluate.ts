@@ -1,17 +1,25 @@
+// Evaluates typed settings as if they were lines in a configuration file. A typed setting is a broker's or client's own
+// setting that the user gives on the command line, as in `--set max.poll.records=100`. A `Candidate` is one possible
+// meaning of its name.
 import type { SectionView, Setting } from '../../../systems/setting.ts';
 import { evaluate, type Links, type SectionEvaluation, viewOf } from '../evaluate.ts';
 import type { SettingsSection, UnreadSetting } from '../section.ts';
 import { createUnreadFinder } from '../unread.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
 
-/** Typed settings refer to nothing, but whoever types a function's timeout means the function of this consumer. */
+/**
+ * Resolves references between resources. Typed settings have none, except that a function setting, such as a Lambda
+ * timeout, is taken to belong to this consumer's function.
+ */
 const links: Links = {
   linked: (section, relation) => (relation === 'function of' ? section : undefined),
   target: () => undefined,
   referrers: () => [],
 };
 
-/** The section of a candidate, with the other typed settings of its kind. */
+/**
+ * Builds a configuration section from a candidate and the other typed settings for the same kind of resource or client.
+ */
 function buildSection(candidate: Candidate, others: readonly Candidate[]): SettingsSection {
   const { kind } = candidate;
   // Another name of the same setting is read on its own, so that both can be compared.
@@ -32,7 +40,10 @@ function buildSection(candidate: Candidate, others: readonly Candidate[]): Setti
   };
 }
 
-/** Flags are not a whole configuration, so only a setting that was typed too can disable another. */
+/**
+ * Changes a setting so that only another typed setting can disable it, and never that setting's default. Flags are not
+ * a complete configuration, so an omitted setting need not have its default value.
+ */
 function ignoreDefaults(setting: Setting): Setting {
   const dead = (view: SectionView): string | undefined => {
     const decider = setting.disabledBy?.(view);
@@ -41,7 +52,9 @@ function ignoreDefaults(setting: Setting): Setting {
   return { ...setting, disabledBy: dead };
 }
 
-/** What one typed setting says, given the others. The defaults of settings that were not typed are left out. */
+/**
+ * Evaluates one typed setting in the context of the others. The defaults of settings that were not typed are left out.
+ */
 export function evaluateCandidate(candidate: Candidate, others: readonly Candidate[] = []): SectionEvaluation {
   const { section, values, questions, dead, unlimited } = evaluate(buildSection(candidate, others), links);
   const isOwn = ({ setting }: { readonly setting: string }): boolean => setting === candidate.typed.path;

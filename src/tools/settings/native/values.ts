@@ -1,3 +1,6 @@
+// Converts typed settings to values of profile inputs. A typed setting is a broker's or client's own setting that the
+// user gives on the command line, as in `--set max.poll.records=100`. A `Candidate` is one possible meaning of its
+// name.
 import { inputAt } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { isRangeText } from '../../../units/index.ts';

@@ -26,7 +26,10 @@ export interface TerraformModule {
   readonly callees: ReadonlyMap<string, TerraformModule>;
 }
 
-/** The directory that a file's local `source` names, where the names of the files do not show it. */
+/**
+ * Returns the directory of the module that `file` calls with a local `source`, such as `../queue`. If it returns
+ * undefined, `source` is joined to the directory of `file`.
+ */
 export type SourceResolver = (file: string, source: string) => string | undefined;
 
 export const listBlocks = (node: Node, kind: string): readonly SettingEntry[] =>
@@ -68,6 +71,7 @@ export function indexModules(
     folders.set(folderOf(document.file), own);
   }
   const modules = new Map<string, TerraformModule>();
+  // The number of levels of module calls below each module.
   const heights = new Map<TerraformModule, number>();
   const index = (folder: string, callers: readonly string[]): TerraformModule => {
     const own = folders.get(folder) ?? [];

@@ -7,6 +7,7 @@ export interface ColumnDefinition {
   name: string;
   type: string;
   isNullable: boolean;
+  /** How the values of successive rows relate: a sequence, ascending, random, or few distinct values. */
   values?: ValuePattern | undefined;
   default?: TableColumn['default'];
   /** The average length and the NULL fraction are known only from a database. */
@@ -31,6 +32,7 @@ export interface IndexDefinition {
   /** The table's own column objects, so that a rename reaches every index. */
   readonly parts: readonly { readonly column: ColumnDefinition; readonly prefix?: number | undefined }[];
   readonly included?: readonly ColumnDefinition[];
+  /** The fraction of the table's rows that have an index entry, if a database reported it. */
   readonly rows?: number | undefined;
   readonly predicate?: Predicate | undefined;
   /** The columns in which two NULLs conflict. */
@@ -58,7 +60,15 @@ export interface TableDefinition extends TableName {
   readonly place: Place;
 }
 
-/** What a database reports about a table. Sizes are in bytes and times in seconds. */
+/**
+ * What a database reports about a table. Sizes are in bytes and times in seconds.
+ * - `deletedRows`: the rows deleted since the statistics were reset.
+ * - `retention`: the time between the oldest and the newest row, without outliers.
+ * - `idleTime`: the age of the newest row, if that is more than a day.
+ * - `keyStreams`: the number of places in the key index at which ascending keys are inserted.
+ * - `lastId`: how many values of the auto-increment column have been used.
+ * - `partitionLength`: the time range of one partition.
+ */
 export type TableStatistics = Partial<
   Record<
     | 'rows'
@@ -76,13 +86,17 @@ export type TableStatistics = Partial<
   >
 >;
 
+/** What was read about one table from migrations or from a live database. */
 export interface TableReading {
   readonly table: TableDefinition;
   /** Equal definitions in other places, as in other services or a snapshot. */
   readonly copies?: readonly TableDefinition[];
   readonly statistics?: TableStatistics;
   readonly statisticsState?: 'stale' | 'missing' | undefined;
-  /** The design that `ddl` prints this table for, unless it is an inbox. */
+  /**
+   * The design that the table belongs to, if it and a companion table have the names that the `ddl` command generates.
+   * Absent for a plain inbox.
+   */
   readonly design?: 'stored-position' | 'claim' | undefined;
   /** Missing privileges and statistics. */
   readonly notes?: readonly string[];
