@@ -11,17 +11,20 @@ export interface DdlOptions {
   readonly delimiter?: boolean | undefined;
 }
 
-/** The application whose database it is. The producer has only the outbox. */
+/** Whose database a script is for. The producer's database has only the outbox. */
 export type Side = 'consumer' | 'producer';
 
 export interface ScriptOptions extends DdlOptions {
-  /** By default, both. */
+  /** Print only the tables of this application. By default, those of both the consumer and the producer are printed. */
   readonly side?: Side;
-  /** The longest time that the handler takes. By default, that of the profile. */
+  /** The longest time that the handler takes. By default, it is read from the profile. */
   readonly handlerSeconds?: number;
 }
 
-/** The name also appears inside string literals and format strings, so quoting alone would not make any name safe. */
+/**
+ * Validates and quotes the name given with `--schema`. Only plain names are accepted, because the name also appears
+ * inside string literals and format strings, where identifier quoting does not protect it.
+ */
 export function quoteSchema({ schema }: DdlOptions, quote: string): string | undefined {
   if (schema === undefined) return undefined;
   if (/^[\w-]{1,63}$/.test(schema)) return `${quote}${schema}${quote}`;

@@ -1,3 +1,4 @@
+// Schemas for the `summary` field of JSON output: the headline figures of a plan, and its comparison of designs.
 import * as v from 'valibot';
 import { qualifiers } from '../model/inputs.ts';
 import { count, described, flag, number, text } from './document.ts';
@@ -30,6 +31,7 @@ const description =
 
 export const summary = described(result, description);
 
+/** Duplicates that a design does not remove, or another reason why it cannot be relied on. */
 const miss = v.object({
   kind: described(
     v.picklist(['ignored', 'late', 'flaw']),
@@ -43,6 +45,7 @@ const miss = v.object({
   perDay: v.exactOptional(described(number, 'Messages per day, if the rate of the cause is known.')),
 });
 
+/** One design in the comparison table. */
 const compared = v.object({
   key: described(text, 'The key of the design, as in designs.'),
   name: text,

@@ -1,3 +1,6 @@
+// Resolves inputs that overlap or contradict each other while a profile is loaded. A layer holds the values
+// (statements) of one source, such as the flags, a file or a preset. Lists of layers are ordered by precedence, highest
+// first.
 import type { Fault } from '../errors/input-error.ts';
 import { findStore, listDesignsNamed } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
@@ -15,7 +18,10 @@ export const findOwnStore = (database: Statement | undefined): string | undefine
     ? database?.written
     : findStore(database?.written)?.id;
 
-/** A product that is named as both the database and the dedup store is one store. */
+/**
+ * If `inbox.store` names the same product as `effect.system`, gives it the id of the effect's store, so that the two
+ * are planned as one store.
+ */
 export function unifyStore(layers: readonly Layer[]): readonly Layer[] {
   const [database, store] = [firstOf(layers, 'effect.system'), firstOf(layers, 'inbox.store')];
   const id = findOwnStore(database);
@@ -35,6 +41,7 @@ export function defaultStore(layers: readonly Layer[]): Layer {
   return new Map([[path, { path, value: id, written: id, origin, ...defaultProvenance.where(undefined, path) }]]);
 }
 
+/** The id that the variants of a design share, such as `keyed-inbox` for both inboxes. */
 export const familyOf = (name: unknown): string | undefined => listDesignsNamed(String(name))[0]?.id;
 
 /** The inputs that also say which design is used, each with a test for disagreement with `design`. */
@@ -49,10 +56,13 @@ const disagreements: Readonly<Record<string, (design: unknown, other: unknown) =
 const disagrees = (design: Statement | undefined, { path, value }: Statement): boolean =>
   design !== undefined && disagreements[path]?.(design.value, value) === true;
 
-/** Inputs that follow from the kind of system, unlike its tunable settings. */
+/** Inputs that the type of a system determines, as opposed to settings that a user can tune. */
 const structural = ['source.kind', 'source.singleOwner', 'effect.kind', 'effect.transactional'];
 
-/** What a preset says about a system that the user has replaced. */
+/**
+ * The paths at which a preset's values no longer apply, because the user named another source or database than the
+ * preset.
+ */
 function replacedPaths(layers: readonly Layer[]): readonly string[] {
   return (['source', 'effect'] as const).flatMap((role) => {
     const [named, ...earlier] = layers.flatMap((layer) => layer.get(`${role}.system`) ?? []);
@@ -77,7 +87,7 @@ export function withoutOverridden(layers: readonly Layer[]): readonly Layer[] {
   return layers.map((layer, depth) => new Map([...layer].filter(([, statement]) => !isOverridden(statement, depth))));
 }
 
-/** Errors for inputs that name another design than `design` does. */
+/** Returns an error for each stated input that implies a different design than the input `design`. */
 export function designConflicts(said: Layer): readonly Fault[] {
   const design = said.get('design');
   if (design === undefined) return [];

@@ -1,3 +1,6 @@
+// Looks up brokers, clients and stores in the built-in catalogue. A record is a catalogue entry as declared in YAML. A
+// product, such as Amazon MSK, has no record of its own and is planned with another system's record. A class is a
+// generic record for several products, and its `unchecked` field says what differs between them.
 import { systemRecords } from '../generated/systems.ts';
 import { systemNames } from '../generated/names.ts';
 import type { NativeSetting, SystemName } from '../model/inputs.ts';
@@ -15,7 +18,7 @@ function lookUpOnce<Entry>(build: (id: string) => Entry | undefined): (id: strin
   };
 }
 
-/** The build generates the records from the files in `data`. */
+/** The catalogue entry with this id. The build generates the entries from the YAML files in `data`. */
 export const findRecord: (id: string) => SystemRecord | undefined = lookUpOnce((id) => systemRecords.get(id)?.());
 
 function toSystem(record: SystemRecord): System {
@@ -36,7 +39,10 @@ const findListed = lookUpOnce((id) => {
   return record && toSystem(record);
 });
 
-/** The facts stay whole, because one profile can use a system in several roles. */
+/**
+ * The variant of a system that applies when it is the source, such as Stripe's webhooks instead of its API. It keeps
+ * all documented facts of the system, because one profile can use the system in several roles.
+ */
 const findAsSource = lookUpOnce((id) => {
   const record = findRecord(id);
   if (record?.asSource === undefined) return undefined;
@@ -50,11 +56,17 @@ export const systemIds: readonly string[] = [...systemRecords.keys()];
 /** Every system that a profile can name, in the order of the listing. */
 export const listSystems = (): readonly System[] => systemIds.flatMap((id) => findListed(id) ?? []);
 
-/** The id that a name leads to. A product in a class has its own, because two such products are different stores. */
+/**
+ * The system id for a name. A product in a class keeps its own id, because two products of one class are different
+ * stores.
+ */
 export const resolveName = ({ system, words: [id] }: SystemName): string | undefined =>
   findListed(system ?? '')?.unchecked === undefined ? system : id;
 
-/** A record with the conditions that a product replaces or adds. */
+/**
+ * Adds a product's own requirements to the system that it is planned as. They replace those with the same id, and those
+ * listed in `replaces`.
+ */
 export function applyRequirements(system: System, { requires, facts = [] }: SystemName): System {
   if (requires === undefined) return system;
   const replaced = requires.flatMap(({ id, replaces = [] }) => [id, ...replaces]);
@@ -62,11 +74,15 @@ export function applyRequirements(system: System, { requires, facts = [] }: Syst
   return { ...system, requires: [...requires, ...kept], facts: [...facts, ...system.facts] };
 }
 
-/** A record under the name of a product. */
+/**
+ * Returns the system with a product's name, requirements and traits. `reading` tells the user how the name was
+ * interpreted, such as "Redpanda is planned as Kafka with its Java clients".
+ */
 export function nameProduct(system: System, product: SystemName): System {
   const { name, system: meant, as, note, traits = [] } = product;
   if (name === undefined) return system;
-  // Settings can replace a broker with one of its clients.
+  // `as` describes the product's usual system. It does not apply if settings replaced that broker with one of its
+  // clients.
   const listed = (meant === system.id ? as : undefined) ?? system.name;
   const { unchecked } = system;
   const record = unchecked === undefined ? listed : `a generic ${listed}; its ${unchecked} were not checked`;
@@ -84,11 +100,11 @@ const findClassMember = lookUpOnce((id): System | undefined => {
   return entry && record && { ...nameProduct(record, entry), id };
 });
 
-/** With a role, the record that describes the system in that role. */
+/** Finds a system, or a product in a class, by id. With the role `source`, the system's source variant is preferred. */
 export const findSystem = (id: string, role?: Role): System | undefined =>
   (role === 'source' ? findAsSource(id) : undefined) ?? findListed(id) ?? findClassMember(id);
 
-/** The systems and then the products that can have a role, by the word that names each. */
+/** The systems and then the products that can have this role, keyed by the name that a profile uses for each. */
 export function listNames(role: Role): ReadonlyMap<string, System> {
   const listed = listSystems().map((system) => [system.id, findSystem(system.id, role) ?? system] as const);
   const products = systemNames.flatMap(({ system = '', name, words: [id] }) => {
@@ -98,7 +114,9 @@ export function listNames(role: Role): ReadonlyMap<string, System> {
   return new Map([...listed, ...products].filter(([, { roles }]) => roles.includes(role)));
 }
 
-/** An entry of `listNames` as one of several choices. */
+/**
+ * The label of a `listNames` entry in a menu. A class is labelled "Another …", to set it apart from its named products.
+ */
 export const labelSystem = (word: string, { id, name, unchecked }: System): string =>
   unchecked !== undefined && word === id ? `Another ${name}` : name;
 
@@ -106,9 +124,10 @@ export const findFamily = (id: string): string => findRecord(id)?.family ?? id;
 
 export const findOptions = (id: string): readonly Option[] => findRecord(id)?.options ?? [];
 
-/** What a system calls the inputs that advice changes, and the largest values that it accepts. */
+/** The system's own setting name and maximum value for each input that advice can tell the user to change. */
 export function findSettingNames(id: string, role: Role): Readonly<Record<string, NativeSetting>> {
   const all = Object.entries(findRecord(id)?.settingNames ?? {});
-  // A Java producer must not lend its names to a consumer that uses another client.
+  // Source and consumer settings come only from the source, because a consumer may use another client than the
+  // producer.
   return Object.fromEntries(all.filter(([path]) => role === 'source' || !/^(?:source|consumer)\./.test(path)));
 }

@@ -1,3 +1,4 @@
+// Describes how to recognize Kafka broker and topic configuration in a user's files, and which input each setting sets.
 import {
   disabledIfSet,
   directSetting,
@@ -8,6 +9,7 @@ import {
 } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 
+/** A retention time in the given unit, where -1 is unlimited. It is ignored if a setting in `before` is set. */
 const hours = (input: 'source.retention', names: readonly string[], measure: 'ms' | 'min' | 'h', before: string[]) => ({
   ...directSetting(names, measure, input),
   noLimitValues: [-1],
@@ -48,11 +50,12 @@ export const kafkaBrokerKind: SettingsKind = {
     'offsets.topic.replication.factor',
     'transaction.state.log.replication.factor',
   ],
-  // Applications use these names for the topics that they create.
+  // These keys alone do not identify a broker's configuration, because applications use them for topics that they
+  // create.
   ambiguousKeys: ['num.partitions', 'default.replication.factor'],
   prefixes: ['KAFKA_', 'KAFKA_CFG_'],
   groups: ['kafka.config', 'config'],
-  // With delete in the policy, the retention applies.
+  // A cleanup policy that includes `delete` needs no warning, because the retention settings still apply.
   harmlessKeys: /cleanup policy=.*delete/,
   settings: [
     { ...hours('source.retention', ['log.retention.ms'], 'ms', []) },
@@ -121,7 +124,10 @@ export const kafkaBrokerKind: SettingsKind = {
   impliedInputs: () => ({ 'source.system': 'kafka', 'source.kind': 'log' }),
 };
 
-/** Without `delete` in its policy, a topic keeps the latest record of each key for ever. */
+/**
+ * Returns `cleanup.policy` if that setting disables retention. Without `delete` in its policy, a topic keeps the latest
+ * record of each key forever.
+ */
 function findCompaction(view: SectionView): string | undefined {
   const policy = view.value('cleanup.policy');
   return policy === undefined || /delete/i.test(String(policy)) ? undefined : 'cleanup.policy';
@@ -144,7 +150,8 @@ export const kafkaTopicKind: SettingsKind = {
   ambiguousKeys: ['cleanup.policy'],
   unambiguousParents: /kafka|topic/i,
   groups: ['config', 'configs'],
-  // Tombstones, deleted segments and the local tier do not extend a replay.
+  // The retention of tombstones, deleted segments and the local tier needs no warning, because it does not extend a
+  // replay.
   harmlessKeys: /delete retention|file delete delay|local retention/,
   settings: [
     directSetting(['partitions', 'partitions_count', 'partitionCount', 'numPartitions'], 'count', 'source.partitions'),
@@ -156,7 +163,7 @@ export const kafkaTopicKind: SettingsKind = {
       modifies: 'horizons.replay',
       unlimitedInput: (_value, view) => (findCompaction(view) === undefined ? undefined : 'source.retention'),
     },
-    // Both the setting and the input are per partition.
+    // Both the setting and the input are per partition. The input must be positive, so 0 is read as 1 byte.
     {
       ...directSetting('retention.bytes', 'B', 'source.retentionBytes'),
       noLimitValues: [-1],

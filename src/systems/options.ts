@@ -1,3 +1,4 @@
+// Maps a system's own settings that `--set` accepts, such as `autoAck`, to inputs of the planner.
 import { findOptions } from './index.ts';
 import {
   findUnlimitedDeliveries,
@@ -14,12 +15,16 @@ const retryScope: InputMapping = {
   convert: (value) => (value === true ? 'item' : 'batch'),
 };
 
+/**
+ * AWS Lambda's setting that lets a handler report which items of a batch failed. `reads` are the inputs that it sets.
+ */
 const reportsItems = (...reads: readonly InputMapping[]): Setting => ({
   names: ['ReportBatchItemFailures'],
   measure: 'switch',
   reads,
 });
 
+/** The settings whose values need a conversion, by the id under which a system's catalogue entry lists them. */
 const converted: Readonly<Record<ConvertedOption, Setting>> = {
   'auto-ack': {
     names: ['autoAck', 'noAck'],
@@ -48,6 +53,7 @@ const converted: Readonly<Record<ConvertedOption, Setting>> = {
   'stream-item-failures': reportsItems(retryScope),
 };
 
+/** The settings of the system with this id. `zero` is the value to use if the input does not accept 0. */
 export const listOptions = (id: string): readonly Setting[] =>
   findOptions(id).map((option) =>
     typeof option === 'string'

@@ -1,7 +1,7 @@
 import type { Flags } from '../command.ts';
 import { findShortName } from '../../profile/short-names.ts';
 
-/** A spelling that other tools have made a habit, and the flag that it stands for. */
+/** A flag spelling that is common in other tools, such as `-o`, and the flag that it stands for. */
 interface Shorthand {
   readonly spelling: string;
   readonly flag: string;
@@ -18,7 +18,10 @@ const shorthands: readonly Shorthand[] = [
 /** The shorthands of a command with these flags. */
 export const listShorthands = (flags: Flags): readonly Shorthand[] => shorthands.filter(({ flag }) => flag in flags);
 
-/** The flag that has the same short name, as `commit-interval` for `commitInterval`. */
+/**
+ * Maps another accepted spelling of an input's flag to the declared one, such as `commitInterval` to `commit-interval`.
+ * Any other name is returned unchanged.
+ */
 function respell(typed: string, flags: Flags): string {
   const short = findShortName(typed);
   return (short && Object.keys(flags).find((name) => findShortName(name) === short)) ?? typed;

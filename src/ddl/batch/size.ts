@@ -11,7 +11,7 @@ export function readStatedBatch({ profile }: Plan): number | undefined {
 export const readBatchSize = (plan: Plan): number | undefined =>
   sharesTransaction(plan.profile, designOf(plan.selected)) ? readStatedBatch(plan) : undefined;
 
-/** How long a batch takes to fill, in the words of the plan. */
+/** The plan's sentence on how long a batch takes to fill, if it has one. */
 export const describeFilling = ({ verdict }: Plan): readonly string[] =>
   verdict.requirements.flatMap(({ id, text }) => (id === fullBatchesId ? text : []));
 
@@ -21,7 +21,10 @@ export const describeBatchSize = (plan: Plan): string =>
     ...describeFilling(plan),
   ].join(' ');
 
-/** The code for one message already tells apart invalid keys, missing partitions and failing effects. */
+/**
+ * Batch code needs no error handling of its own, because the code for a single message already distinguishes invalid
+ * keys, missing partitions and failing effects.
+ */
 export const retrySinglyNote = 'After any error, roll back and retry the batch one message at a time.';
 
 export const onePartitionNote =

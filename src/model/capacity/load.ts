@@ -1,3 +1,4 @@
+// Estimates the CPU, IOPS and disk bandwidth that a design needs, and how much of a database machine that uses.
 import type { Unit } from '../../units/index.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
@@ -43,7 +44,11 @@ function listLimits(machine: Machine): FixedValues {
   };
 }
 
-/** Returns the load of a design as a function of the machine. What does not depend on it is evaluated once. */
+/**
+ * Returns the load of a design as a function of the machine. Metrics that do not depend on the machine are evaluated
+ * once.
+ * @param place where a design without tables keeps its keys, such as in a unique index
+ */
 export function prepareLoad(context: DesignContext, design: Design, place?: KeyPlace): (machine: Machine) => Load {
   const { profile } = context;
   const [tables, store, demand] = [
@@ -84,13 +89,16 @@ export const placeLoad = (machine: Machine, load: Worksheet): Worksheet =>
     load.read,
   );
 
-/** The highest of these. An unknown one does not count. */
+/** The highest of the CPU, IOPS and bandwidth utilization. An unknown utilization counts as 0. */
 export function findUtilization(machine: Machine, load: Worksheet): number {
   const { read } = placeLoad(machine, load);
   return Math.max(...Object.keys(rateUtilization).map((id) => read(id) || 0));
 }
 
-/** Without prices: the load on the user's database, or on the smallest typical node that carries it. */
+/**
+ * Sizes the load without a price list. The machine is the user's database if it is stated. Otherwise it is the smallest
+ * typical node that stays within the target utilization, or else the largest.
+ */
 export function sizeLoad(context: DesignContext, design: Design, place?: KeyPlace): Load {
   const { profile } = context;
   const loadOn = prepareLoad(context, design, place);

@@ -16,6 +16,10 @@ import {
 } from './charge.ts';
 import { instanceBilling, sharedStorageBilling } from './server-billing.ts';
 
+/**
+ * The billing of a service that charges for write units, such as DynamoDB.
+ * @param monthly converts a formula for units per second to one for the quantity billed per month
+ */
 function billWriteUnits(unit: string, note: string, monthly: (perSecond: string) => string): Billing {
   const effectUnits = `provision.inTransaction * either(cost.effectWriteUnits, 1) * ${countRows('inbox.insertsPerSecond')}`;
   return {
@@ -93,7 +97,8 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
       price: 'price.instance',
       note: 'The whole capacity is billed at the rate of its band.',
     },
-    // Above the first GiB, the steps are small.
+    // Capacity is billed in whole GiB. Only a size below 1 GiB is prorated, because above it the rounding matters
+    // little.
     usage: () => 'cost.monthly * shortest(1, provision.memoryBytes / billing.usableMemory / billing.gibibyte)',
   },
 };
@@ -106,6 +111,10 @@ const labels: Readonly<Record<Component, string>> = {
   effectSurcharge: "surcharge on the effect's writes per month",
 };
 
+/**
+ * The labels of `cost.usage*`, the cost without rounding up to whole instances: the estimate and both ends of its
+ * range.
+ */
 const usageTexts: Readonly<Record<UsageEnd, readonly [label: string, note: string]>> = {
   Monthly: [
     'share of the bill per month',

@@ -9,12 +9,15 @@ import { countCommandShards, findCommandThreads, listUpgrades, type Placement, p
 import type { Quote } from './quote.ts';
 import type { InstanceChoice } from '../results/resources.ts';
 
-/** A size is near a step if this much more or less load or memory selects another one. */
+/** The report mentions a neighbouring instance size if this much more or less load or memory would select it. */
 const stepMargin = 0.15;
 
 const printBytes = (bytes: number): string => printSignificant(bytes, 'B', 3);
 
-/** @param copies the shards that the profile states, each of which needs this placement */
+/**
+ * Names an instance size with its total number of shards.
+ * @param copies the number of shards that the profile states. Each needs all the machines of the placement.
+ */
 export function namePlacement({ instance, shards }: Placement, copies: number): string {
   return shards * copies === 1 ? instance.name : `${shards * copies} shards of ${instance.name}`;
 }
@@ -24,7 +27,7 @@ export function describeMemory({ service, read }: Quote): string {
   return `${subject} ${printBytes(read('provision.memoryBytes'))} of RAM`;
 }
 
-/** The instance size and the limit that chose it. */
+/** Names the chosen instance size, and explains which limit (CPU, IOPS or memory) required it. */
 export function explainInstance(context: DesignContext, design: Design, quote: Quote): InstanceChoice | undefined {
   const { service, placement, read } = quote;
   if (placement === undefined) return undefined;
@@ -37,6 +40,7 @@ export function explainInstance(context: DesignContext, design: Design, quote: Q
 
 interface Explanation {
   readonly reason: string;
+  /** A sentence on the change in load or data that selects another size, if that change is within `stepMargin`. */
   readonly nearStep: string | undefined;
 }
 
@@ -54,6 +58,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
     iops === Infinity
       ? ''
       : ` and ${printPercent(use('provision.iopsUtilization'))} of its ${printEstimate(iops, '1')} IOPS`;
+  // The instance that the effect's own writes need without dedup.
   const base = quote.base?.placement?.instance;
   const cheaper = listUpgrades(context.profile, service, undefined).filter(
     ({ hourly }) => hourly.amount < instance.hourly.amount,
@@ -94,6 +99,10 @@ function explainMemory(quote: Quote, placement: Placement, threads: number): Exp
   };
 }
 
+/**
+ * Some services bill per GiB, at a rate that falls from one range of sizes (a band) to the next. Returns a clause that
+ * explains why a larger band was chosen although the keys fit in the previous one, or else an empty string.
+ */
 function describeBand({ service, read }: Quote, { instance }: Placement): string {
   const previous = service.instances[service.instances.indexOf(instance) - 1];
   return previous !== undefined && read('provision.memoryBytes') <= previous.memory * usableFraction(service)

@@ -1,7 +1,9 @@
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** What the group of consumers can work off. */
+/**
+ * Formulas for the throughput and utilization of the consumer group, and for the growth and draining of its backlog.
+ */
 export const capacity = cite(sections.capacity, {
   'consumer.meanWorkTime': {
     label: 'mean processing time',
@@ -68,7 +70,10 @@ export const capacity = cite(sections.capacity, {
   },
 });
 
-/** Redeliveries after a timeout that is too short. */
+/**
+ * Formulas for the redeliveries that a short visibility timeout causes. In the ids, `lease` is that timeout, `copies`
+ * counts all deliveries of a message, and `repeats` counts those after the first.
+ */
 export const leases = cite(sections.timeouts, {
   'lease.held': {
     label: 'longest time from delivery to acknowledgement',

@@ -5,18 +5,24 @@ import type { Plan } from '../results/plan.ts';
 import { evaluateCells, type Sweep, type SweepAxis } from './sweep.ts';
 import { readResults } from '../plan/summary.ts';
 
-/** A sweep of the selected design, whose metrics differ from one step to the next. */
+/**
+ * A sweep plans each combination of input values (a cell). This one reports headline figures instead of fixed metric
+ * ids, because the selected design, and with it the ids, can differ from cell to cell.
+ */
 export interface HeadlineSweep extends Sweep {
-  /** Those of `figures`, the most important first. */
+  /** The ids of `figures`, in the same order. Unless the user named them, the figures that vary come first. */
   readonly ids: readonly HeadlineId[];
-  /** Whether the user named them. */
+  /** Whether the user named the figures to show. */
   readonly isAsked: boolean;
   /** One for each cell. */
   readonly headlines: readonly Headline[];
+  /** Plans one cell. `at` has one value for each axis. */
   readonly planAt: (at: readonly number[]) => Plan;
 }
 
-/** The first three are shown even if they stay the same. */
+/**
+ * The figures to choose from if the user names none. The first three qualify even if they are the same in every cell.
+ */
 const mostImportantFirst: readonly HeadlineId[] = [
   'size',
   'cost',
@@ -30,7 +36,7 @@ const mostImportantFirst: readonly HeadlineId[] = [
 ];
 const mostFigures = 4;
 
-/** Makes a whole plan for each step, so that a row has the numbers that `plan` prints for its values. */
+/** Makes a whole plan for each cell, so that the sweep shows the same numbers as `plan` does for those input values. */
 export function sweepHeadlines(
   profile: Profile,
   axes: readonly SweepAxis[],
@@ -50,6 +56,7 @@ export function sweepHeadlines(
   });
   const read = (id: HeadlineId): readonly (number | undefined)[] => headlines.map((headline) => headline[id]?.value);
   const varies = (id: HeadlineId): boolean => new Set(read(id)).size > 1;
+  // If the window is itself a swept input, a column for it would only repeat that axis.
   const isVaried = read('window').every((value = Number.NaN, index) => cells[index]?.at.includes(value));
   const ids =
     asked ??

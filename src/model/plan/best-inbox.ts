@@ -1,3 +1,4 @@
+// Tunes the window and partition interval of the inboxes in the comparison, so that each is compared at its best.
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { hasTable } from '../designs/design.ts';
 import { chooseInterval } from '../recommend/partition-interval.ts';
@@ -14,8 +15,8 @@ import {
 } from './compared-design.ts';
 
 /**
- * An inbox that misses nothing at a longer window, if none does at this one. Offsets need no window for replays, so
- * next to them no fix lengthens it.
+ * If every inbox in the comparison misses duplicates, returns one with a longer window that misses none. This is needed
+ * when stored offsets are advised: they catch replays without a window, so no fix lengthens the inbox window.
  */
 function coverDelays(side: Side, inboxes: readonly ComparedDesign[]): ComparedDesign | undefined {
   if (inboxes.some(({ misses }) => misses.length === 0)) return undefined;
@@ -32,6 +33,7 @@ function improveInterval(row: ComparedDesign): ComparedDesign {
   return interval === undefined ? row : measureWith(row, { [intervalInput]: interval });
 }
 
+/** Measures the advised design again with the recommended partition interval, if there is one. */
 function improveAdvised(stated: Plan, row: ComparedDesign): ComparedDesign {
   const advice = adviseInterval(stated);
   if (advice === undefined) return row;
@@ -45,8 +47,11 @@ function improveAdvised(stated: Plan, row: ComparedDesign): ComparedDesign {
 }
 
 /**
- * Shows each inbox that the user has not built as we would build it: with the interval that saves most, and next to
- * stored offsets with a window that covers the replays. Returns the rows that take the place of one.
+ * Returns a function that maps a row of the comparison to the rows to show instead. An inbox that the user did not
+ * state gets the partition interval that saves most. If stored offsets are advised, one inbox also gets a window that
+ * covers replays.
+ * @param side the plan whose inboxes are tuned: either as stated or with its fixes
+ * @param advised the row of the design to build
  */
 export function improveInbox(
   stated: Plan,
@@ -57,6 +62,7 @@ export function improveInbox(
   const inboxes = rows.filter(({ design, isFixed }) => hasTable(design, 'keys') && isFixed === side.isFixed);
   const rivals = inboxes.filter((row) => row !== advised && !row.isOwn);
   const covering = advised && hasTable(advised.design, 'offsets') ? coverDelays(side, inboxes) : undefined;
+  // The row that the inbox with the longer window replaces or follows.
   const place = rivals.find(isPartitioned) ?? rivals[0];
   return (row) => {
     if (row === advised) return [improveAdvised(stated, row)];

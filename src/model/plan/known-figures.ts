@@ -12,6 +12,10 @@ import { media, type Store } from '../stores/store.ts';
 import { declareTable, listTableFormulas, type SizeBasis } from '../tables/scope.ts';
 import type { TableSpec } from '../tables/table.ts';
 
+/**
+ * The ways to size a row: from a measurement, the model of a store, the inbox's row size or a stated size. Each gives a
+ * table other formulas.
+ */
 const sizings: readonly (readonly [Store, SizeBasis])[] = [
   [unnamedStore, 'measured columns'],
   ...modelledStores.toReversed().map((store) => [store, 'model'] as const),
@@ -24,6 +28,7 @@ const listProvisioning = (tables: readonly TableSpec[]): readonly Declarations[]
   ...modelledStores.toReversed().map((store) => declareStoreLoad(tables, store)),
 ];
 
+/** The metrics that do not belong to a single table, by id. */
 const listUnscoped = (): readonly (readonly [string, FigureDeclaration])[] => [
   ...allDesigns.flatMap(declareDesign),
   ...[
@@ -34,7 +39,7 @@ const listUnscoped = (): readonly (readonly [string, FigureDeclaration])[] => [
   ].flatMap((figures) => Object.entries(figures)),
 ];
 
-/** Every formula, for the generator. */
+/** Every formula. `npm run generate` compiles these ahead of time. */
 export const listFormulas = (): readonly FigureDeclaration[] => [
   ...listUnscoped().map(([, figure]) => figure),
   ...allTables.flatMap((table) => sizings.flatMap((sizing) => Object.values(listTableFormulas(table, ...sizing)))),

@@ -6,8 +6,9 @@ import { hasFlatRowSize } from '../tables/row-size-basis.ts';
 import { unshareWindow } from '../tables/shared-window.ts';
 
 /**
- * The profile as reports list it, with no default that the plan does not use. The plan's own profile keeps the declared
- * ones, because the `inbox.*` metrics and the other designs are evaluated with them.
+ * Returns the profile as reports list it. A default is replaced if the planner chose another value, and removed if it
+ * does not apply. `plan.profile` keeps the built-in defaults, because the `inbox.*` metrics and the other designs are
+ * evaluated with them.
  */
 export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 'decisions'>): Profile {
   const replaced = decisions.filter(
@@ -17,9 +18,10 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
   const { model, medium } = storeOf(profile);
   const unused = [
     ...(model !== undefined && !hasFlatRowSize(profile) ? ['inbox.rowSize'] : []),
-    // A stated length includes the prefix, and the default does not.
+    // In an in-memory store, a stated key length includes the key prefix and the default does not. Listing the default
+    // would give a different size if the user copied it into a profile.
     ...(medium === 'memory' ? ['inbox.key.length'] : []),
-    // A stated interval also says that the client commits on a timer.
+    // A stated interval implies that the client commits on a timer, so the default is not listed for other clients.
     ...((commitRule(profile) ?? 'timer') === 'timer' ? [] : ['consumer.commitInterval']),
   ];
   const values: Values = {
@@ -29,6 +31,7 @@ export function withUsedDefaults({ profile, decisions }: Pick<Plan, 'profile' | 
   return withValues(unshareWindow(profile), values, 'default');
 }
 
+/** The inputs whose defaults `withUsedDefaults` can replace or remove. */
 const listedAsUsed = [
   'consumer.commitInterval',
   'inbox.rowSize',
@@ -37,7 +40,10 @@ const listedAsUsed = [
   'inbox.retention.partition',
 ] as const;
 
-/** The reverse, for a saved profile that is compared with a loaded one. */
+/**
+ * Undoes `withUsedDefaults` for the profile of a saved plan, by copying the built-in defaults from `loaded`. The saved
+ * profile can then be compared with one that was loaded from a file.
+ */
 export function withDeclaredDefaults(saved: Profile, loaded: Profile): Profile {
   const inputs = new Map(saved.inputs);
   for (const path of listedAsUsed) {

@@ -11,7 +11,10 @@ import type { Guarantee } from '../results/plan.ts';
 /** From the strongest to the weakest. */
 export const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];
 
-/** The causes of duplicates that can occur here and that a design does not remove, whether or not their rate is known. */
+/**
+ * The causes of duplicates that can occur with this profile and that the design does not remove, whether or not their
+ * rate is known. In `passes`, `all` means that every duplicate of a cause reaches the effect.
+ */
 export function unhandledCauses(profile: Profile, { passes, assumesIdempotence }: Design): readonly DuplicateCause[] {
   if (passes === undefined) return [];
   const causes: DuplicateCause[] = [];
@@ -38,18 +41,24 @@ export function guaranteeOf({ profile }: DesignContext, design: Design): Guarant
   return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
 }
 
-/** 0 for the full guarantee, and more for each weaker one. */
+/**
+ * Ranks a design by its guarantee: 0 is the strongest. The rank is the index in `guarantees`, and fractions order the
+ * designs that have the same guarantee.
+ */
 export function weaknessOf(context: DesignContext, design: Design): number {
   const guarantee = guaranteeOf(context, design);
-  // A claim repeats every call that a crash interrupts, and a provider's key only those that come back after it expired.
+  // If the external service accepts an idempotency key, a claim ranks behind a design that sends that key. A claim
+  // repeats every call that a crash interrupts, while the key fails only for duplicates that arrive after it has
+  // expired.
   if (guarantee === 'separate-store' && hasTable(design, 'claims') && hasProviderKey(context.profile))
     return guarantees.indexOf('reconciled') - 0.25;
-  // Offsets still commit with the effect when their keys do not. A claim loses no message, unlike a key written once.
+  // With keys in a separate store, stored offsets rank first, because they still commit with the effect. A claim is
+  // next, because it loses no message in a crash, unlike a key that is written only once.
   const advantage =
     guarantee === 'separate-store'
       ? Number(hasTable(design, 'offsets')) / 2 + Number(hasTable(design, 'claims')) / 4
       : 0;
-  // A provider's key leaves less to reconcile.
+  // A design that stops some redeliveries, as with the external service's idempotency key, leaves less to reconcile.
   const isMitigated = guarantee === 'reconciled' && design.passes?.redelivery !== 'all';
   return guarantees.indexOf(guarantee) - (isMitigated ? 0.5 : advantage);
 }

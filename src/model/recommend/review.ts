@@ -1,3 +1,4 @@
+// Judges the design that the user already has. Texts are templates: a `{metric.id}` in them is filled in by the report.
 import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
 import { isQueue } from '../delivery/deliveries.ts';
 import { nameDesign } from '../designs/choices.ts';
@@ -20,25 +21,28 @@ export const compareWith = (context: DesignContext, design: Design, recommended:
     ? undefined
     : rejectionOf(context, candidateOf(context, design), rankDesign(context, recommended));
 
-/** A template: what must hold for the user's table to detect duplicates, if its definition does not show it. */
+/**
+ * Returns an "only if" clause on the key of the user's table, if its definition does not prove that it detects
+ * duplicates.
+ */
 export function describeKeyCondition(profile: Profile, design: Design): string | undefined {
   if (findKeyTable(design) === undefined) return undefined;
   const column = findUnconfirmedKey(profile);
   const keyIndex = findDeclaredTable(profile)?.keyIndex;
-  // A resend gets a new offset.
+  // A key of partition and offset does not detect a resend, which gets a new offset.
   if (column === undefined && keyIndex && findPosition(keyIndex)) return 'only if no message is published twice';
   // Braces in a user's names must not become placeholders.
   return column && `only if ${column.name.replaceAll(/[{}]/g, '')} is the same in every delivery of a message`;
 }
 
-/** The same for the cleanup of that table. */
+/** Returns an "only if" clause on how long the user's table keeps rows, if its cleanup is unknown. */
 export function describeCleanupCondition(profile: Profile, design: Design): string | undefined {
   if (findKeyTable(design) === undefined || !isCleanupUnknown(profile)) return undefined;
   const window = hasTable(design, 'dedup-table') ? 'narrowCheck.window' : 'window.effective';
   return `only if its cleanup, which was not read, keeps rows for {${window}} (${findWindowInput(profile)})`;
 }
 
-/** A template with both conditions. */
+/** Joins the clauses on the key and on the cleanup of the user's table. */
 export const describeTableConditions = (profile: Profile, design: Design): string | undefined =>
   [describeKeyCondition(profile, design), describeCleanupCondition(profile, design)].filter(Boolean).join(', and ') ||
   undefined;
@@ -46,7 +50,7 @@ export const describeTableConditions = (profile: Profile, design: Design): strin
 /** Whether the user can keep their own design. */
 export const isKept = ({ verdict }: DesignReview): boolean => verdict === 'recommended' || verdict === 'acceptable';
 
-/** Words the requirements of the user's design as a review. */
+/** Turns the requirements of the user's design into a verdict, such as `acceptable` or `unsafe`, with a headline. */
 export function reviewDesign(
   context: DesignContext,
   { design, input }: StatedDesign,
@@ -55,7 +59,8 @@ export function reviewDesign(
 ): DesignReview {
   const rejection = compareDeployed(context, design, recommended);
   const feasibility = checkFeasibility(context, design, requirements);
-  // On a log, the window under review must cover the assumed delays too.
+  // On a log, the design must also cover delays that are only assumed, so an open requirement with a problem counts as
+  // broken.
   const isLog = !isQueue(context.profile);
   const broken = requirements.filter(({ state, problem }) => state === 'broken' || (isLog && problem !== undefined));
   const isSimpler = design === findPlainInbox(context.profile) && isInboxEnough(context, recommended);
@@ -69,7 +74,10 @@ export function reviewDesign(
   };
 }
 
-/** The requirement that makes a design unsafe. Its own conditions explain that best. */
+/**
+ * Picks the broken requirement that best explains why a design is unsafe. The design's own conditions are preferred to
+ * delays and other rules.
+ */
 const findFlaw = (broken: readonly Requirement[]): Requirement | undefined =>
   broken.find(({ id }) => id === 'removes-duplicates') ??
   broken.find(({ kind }) => kind === 'condition') ??
@@ -93,7 +101,8 @@ function verdictOf(
 ): Judgement {
   if (rejection?.step === 'possible')
     return raiseObjection('impossible', `cannot run on these systems. ${rejection.reason}`);
-  // What is only a warning on stated values must not be called unsafe, because the gate lets it pass.
+  // A requirement that stated values break with only a warning does not make the design unsafe, because CI lets it
+  // pass.
   const flaw = findFlaw(broken.filter(({ state, level }) => state === 'open' || level !== 'warning'));
   if (flaw !== undefined) return raiseObjection('unsafe', `is not safe as configured. ${flaw.problem}`, flaw.id);
   if (feasibility.feasible === false)

@@ -9,7 +9,11 @@ import { findNativeSetting } from '../inputs/setting-names.ts';
 import { type RuleResult, isHarmful, type Rule, type RuleContext } from './rule.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 
-/** The general cure, and what the catalogue knows about the missed events of this sender. */
+/**
+ * Advice on recovering lost messages. For a sender that pushes, such as a webhook provider, it adds what is documented
+ * about fetching missed events from that sender.
+ * @param cure the alternative to fetching them, as a clause that follows "or"
+ */
 function adviseRecovery(profile: Profile, cure: string): string {
   if (flag(profile, 'source.pushes') !== true) return 'Allow more deliveries, or add a dead-letter destination.';
   const fact = findQuotedFact(profile.systems?.source, 'missed-events');

@@ -1,3 +1,5 @@
+// Computes the bytes that PostgreSQL uses for a row and its index entries. `rows` of an index is the fraction of the
+// table's rows that it covers, and `nulls` of a column is the fraction of its values that are NULL.
 import type { Column } from '../inputs/input.ts';
 import { findInsertOrder } from '../schema/declared-table.ts';
 import { contentLength, findSizedShape, perLayout, type Shape, sumOf, sumOverIndexes } from '../schema/layout.ts';
@@ -19,25 +21,29 @@ function findStorage(column: Column): { readonly bytes: number; readonly alignme
 
 const align = (offset: number, alignment: number): number => Math.ceil(offset / alignment) * alignment;
 
-/** Columns one after the other, each at its own alignment. NULLs take no space. */
+/** The mean size in bytes of consecutive columns, including alignment padding. NULLs take no space. */
 export const laidOut = (columns: readonly (Column & { readonly nulls?: number | undefined })[]): number =>
   columns.reduce((offset, column) => {
     const { bytes, alignment } = findStorage(column);
     return offset + Math.round((1 - (column.nulls ?? 0)) * (align(offset, alignment) - offset + bytes));
   }, 0);
 
-/** An index entry with its header and line pointer. */
+/** The bytes of a B-tree entry, with its 8-byte header and 4-byte line pointer. */
 const indexTuple = (columns: readonly Column[]): number => align(8 + laidOut(columns), 8) + 4;
 
 const usuallyHasNull = (columns: readonly TableColumn[]): boolean =>
   columns.reduce((none, { nulls = 0 }) => none * (1 - nulls), 1) <= 0.5;
 
-/** A 6-byte row address in a posting list; such pages are filled to 96% instead of 90%. */
+/**
+ * The bytes per row in a B-tree on few distinct values, which stores only a list of row addresses (a posting list) for
+ * each value. Such pages are filled to 96% instead of 90%.
+ */
 const postingBytes = 6;
 
 /**
- * An entry holds a 4-byte hash of any value, and so takes 20 bytes. Buckets are 55% full on average, where the formulas
- * assume the 69% of a B-tree: 160,000 to 1,400,000 rows took 33 to 40 bytes each on PostgreSQL 15.
+ * A hash index entry holds a 4-byte hash whatever the value, and takes 20 bytes. This is scaled to 25, because buckets
+ * are 55% full on average and the formulas assume the 69% of a B-tree. On PostgreSQL 15, tables of 160,000 to 1,400,000
+ * rows took 33 to 40 bytes per row.
  */
 const hashEntryBytes = 25;
 
@@ -50,7 +56,10 @@ function sizeEntry(index: TableIndex): number {
   return rows * (isDeduplicated ? postingBytes : indexTuple(all) + (usuallyHasNull(all) ? 8 : 0));
 }
 
-/** The index that the formulas call the unique index. */
+/**
+ * The index on the dedup key, or else the first unique index. The formulas size it separately from the secondary
+ * indexes.
+ */
 export const findUniqueIndex = ({ keyIndex, indexes }: Shape): TableIndex | undefined =>
   keyIndex ?? indexes.find(isUnique);
 
@@ -61,10 +70,14 @@ const isPlainTimestamp = ({ kind, columns: [first, ...others], included }: Table
   first.nulls !== 1 &&
   others.length + included.length === 0;
 
-/** The numbers that the PostgreSQL formulas read. */
+/**
+ * The inputs of the PostgreSQL size formulas, per table row. `*Indexes` count index entries, and the rest are bytes.
+ * `otherIndexTuples` is for secondary indexes with inserts in random order, and `orderedIndexTuples` for the remaining
+ * ones, except those on a timestamp alone.
+ */
 export const layOutPostgres = perLayout((layout) => {
   const table = findSizedShape(layout);
-  // 0, or absent if the table has no secondary index.
+  // Adding this makes a sum NaN (does not apply) for a generated table without a secondary index. Otherwise it is 0.
   const none = sumOverIndexes(layout, () => 0);
   const unique = findUniqueIndex(table);
   const secondary = table.indexes.filter((index) => index !== unique && index.kind !== 'brin');

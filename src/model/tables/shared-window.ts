@@ -1,21 +1,28 @@
-// A window that the user states next to a store of their own is how long that store keeps its keys, whichever design
-// the planner selects. It therefore sets the window of a dedup table too.
+// If the user states a window together with a separate dedup store, the window is how long that store keeps its keys,
+// whichever design the planner selects. `inbox.window` is therefore copied ("shared") to the dedup table's window.
 import { choice, isUserEntered, type Profile, text, withValues } from '../inputs/profile.ts';
 import { databaseOf, keysAreSeparate } from '../stores/index.ts';
 
 export const dedupTableWindowPath = 'inbox.shortWindow.length';
 
+/** Whether the dedup table's window is a copy of `inbox.window`. */
 export const followsWindow = ({ inputs }: Profile): boolean => inputs.get(dedupTableWindowPath)?.followsWindow === true;
 
 /** The input that sets how long a dedup table keeps its keys. */
 export const findDedupTableWindowPath = (profile: Profile): 'inbox.window' | typeof dedupTableWindowPath =>
   followsWindow(profile) ? 'inbox.window' : dedupTableWindowPath;
 
-/** The profile from which the design is chosen. Tables, key names and generated code must not change with the window. */
+/**
+ * Removes the copied window. The design is chosen from the resulting profile, because tables, key names and generated
+ * code must not change with the window.
+ */
 export const unshareWindow = (profile: Profile): Profile =>
   followsWindow(profile) ? withValues(profile, { [dedupTableWindowPath]: undefined }) : profile;
 
-/** A stated design has a rule of its own for `window`. */
+/**
+ * Whether the source is a log, the keys are in a store other than the effect's database, and the planner chooses the
+ * design. If the user states the design, that design determines which windows `window` sets.
+ */
 const hasOwnStore = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   !profile.inputs.has('design') &&
@@ -23,7 +30,10 @@ const hasOwnStore = (profile: Profile): boolean =>
   (text(profile, 'inbox.store') ?? databaseOf(profile)?.id) !== databaseOf(profile)?.id &&
   keysAreSeparate(profile);
 
-/** The profile with the window of a dedup table that follows from its present inputs, if one does. */
+/**
+ * Copies the user's `inbox.window` to the dedup table if `hasOwnStore` is true and the dedup table has no window of its
+ * own. An earlier copy is discarded first, so this can be called again after inputs change.
+ */
 export function shareWindow(stated: Profile): Profile {
   const profile = unshareWindow(stated);
   const window = profile.inputs.get('inbox.window');

@@ -4,7 +4,7 @@ import { sections } from '../formula/sections.ts';
 import { type DerivedInput, type Profile } from '../inputs/profile.ts';
 import type { TableRole } from '../stores/store.ts';
 
-/** Each of these removes keys, although they have no expiry. */
+/** If any of these inputs is set, keys are eventually removed even with `practices.expiry: none`. */
 const caps = ['inbox.rowRetention', 'inbox.countLimit', 'inbox.sizeLimit', 'inbox.generations'] as const;
 
 /** The inputs that `isUncleaned` reads. */
@@ -29,8 +29,9 @@ function storesOffsets({ inputs }: Profile): boolean {
 }
 
 /**
- * Whether nothing removes the rows of a table. Its size then has no bound, and its metrics are those in one year.
- * `practices.expiry` is about the table that the service has, which is an outbox only if there is no consumer.
+ * Whether nothing removes the rows of a table. It then grows without bound, so its metrics give its size one year from
+ * now. `practices.expiry` describes only the table that the service has: the dedup table with stored offsets, the
+ * outbox if there is no consumer, and otherwise the table of keys.
  */
 export function isUncleaned(profile: Profile, role: TableRole): boolean {
   if (role !== 'outbox')

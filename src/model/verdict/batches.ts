@@ -8,7 +8,10 @@ import { leaveOpen, type Need } from './need.ts';
 
 export const fullBatchesId = 'batches-are-full';
 
-/** How many batches fill at the same time, and what each belongs to. A stored offset covers one partition. */
+/**
+ * How many batches fill at the same time, and a phrase for what each belongs to. With stored offsets there is one batch
+ * per partition, because an offset covers only one partition.
+ */
 function countOpenBatches(profile: Profile, design: Design): readonly [count: number, owner: string] {
   if (hasTable(design, 'offsets')) return [quantity(profile, 'source.partitions') ?? Number.NaN, 'per partition'];
   return profile.inputs.has('consumer.instances')
@@ -16,7 +19,11 @@ function countOpenBatches(profile: Profile, design: Design): readonly [count: nu
     : [handlersOf(profile), 'per consumer, with one instance'];
 }
 
-/** A backlog fills every batch, so the capacity holds without the wait. The commits, CPU and IOPS do not. */
+/**
+ * The requirement that a consumer waits for full batches. It is open and minor: a backlog fills every batch, so the
+ * planned capacity is reached without waiting. At other times, smaller batches need more commits, CPU and IOPS than
+ * planned.
+ */
 export function requireFullBatches({ profile }: DesignContext, design: Design): readonly Need[] {
   const size = Math.ceil(countBatch(profile, design));
   if (size <= 1 || publishesOnly(profile)) return [];

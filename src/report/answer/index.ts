@@ -1,3 +1,5 @@
+// Assembles the summary of a plan, which the code calls the answer. Quoted names such as "Why" and "Safe if" are the
+// labels of its parts. `form` lists the parts in order, with the number of lines that each may take.
 import {
   compareDesigns,
   type DesignComparison,
@@ -37,37 +39,48 @@ import { listSteps, nameRemedies } from './steps.ts';
 import { listReasons } from './why.ts';
 import { describeWorkload } from './workload.ts';
 
-/** An answer, and what a longer note needs in order to describe the same configuration. */
+/**
+ * The summary, with the data that longer reports need to describe the same configuration without repeating the summary.
+ */
 export interface FullAnswer extends Answer {
   /** The plan after its fixes, with the recommended partition interval. */
   readonly plan: Plan;
-  /** The design that the steps and the labelled lines describe. */
+  /**
+   * The key of the design that the summary describes: the user's if they can keep it, otherwise the recommended one.
+   */
   readonly key: string;
   readonly comparison: DesignComparison;
-  /** The rows that the table has room for, or else the design of the line "Size". */
+  /** The rows that the comparison table shows. Without a table, the one design that "Size" describes. */
   readonly rows: readonly LabelledRow[];
-  /** The design that "Why" compares it with. */
+  /** The key of the alternative design that "Why" compares with. */
   readonly rivalKey: string | undefined;
+  /** The input that "Saving" suggests changing. */
   readonly savingInput: string | undefined;
-  /** The ids of the requirements that "Safe if" has in their own words. */
+  /** The ids of the requirements that "Safe if" prints in full, so that the full report need not repeat them. */
   readonly quotedLimits: readonly string[];
-  /** Its conditions one by one, which a terminal may have to join. */
+  /** The conditions of "Safe if", before any are joined to fit a terminal. */
   readonly conditions: readonly Text[];
-  /** The ids of all requirements that it states. */
+  /** The ids of the requirements that "Safe if" covers without shortening them. */
   readonly statedLimits: readonly string[];
-  /** What these parts have no room for. */
+  /** The sentences that did not fit in "Why", "Provision" and "Assumed". `assumed` includes those of "Safe if". */
   readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;
-  /** All assumptions, weighed when they are first read. */
+  /** All assumptions, including minor ones. They are ranked on first access. */
   readonly assumptions: readonly ListedAssumption[];
 }
 
-/** Whether the result of a fix already gives the duplicates of the plan. */
+/**
+ * Whether the fix of the problem already reports all duplicates of the plan (within 1%), so that "Duplicates" is
+ * redundant.
+ */
 function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
   const fixed = problem?.fix?.duplicates;
   return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
 }
 
-/** "Safe if" and "Assumed", which must not repeat each other or the question. */
+/**
+ * Builds "Safe if" and "Assumed", which must not repeat each other or the question under "Decide".
+ * @param asked the paths of the inputs that the question asks for
+ */
 function listCaveats(
   stated: Plan,
   fixed: Plan,
@@ -77,7 +90,8 @@ function listCaveats(
 ): Pick<FullAnswer, 'parts' | 'conditions' | 'quotedLimits' | 'statedLimits'> & Pick<Selection, 'omitted'> {
   const isAsked = asked.includes('producer.upstreamHorizon');
   const { inputs: limited, namesResendDelay } = listConditions(fixed, design, depth);
-  // Of its other limits, "Safe if" does not say that they follow from the preset.
+  // An assumption is dropped if "Safe if" has a limit on the same input. A decisive value of a preset stays, because
+  // "Safe if" names the preset only for the resend delay.
   const isRepeated = ({ inputs }: ListedAssumption): boolean =>
     namesResendDelay && inputs.includes('producer.upstreamHorizon');
   const mainAssumptions = listAssumptions(stated, fixed, design).filter(
@@ -86,7 +100,8 @@ function listCaveats(
       ((each.ofPreset && each.isDecisive) || !each.inputs.some((input) => limited.includes(input))),
   );
   const selected = selectAssumptions(mainAssumptions);
-  // Another kind of effect would be repeated, so this one is never left out.
+  // If the assumed kind of effect is wrong, the effect could be applied twice. So if "Assumed" has no room for this
+  // assumption, it moves to "Safe if".
   const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
   const conditions = listConditions(
     fixed,
@@ -119,7 +134,8 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const problem = findProblem(stated);
   const { key } = keepsOwnDesign(stated) ? fixed.assessment : fixed.recommendation;
   const design = designOf({ key });
-  // Without its library, a table has no known design to describe or to compare with others.
+  // If the user's table seems to belong to a library that they have not named, its design is unknown. There are then no
+  // steps and no comparison.
   const isKnown = !awaitsLibrary(stated);
   const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], advised: undefined }) };
   const { advised, load } = comparison;
@@ -141,7 +157,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
       ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
       ...listPrices(plan, table && load, depth),
     ];
-    // Room is kept for the words that say that these figures follow the fix.
+    // Reserve room for the prefix that `markFixed` may add.
     const opening = stated.corrected && 'With the fix:';
     return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
   };
@@ -153,7 +169,8 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
     ...listRecommendations(stated, fixed, steps),
-    // Without a named broker, the comparison of causes is the question.
+    // "Duplicates" shrinks to one line when there is a problem to show. If no system is named, the table of causes
+    // stays, because comparing the causes is then the purpose of the plan.
     countsAll(stated, problem)
       ? undefined
       : summarizeDuplicates(
@@ -162,7 +179,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
           nameRemedies(fixed, design, steps),
         ),
     table,
-    // The comparison has no size for keys in a warehouse.
+    // "Size" is left out if the comparison table shows it. The table has no size for keys in a data warehouse.
     isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
       ? undefined
       : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth))),

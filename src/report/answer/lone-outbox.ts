@@ -4,7 +4,9 @@ import type { Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import type { Statement } from './parts.ts';
 
-/** A producer can have these too, but whoever states one has said what to plan. */
+/**
+ * Inputs that are also valid for a producer alone. A user who states one has chosen what to plan, and needs no hint.
+ */
 const ofConsumer: ReadonlySet<string> = new Set(['effect.kind', 'inbox.store', 'library']);
 
 function hasOnlyOutbox(profile: Profile): boolean {
@@ -15,7 +17,10 @@ function hasOnlyOutbox(profile: Profile): boolean {
   );
 }
 
-/** Precedes the recommendation if a profile describes only an outbox. The plan assumes a consumer, which the user did not ask about. */
+/**
+ * A hint that precedes the recommendation if the profile describes only an outbox. It gives the size of the outbox, and
+ * says that the rest of the plan assumes a consumer.
+ */
 export function stateLoneOutbox(plan: Plan): Statement | undefined {
   if (!hasOnlyOutbox(plan.profile)) return undefined;
   const { rows, size } = measureTables(plan, designOf(plan.assessment), [outboxTable]);

@@ -1,3 +1,4 @@
+// Writes the "Next" line that ends a summary: the command to run or the flag to add.
 import {
   adviseInterval,
   type Correction,
@@ -26,11 +27,11 @@ import { writeFlag } from './input-hints.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { writeValues } from '../../profile/input-names.ts';
 
-/** The command line of a plan. */
+/** The command line of `plan`, from which the suggested `ddl` command is built. */
 export interface Invocation {
-  /** Its flags that are not for `ddl`. */
+  /** The given flags that apply only to `plan`, not to `ddl`. */
   readonly ownFlags: readonly string[];
-  /** Its other arguments, if they can be given again. */
+  /** The remaining arguments. Absent if they cannot be repeated, as when the profile came from standard input. */
   readonly words?: readonly string[];
 }
 
@@ -45,13 +46,17 @@ function findArgument({ profile }: Plan): string | undefined {
   const origins = [...profile.inputs.values()]
     .filter(({ path }) => isStated(profile, path))
     .map(({ origin }) => nameOrigin(origin));
-  // A preset that extends another has the values of both.
+  // A preset that extends another has values from both, but its own name is enough to load them.
   const own = `--preset ${profile.name}`;
   if (origins.includes(own) && origins.every((origin) => origin?.startsWith('--preset '))) return own;
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
-/** The whole command, unless a line break would cut it. */
+/**
+ * Suggests the `ddl` command. If no file or preset names the profile, the user's arguments are repeated, provided that
+ * they fit on one line. Otherwise the text says "with the same arguments".
+ * @param advised the flags that set the recommended partition interval, or an empty string
+ */
 function describeDdl(plan: Plan, advised: string, { ownFlags, words }: Invocation): readonly Inline[] {
   const write = (service = ''): string => ['dedup-planner ddl', service, advised].filter(Boolean).join(' ');
   const [named, typed] = [findArgument(plan), words?.map(quoteForShell).join(' ')];
@@ -61,7 +66,10 @@ function describeDdl(plan: Plan, advised: string, { ownFlags, words }: Invocatio
   return ['Next: ', { code: write() }, ` with the same arguments${except}. `];
 }
 
-/** The next run would reject a priced service that does not run the new store. */
+/**
+ * If the fix changes the dedup store to one that the priced cloud service does not offer, returns a clause that tells
+ * the user to drop the cost setting. The next run would reject it.
+ */
 function describeDroppedCost({ inputs, pricing }: Profile, corrections: readonly Correction[]): string {
   const store = corrections.find(({ input }) => input === 'inbox.store');
   if (store === undefined || !excludesStore(pricing, String(store.value))) return '';
@@ -72,7 +80,8 @@ function describeDroppedCost({ inputs, pricing }: Profile, corrections: readonly
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
 function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: string): readonly Inline[] {
   const { inputs } = profile;
-  // A larger database comes with its new utilization, which is 0 unless one is stated.
+  // A fix that enlarges the database also rescales the utilization by other work. That is 0 unless the profile states
+  // it, and then needs no flag.
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
     return [
@@ -88,7 +97,8 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: 
   });
   const code = option.map(({ input, value }, at) => writeFlag(input, value, profile, typed[at])).join(' ');
   const replaced = [...new Set(omitUndefined(typed))];
-  // A setting under the broker's own name would not be recognized as the same input.
+  // If the new flag differs from the one that the user typed, such as a broker's own setting name, name the old flag.
+  // The user would not recognize that both set the same input.
   const isSame = typed.every((flag) => flag !== undefined && code.includes(flag));
   const old = isSame
     ? 'your value'
@@ -114,7 +124,7 @@ function askForStore({ profile }: Plan): string | undefined {
   return isElsewhere ? '--store postgres' : '--database postgres';
 }
 
-/** Empty if the design needs nothing else. */
+/** The next step, or an empty list if there is nothing to fix, state or generate. */
 function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
   const problem = findProblem(plan);
   const { likelyLibrary } = plan.profile;
@@ -136,7 +146,7 @@ function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
 /** What to do after reading the summary. */
 export function describeNextStep(plan: Plan, invocation: Invocation = { ownFlags: [] }): Text {
   const step = findNextStep(plan, invocation);
-  // A period after a command would be pasted with it.
+  // After a command, the hint goes in parentheses, because a period would be copied and pasted with the command.
   const withHint = [...step, typeof step.at(-1) === 'object' ? ' (--full has the details)' : '--full has the details.'];
   return countLines(withHint, formWidth - 2, formWidth) > form.next.lines ? step : withHint;
 }

@@ -37,9 +37,9 @@ const quoteNotes = (plan: Plan, rules: readonly RuleId[]): readonly Text[] =>
     .filter((finding) => finding.level === 'info' && isOfRule(finding, ...rules))
     .map(({ message }) => templateText(message, plan));
 
-/** The user who states a risky setting learns why it costs no tick. */
+/** Explains why a risky setting that the user stated does no harm in this plan. */
 function describeHarmless(plan: Plan): readonly Text[] {
-  // The instruction of such a design already says to turn idempotence on.
+  // A design that needs an idempotent producer already tells the user to enable it, so that note is left out.
   const enablesIdempotence = plan.selected.conditions.some(({ id }) => id === 'producer-is-idempotent');
   return plan.findings
     .filter(
@@ -50,7 +50,10 @@ function describeHarmless(plan: Plan): readonly Text[] {
     .map(({ message }) => templateText(message, plan));
 }
 
-/** A measurement that is close to the estimate needs no comparison. */
+/**
+ * Says that the row size is measured. If the table is at least 10% larger than a lean one (no extra columns or bloat),
+ * gives both sizes.
+ */
 function describeRowSize(plan: Plan): Text {
   const [size, lean] = [plan.figures.get('inbox.bytes'), plan.figures.get('inbox.leanBytes')];
   if (size === undefined || lean === undefined || size.value < 1.1 * lean.value) return 'The row size is measured.';
@@ -73,7 +76,7 @@ function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
   ]);
 }
 
-/** A budget that failed is among the problems. */
+/** The "Budgets" line. It reports a pass only if all budgets passed, because failures are listed with the problems. */
 function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
   const passed =
     budgets.length === 0 || budgets.some(isBroken)
@@ -83,7 +86,10 @@ function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
   return sentences.length === 0 ? [] : [sentences.join('. ')];
 }
 
-/** How sure the recommendation is, and how far the metrics reach that a review asks for first. */
+/**
+ * For inputs given as ranges: the fraction of samples with the same recommendation, and the low and high percentiles of
+ * cost, duplicates and size.
+ */
 function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
   const leading = (['cost', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
   const spreads = listPercentileRows(plan)
@@ -100,7 +106,10 @@ function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
   ];
 }
 
-/** For a library that is named as the database, or whose table was read with a known window. */
+/**
+ * Suggests `--library` if the user gave a library's name as the database, or if their table looks like a library's. It
+ * is left out if the summary already asks for the library (`awaitsLibrary`).
+ */
 export function suggestLibrary(plan: Plan): readonly Text[] {
   const { profile } = plan;
   const library = profile.likelyLibrary ?? findLibrary(profile.systems?.effect?.id);
@@ -108,7 +117,7 @@ export function suggestLibrary(plan: Plan): readonly Text[] {
   return [[`For the table of ${library.name}, use `, { code: `--library ${library.id}` }, '.']];
 }
 
-/** Inputs with the same reason share it. */
+/** Lists the inputs that the plan did not use, grouped by reason. */
 function describeIgnored({ unused, profile }: Plan): readonly Text[] {
   const groups = [...new Set(unused.map(({ reason }) => reason))].map((reason): Text => {
     const inputs = unused
@@ -119,7 +128,10 @@ function describeIgnored({ unused, profile }: Plan): readonly Text[] {
   return groups.length === 0 ? [] : [[...joinWithCommas(groups), '.']];
 }
 
-/** Some locales write 1,024 as 1.024. A measured mean can have such a fraction too. */
+/**
+ * Warns about a size such as `1.024 B`, which means 1,024 bytes in some locales. Measured values are exempt, because a
+ * mean can have such a fraction.
+ */
 const describeFractions = ({ profile }: Plan): readonly Text[] =>
   listApplicableInputs(profile).flatMap(({ path, written, origin }) => {
     const [, whole, rest] = /^([1-9]\d{0,2})\.(\d{3}) ?b(?:ytes?)?(?:\/row)?$/i.exec(written.trim()) ?? [];

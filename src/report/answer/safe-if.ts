@@ -1,3 +1,5 @@
+// Writes the "Safe if" part of a summary: the conditions of a design that the planner could not verify. The `limit` of
+// a requirement is its sentence in that part.
 import {
   adviseKey,
   contextOf,
@@ -22,7 +24,10 @@ import { endSentence, hasFlag, withFlags } from './input-hints.ts';
 import { describeResidual } from './residual.ts';
 import { boundsMerge } from './sizes.ts';
 
-/** In reading order. Conditions on the same subject are the first to share a place. */
+/**
+ * The subjects of conditions, in reading order. If conditions must be joined, those on the same subject are joined
+ * first.
+ */
 const subjects = ['duplicates', 'source', 'settings', 'effect', 'producer'] as const;
 
 interface Condition {
@@ -35,7 +40,7 @@ const toConditions = (
   ...texts: readonly (Text | false | undefined)[]
 ): readonly Condition[] => texts.flatMap((text) => (text ? { subject, text } : []));
 
-/** No condition is left out, so the shortest neighbours are joined until the rest fit. */
+/** Joins the shortest adjacent conditions until at most `most` paragraphs remain. No condition may be left out. */
 function joinConditions(conditions: readonly Condition[], most: number): readonly Condition[] {
   const pairs = conditions.slice(1).map((second, at) => {
     const first = conditions[at] ?? second;
@@ -79,7 +84,10 @@ function describeReset(settings: readonly string[]): Text | undefined {
   return code && ['With ', { code }, ', a new group fails to start until you set its offsets.'];
 }
 
-/** What a design relies on that is neither a step nor a limit of its verdict. */
+/**
+ * Conditions that the design relies on, but that neither its steps nor the requirements in its verdict mention.
+ * @param saysId whether another condition already says that a resend keeps the event's id
+ */
 function listPremises(plan: Plan, design: Design, saysId: boolean): readonly Condition[] {
   const { profile } = plan;
   const isBounded = boundsMerge(plan, design) && limitsResends(contextOf(profile));
@@ -113,25 +121,28 @@ function listPremises(plan: Plan, design: Design, saysId: boolean): readonly Con
 }
 
 export interface SafeIf {
+  /** The paragraphs to print, each with one or more conditions. */
   readonly sentences: readonly Text[];
-  /** The same before any were joined. */
+  /** The individual conditions, before any were joined. */
   readonly items: readonly Text[];
   /** What the full report adds to these sentences. */
   readonly omitted: readonly Text[];
-  /** The ids of the requirements that it states without shortening them. */
+  /** The ids of the requirements that "Safe if" covers without shortening them. */
   readonly stated: readonly string[];
-  /** The ids of the requirements to which a longer report has nothing to add. */
+  /** The ids of the requirements that are printed in full, so that a longer report need not repeat them. */
   readonly quoted: readonly string[];
-  /** The inputs of its delays and capacities, which need not be given as assumptions too. */
+  /** The inputs behind the conditions on delays and capacity. "Assumed" need not list them again. */
   readonly inputs: readonly string[];
-  /** Whether it says whose resend delay the window follows. */
+  /**
+   * Whether a condition gives the limit on resends, with the user's or the preset's resend delay that it is based on.
+   */
   readonly namesResendDelay: boolean;
 }
 
 /**
- * The conditions that no step and no stated input settles.
- * @param isAsked whether the question of the summary is about the resend delay
- * @param assumed assumptions that are conditions too, and have no place under "Assumed"
+ * Lists the conditions that neither a step of the design nor a stated input guarantees.
+ * @param isAsked whether the summary already asks the user for the resend delay
+ * @param assumed assumptions that did not fit under "Assumed", and are printed here as conditions
  */
 export function listConditions(
   plan: Plan,
@@ -143,7 +154,8 @@ export function listConditions(
   const verdict = plan.designs.find(({ key }) => key === design.key);
   const isSummary = depth === 'summary';
   const setups = new Map(listSetup(plan.profile, design).map((setup) => [setup.id, setup]));
-  // A requirement of every database application is minor, but its breach loses messages like any other.
+  // Requirements that apply to every database application (those with `brief`) count as minor. They are listed anyway,
+  // unless the impact is `none`, because breaking one loses messages.
   const usual = listOpenLimits(plan, design.key).filter(
     ({ id }) => setups.get(id)?.brief !== undefined && readOptionalChoice(plan.profile, 'effect.harm') !== 'none',
   );
@@ -162,7 +174,8 @@ export function listConditions(
       text: endSentence(withFlags(plan, words, listLimitInputs(open, limit))),
     };
   };
-  // Consumers that fall behind lose nothing, so the summary says only how many there must be.
+  // The summary omits the limit on processing time for consumers to keep up, because falling behind loses no messages.
+  // It only says how many consumers are needed.
   const printed = others.filter(
     ({ id, inputs }) => !isSummary || id !== 'consumers-keep-up' || !inputs.includes('consumer.workTime'),
   );

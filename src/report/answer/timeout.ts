@@ -3,10 +3,13 @@ import { findNativeSetting, flag, isFromSystem, quantity } from '../../model/inp
 import type { Text } from '../content.ts';
 import { endSentence, withFlags } from './input-hints.ts';
 
-/** In seconds. Few handlers come near a longer one. */
+/** In seconds. A longer timeout is not mentioned, because few handlers take that long. */
 const shortTimeout = 300;
 
-/** The short default timeout of a system, which is its best-known cause of duplicates, while the processing time is unknown. */
+/**
+ * Warns that a slow handler exceeds the broker's short default timeout, which is that broker's best-known cause of
+ * duplicates. Applies only if the processing time is unknown.
+ */
 export function describeTimeout(plan: Plan): readonly Text[] {
   const { profile } = plan;
   const isOpen = plan.verdict.requirements.some(

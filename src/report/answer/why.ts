@@ -1,3 +1,6 @@
+// Writes the "Why" part of a summary, which compares the advised design (the one to build) with the best alternative,
+// its rival. A row is one design in the comparison table, and `load` is the measure of load or cost that the table
+// shows.
 import {
   type ComparedDesign,
   type Design,
@@ -37,7 +40,7 @@ export function nameInProse(row: ComparedDesign): string {
 
 type Expense = LoadMeasure | 'size';
 
-/** A predicate for less of each expense, and a noun for more. */
+/** The words for each expense: a verb phrase for needing less of it, and a noun phrase for needing more. */
 const expenseWords: Readonly<Record<Expense, readonly [less: string, more: string]>> = {
   size: ['takes less space', 'more space'],
   bill: ['costs less', 'a higher bill'],
@@ -49,7 +52,7 @@ const expenseWords: Readonly<Record<Expense, readonly [less: string, more: strin
 const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly Expense[] =>
   (['size', load] as const).filter((measure) => needsLess(one, other, measure));
 
-/** What one design has over another, as predicates such as `is simpler`. */
+/** The advantages of one design over another, as verb phrases such as `is simpler`. */
 export function listGains(one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly string[] {
   return [
     isSimpler(one.design, other.design) && 'is simpler',
@@ -62,7 +65,7 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
   ].filter((gain) => gain !== false);
 }
 
-/** What the advised design takes more of. */
+/** A sentence on the disadvantages of the advised design: more space, load, cost or code than the rival. */
 function describePrice(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
   const prices = [
     ...listSaved(rival, advised, load).map((measure) => expenseWords[measure][1]),
@@ -71,7 +74,10 @@ function describePrice(advised: ComparedDesign, rival: ComparedDesign, load: Loa
   return prices.length === 0 ? undefined : `The price is ${joinWords(prices)}.`;
 }
 
-/** Offsets differ from an inbox in their window, so this also says what became of the user's. */
+/**
+ * Compares stored offsets with an inbox by the window that the inbox needs. If the user stated a window, the text names
+ * it, so that they see why it is not used.
+ */
 function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design): string {
   const typed = findTypedRow(stated, comparison);
   const inbox = typed ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
@@ -87,7 +93,10 @@ function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design
     : `An inbox would keep ids for ${window}. Offsets catch every replay, ${result}.`;
 }
 
-/** Random ids are only assumed, and can be most of the reason why deleting rows is so much more expensive. */
+/**
+ * Gives the rival's load with time-ordered ids, if that is far lower. The planner only assumes random ids, and they can
+ * be the main reason why deleting rows is more expensive than dropping partitions.
+ */
 function describeOrderedIds(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
   const ordered = needsFarLess(advised, rival, load) ? measureOrderedIds(rival) : undefined;
   if (ordered === undefined || !needsFarLess(ordered, rival, load)) return undefined;
@@ -126,7 +135,7 @@ function weighRival(
   return toFacts('required', `Compared with ${nameInProse(rival)}, it ${joinWords(gains)}.`, price);
 }
 
-/** A typed window that neither the design nor the comparison with offsets accounts for. */
+/** Tells the user that their stated window has no effect, if the design does not use it. */
 function describeIdleWindow(plan: Plan, design: Design): string | undefined {
   const { profile } = plan;
   const isUsed = boundsMerge(plan, design) || usesWindow(design) || (hasDedupTable(design) && hasOneWindow(profile));
@@ -135,7 +144,13 @@ function describeIdleWindow(plan: Plan, design: Design): string | undefined {
     : 'Your window of {inbox.window} does not apply, because this design has no inbox table.';
 }
 
-/** What the advised design has over its best rival, and what it costs. */
+/**
+ * The sentences of "Why": the advantages and disadvantages of the advised design, and the reason for the
+ * recommendation.
+ * @param stated the plan for the profile as given
+ * @param fixed the plan after its fixes
+ * @param question the open question that the summary asks the user, if any
+ */
 export function listReasons(
   stated: Plan,
   fixed: Plan,
@@ -150,10 +165,12 @@ export function listReasons(
   const hasOffsets = hasTable(design, 'offsets');
   const isExplained = hasOffsets && rival && hasTable(rival.design, 'keys') && findTypedRow(stated, comparison);
   const isClaimCompared = hasTable(design, 'claims') && rows.length > 1;
-  // The question or the fix already says it.
+  // The reason for the recommendation is left out if the question or the sentence on claims below already gives it.
   const isRepeated = question?.fact === 'provider-key' || question?.fact === 'unique-key' || isClaimCompared;
   const reason = design.key === fixed.recommendation.key && !isRepeated ? fixed.recommendation.reason : undefined;
-  // It explains a condition of offsets alone, or a design that is not planned.
+  // The reason is left to the longer reports in two cases. For offsets without a dedup table, it only explains a
+  // condition. For an inbox in a store with scripts (Redis) on a log, it describes a design that the planner does not
+  // size.
   const isDetail = hasOffsets
     ? !hasDedupTable(design)
     : hasTable(design, 'keys') && storeOf(fixed.profile).scripts === true && !isQueue(fixed.profile);

@@ -22,13 +22,17 @@ export interface Stage {
   readonly hop?: Hop;
 }
 
+/** An arrow of the diagram, labelled with the number of duplicates on it and their causes. */
 export interface Hop {
   readonly title: string;
   readonly total: Text;
   readonly notes: readonly HopNote[];
 }
 
-/** A cause of duplicates or, with a tone, what the design does about it. */
+/**
+ * A line under an arrow: a cause of duplicates, or what the design does about it. Only the latter has a `tone`
+ * (status).
+ */
 interface HopNote {
   readonly text: Text;
   readonly tone?: Tone;
@@ -38,7 +42,7 @@ interface HopNote {
 
 /** The path of a message under one design: the duplicates of each hop and what removes them. */
 export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] {
-  // A name may end with a remark on its defaults, which is too long for a box.
+  // Drop a trailing remark in parentheses from the system's name, because it is too long for a box.
   const system = (role: Role): string | undefined =>
     plan.systems.find((each) => each.role === role)?.name.replace(/ \(.*\)$/, '');
   const hasConsumer = !publishesOnly(plan.profile);
@@ -91,7 +95,7 @@ function describeSide(plan: Plan, verdict: DesignVerdict, side: 'hop1' | 'hop2')
   const total = amountOf(plan, `duplicates.${side}`);
   const known = (plan.figures.get(`duplicates.${side}`)?.reads ?? [])
     .flatMap((id) => plan.figures.get(id) ?? [])
-    // The total also reads its cap, which is no cause.
+    // `reads` lists the metrics in the formula of the total. All are causes, except its upper limit.
     .filter(({ id, value }) => value > 0 && id !== 'duplicates.ceiling')
     .map(({ id, label }) => ({ id, text: templateText(`${sentenceCase(label)}: {${id}}`, plan) }));
   const unknown = plan.unknownCauses
@@ -131,6 +135,10 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
   };
 }
 
+/**
+ * Names a mechanism that removes a cause of duplicates, with its window if it has one. Undefined if it removes none.
+ * @param passage which duplicates get past the mechanism: all, none, or those that arrive after a window
+ */
 function nameRemover(plan: Plan, name: string, passage: Passage = 'all'): Text | undefined {
   if (passage === 'all') return undefined;
   if (passage === 'none') return { strong: name };
@@ -141,7 +149,8 @@ function nameRemover(plan: Plan, name: string, passage: Passage = 'all'): Text |
 function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
   const unmet = listUnmet(plan, verdict.key).map((text): HopNote => ({ tone: 'failure', text }));
   const missed = countMissed(plan, verdict);
-  // Next to a cause of unknown rate, a 0 would read as a count.
+  // If the rate of a cause is unknown, 0 follows from the design's conditions and was not counted, so it is put in
+  // words.
   const isInferred = missed?.value === 0 && plan.unknownCauses.length > 0 && qualifyMissed(verdict).length === 0;
   return {
     title: 'Missed duplicates',

@@ -3,6 +3,7 @@ import type { Offer } from '../answer/parts.ts';
 import { describeValue, labelInput } from './input-words.ts';
 import { type Html, html } from './markup.ts';
 
+/** A text field for a duration other than the suggested one. */
 function renderOwnAnswer(path: string): Html {
   return html`<form class="own-answer screen-only" data-input="${path}">
     <label for="own-answer">or another time</label>
@@ -12,8 +13,9 @@ function renderOwnAnswer(path: string): Html {
 }
 
 /**
- * The controls that answer a question, which asks either for a time or for a yes. The program of the page sets the inputs
- * that they name.
+ * Renders the controls that answer the summary's question in the HTML report: a button for the suggested answer, and a
+ * text field if the question asks for a duration. The page's script sets the inputs named in `data-set` and
+ * `data-input`.
  */
 export function renderOffer({ values }: Offer): Html {
   const changes = Object.entries(values).map(

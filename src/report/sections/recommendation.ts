@@ -43,7 +43,10 @@ export function reasonsSection(plan: Plan): Section | undefined {
   );
 }
 
-/** A size alone does not say why a correct design lost. */
+/**
+ * A sentence on the advantages of the recommended design over a correct alternative, or an empty string. It follows the
+ * alternative's size, which alone does not explain the choice.
+ */
 function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignVerdict): string {
   const recommended = rows.find(({ isRecommended }) => isRecommended);
   if (recommended === undefined) return '';
@@ -61,7 +64,7 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
   const { rejection, rejected = '', conditions } = verdict;
   const design = designOf(verdict);
   const isCorrect = rejection?.step === 'cost' && conditions.every(({ holds }) => holds !== false);
-  // The comparison can have the design at another window or interval.
+  // If the comparison table shows the design at another window or partition interval, use the same figures.
   const row = comparison.rows.find((each) => each.design === design && each.values && !each.isShortened);
   const { size, writes } = row?.figures ?? measureDesign(plan, design);
   const lostOnSize =
@@ -69,7 +72,8 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
     rejection.limit === undefined &&
     findKeyTable(design) &&
     !hasTable(design, 'claims');
-  // The model compares peak rows, which would contradict the rows in the summary.
+  // The planner's own reason compares rows at peak, which would contradict the row counts in the summary. For a design
+  // that lost on size, print its headline figures instead.
   const reason =
     isCorrect && lostOnSize && size && writes
       ? [
@@ -81,7 +85,7 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
           `.${explainLoss(comparison, verdict)}`,
         ].flat()
       : templateText(rejected, plan);
-  // No rule was run for another design, so none gets a tick.
+  // A correct alternative gets a bullet instead of ✓, because the rules were not run for it.
   return { mark: isCorrect ? '•' : '✗', text: reason };
 }
 
@@ -102,10 +106,13 @@ export function listAlternatives(plan: Plan, comparison: DesignComparison): read
 export const alternativesSection = (plan: Plan, comparison: DesignComparison): Section | undefined =>
   sectionOf('Alternatives', [...listOf(undefined, listAlternatives(plan, comparison)), ...describeInapplicable(plan)]);
 
-/** What the design with this key rests on, beyond the limits in the summary. */
+/**
+ * The section on the conditions, limits and remaining risks of the design with this key.
+ * @param quoted the ids of the requirements that the summary already prints in full, which "Other limits" leaves out
+ */
 export function conditionsSection(plan: Plan, key: string, quoted: readonly string[]): Section | undefined {
   const fill = (text: string): ListItem => toItem(templateText(text, plan));
-  // A condition that is its own limit is printed as that.
+  // Skip a condition whose text equals its `limit` sentence, which the summary or "Other limits" already prints.
   const open = findRequirements(plan, key).filter(
     ({ kind, state, text, limit }) => kind === 'condition' && state === 'open' && text !== `${limit}.`,
   );

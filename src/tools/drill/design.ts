@@ -16,13 +16,14 @@ import { listDeviations } from './practices.ts';
 /** The SQL that `ddl` prints for a design. */
 export interface DesignSql {
   readonly setup: readonly string[];
-  /** Its transaction is empty if the design has none. */
+  /** The statements that a consumer runs for each message. `transaction` is empty if the design has none. */
   readonly application: Application;
 }
 
 /** Takes the statements of the plan's selected design, with every name qualified by the schema. */
 export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): DesignSql {
-  // The handler of a drill is quick whatever the profile says, and a paused one must lose its locks within the run.
+  // The lock timeouts must not follow the profile's processing time: a drill's handler is quick, and a paused one must
+  // lose its locks before the run ends.
   const options = { schema, handlerSeconds: 0 };
   const { parts, tables } = (dialect === 'postgres' ? postgresScript : mysqlScript)(shortenClaims(plan), options);
   const findPart = (statement: string): readonly ApplicationStatement[] =>
@@ -36,6 +37,7 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
   const claims = tables.some(({ spec }) => spec.role === 'claims') ? collectClaims(find) : undefined;
   const sql = (dialect === 'postgres' ? createPostgres : createMysql)(schema);
   const row = keysOwnRow(plan) ? layOutRow(plan, sql.store) : undefined;
+  // `remember` is the statement that inserts the dedup key.
   const insert = row && find('remember');
   const keyColumns = (row ? [row] : tables)
     .filter(({ context }) => context.section === 'inbox')
@@ -43,7 +45,7 @@ export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): 
   return {
     setup: parts.flatMap(({ setup }) => setup),
     application: {
-      // The alternative insert is for messages that are never resent, and any message of a drill can be.
+      // `remember other` is an alternative insert for messages that are never resent. A drill can resend any message.
       transaction: findPart('effect').filter(({ name }) => name !== 'remember other'),
       ...(insert && { transaction: countInsert(sql, plan, insert) }),
       ...(claims && { claims, transaction: createBaseline(dialect, schema).transaction }),

@@ -20,8 +20,9 @@ export interface DrillObserver {
 export type DrillResult = Omit<DrillDocument, 'schema' | 'version' | 'repeat'>;
 
 /**
- * Injects each cause without dedup, to compare with the plan, and then with the selected design.
- * @throws StoreError or Cancelled, after removing what it created
+ * Runs a drill. Each cause of duplicates is injected twice: first without dedup (the control run), to compare the
+ * duplicates with the plan's prediction, and then with the selected design.
+ * @throws StoreError or Cancelled, after removing what the drill created on the servers
  */
 export function runDrill(request: DrillRequest, observer: DrillObserver, signal: AbortSignal): Promise<DrillResult> {
   return DrillSpace.use(request.servers, (space) => runTrials(space, request, observer, signal), signal);
@@ -104,7 +105,10 @@ async function mapInParallel<Item, Result>(
   return results;
 }
 
-/** The result of a run with the design. Each lane is one fault. */
+/**
+ * Converts a run with the design to one `DrillCrash` per lane. A lane is a queue or topic with its own load, and gives
+ * one sample of the injected fault, which need not be a crash. `refused` counts the deliveries that the design skipped.
+ */
 export const listCrashes = (cause: CauseName, scenario: Scenario, outcome: Outcome): readonly DrillCrash[] =>
   outcome.lanes.map(({ redelivered, appliedTwice, skipped, deadLettered, missing, claims }) => ({
     cause,

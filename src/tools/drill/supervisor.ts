@@ -48,7 +48,8 @@ export class Supervisor {
       schema: name,
       member: `member-${this.#processes.length}`,
       group,
-      // Evenly spaced phases make one fault sample the whole acknowledgement cycle.
+      // A lane is one queue or topic, and its phase (0 to 1) is where it starts in the cycle between two
+      // acknowledgements. With evenly spaced phases, one fault samples the whole cycle.
       lanes: queues.map((laneQueue, index) => ({
         lane: first + index,
         queue: laneQueue,
@@ -88,6 +89,7 @@ export class Supervisor {
   }
 
   async expect(consumers: readonly ConsumerProcess[], milestone: Milestone): Promise<void> {
+    // At a low message rate, also allow the time until the next message is published.
     const seconds = responseSeconds + 1 / (this.#scenario.rate ?? Infinity);
     if (await this.waitUntil(() => consumers.every((consumer) => consumer.hasReached(milestone)), seconds)) return;
     throw new StoreError('timeout', `a consumer did not complete the step "${milestone}" in ${Math.round(seconds)} s`);

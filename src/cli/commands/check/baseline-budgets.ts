@@ -9,7 +9,10 @@ import { readBudgetArguments } from '../../gate/budgets.ts';
 import type { Io } from '../../io.ts';
 import { type DirectoryPair, movePath } from './baseline-directory.ts';
 
-/** Undefined if the budgets are missing or invalid, which must not keep their repair from passing. */
+/**
+ * Reads the budgets of the baseline. Returns undefined if they are missing or invalid, because an error in the baseline
+ * must not fail the change that corrects it.
+ */
 export function readEarlierBudgets(read: () => readonly Budget[]): readonly Budget[] | undefined {
   try {
     return read();
@@ -19,10 +22,14 @@ export function readEarlierBudgets(read: () => readonly Budget[]): readonly Budg
   }
 }
 
-/** Undefined if the baseline does not mirror the directory of this file. */
+/**
+ * Returns the path that a budget file has in the baseline, or undefined if the baseline has no counterpart of it.
+ * `head` is the checked directory, and `base` holds its earlier version.
+ */
 function findEarlierFile(path: string, { base, head }: DirectoryPair, cwd: string): string | undefined {
   if (isInside(path, base) && !isInside(head, base)) return undefined;
-  // With `--baseline .base/services`, the file is usually one level up.
+  // The file can be outside `head`: with `--baseline .base/services`, `budgets.yaml` has its earlier version in
+  // `.base`. That path is used only if it exists.
   const above = movePath(path, cwd, resolve(base, relative(head, cwd)));
   return movePath(path, head, base) ?? (existsSync(above ?? '') ? above : undefined);
 }

@@ -1,3 +1,5 @@
+// Keeps `ddl` from overwriting existing scripts with a design, window or partition interval that the user did not
+// state.
 import { hasSameCode, type PrintedDesign, readPrintedDesign } from '../../../ddl/printed-design.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { hasDedupTable, intervalInput, listDesignsNamed, plan, type Plan } from '../../../model/index.ts';
@@ -10,7 +12,10 @@ type Render = (plan: Plan) => readonly string[];
 
 type Inputs = Readonly<Record<string, string | number>>;
 
-/** The first script that names a design counts. With `--short`, its window is among the queries, which name none. */
+/**
+ * Reads the design and window from the first script whose comments name a design. Scripts that name none, such as the
+ * queries, are read with it, because `--short` prints the window there.
+ */
 function findDesign(scripts: readonly string[]): PrintedDesign | undefined {
   const queries = scripts.filter((script) => readPrintedDesign(script) === undefined);
   return readPrintedDesign([scripts.find((script) => !queries.includes(script)), ...queries].join('\n'));
@@ -25,7 +30,10 @@ const changesWindow = (old: PrintedDesign, next: PrintedDesign): boolean =>
   next.windows.length > 0 &&
   old.windows.join() !== next.windows.join();
 
-/** A name that also stands for the old design, as `keyed-inbox` does for both inboxes, leaves the change to the planner. */
+/**
+ * Whether the profile states a design that excludes the existing one. A family name that includes the existing design
+ * does not: `keyed-inbox` lets the planner choose between the plain and the time-partitioned inbox.
+ */
 function statesOtherDesign(profile: Profile, { design }: PrintedDesign): boolean {
   const name = readOptionalChoice(profile, 'design');
   return name !== undefined && listDesignsNamed(name).every((each) => each !== design);
@@ -35,7 +43,10 @@ const isIntended = (profile: Profile, old: PrintedDesign, next: PrintedDesign): 
   (hasSameCode(old, next) || statesOtherDesign(profile, old)) &&
   (!changesWindow(old, next) || isExplicit(profile, nameWindowInput(next)));
 
-/** The inputs with which the same command prints this design and window. Each candidate is tested by printing it. */
+/**
+ * Finds the inputs that make `ddl` print the wanted design and window. Each candidate is planned, printed and read
+ * back.
+ */
 function findInputs({ profile }: Plan, wanted: PrintedDesign, render: Render): Inputs | undefined {
   const {
     design,
@@ -71,7 +82,10 @@ const printArguments = (inputs: Inputs): string =>
 const describe = ({ name, windows }: PrintedDesign): string =>
   windows.length === 0 ? name : `${name}, keys kept for ${windows.map((each) => printExact(each, 's')).join(' and ')}`;
 
-/** The interval is part of the primary key. One that follows a new window is as intended as that window. */
+/**
+ * Rejects a change of the partition interval, which is part of the primary key, unless the profile states the interval.
+ * If the window changes too, only the window is checked, because the default interval depends on it.
+ */
 function rejectUnstatedInterval(place: string, old: PrintedDesign, next: PrintedDesign, profile: Profile): void {
   const isSameInbox = hasSameCode(old, next) && nameWindowInput(next) === 'inbox.window' && !changesWindow(old, next);
   if (!isSameInbox || old.interval === undefined || next.interval === undefined) return;
@@ -84,9 +98,11 @@ function rejectUnstatedInterval(place: string, old: PrintedDesign, next: Printed
 }
 
 /**
- * The planner's choices follow the inputs and the release, but installed tables do not.
+ * Rejects scripts that no longer match the installed tables. The planner can choose differently after a change of
+ * inputs or a new release, while the installed tables stay as they are.
  * @param existing the scripts that are about to be replaced
- * @throws InputError if the new ones have another design, window or partition interval, and the profile does not state it.
+ * @throws InputError if the new scripts have another design, window or partition interval that the profile does not
+ * state.
  */
 export function rejectUnstatedChange(place: string, existing: readonly string[], planned: Plan, render: Render): void {
   const old = findDesign(existing);

@@ -1,15 +1,25 @@
 import type { Delivery } from '../brokers/message.ts';
 import type { AckPolicy } from './config.ts';
 
-/** Collects processed messages and acknowledges them by count, by timer or on request. */
+/**
+ * Collects the processed messages of one lane and acknowledges them by count, by timer or on request. A lane is one of
+ * the queues or topics that a drill consumes in parallel.
+ */
 export class Acknowledger {
-  /** Clients commit between records, so the timer does nothing while a record is stuck. */
+  /**
+   * Set while the handler is held at a fault. The timer then acknowledges nothing, because real clients commit only
+   * between records.
+   */
   isBlocked = false;
   readonly #policy: AckPolicy;
+  /**
+   * Where the lane starts in its acknowledgement cycle, from 0 to 1. Lanes differ, so one fault hits each at another
+   * point.
+   */
   readonly #phase: number;
   readonly #send: (deliveries: readonly Delivery[]) => Promise<void>;
   #pending: Delivery[] = [];
-  /** Shortens the first batch, which shifts the cycle to the lane's phase. */
+  /** The number of messages by which the first batch is shortened, to shift acknowledgement by count to the phase. */
   #headStart: number;
   #timer: NodeJS.Timeout | undefined;
 
@@ -38,7 +48,10 @@ export class Acknowledger {
     this.#pending = [];
   }
 
-  /** The clock fixes the ticks, so that delays on a busy machine do not bring the lanes into step. */
+  /**
+   * Schedules the next acknowledgement at a fixed point of the clock, not relative to the previous one. Otherwise
+   * delays on a busy machine could make all lanes acknowledge at the same time.
+   */
   #schedule(interval: number): void {
     const delay = interval - ((performance.now() + this.#phase * interval) % interval);
     this.#timer = setTimeout(() => {

@@ -1,3 +1,4 @@
+// The configuration of a consumer process in a drill.
 import type { StoreAddress } from '../../connections/store-url.ts';
 import type { ApplicationStatement } from '../../../ddl/script.ts';
 import type { SpaceName } from '../../connections/scratch-name.ts';
@@ -28,28 +29,35 @@ export interface HandlerSettings {
   readonly failEvery?: number;
 }
 
-/** A way in which a consumer departs from the printed transaction. */
+/**
+ * A mistake that the consumer makes on purpose, in place of the transaction that `ddl` prints.
+ * - `marker-before`, `marker-after`: commits the dedup key or offset separately, before or after the effect.
+ * - `read-before-write`: looks the key up first, instead of relying on the unique constraint.
+ * - `no-fence`: overwrites the stored offset without checking whether another consumer has advanced it.
+ * - `early-ack`: acknowledges before processing.
+ * - `unstable-key`: gives a resend a different dedup key.
+ */
 export type Deviation =
   'marker-before' | 'marker-after' | 'read-before-write' | 'no-fence' | 'early-ack' | 'unstable-key';
 
-/** The statements around an effect that commits on its own. */
+/** The statements that manage a claim, for an effect that cannot commit together with its dedup key. */
 export interface Claims extends Readonly<
   Record<'claim' | 'takeOver' | 'lookup' | 'complete' | 'release', ApplicationStatement>
 > {
-  /** In seconds. */
+  /** Seconds after which another consumer may take over an incomplete claim. */
   readonly expiry: number;
 }
 
 /** How a consumer applies a message. */
 export interface Application {
-  /** With claims, only the effect. */
+  /** The statements to run for each message. With `claims`, this is only the effect. */
   readonly transaction: readonly ApplicationStatement[];
   readonly claims?: Claims;
   /** With stored offsets: the statements that run when a partition is assigned. */
   readonly offsets?: {
     readonly start: readonly ApplicationStatement[];
     readonly resume: ApplicationStatement;
-    /** False if positions are stored as text. */
+    /** False if offsets are stored as text. */
     readonly isNumeric: boolean;
   };
   /** With a partitioned table: creates the partition for an event time. */
@@ -76,6 +84,7 @@ export interface ConsumerConfig {
   readonly broker: BrokerAddress;
   readonly database: StoreAddress;
   readonly schema: SpaceName;
+  /** The consumer's name within its group. */
   readonly member: string;
   readonly group: string;
   readonly lanes: readonly LaneConfig[];
