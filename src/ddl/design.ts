@@ -64,9 +64,9 @@ export function describeSetup(
   isShort = false,
 ): readonly string[] {
   // Without an outbox, the producer has no script, so its requirements go into the consumer's script.
-  const ofProducer = listSides(plan).at(-1) ?? 'consumer';
+  const producerScriptSide = listSides(plan).at(-1) ?? 'consumer';
   return listSetup(plan.profile, designOf(plan.selected))
-    .filter(({ role }) => role === undefined || sides.includes(role === 'producer' ? ofProducer : 'consumer'))
+    .filter(({ role }) => role === undefined || sides.includes(role === 'producer' ? producerScriptSide : 'consumer'))
     .filter(({ brief, isBuiltIn }) => !isBuiltIn && (!isShort || brief === undefined))
     .map(({ text }) => `Required: ${text}.`);
 }

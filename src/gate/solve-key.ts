@@ -57,7 +57,8 @@ function explainResults(
   const unknown = ids.find((id) => plans.every((each) => readResults(each)[id] === undefined));
   if (unknown !== undefined) return `${unknown} is unknown in this plan: ${missingFigureReasons[unknown]}.`;
   const names = [...new Set(plans.map(({ assessment }) => assessment.name))];
-  const isIdle = paths.join() === 'inbox.window' && !plans.some(({ assessment }) => usesWindow(designOf(assessment)));
+  const isWindowUnused =
+    paths.join() === 'inbox.window' && !plans.some(({ assessment }) => usesWindow(designOf(assessment)));
   const isChosen = plans.some(({ review, decisions }) => !review || decisions.some(({ kind }) => kind === 'chosen'));
   const limits = plans
     .map(summarize)
@@ -67,7 +68,7 @@ function explainResults(
   return [
     solution.reason ?? [],
     `Design: ${names.join(', then ')}.`,
-    isIdle ? 'It has no inbox table, which is what the window sizes.' : [],
+    isWindowUnused ? 'It has no inbox table, which is what the window sizes.' : [],
     isChosen && solution.intervals.length > 1
       ? 'The planner chooses again for each value; set --design and --window to keep them.'
       : [],

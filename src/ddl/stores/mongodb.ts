@@ -59,7 +59,7 @@ const printTransaction = (name: string, checks: readonly string[], parameters = 
 const checkOffset = "if (!(await moveOffset(db, message, { session }))) return 'fenced';";
 
 /** Generated helpers: `isNew` detects a document that the upsert is creating, and `requireOwn` rejects foreign data. */
-const recognize: Snippet = {
+const documentChecks: Snippet = {
   notes: ['Only a document that this code wrote makes a message a duplicate. Others are left as they are.'],
   code: `const isNew = { $eq: ['$$ROOT', { _id: '$_id' }] };
 
@@ -231,7 +231,7 @@ function printSchema({ keys, log }: Omit<StoreDesign, 'upgrade'>): Snippet {
 
 function printKeys(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const writes = keys.claimSeconds === undefined ? printInsert(keys, log) : printClaims(keys, keys.claimSeconds);
-  return [printKeyReader(keys), recognize, ...writes];
+  return [printKeyReader(keys), documentChecks, ...writes];
 }
 
 const driverNotes = ['db is a Db of the Node.js driver, version 5.6 or later.', invalidKeyNote];

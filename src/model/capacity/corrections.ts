@@ -111,7 +111,7 @@ function shrink(context: DesignContext, deadline: Deadline): readonly (readonly 
 }
 
 /** The last resort: move the slow work to a background job, so that a batch takes about a tenth of the timeout. */
-function respondFirst(context: DesignContext, limit: number): readonly Correction[] {
+function deferSlowWork(context: DesignContext, limit: number): readonly Correction[] {
   const batch = Math.max(quantity(context.profile, 'consumer.batch') ?? 1, readerOf(context)('run.size') || 1);
   const value = Number((limit / 10 / batch).toPrecision(1));
   const text = `put the message on your own job queue, finish the handler within ${printQuantity(value, 's')}, and do the work in that job`;
@@ -136,7 +136,7 @@ export function proposeCorrections(context: DesignContext, deadline: Deadline): 
     ...shrink(context, deadline),
     raise(profile, input, read(span) / factor),
     canRenew(profile, deadline) ? raise(profile, 'consumer.leaseRenewal', read(span)) : [],
-    respondFirst(context, read(limit)),
+    deferSlowWork(context, read(limit)),
   ].filter((corrections) => corrections.length > 0);
 }
 

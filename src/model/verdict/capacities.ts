@@ -72,9 +72,9 @@ function requireDeadline(context: DesignContext, design: Design): readonly Need[
     return [leaveOpen({ ...heading, inputs: ['source.lease'] }, limit, read('consumer.workTime') < 1)];
   }
   if (profile.inputs.has('consumer.slowTime')) return [];
-  const ofMessage = [read('lease.firstInterval'), hasTable(design, 'claims') ? read('claim.expiry') : Number.NaN];
-  const ofRuns = listRuns(profile).map(({ limit, size }) => (isTimed ? limit : limit / size));
-  const shortest = Math.min(...[...ofMessage, ...ofRuns].filter((seconds) => seconds > 0));
+  const messageTimeouts = [read('lease.firstInterval'), hasTable(design, 'claims') ? read('claim.expiry') : Number.NaN];
+  const batchTimeouts = listRuns(profile).map(({ limit, size }) => (isTimed ? limit : limit / size));
+  const shortest = Math.min(...[...messageTimeouts, ...batchTimeouts].filter((seconds) => seconds > 0));
   if (shortest === Infinity) return [];
   // Only a short timeout with claims is a major risk: an expired claim repeats the effect, whereas a transaction or an
   // idempotent effect absorbs the redelivery.

@@ -13,14 +13,14 @@ export function listSecondary(among: readonly Alternative[], findUnread: UnreadF
     // A resource with an id is a queue or a subscription. It is never secondary, because the user must choose among
     // those.
     if (section === undefined || section.ids.length > 0) return [];
-    const said = evaluations.flatMap((each) =>
+    const foundSettings = evaluations.flatMap((each) =>
       [each.values, each.questions, each.dead, each.unlimited, findUnread(each)].flat(),
     );
     return {
       alternative,
       kind: section.kind,
       file: section.place.file,
-      places: new Set(said.map(({ place }) => place)),
+      places: new Set(foundSettings.map(({ place }) => place)),
     };
   });
   const secondary = consumers.filter(({ kind, file, places }, at) =>

@@ -28,7 +28,7 @@ function buildSection(candidate: Candidate, others: readonly Candidate[]): Setti
   );
   const together = [candidate, ...siblings];
   const client = together.find((each) => each.client !== undefined)?.client;
-  const settings = new Map(kind.settings.map((setting) => [setting, ignoreDefaults(setting)]));
+  const settings = new Map(kind.settings.map((setting) => [setting, ignoreDisablingDefaults(setting)]));
   return {
     kind: { ...kind, settings: [...settings.values()] },
     place: flagPlace,
@@ -44,7 +44,7 @@ function buildSection(candidate: Candidate, others: readonly Candidate[]): Setti
  * Changes a setting so that only another typed setting can disable it, and never that setting's default. Flags are not
  * a complete configuration, so an omitted setting need not have its default value.
  */
-function ignoreDefaults(setting: Setting): Setting {
+function ignoreDisablingDefaults(setting: Setting): Setting {
   const dead = (view: SectionView): string | undefined => {
     const decider = setting.disabledBy?.(view);
     return decider !== undefined && view.has(decider) ? decider : undefined;
