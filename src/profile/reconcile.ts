@@ -88,10 +88,10 @@ export function withoutOverridden(layers: readonly Layer[]): readonly Layer[] {
 }
 
 /** Returns an error for each stated input that implies a different design than the input `design`. */
-export function designConflicts(said: Layer): readonly Fault[] {
-  const design = said.get('design');
+export function designConflicts(statedInputs: Layer): readonly Fault[] {
+  const design = statedInputs.get('design');
   if (design === undefined) return [];
-  return [...said.values()]
+  return [...statedInputs.values()]
     .filter((other) => disagrees(design, other))
     .map((other) => ({
       ...locationOf(design),

@@ -10,7 +10,12 @@ import {
 import { sources } from '../generated/sources.ts';
 
 /** A retention time in the given unit, where -1 is unlimited. It is ignored if a setting in `before` is set. */
-const hours = (input: 'source.retention', names: readonly string[], measure: 'ms' | 'min' | 'h', before: string[]) => ({
+const declareRetention = (
+  input: 'source.retention',
+  names: readonly string[],
+  measure: 'ms' | 'min' | 'h',
+  before: string[],
+) => ({
   ...directSetting(names, measure, input),
   noLimitValues: [-1],
   disabledBy: disabledIfSet(...before),
@@ -58,10 +63,13 @@ export const kafkaBrokerKind: SettingsKind = {
   // A cleanup policy that includes `delete` needs no warning, because the retention settings still apply.
   harmlessKeys: /cleanup policy=.*delete/,
   settings: [
-    { ...hours('source.retention', ['log.retention.ms'], 'ms', []) },
-    hours('source.retention', ['log.retention.minutes'], 'min', ['log.retention.ms']),
+    { ...declareRetention('source.retention', ['log.retention.ms'], 'ms', []) },
+    declareRetention('source.retention', ['log.retention.minutes'], 'min', ['log.retention.ms']),
     {
-      ...hours('source.retention', ['log.retention.hours'], 'h', ['log.retention.ms', 'log.retention.minutes']),
+      ...declareRetention('source.retention', ['log.retention.hours'], 'h', [
+        'log.retention.ms',
+        'log.retention.minutes',
+      ]),
       defaults: [{ value: '168', source: sources.kafka, grade: 'official' }],
     },
     {

@@ -48,7 +48,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
   const { service, read } = quote;
   const [loadOn, target] = [prepareLoad(context, design), findTargetUtilization(context.profile)];
   /** The load relative to what an instance carries at the target utilization. */
-  const rate = (size: Instance): number => {
+  const measureRelativeLoad = (size: Instance): number => {
     const machine = toMachine(service, size);
     return findUtilization(machine, loadOn(machine)) / target;
   };
@@ -63,7 +63,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
   const cheaper = listUpgrades(context.profile, service, undefined).filter(
     ({ hourly }) => hourly.amount < instance.hourly.amount,
   );
-  const smallest = base === instance ? cheaper.find((size) => rate(size) <= 1) : undefined;
+  const smallest = base === instance ? cheaper.find((size) => measureRelativeLoad(size) <= 1) : undefined;
   const sentences = [
     Number.isFinite(read('provision.vcpus')) &&
       `The peak uses ${printPercent(use('provision.cpuUtilization'))} of its ${printCount(vcpus, 'vCPU')}${disk}; the target is ${printPercent(target)}.`,
@@ -74,14 +74,17 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
     smallest && `This load alone would fit ${smallest.name}.`,
   ];
   const below = cheaper.find(
-    (size) => size.memory >= (base?.memory ?? 0) && rate(size) > 1 && rate(size) * (1 - stepMargin) <= 1,
+    (size) =>
+      size.memory >= (base?.memory ?? 0) &&
+      measureRelativeLoad(size) > 1 &&
+      measureRelativeLoad(size) * (1 - stepMargin) <= 1,
   );
-  const isFull = rate(instance) * (1 + stepMargin) > 1;
+  const isFull = measureRelativeLoad(instance) * (1 + stepMargin) > 1;
   return {
     reason: sentences.filter(Boolean).join(' '),
     nearStep: isFull
-      ? `${printPercent(1 / rate(instance) - 1)} more load exceeds the target on this size.`
-      : below && `${printPercent(1 - 1 / rate(below))} less load fits ${below.name}.`,
+      ? `${printPercent(1 / measureRelativeLoad(instance) - 1)} more load exceeds the target on this size.`
+      : below && `${printPercent(1 - 1 / measureRelativeLoad(below))} less load fits ${below.name}.`,
   };
 }
 

@@ -57,11 +57,13 @@ export function sweepHeadlines(
   const read = (id: HeadlineId): readonly (number | undefined)[] => headlines.map((headline) => headline[id]?.value);
   const varies = (id: HeadlineId): boolean => new Set(read(id)).size > 1;
   // If the window is itself a swept input, a column for it would only repeat that axis.
-  const isVaried = read('window').every((value = Number.NaN, index) => cells[index]?.at.includes(value));
+  const isWindowSwept = read('window').every((value = Number.NaN, index) => cells[index]?.at.includes(value));
   const ids =
     asked ??
     mostImportantFirst
-      .filter((id, rank) => !(id === 'window' && isVaried) && (varies(id) || (rank < 3 && read(id)[0] !== undefined)))
+      .filter(
+        (id, rank) => !(id === 'window' && isWindowSwept) && (varies(id) || (rank < 3 && read(id)[0] !== undefined)),
+      )
       .slice(0, mostFigures)
       .toSorted((one, other) => Number(varies(other)) - Number(varies(one)));
   return {

@@ -63,11 +63,11 @@ export function improveInbox(
   const rivals = inboxes.filter((row) => row !== advised && !row.isOwn);
   const covering = advised && hasTable(advised.design, 'offsets') ? coverDelays(side, inboxes) : undefined;
   // The row that the inbox with the longer window replaces or follows.
-  const place = rivals.find(isPartitioned) ?? rivals[0];
+  const replacedRow = rivals.find(isPartitioned) ?? rivals[0];
   return (row) => {
     if (row === advised) return [improveAdvised(stated, row)];
     if (!rivals.includes(row)) return [row];
-    if (row !== place || covering === undefined) return [improveInterval(row)];
+    if (row !== replacedRow || covering === undefined) return [improveInterval(row)];
     // The plain inbox at the user's window keeps its row.
     return [...(isPartitioned(row) ? [] : [row]), improveInterval(covering)];
   };

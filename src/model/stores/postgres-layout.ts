@@ -78,7 +78,7 @@ const isPlainTimestamp = ({ kind, columns: [first, ...others], included }: Table
 export const layOutPostgres = perLayout((layout) => {
   const table = findSizedShape(layout);
   // Adding this makes a sum NaN (does not apply) for a generated table without a secondary index. Otherwise it is 0.
-  const none = sumOverIndexes(layout, () => 0);
+  const zeroOrAbsent = sumOverIndexes(layout, () => 0);
   const unique = findUniqueIndex(table);
   const secondary = table.indexes.filter((index) => index !== unique && index.kind !== 'brin');
   const others = secondary.filter((index) => !isPlainTimestamp(index));
@@ -89,10 +89,10 @@ export const layOutPostgres = perLayout((layout) => {
     rowData: bitmap + laidOut(table.columns),
     keyData: unique === undefined ? 0 : laidOut([...unique.columns, ...unique.included]),
     uniqueIndexes: unique?.rows ?? 0,
-    timestampIndexes: none + sumOf(secondary.filter(isPlainTimestamp), ({ rows }) => rows),
+    timestampIndexes: zeroOrAbsent + sumOf(secondary.filter(isPlainTimestamp), ({ rows }) => rows),
     otherIndexes: sumOf(others, ({ rows }) => rows),
     randomIndexes: sumOf(random, ({ rows }) => rows),
-    otherIndexTuples: none + sumOf(random, sizeEntry),
+    otherIndexTuples: zeroOrAbsent + sumOf(random, sizeEntry),
     orderedIndexTuples: sumOf(others, sizeEntry) - sumOf(random, sizeEntry),
   };
 });

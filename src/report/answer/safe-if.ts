@@ -156,10 +156,10 @@ export function listConditions(
   const setups = new Map(listSetup(plan.profile, design).map((setup) => [setup.id, setup]));
   // Requirements that apply to every database application (those with `brief`) count as minor. They are listed anyway,
   // unless the impact is `none`, because breaking one loses messages.
-  const usual = listOpenLimits(plan, design.key).filter(
+  const generalRequirements = listOpenLimits(plan, design.key).filter(
     ({ id }) => setups.get(id)?.brief !== undefined && readOptionalChoice(plan.profile, 'effect.harm') !== 'none',
   );
-  const open = [...listMainLimits(plan, design.key), ...usual];
+  const open = [...listMainLimits(plan, design.key), ...generalRequirements];
   const delays = open.filter(({ seconds }) => seconds !== undefined);
   const others = open.filter(
     (each) => !delays.includes(each) && open.find(({ limit }) => limit === each.limit) === each,

@@ -12,12 +12,17 @@ const shortTimeout = 300;
  */
 export function describeTimeout(plan: Plan): readonly Text[] {
   const { profile } = plan;
-  const isOpen = plan.verdict.requirements.some(
+  const isWorkTimeUnknown = plan.verdict.requirements.some(
     ({ id, inputs }) => id === 'handler-meets-its-deadline' && inputs.includes('consumer.workTime'),
   );
   const input = profile.systems?.source?.heartbeatsBetweenMessages ? 'consumer.sessionTimeout' : 'source.lease';
   const name = findNativeSetting(profile, input)?.name;
-  if (!isOpen || name === undefined || !isFromSystem(profile, input) || flag(profile, 'source.pushes') === true)
+  if (
+    !isWorkTimeUnknown ||
+    name === undefined ||
+    !isFromSystem(profile, input) ||
+    flag(profile, 'source.pushes') === true
+  )
     return [];
   if (acknowledgesFirst(profile) || quantity(profile, 'source.deliveries') === 1) return [];
   const [timeout = 0, renewed = 0] = [quantity(profile, input), quantity(profile, 'consumer.leaseRenewal')];

@@ -79,10 +79,10 @@ function describePrice(advised: ComparedDesign, rival: ComparedDesign, load: Loa
  * it, so that they see why it is not used.
  */
 function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design): string {
-  const typed = findTypedRow(stated, comparison);
-  const inbox = typed ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
+  const statedWindowRow = findTypedRow(stated, comparison);
+  const inbox = statedWindowRow ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
   const seconds = inbox?.figures.window?.value ?? Infinity;
-  const window = `${typed ? 'your window of ' : ''}${printEstimate(seconds, 's')}`;
+  const window = `${statedWindowRow ? 'your window of ' : ''}${printEstimate(seconds, 's')}`;
   const result = hasDedupTable(design) ? 'so ids have to outlast only a resend' : 'and need no ids';
   if (inbox === undefined || inbox.figures.window?.grows) return `Offsets catch every replay, ${result}.`;
   const replay = stated.horizons.find(({ id }) => id === 'replay')?.seconds;

@@ -30,8 +30,8 @@ function findEarlierFile(path: string, { base, head }: DirectoryPair, cwd: strin
   if (isInside(path, base) && !isInside(head, base)) return undefined;
   // The file can be outside `head`: with `--baseline .base/services`, `budgets.yaml` has its earlier version in
   // `.base`. That path is used only if it exists.
-  const above = movePath(path, cwd, resolve(base, relative(head, cwd)));
-  return movePath(path, head, base) ?? (existsSync(above ?? '') ? above : undefined);
+  const pathOutsideBase = movePath(path, cwd, resolve(base, relative(head, cwd)));
+  return movePath(path, head, base) ?? (existsSync(pathOutsideBase ?? '') ? pathOutsideBase : undefined);
 }
 
 /** Compares the file of `--budgets` with its version in the baseline directory. */
