@@ -33,7 +33,10 @@ export function describeVerdict(fleet: Fleet): string {
   return `${profiles.toLocaleString('en')} ${profiles === 1 ? 'profile' : 'profiles'} checked: ${countVerdicts(fleet)}`;
 }
 
-/** An arrow marks a profile that passes without a guarantee: its finding is accepted, or its design leaves duplicates. */
+/**
+ * The status symbol of a profile. An arrow means that it passes without a guarantee: its finding is accepted, or its
+ * design leaves duplicates.
+ */
 export function markVerdict({ passes, status, safe, protection }: FleetRow): string {
   if (!passes) return '✗';
   if (status !== 'ok') return '!';

@@ -114,7 +114,8 @@ export class PollLoop implements GroupMember {
     if (!isAssigned()) return;
     const committed = await member.listCommittedOffsets({ topics: [{ topic: this.#topic, partitions: [partition] }] });
     let offset = Math.max(0, Number(committed.get(this.#topic)?.[partition] ?? 0));
-    // A broker answers the requests of a connection in order, so a waiting fetch would delay commits and heartbeats.
+    // Fetches use their own connection. A broker answers the requests of one connection in order, so a waiting fetch
+    // would delay commits and heartbeats.
     const fetcher = this.#createConsumer();
     fetcher.topics.track(this.#topic);
     try {
@@ -134,6 +135,7 @@ export class PollLoop implements GroupMember {
     }
   }
 
+  /** Runs the handler, and leaves the group if it exceeds the poll interval. Returns the offset to seek to, if any. */
   async #handle(member: Consumer, record: Delivery): Promise<number | undefined> {
     const leave = (): void => this.#recover(member, new Error('the poll interval was exceeded'));
     const timer = setTimeout(leave, this.#limits.pollMilliseconds);
