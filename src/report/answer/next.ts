@@ -80,8 +80,8 @@ function describeDroppedCost({ inputs, pricing }: Profile, corrections: readonly
 /** The flags that tell the planner of a fix, or how to accept a problem that no input removes. */
 function describeReplanning({ profile }: Plan, { rule, fix }: Finding, advised: string): readonly Inline[] {
   const { inputs } = profile;
-  // A fix that enlarges the database also rescales the utilization by other work. That is 0 unless the profile states
-  // it, and then needs no flag.
+  // A fix that enlarges the database also rescales the utilization by other work. If the profile states no such
+  // utilization, the new value is 0 and needs no flag.
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
     return [
