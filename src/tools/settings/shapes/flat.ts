@@ -164,8 +164,6 @@ function matchKinds(
       findDeclaringPrefix(body, candidate);
     // Combine keys with and without a prefix only for environment variables such as `KAFKA_*`, because container images
     // accept both. In a file, the keys without a prefix are used if they identify the section.
-    // images accept both. In a file, keys without a prefix take precedence and the prefixed keys are not read as
-    // settings.
     const prefixedBody =
       prefix === undefined || (unprefixedBody !== undefined && !prefix.endsWith('_'))
         ? undefined
