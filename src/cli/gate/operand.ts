@@ -22,7 +22,10 @@ export interface OperandOptions {
   readonly sources: ProfileSources;
   /** `--cost` and `--prices`. */
   readonly prices: readonly FlagValue[];
-  /** What configuration files say below a profile and above a preset; a saved plan has its own. */
+  /**
+   * Selects the values from configuration files, which override a preset and are overridden by a profile. It is not
+   * called for a saved plan, which already contains its inputs.
+   */
   readonly selectSettings: (request: ProfileRequest) => Promise<SettingsVariant | undefined>;
   readonly planning?: PlanOptions;
 }
@@ -63,7 +66,10 @@ export async function parseOperand(text: OperandText, options: OperandOptions): 
 
 const isCost = ([id]: readonly [string, unknown]): boolean => id.startsWith('cost.');
 
-/** A saved plan keeps its numbers, except for the costs: those must come from the same prices as on the other side. */
+/**
+ * Recomputes the costs of a saved plan with `--cost` and `--prices`, so that both plans of a comparison use the same
+ * prices. The other metrics keep their saved values.
+ */
 function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): PlanSnapshot {
   if (prices.length === 0) return saved;
   const { profile, figures, verdict } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
@@ -75,7 +81,7 @@ function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): Plan
     ...saved,
     profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
     figures: replaceCosts(saved.figures, figures),
-    // A service can move the keys to its own store.
+    // The cloud service named by `--cost` can change the dedup store, so the guarantee and risks are assessed again.
     protection: assessProtection({ profile, verdict }),
   };
 }

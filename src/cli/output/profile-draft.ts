@@ -8,6 +8,7 @@ import { describeAnswer } from '../commands/init/first-profile.ts';
 /** What a saved profile consists of. */
 export interface Draft {
   readonly profile: Profile;
+  /** Values that the planner chose, such as the design. They are saved so that a later release cannot change them. */
   readonly pins: readonly Pin[];
   /** Budgets in addition to those of the profile. */
   readonly budgets: readonly Omit<BudgetStatement, 'origin'>[];

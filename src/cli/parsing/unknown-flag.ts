@@ -12,7 +12,7 @@ import { nameKey } from '../../profile/input-names.ts';
 import { findShortName } from '../../profile/short-names.ts';
 import { suggestPaths } from '../../profile/suggestions.ts';
 
-/** What other tools call a flag that sets no input. The names of inputs are in `profile/keywords.ts`. */
+/** For each flag that sets no input, its names in other tools. Synonyms of inputs are in `profile/keywords.ts`. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   output: ['out', 'out-file', 'save'],
   full: ['verbose', 'details', 'detailed', 'all', 'long'],
@@ -42,14 +42,17 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
   return { ...fault, expected: hasFlags ? `an option from \`dedup-planner ${name} --help\`` : 'no options' };
 }
 
-/** These are spelled correctly and belong to another command, so a similar flag would mislead. */
+/**
+ * Whether the flag is the short name of a profile input, such as `--throughput`. Such a flag is not a typo but belongs
+ * to another command, so suggesting a similarly spelled flag would mislead.
+ */
 const isServiceFlag = (name: string): boolean => findShortName(name) !== undefined;
 
 const printValue = (value: string | undefined): string => (value === undefined ? '…' : quoteForShell(value));
 
 const spell = (name: string): string => `--${name}`;
 
-/** An exact name counts before a similar spelling, and a flag before `--set`. */
+/** Suggests replacements for an unknown flag. Prefers an exact name to a similar spelling, and a flag to `--set`. */
 function suggestFlags(typed: string, value: string | undefined, flags: Flags): readonly string[] {
   const names = Object.keys(flags);
   if (typed.length === 1) return [...names, 'version'].filter((name) => name.startsWith(typed)).map(spell);

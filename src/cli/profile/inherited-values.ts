@@ -4,7 +4,10 @@ import type { Layer } from '../../profile/merge.ts';
 import { keptForever, dedupTableWindowPath } from '../../profile/short-values.ts';
 import type { Statement } from '../../profile/statement.ts';
 
-/** What describes an existing solution comes first, because another service can fail on it. */
+/**
+ * The order in which inherited values are named. The design, library and windows come first: if the flags describe
+ * another service than the profile does, these are the values that can make its plan fail.
+ */
 const mostImportantFirst: readonly string[] = [
   'design',
   'library',
@@ -16,7 +19,7 @@ const mostImportantFirst: readonly string[] = [
 
 const mostNamed = 3;
 
-/** No URL, connection string or control character looks like this. */
+/** Only values that match are printed. This excludes URLs, connection strings and control characters. */
 const plainValue = /^[\w .,%/-]{1,30}$/;
 
 function rank({ path }: Statement): number {
@@ -24,13 +27,16 @@ function rank({ path }: Statement): number {
   return index < 0 ? mostImportantFirst.length : index;
 }
 
-/** `window: forever` sets another input than a duration does. */
+/** Whether this is `window: forever`, which sets `practices.expiry`, whereas a duration sets `inbox.window`. */
 const isForever = ({ path, short }: Statement): boolean => short?.name === 'window' && path === keptForever.path;
 
 const printValue = (value: Statement): string =>
   `${value.short?.name ?? nameKey(value.path)}: ${isForever(value) ? 'forever' : value.written}`;
 
-/** The values that a profile states or extends and no flag overrides. Undefined if there are none. */
+/**
+ * Lists, for a notice to the user, the values that come from a profile file or preset and that no flag overrides.
+ * Undefined if there are none.
+ */
 export function describeInherited(stated: Layer): string | undefined {
   const expiry = stated.get(keptForever.path);
   const hasForeverFlag = expiry?.origin.kind === 'flag' && isForever(expiry);
@@ -38,7 +44,7 @@ export function describeInherited(stated: Layer): string | undefined {
     .filter(({ path }) => !(hasForeverFlag && path === 'inbox.window'))
     .filter(({ origin }) => origin.kind === 'file' || origin.kind === 'preset')
     .toSorted((one, other) => rank(one) - rank(other))
-    // One key can set several inputs.
+    // One profile key can set several inputs. Count each key once.
     .filter((each, _index, all) => each === all.find(({ origin }) => origin === each.origin));
   if (inherited.length === 0) return undefined;
   const named = inherited.filter(({ written }) => plainValue.test(written)).slice(0, mostNamed);

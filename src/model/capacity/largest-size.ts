@@ -7,10 +7,14 @@ import { findTargetUtilization, findUtilization, prepareLoad, sizeLoadAtLimit } 
 import { statesDatabase, toMachine } from './machines.ts';
 import { findBottleneck, listUsage } from './usage.ts';
 
-/** The need of one shard relative to the largest size that can be bought. */
+/**
+ * What one shard of the dedup store needs, compared with the largest size that can be bought. `Service` in this file is
+ * a cloud service, such as Amazon RDS.
+ */
 export interface SizeLimit {
+  /** The need divided by the limit. Above 1, the shard does not fit. */
   readonly ratio: number;
-  /** A clause with the need and the limit. */
+  /** Words the need and the limit as part of a sentence. */
   readonly describe: () => string;
 }
 
@@ -29,7 +33,10 @@ const limitBytes = (needed: number, limit: number, medium: string, holder: strin
   describe: () => `${printEstimate(needed, 'B')} of ${medium}, and ${holder} holds ${printEstimate(limit, 'B')}`,
 });
 
-/** The largest instance usually fits, which ends the search. */
+/**
+ * Compares the load with the instance that handles it best. The search starts at the largest instance and stops at the
+ * first that fits, so it usually takes one step.
+ */
 function limitInstance(context: DesignContext, design: Design, service: Service): SizeLimit | undefined {
   const { profile } = context;
   const [loadOn, target] = [prepareLoad(context, design), findTargetUtilization(profile)];
@@ -63,7 +70,7 @@ function listLimits(context: DesignContext, design: Design): readonly (SizeLimit
   if (statesDatabase(profile)) return [];
   const holder = `the largest size of ${service.id}`;
   const largest = Math.max(...service.instances.map((instance) => instance.memory)) * usableFraction(service);
-  // The memory that the user states can be that of a whole cluster.
+  // A stated `inbox.memory` may be the total of a cache cluster, so the limit is then that of the largest cluster.
   const shards =
     service.billing === 'cache-nodes' && profile.inputs.has('inbox.memory') ? (service.rules.maxShards ?? 1) : 1;
   return [
@@ -73,7 +80,10 @@ function listLimits(context: DesignContext, design: Design): readonly (SizeLimit
   ];
 }
 
-/** The tightest limit of the service in the profile, or else of a cache node. Undefined if none is known. */
+/**
+ * The tightest limit of the cloud service that the profile names, or else of the largest cache node. Undefined if no
+ * limit is known.
+ */
 export const findSizeLimit = oncePerDesign(
   (context, design): SizeLimit | undefined =>
     listLimits(context, design)

@@ -15,10 +15,10 @@ import { metricOf } from '../tables/metric-ids.ts';
 import { declareBill } from './billing-figures.ts';
 import { findLowestRate, findMinimumGiB, type Placement } from './instances.ts';
 
-/** What is bought from a service. */
+/** What is bought from a cloud service, such as Amazon RDS. */
 export interface Purchase {
   readonly service: Service;
-  /** Undefined if the service has no sizes, or none is large enough. */
+  /** The instance size and shard count. Undefined if the service has no sizes, or none is large enough. */
   readonly placement: Placement | undefined;
   /** The database that the effect needs anyway, with its bill; undefined if the service is used only for dedup. */
   readonly base: (Purchase & Worksheet) | undefined;
@@ -33,7 +33,10 @@ function lookUpRule(label: string, value: number | undefined, unit: Unit = '1'):
   return { label, unit, value: value ?? Number.NaN, source: 'docs/cost.md#billing-rules' };
 }
 
-/** Evaluates the `cost.*` metrics of a purchase. */
+/**
+ * Evaluates the `cost.*` metrics of a purchase. `isAvailable` is false if the data exceeds the service's maximum
+ * storage, and the prices are then unknown.
+ */
 export function evaluateBill(
   { profile }: DesignContext,
   design: Design,
@@ -46,11 +49,12 @@ export function evaluateBill(
   const tables = listStoredTables(profile, design);
   const written = findKeyTable(design) ?? tables[0];
   const readSize = (name: string): number => (written === undefined ? 0 : load.read(metricOf(written, name)));
-  // Keys in memory need nodes of their own size, also next to an effect in the same store.
+  // Keys in an in-memory store need their own nodes, even if the effect is written to the same store.
   const needsCapacity = keysAreSeparate(profile) || storeOf(profile).medium === 'memory';
   const isDedicated = isDatabaseServer(service) ? base === undefined : needsCapacity && tables.length > 0;
   const machine = placement && toMachine(service, placement.instance);
   const ioRange = storeOf(profile).load?.ioRange;
+  // The instance that the effect is assumed to need without dedup.
   const usual = findInstance(service, service.baseInstance);
   const lookUpRate = (resource: string, units: (machine: Machine) => number): FixedValue =>
     lookUpRule(`hourly price per ${resource}`, placement && findLowestRate(service, placement.instance, units), 'USD');

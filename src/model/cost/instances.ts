@@ -22,7 +22,10 @@ export const placeOn = (service: Service, instance: Instance, shards = 1): Place
 const sortablePrice = ({ hourly }: Instance): number =>
   Number.isNaN(hourly.amount) ? Number.MAX_VALUE : hourly.amount;
 
-/** The database instances that are no smaller than `least` and than the profile states: that one, then the cheapest first. */
+/**
+ * The database instances with at least the cache and vCPUs of `least` and of the server that the profile states.
+ * `least` comes first if it qualifies, and the others follow in order of price.
+ */
 export function listUpgrades(profile: Profile, service: Service, least: Instance | undefined): readonly Instance[] {
   const floor = least && toMachine(service, least);
   const stated = Math.min(
@@ -42,11 +45,12 @@ export function listUpgrades(profile: Profile, service: Service, least: Instance
 }
 
 /**
- * The lowest hourly price per unit of a resource, among the sizes that a growing load can still move to. The rate of
- * the chosen size itself would fall at some steps, such as from a memory-optimized to a general-purpose one.
+ * The lowest hourly price per unit of a resource, such as a vCPU, among the sizes that a growing load can still move
+ * to. The unit price of the chosen size is not used, because it can drop when the load grows, as in a move from a
+ * memory-optimized to a general-purpose instance.
  */
 export function findLowestRate(service: Service, chosen: Instance, units: (machine: Machine) => number): number {
-  // The nodes of a cache get smaller again when it gains shards.
+  // A database only moves to more vCPUs. A cache can move to smaller nodes when it gains shards, so all sizes count.
   const least = isDatabaseServer(service) ? toMachine(service, chosen).vcpus : 0;
   let lowest = Infinity;
   for (const instance of service.instances) {
@@ -54,7 +58,7 @@ export function findLowestRate(service: Service, chosen: Instance, units: (machi
     const rate = instance.hourly.amount / units(machine);
     if (machine.vcpus >= least && (instance === chosen || !Number.isNaN(rate))) lowest = Math.min(lowest, rate);
   }
-  // `explain` prints the number as its formula.
+  // Rounded, because the `explain` command prints this value verbatim.
   return Number(lowest.toPrecision(6));
 }
 
@@ -68,7 +72,7 @@ export const countCommandShards = (service: Service, instance: Instance, threads
 
 /**
  * The cheapest cache node for one shard of the plan; undefined if nothing is large enough. A shard that outgrows the
- * largest node, as in a projection, is priced as the fewest nodes that hold it.
+ * largest node, as it can in a growth projection, is priced as the fewest nodes that hold it.
  */
 export function placeMemory(service: Service, bytes: number, threads: number): Placement | undefined {
   const maxShards = service.billing === 'cache-nodes' ? (service.rules.maxShards ?? 1) : 1;
@@ -83,13 +87,19 @@ export function placeMemory(service: Service, bytes: number, threads: number): P
     : fitting.toSorted(byShardsAndPrice)[0];
 }
 
-/** The fewest GiB that are billed. A band starts above the end of the previous one. */
+/**
+ * The fewest GiB that are billed. With `cache-capacity` billing, each instance stands for a band: a range of sizes with
+ * one price per GiB. A band starts at the first whole GiB above the previous band.
+ */
 export function findMinimumGiB({ billing, instances, rules }: Service, band: Instance | undefined): number | undefined {
   const previous = billing === 'cache-capacity' && band ? instances[instances.indexOf(band) - 1] : undefined;
   return previous ? Math.max(Math.floor(previous.memory / GiB) + 1, rules.minimumGiB ?? 0) : rules.minimumGiB;
 }
 
-/** The rate falls from band to band, so the start of a larger band can cost less than the size needed. */
+/**
+ * Chooses the cheapest band. Larger bands cost less per GiB, so the minimum size of a larger band can be cheaper than
+ * the size needed.
+ */
 function chooseBand(service: Service, bytes: number, fitting: readonly Placement[]): Placement | undefined {
   const needed = Math.max(1, Math.ceil(bytes / usableFraction(service) / GiB));
   const price = ({ instance }: Placement): number =>

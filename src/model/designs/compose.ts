@@ -3,7 +3,11 @@ import { both, letsThrough } from './coverage.ts';
 import { designFigure } from './design-figures.ts';
 import { type Design, type DesignContext, isPossible, type Mechanism, describeRowsAndBytes } from './design.ts';
 
-/** Adds mechanisms to a design. Unless `when` is given, it is a candidate if it is possible and removes more. */
+/**
+ * Combines a design with mechanisms, such as an idempotent producer. `when` decides whether the combination is a
+ * candidate for a profile. By default it is one if the design is, the conditions of every mechanism can be met, and it
+ * misses fewer producer-side duplicates than the design alone.
+ */
 export function compose(
   key: string,
   design: Design,
@@ -12,6 +16,7 @@ export function compose(
 ): Design {
   const first = mechanisms.filter(({ comesFirst }) => comesFirst === true);
   const beside = mechanisms.filter(({ comesFirst }) => comesFirst !== true);
+  // Describes the producer-side duplicates that remain after the last mechanism.
   const leaves = mechanisms.at(-1)?.leaves;
   const remains = leaves === undefined ? '' : `; it misses ${leaves}`;
   const composed: Design = {
@@ -51,7 +56,10 @@ export function compose(
   return composed;
 }
 
-/** The first condition of each id. Every sample asks for them, and `flatMap` takes several times as long as a loop. */
+/**
+ * Collects the conditions of all parts, keeping the first of each id. This runs for every Monte Carlo sample, so it
+ * uses a loop: `flatMap` takes several times as long.
+ */
 function mergeConditions(parts: readonly Pick<Design, 'conditions'>[], context: DesignContext): readonly Condition[] {
   const merged: Condition[] = [];
   for (const { conditions } of parts) {

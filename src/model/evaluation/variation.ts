@@ -15,11 +15,14 @@ import { isOfSelectedDesign } from './worksheet.ts';
 
 type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
 
-/** An input of the sheet that changes. */
+/** A changing input of the sheet, which is the profile's compiled set of formulas. */
 interface Update {
   readonly name: string;
   readonly index: number;
-  /** It need not be read again while this stays the same. */
+  /**
+   * An intermediate number, such as the partition length, through which alone the varied inputs affect this one. This
+   * input is recomputed only when that number changes.
+   */
   readonly through: Intermediate | undefined;
 }
 
@@ -51,8 +54,9 @@ interface KnownInputs {
 }
 
 /**
- * Re-evaluates the formulas while some inputs change. Thresholds, solve, sweep and sampling all go through this class.
- * It updates in place, because they evaluate up to millions of times: call `set`, then `evaluate`, then read.
+ * Re-evaluates the formulas while some inputs change. The threshold search, the `solve` and `sweep` commands and Monte
+ * Carlo sampling all use this class. They evaluate up to millions of times, so it updates in place: call `set`, then
+ * `evaluate`, then read.
  */
 export class Variation {
   /** A copy of the profile with the current values. */
@@ -130,11 +134,12 @@ export class Variation {
   evaluatorOf(figureIds: readonly string[]): () => void {
     if (this.#knownResults === undefined) this.evaluate();
     else this.numbers.set(this.#knownResults);
-    // Pruning absent metrics pays off in sampling, but not in a short search from known results.
+    // Skipping the metrics that need an unset input takes time to prepare. That pays off over many samples, but not in
+    // a short search that starts from known results.
     const absent = this.#knownResults === undefined ? this.#listAbsentInputs() : [];
     const evaluate = this.#sheet.narrowed(figureIds, findDependents(this.figures, this.changingInputs), absent);
     const needed = findDependencies(this.figures, figureIds);
-    // The metrics of the selected design can depend on any input.
+    // Any input can change which design is selected, so cost, provisioning and headline metrics need every update.
     const updates = figureIds.some(isOfSelectedDesign)
       ? this.#updates
       : this.#updates.filter(({ name }) => needed.has(name));

@@ -10,7 +10,7 @@ const usualDurations = [
   [1, 2, 3, 5, 7, 14, 30, 60, 90, 180, 365, 730, 1825].map((count) => count * day),
 ].flat();
 
-/** Removes the error of a multiplication. */
+/** Removes floating-point error: 0.30000000000000004 becomes 0.3. */
 const tidy = (value: number): number => Number(value.toPrecision(12));
 
 /** The unit in which the bounds were probably written, such as per day, as a multiple of the base unit. */
@@ -20,7 +20,7 @@ function findFactor({ unit }: SweepAxis, value: number): number {
   return (unit.endsWith('/s') ? [1, 1 / day] : []).find(isRound) ?? 1;
 }
 
-/** The same number of steps, with as few digits as keep them apart. */
+/** Rounds the inner values of a sweep axis to the fewest significant digits that keep them distinct. */
 export function roundSteps(axis: SweepAxis): readonly number[] {
   const { values, unit } = axis;
   const round = (digits: number): readonly number[] =>
@@ -35,7 +35,10 @@ export function roundSteps(axis: SweepAxis): readonly number[] {
   );
 }
 
-/** The bounds of an axis and at most `most` round values between them, such as 10, 20, 50, 100. */
+/**
+ * The bounds of an axis and at most `most` round values between them, such as 10, 20, 50, 100. `isWhole` says that the
+ * input accepts only integers.
+ */
 export function chooseRoundSteps(axis: SweepAxis, most: number, isWhole: boolean): readonly number[] {
   const [low = 0, high = 0] = [axis.values[0], axis.values.at(-1)];
   const [factor, isLog] = [findFactor(axis, high), axis.scale === 'log'];
@@ -44,7 +47,7 @@ export function chooseRoundSteps(axis: SweepAxis, most: number, isWhole: boolean
     { length: Math.ceil(Math.log10(high / factor)) - first + 1 },
     (_, at) => 10 ** (first + at),
   );
-  // A slow rate is printed per day, so 0.0001/s becomes 10/day.
+  // A slow rate is printed per day, so use a nearby value that is round per day: 10/day for 0.0001/s (8.64/day).
   const scale = (value: number): number =>
     isLog && factor === 1 && axis.unit.endsWith('/s') && isSlowRate(value) ? tidy(value * 1e5) / day : value * factor;
   const listRound = (digits: readonly number[]): readonly number[] =>

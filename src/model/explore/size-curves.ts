@@ -14,7 +14,7 @@ import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
-/** The size of a design at each rate. It has none where it exceeds a limit of the store. */
+/** The storage size of a design at each throughput. Undefined where the design exceeds a limit of the store. */
 export type SizeCurve = readonly (number | undefined)[];
 
 /** A rate from which another design is recommended. Designs are named by what they store. */
@@ -27,8 +27,9 @@ const nameRecommended = ({ context, choice }: Configuration): string =>
   measureTables(toSource(context.profile, context.value), choice.recommended).design;
 
 /**
- * The service at another throughput. Its consumers grow with it, and its dedup table keeps this window if that is safe.
- * The planner would shorten the window, which hides the growth of the table.
+ * The profile at another throughput. Stated consumer counts and drain rates grow in proportion. Unless the profile sets
+ * the dedup table's window, it is fixed at `window`, or at the shortest safe window if that is longer. Otherwise the
+ * planner would shorten the window at higher rates, which would hide the growth of the table.
  */
 function growTo(profile: Profile, rate: number, window: number | undefined): Profile {
   const factor = Math.max(1, rate / (quantity(profile, 'workload.throughput') ?? rate));
@@ -52,14 +53,15 @@ function measureSize(context: DesignContext, { design, isFilter }: ComparedDesig
   const own = deployDesign(context, design).context;
   const source = toSource(own.profile, own.value);
   if (isFilter) return measureFilter(source, design)?.size?.value;
-  // The limits of the broker and the consumers would end every line alike, so only those of the store count.
+  // Only the limits of the store count. Those of the broker and consumers would end all curves at the same rate.
   const checks = [...listLoadChecks(own.profile, design), ...listStoreChecks(own.profile, design)];
   return checks.some((check) => makesInfeasible(own, check)) ? undefined : measureTables(source, design).size?.value;
 }
 
 /**
- * Sizes rows of a comparison at these rates, each with its own window. It only decides and sizes, because a whole plan
- * per rate would be too slow for a slider.
+ * Computes the size curve of each design in a comparison, keeping the window of each design's plan. It computes only
+ * the planner's choices and the sizes, because a full plan per rate would be too slow for the sliders of the HTML
+ * report.
  */
 export function traceSizes(rows: readonly ComparedDesign[], rates: readonly number[]): readonly SizeCurve[] {
   const contexts = new Map(

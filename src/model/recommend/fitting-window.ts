@@ -10,7 +10,10 @@ import { chooseDesigns } from './choice.ts';
 import { chooseScale, describesServer, type Scale } from './scale.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
-/** The safe windows below the one that the size of a small inbox allows, the longest first. */
+/**
+ * The windows to try for the dedup table that are shorter than its default and still safe, longest first. Empty if the
+ * profile sets the window or does not describe an existing server.
+ */
 function listShorterWindows({ profile, value }: DesignContext): readonly number[] {
   const [window = 0, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
   if (window <= safe || !isOpen(profile, dedupTableWindowPath) || !describesServer(profile)) return [];
@@ -22,8 +25,8 @@ function listShorterWindows({ profile, value }: DesignContext): readonly number[
 const failureWeight = 100;
 
 /**
- * The batch and the shards, with a shorter dedup window if the user's server needs one. Nobody asked for the long
- * window, so it must not be the cause of a problem.
+ * Chooses the batch size and shard count, and shortens the dedup table's default window if that relieves the capacity
+ * checks of the user's server. The user did not ask for the longer default, so it must not cause a warning or failure.
  */
 export function fitToServer(open: DesignContext, design: Design, choose = chooseDesigns): Scale | undefined {
   let best = chooseScale(open, design, choose);
@@ -53,7 +56,8 @@ export function findLeastDedupTableWindow(profile: Profile): number | undefined 
   if (isOpen(profile, dedupTableWindowPath)) return undefined;
   const usual =
     contextOf(withValues(profile, { [dedupTableWindowPath]: undefined })).value('narrowCheck.window') ?? Infinity;
-  // Without its key, a dead letter that is redriven later could be applied twice.
+  // The window must cover the redrive delay, because a dead letter that is redriven after its key has expired could be
+  // applied twice.
   const redrive =
     cleanupOf(profile, dedupTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
   return usual >= redrive && usual < (quantity(profile, dedupTableWindowPath) ?? 0) ? usual : undefined;

@@ -5,8 +5,9 @@ import { designs } from '../designs/index.ts';
 import { readOptionalChoice, isExplicit, isStated, type ResolvedInput } from '../inputs/profile.ts';
 
 /**
- * Whether this is how 0.4.0 saved a provider's key with reconciliation: as `at-least-once`, with the window of its call
- * results. A design that removes nothing has no window, and 0.4.0 did not know the synonym `none` in a file.
+ * Whether the profile looks like a file in which version 0.4.0 saved the design that sends an idempotency key to a
+ * provider and reconciles. That version wrote `design: at-least-once` and an `inbox.window` for the stored call
+ * results. Plain at-least-once has no window, and a file that spells it `none` is newer than 0.4.0.
  */
 export function isSavedProviderKey(context: DesignContext): boolean {
   const design = context.profile.inputs.get('design');
@@ -14,38 +15,47 @@ export function isSavedProviderKey(context: DesignContext): boolean {
     design?.written === 'at-least-once' &&
     design.origin.kind === 'file' &&
     isStated(context.profile, 'inbox.window') &&
-    // It reconciled only if it knew the retention of the keys.
+    // 0.4.0 chose that design only if it knew how long the provider retains its keys.
     context.profile.inputs.has('effect.idempotencyKeyWindow') &&
     isCandidate(context, designs.reconcileProviderKey)
   );
 }
 
-/** The name under which a stated design is saved, so that no new file is taken for one of those. */
+/**
+ * The name under which a stated design is saved. `at-least-once` becomes `none` unless it came from a file, so that
+ * `isSavedProviderKey` does not mistake a new file for one from 0.4.0.
+ */
 export const spellDesign = ({ value, written, origin }: ResolvedInput): string =>
   value === 'at-least-once' && origin.kind !== 'file' ? 'none' : written;
 
-/** The designs of a name that have no part beyond those that the name promises or the profile states. */
+/**
+ * The designs that a stated design name can mean. They have only the parts, such as a dedup table, that the name
+ * implies or the profile states.
+ */
 export function listStatedDesigns(context: DesignContext, name: string, recommended: Design): readonly Design[] {
   const { profile } = context;
   if (isSavedProviderKey(context)) return listDesignsNamed('provider-key');
   const all = listDesignsNamed(name);
-  // The database decides whether it or the handler stores the offsets. No hazard turns one into the other.
+  // Either the sink stores the offsets itself or the handler does. That depends on the database, so only one of the two
+  // variants is returned, even if it turns out to be unsafe.
   const isSink =
     recommended === designs.sinkPosition ||
     (isCandidate(context, designs.sinkPosition) && supportsDesign(context, 'effect', 'keyed-inbox') === false);
   const named = all.includes(designs.sinkPosition)
     ? all.filter((design) => (design === designs.sinkPosition) === isSink)
     : all;
-  // For an insert, this name stands for its unique key, even if the rows are deleted too early.
+  // If the effect is an insert, `name` means the unique key of the inserted row, even if rows are deleted too early.
   if (named.includes(designs.uniqueRow) && isCandidate(context, designs.uniqueRow)) return [designs.uniqueRow];
-  // Reconciliation has no name of its own, and is recommended only where nothing can remove a duplicate.
+  // Reconciliation is also stated as `at-least-once`. It applies only if it is recommended, which happens where no
+  // design can remove a duplicate.
   if (name === 'at-least-once') return [named.includes(recommended) ? recommended : designs.atLeastOnce];
   if (name === 'broker-transactions') {
     const hasStore =
       isExplicit(profile, 'inbox.shortWindow.length') && isCandidate(context, designs.brokerTransactionsNarrow);
     return [hasStore ? designs.brokerTransactionsNarrow : designs.brokerTransactions];
   }
-  // Offsets alone would hide what is wrong with the dedup table that the user has.
+  // A stated window means that the user has a dedup table. Exclude the design without that table, because selecting it
+  // would hide the table's problems.
   if (
     name !== 'stored-offsets-only' &&
     isExplicit(profile, 'inbox.shortWindow.length') &&

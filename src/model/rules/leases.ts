@@ -8,7 +8,7 @@ import { findNativeSetting, markAssumed, nameSetting } from '../inputs/setting-n
 import { reportCheck } from './report-check.ts';
 import { includeIfKnown, type Rule } from './rule.ts';
 
-/** This close to a multiple of the timeout, the number of deliveries varies by one. */
+/** A processing time within this fraction of a multiple of the visibility timeout can vary the deliveries by one. */
 const nearWhole = 0.05;
 
 const hasCurve = (profile: Profile): boolean => profile.inputs.has('source.backoff');

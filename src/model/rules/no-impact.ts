@@ -2,7 +2,10 @@ import type { RuleId } from '../../generated/ids.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
 import type { RiskId } from './risks.ts';
 
-/** These have a risk, but can also stop or overload the service, which no impact excuses. */
+/**
+ * Rules that declare a `risk` (a way to lose or repeat messages), but whose problem can also stop or overload the
+ * service. They keep their level even with an impact of `none`.
+ */
 const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
   'claim.shorter-than-work',
   'consumer.poison-batch-repeats',
@@ -13,7 +16,10 @@ const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
   'progress.unbounded-retries',
 ]);
 
-/** These have no risk, because the gate compares their windows and delays instead. They too only repeat or lose messages. */
+/**
+ * Rules that declare no `risk`, although their only consequence is repeated or lost messages. They need none, because
+ * the comparison with a baseline examines windows and delays directly.
+ */
 const repeatsOrLoses: ReadonlySet<RuleId> = new Set<RuleId>([
   'broker.exactly-once-short-deadline',
   'consumer.errors-repeat-work',

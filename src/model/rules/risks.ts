@@ -3,15 +3,15 @@ import type { FigureId } from '../../generated/ids.ts';
 /** How a design or a setting loses messages or applies them twice, however long the window is. */
 export interface RiskDeclaration {
   readonly id: string;
-  /** A clause. */
+  /** The risk as a lowercase clause, for use in a sentence. */
   readonly text: string;
-  /** The metric with those messages: per day, or per incident. */
+  /** The metric that counts the lost or repeated messages, per day or per incident. */
   readonly count?: FigureId;
-  /** It takes a rare incident, such as a long outage, so the guarantee holds for all other messages. */
+  /** The risk arises only in a rare incident, such as a long outage, so the design's guarantee otherwise holds. */
   readonly isIncident?: true;
-  /** The risks that include it, so that a change from one of them to this one is an improvement. */
+  /** The ids of broader risks that include this one. A change from a broader risk to this one is an improvement. */
   readonly partOf?: readonly string[];
-  /** Its sentence under "Safe if", while the finding is only a note. */
+  /** The condition that the summary lists under "Safe if" when the rule with this risk reports only a note. */
   readonly limit?: string;
 }
 

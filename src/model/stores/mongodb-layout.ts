@@ -21,13 +21,16 @@ const framingBytes = 4;
 
 const fixedBytes = { uuid: 16, bigint: 8, timestamp: 8, int: 4, smallint: 4, boolean: 1, text: 0, bytes: 0, jsonb: 0 };
 
-/** Text and binary content is taken to be incompressible. */
+/** The compressed bytes of a value. Text and binary content is assumed to be incompressible. */
 function sizeValue(column: LayoutColumn): number {
   if (isVariable(column)) return contentLength(column);
   return column.values === 'random' || column.type === 'uuid' ? fixedBytes[column.type] : repeatedBytes;
 }
 
-/** _id is a string, so a UUID takes 36 characters. An ascending UUID still ends with random ones. */
+/**
+ * The compressed bytes of one key column within `_id`. `_id` is a string, so a UUID takes 36 characters. Of an
+ * ascending UUID, only the leading characters compress, because the rest is random.
+ */
 function sizeKeyPart(column: LayoutColumn, isTimeOrdered: boolean): number {
   const characters = countCharacters([column]);
   if (column.values === 'random') return characters;

@@ -11,7 +11,10 @@ export function findKeyHolder(profile: Profile): SystemTerms | undefined {
   return words && requires && { id: words[0], requires, facts };
 }
 
-/** Whether the product that holds the keys has its own version of a condition of its engine. */
+/**
+ * Whether the product that holds the keys replaces a requirement of the engine that it is based on. For example,
+ * MemoryDB has durable writes, which replace the Redis requirement `append-only-file`.
+ */
 export const isReplaced = (profile: Profile, id: string): boolean =>
   findKeyHolder(profile)?.requires?.some(({ replaces }) => replaces?.includes(id)) === true;
 

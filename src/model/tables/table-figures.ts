@@ -16,6 +16,8 @@ const expiredRows =
 
 const heldRows = '(table.peakRows + either(table.backlogRows, 0 * oneRow))';
 
+// `busiestDays` is the most traffic that can arrive in `table.heldDays`, in days of mean traffic. It adds whole weeks
+// at the mean rate, the remaining whole days at the weekday rate, and the last partial day at the peak rate.
 const weekday = 'shortest(workload.peakFactor, weekdayFactor)';
 const [days, daysOfWeeks] = ['floor(table.heldDays)', '7 * floor(table.heldDays / 7)'];
 const lastDay = `atMost((table.heldDays - ${days}) * workload.peakFactor, weekdayFactor)`;
@@ -205,7 +207,10 @@ export const columnSizeFigures: Declarations = {
   },
 };
 
-/** Replaces the estimate of the row size with the measurement of the running table, and keeps it as the lean size. */
+/**
+ * Replaces the estimated row size with the size measured in the running table. The estimate remains available as the
+ * "lean" size: that of a table with only the declared columns and indexes, and no unusual bloat.
+ */
 export const declareMeasuredSize = (estimate: FigureDeclaration): Declarations => ({
   'table.leanBytesPerRow': { ...estimate, label: 'bytes per row of a lean table' },
   'table.bytesPerRow': {

@@ -34,14 +34,20 @@ function describeSum(delays: readonly Requirement[]): string {
   );
 }
 
-/** A design with reconciliation expects late duplicates, so no limit on them is what makes it safe. */
+/**
+ * The "Safe if" condition of a design with reconciliation: look up an old call at the provider before repeating it.
+ * Such a design expects late duplicates, so this condition replaces the limit on their delay.
+ */
 function describeLookup(plan: Plan, design: Design): Text | undefined {
   if (design.guarantee?.(plan.profile) !== 'reconciled' || !reliesOnWindow(design, 'keys.window')) return undefined;
   const call = plan.figures.has('keys.window') ? 'older than {keys.window}' : 'whose key may have expired';
   return templateText(`You reconcile: before you repeat a call ${call}, you look it up at the provider`, plan);
 }
 
-/** Limits such as 7 d and 6.99 d are given as one, the shorter, unless a known delay lies between them. */
+/**
+ * Merges limits within 5% of each other, such as 7 d and 6.99 d, into the shorter one. A limit is not lowered below a
+ * delay that is known to occur.
+ */
 function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Requirement[]): number {
   const least = Math.max(0.95 * limit, ...horizons.map(({ seconds }) => seconds));
   const others = delays.filter((each) => !isOutage(each)).map(({ seconds = 0 }) => seconds);
@@ -52,11 +58,14 @@ interface DelayLimit {
   readonly text: Text;
   /** The ids of the requirements whose own sentence the text contains, so that no report repeats them. */
   readonly quoted: readonly string[];
-  /** Whether it says that a resend keeps its id. */
+  /** Whether the text already says that a resend keeps its event id. */
   readonly saysId?: boolean;
 }
 
-/** Where a limit on resends comes from, if the user or a preset has stated their delay. */
+/**
+ * A clause that explains the limit on resends as the stated resend delay plus a margin. Empty if that delay is not set,
+ * or is not below the limit.
+ */
 function explainMargin({ profile }: Plan, seconds: number): string {
   const input = 'producer.upstreamHorizon';
   const delay = quantity(profile, input) ?? Infinity;
@@ -104,13 +113,13 @@ export function describeDelays(
         ? each.seconds === seconds
         : (each.seconds ?? 0) >= seconds,
   );
-  // A log has no dead-letter queue of its own.
+  // Name a delay that has a flag. Avoid the redrive delay on a log, which has no dead-letter queue of its own.
   const flagged = covered.filter((each) => each.inputs.some((input) => hasFlag(plan, input)));
   const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || isQueue(plan.profile)) ?? flagged[0] ?? lead;
   const shared = usesDedupTable
     ? describeSum(covered)
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
-  // A sentence about every duplicate would contradict a delay that is known to be longer.
+  // `shared` limits all the covered delays at once. Do not use it if it would contradict a known, longer delay.
   const isTimedOut = missesOnlyTimeouts((id) => plan.figures.get<string>(id)?.value, seconds);
   const isGeneral =
     covered.length > 1 && (usesDedupTable || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
@@ -130,7 +139,8 @@ export function describeDelays(
     named.id === 'delay.upstream';
   const opening =
     lookup ?? withFlags(plan, isGuess ? `${words}, which is a guess` : words, isAsked && saysId ? [] : named.inputs);
-  // A limit on every duplicate covers longer outages too. One on resends alone covers none.
+  // Add the tightest limit that the first sentence leaves out. A limit on every duplicate implies the limits on longer
+  // outages, but the limit for a dedup table concerns only resends and implies none.
   const [tighter] = delays
     .filter(
       (each) => !covered.includes(each) && (usesDedupTable || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)),

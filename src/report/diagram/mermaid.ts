@@ -7,7 +7,8 @@ export function renderMermaid(stages: readonly Stage[]): string {
     const label = quote([bold(title), ...details.map(escapeLabel)]);
     return id === 'store' ? `${id}[(${label})]` : `${id}[${label}]`;
   });
-  // Hops are nodes under the path. As edge labels they double the width, and the chart is scaled down to fit.
+  // A hop describes the duplicates between two stages. It is drawn as a node under the path, because edge labels would
+  // double the width of the chart, which is then scaled down to fit.
   const hops = stages.flatMap(({ id, hop }, index) => {
     const next = stages[index + 1];
     return hop === undefined || next === undefined ? [] : [`${id}Hop(${labelHop(hop)}):::hop -.- ${next.id}`];

@@ -32,6 +32,10 @@ export class DrillSpace {
     return useConnections(servers, (connections) => new DrillSpace(servers, connections).#run(work), signal);
   }
 
+  /**
+   * Creates `count` lanes and registers them in the ledger, the tables that record what happens to each message. A lane
+   * is a queue or topic with its own messages, and gives one sample of an injected fault.
+   */
   async createLanes(count: number, messagesPerLane: number, settings: QueueSettings): Promise<Lanes> {
     const first = this.#queues.length;
     const queues = Array.from({ length: count }, (_, index) => `${this.name}_${first + index}`);

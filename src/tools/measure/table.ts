@@ -94,7 +94,7 @@ export function prepareTable(profile: Profile, selected: TableSpec, kind: StoreK
   return { profile, spec, store, shape, isPartition, notes };
 }
 
-/** In another store than that of the profile, an inbox gets a cleanup method that this store has. */
+/** When the measured store is not the one in the profile, gives the inbox a cleanup method that this store supports. */
 function adaptToStore(profile: Profile, spec: TableSpec, store: Store): TableSpec {
   if (spec.role !== 'keys' || store === storeOf(profile)) return spec;
   if (store.ttl !== undefined) return expiringTable;
@@ -120,7 +120,7 @@ function shapeLayout(layout: Layout, kind: StoreKind, typeOf: (column: LayoutCol
     nulls: column.nulls,
     values: chooseValues(layout, column),
   });
-  // Only the models of SQL stores have a cleanup index, and they add none to the user's own table.
+  // Match the size estimate, which includes a cleanup index only in a SQL store, and never for the user's own table.
   const cleanup = kind === 'redis' ? undefined : findCleanupIndex(layout);
   const secondary = listSecondaryIndexes(layout);
   const indexes = layout.indexes
@@ -148,7 +148,11 @@ function shapeLayout(layout: Layout, kind: StoreKind, typeOf: (column: LayoutCol
   };
 }
 
-/** One column of a composite key tells messages apart. The first of the others names the stream. */
+/**
+ * Chooses how the test values of a column are generated. One column of the key identifies the message. In a composite
+ * key that the planner lays out, the first non-timestamp column identifies the `stream` (one of several interleaved key
+ * sequences), and the remaining columns are constant.
+ */
 function chooseValues(layout: Layout, column: LayoutColumn): MeasuredColumn['values'] {
   if (column.use === 'partition' || column.use === 'handler') return column.use;
   const key = listKeyColumns(layout);

@@ -21,9 +21,14 @@ function listMentioned(root: Node): readonly string[] {
 const listIdleQueues = (all: readonly Alternative[]): readonly Alternative[] =>
   all.filter(({ isConsumed, heads: [head] }) => !isConsumed && head?.kind === sqsQueueKind && head.block !== undefined);
 
+/**
+ * The Lambda event source mappings whose SQS queue cannot be determined from the Terraform files. Their settings are
+ * treated as unread for the queues that have no known consumer.
+ */
 export class UnlinkedConsumers {
-  /** By the id of each resource that the unknown expression uses. */
+  /** The mappings, by the id of each resource that a mapping's unresolved queue expression refers to. */
   readonly #byMention = new Map<string, UnreadSetting>();
+  /** A fingerprint of the settings of all these mappings. Empty if there are no such mappings. */
   readonly #traces: readonly UnreadTrace[];
 
   constructor(parts: Parts, links: Links) {
@@ -43,19 +48,22 @@ export class UnlinkedConsumers {
       if (line.node.kind === 'unresolved') for (const id of listMentioned(address)) this.#byMention.set(id, entry);
       return [entry];
     });
-    // One trace stands for all, so that the work for each queue does not grow with their number.
+    // One fingerprint covers all mappings, so that the work per queue does not grow with the number of mappings.
     const nodes = entries.flatMap(({ node }) => node ?? []);
     this.#traces = entries.slice(0, 1).map((first) => toTrace({ ...first, node: listOf(nodes, first.place) }));
   }
 
-  /** Those that get a warning, because their expression uses the queue. */
+  /** The mappings to warn about: those whose queue expression refers to a queue in `all` that has no known consumer. */
   report(all: readonly Alternative[]): readonly UnreadSetting[] {
     return listIdleQueues(all).flatMap(
       ({ heads }) => heads[0]?.ids.flatMap((id) => this.#byMention.get(id) ?? []) ?? [],
     );
   }
 
-  /** The gate has to notice an edit to any of them. */
+  /**
+   * The fingerprint of the mappings, if `all` has a queue without a known consumer. Any mapping may read that queue, so
+   * a comparison with a baseline must notice an edit to any mapping.
+   */
   trace(all: readonly Alternative[]): readonly UnreadTrace[] {
     return listIdleQueues(all).length > 0 ? this.#traces : [];
   }

@@ -37,17 +37,22 @@ import { type Configuration, rejectConflicts, requestSettings } from '../../prof
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
-/** What all subjects of one run share. */
+/**
+ * The options and state that all subjects of one `check` run share. A subject is a profile, or a service that is
+ * described only by its configuration files.
+ */
 export interface Checker {
   readonly io: Io;
   readonly sources: ProfileSources;
+  /** Parses and caches the budgets that profiles declare. */
   readonly book: BudgetParser;
   readonly budgets: readonly Budget[];
   readonly flags: readonly FlagValue[];
-  /** How native settings were read; most profiles repeat the same lines. */
+  /** Notes on how broker and client settings were interpreted. A set, because most profiles repeat the same notes. */
   readonly notes: Set<string>;
   readonly baseline: BaselineSource;
   readonly configuration: Configuration;
+  /** Options for building each subject's row of the report, including which findings fail the run. */
   readonly row: FleetRowOptions;
 }
 
@@ -56,7 +61,10 @@ export interface SubjectResult {
   readonly row: FleetRow;
   readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
-  /** What the configuration files of each side showed, if it has any. A new profile is its own baseline. */
+  /**
+   * The hashes and unread settings of the configuration files, in the baseline and in the current version. Absent
+   * without such files. A new profile is its own baseline.
+   */
   readonly evidence?: readonly [base: Evidence, head: Evidence] | undefined;
 }
 
@@ -82,7 +90,10 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
   }
 }
 
-/** A pull request can point `extends` or `prices` at any file of the runner, and an error would quote that file. */
+/**
+ * Turns an input error into a row of the report, without quoting any file outside the repository. A pull request can
+ * point `extends` or `prices` at any file on the CI runner, and the error would otherwise reveal its content.
+ */
 function reportError(error: unknown, { name, member }: Subject, { cwd }: Io): FleetRow {
   if (!(error instanceof InputError)) throw error;
   const root = findRepository(member?.name ?? name, cwd);
@@ -93,7 +104,10 @@ function reportError(error: unknown, { name, member }: Subject, { cwd }: Io): Fl
   return buildErrorRow(name, outside === undefined ? error.faults : [{ place: outside, message }]);
 }
 
-/** Neither plan outlives the call. */
+/**
+ * Checks one queue or consumer against its budgets and its baseline. The result retains neither the current plan nor
+ * the baseline plan.
+ */
 async function checkVariant(
   subject: Subject,
   text: ProfileText | undefined,
@@ -113,7 +127,7 @@ async function checkVariant(
       how(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
     const budgets = checker.book.parseProfile(planned.profile, text);
     const first = judge(budgets);
-    // Only a broken budget is worth the search for its line and its fix.
+    // Finding the source line and the fix of a budget is extra work, so it is done only if a budget is exceeded.
     const judged =
       first.gate.worst === undefined
         ? first
@@ -173,6 +187,7 @@ async function planSubject(
   return plan(profile, { comparison: false });
 }
 
+/** Finds the baseline version of a subject, or the reason why there is none. */
 async function findCounterpart(
   { name, member, variant }: Subject,
   planned: Plan,
@@ -182,7 +197,7 @@ async function findCounterpart(
   if (member !== undefined || earlier?.variant === undefined) {
     return renewCounterpart(await checker.baseline.find(member?.name ?? name, variant), planned.profile);
   }
-  // Without a profile the flags take its place, so both sides need all of them.
+  // A service without a profile takes its inputs from the flags, so its baseline is planned with the same flags.
   try {
     return { kind: 'plan', ...snapshotPlan(name, await planSubject(earlier, undefined, checker)) };
   } catch (error) {

@@ -15,13 +15,17 @@ export interface Staging {
   readonly session: Session;
   readonly workspace: Workspace;
   readonly columns: Columns;
+  /** One in this many keys is kept, with all its events. */
   readonly sample: number;
   readonly zone?: string | undefined;
   readonly signal: AbortSignal;
   readonly onProgress: (fraction: number) => void;
 }
 
-/** A group's records in a narrow Parquet file, so that the log is parsed only once. */
+/**
+ * The records of a group of log files, copied to a Parquet file with only the needed columns, so that the log is parsed
+ * only once.
+ */
 export interface StagedGroup extends EventRelation {
   /** Has the columns of `relation` with keys hashed, and `b` (key bytes). `k` and `b` are NULL outside the sample. */
   readonly path: string;

@@ -1,12 +1,18 @@
 import { entriesOf, type Node, textOf, unresolved } from '../tree.ts';
 
-/** In values and characters. References can double the size at every step. */
+/**
+ * The size limit of a resolved value, counted as nodes plus characters of text. A limit is needed because each level of
+ * references can double the size.
+ */
 const largest = 1_000_000;
 
-/** Shared, because many module calls can receive the same large map. */
+/**
+ * The measured size of each node. All caches share it, because many Terraform module calls can receive the same large
+ * map.
+ */
 const sizes = new WeakMap<Node, number>();
 
-/** Resolves each node once, and detects circular references. */
+/** Caches the resolved value of each node of a Terraform configuration, and detects circular references. */
 export class ResolutionCache {
   readonly #results = new WeakMap<Node, Node>();
 

@@ -48,7 +48,10 @@ export const listFiles = ({ table, copies = [] }: TableReading): string =>
 
 const findModule = (file: string): string | undefined => /^(.+)\/src\//.exec(file)?.[1];
 
-/** In a repository of several services, a table does not belong to one that is configured in another module. */
+/**
+ * Whether `file` is in another module (the directory above `src/`) than all of the variant's settings. In a repository
+ * of several services, a table defined in that file belongs to another service.
+ */
 function isOtherModule({ layer }: SettingsVariant, file: string): boolean {
   const own = findModule(file);
   const modules = [...layer.values()].flatMap(({ path, origin }) =>
@@ -57,7 +60,7 @@ function isOtherModule({ layer }: SettingsVariant, file: string): boolean {
   return own !== undefined && modules.length > 0 && !modules.includes(own);
 }
 
-/** What one definition of a table adds to a reading. */
+/** The profile inputs (`layer`), findings and displayed values that one definition of a table contributes. */
 interface TablePart extends Pick<SettingsReading, 'layer' | 'findings' | 'values'> {
   readonly setting: string;
   readonly place: Place;
@@ -106,7 +109,12 @@ const extend = <Base extends Pick<SettingsVariant, 'layer' | 'findings'>>(
   findings: [...base.findings, ...findings],
 });
 
-/** Adds the inputs and findings of a table to what configuration files say. */
+/**
+ * Adds the inputs and findings of a table to `reading`, the result of reading configuration files. Each variant (a
+ * queue with its clients) gets the definition from its own module. If the table is defined only in other modules, the
+ * variant gets it only if the user passed `--table` (`isRequested`) or the files name at most one queue, client or
+ * environment.
+ */
 export function addTable(
   reading: SettingsReading,
   role: TableSection,
