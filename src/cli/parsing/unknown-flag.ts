@@ -34,7 +34,7 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
     return { place: flag, message: 'takes no value', example: flag };
   const suggestions = suggestFlags(typed, value, command.flags);
   if (suggestions.length > 0) return { ...fault, suggestion: suggestions.join(' or ') };
-  if (isServiceFlag(typed)) {
+  if (isInputShortName(typed)) {
     const saving = name === 'init' ? ' --output service.yaml' : '';
     return { ...fault, suggestion: `dedup-planner plan --${typed} ${printValue(value)}${saving}` };
   }
@@ -46,7 +46,7 @@ export function describeUnknownFlag(name: string, flag: string, value: string | 
  * Whether the flag is the short name of a profile input, such as `--throughput`. Such a flag is not a typo but belongs
  * to another command, so suggesting a similarly spelled flag would mislead.
  */
-const isServiceFlag = (name: string): boolean => findShortName(name) !== undefined;
+const isInputShortName = (name: string): boolean => findShortName(name) !== undefined;
 
 const printValue = (value: string | undefined): string => (value === undefined ? '…' : quoteForShell(value));
 
@@ -56,7 +56,7 @@ const spell = (name: string): string => `--${name}`;
 function suggestFlags(typed: string, value: string | undefined, flags: Flags): readonly string[] {
   const names = Object.keys(flags);
   if (typed.length === 1) return [...names, 'version'].filter((name) => name.startsWith(typed)).map(spell);
-  if (isServiceFlag(typed) && 'set' in flags) return [`--set ${typed}=${printValue(value)}`];
+  if (isInputShortName(typed) && 'set' in flags) return [`--set ${typed}=${printValue(value)}`];
   const path = migratePath(typed);
   const { exact, partial } = inputAt(path) === undefined ? findInputsNamed(typed) : { exact: [path], partial: [] };
   const fitsValue = (each: string): boolean => value === undefined || acceptsValue(each, scalar(value));
@@ -71,7 +71,7 @@ function suggestFlags(typed: string, value: string | undefined, flags: Flags): r
     names.filter((name) => otherNames[name]?.includes(typed)).map(spell),
     typed === 'retention' ? suggestPaths(typed).flatMap((each) => findFlag([each])) : findFlag(exact),
     exact.length > 0 ? [...relatedFlag, ...writeSetting(exact.find(fitsValue) ?? exact[0])] : [],
-    similar === undefined || (isServiceFlag(typed) && !similar.startsWith(typed)) ? [] : [spell(similar)],
+    similar === undefined || (isInputShortName(typed) && !similar.startsWith(typed)) ? [] : [spell(similar)],
     // `--html` and `--kafka` are values that lack their flag.
     names.filter((name) => listValues(flags[name]).includes(typed)).map((name) => `--${name} ${typed}`),
     relatedFlag,

@@ -32,10 +32,10 @@ export function compose(
     ),
     tables: [design, ...beside, ...first].flatMap(({ tables }) => tables),
     otherState: [design, ...mechanisms].flatMap(({ otherState = [] }) => otherState),
-    where: worded([design, ...mechanisms].map(({ where }) => where)),
-    window: worded([design, ...mechanisms].map(({ window }) => window)),
+    where: joinDescriptions([design, ...mechanisms].map(({ where }) => where)),
+    window: joinDescriptions([design, ...mechanisms].map(({ window }) => window)),
     missedResends: 'none',
-    uncovered: worded([leaves ?? 'none', design.uncovered]),
+    uncovered: joinDescriptions([leaves ?? 'none', design.uncovered]),
     conditions: (context) => mergeConditions([design, ...mechanisms], context),
     crossings: (context) => [design, ...mechanisms].flatMap(({ crossings }) => crossings?.(context) ?? []),
     drawback: (context) => {
@@ -69,7 +69,8 @@ function mergeConditions(parts: readonly Pick<Design, 'conditions'>[], context: 
   return merged;
 }
 
-const worded = (words: readonly string[]): string => [...new Set(words.filter((text) => text !== 'none'))].join('; ');
+const joinDescriptions = (words: readonly string[]): string =>
+  [...new Set(words.filter((text) => text !== 'none'))].join('; ');
 
 const countMissedResends = (design: Design, { value }: DesignContext): number =>
   value(designFigure(design, 'hop1Left')) ?? 0;

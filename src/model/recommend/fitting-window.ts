@@ -28,24 +28,24 @@ const failureWeight = 100;
  * Chooses the batch size and shard count, and shortens the dedup table's default window if that relieves the capacity
  * checks of the user's server. The user did not ask for the longer default, so it must not cause a warning or failure.
  */
-export function fitToServer(open: DesignContext, design: Design, choose = chooseDesigns): Scale | undefined {
-  let best = chooseScale(open, design, choose);
-  const windows = listShorterWindows(open);
+export function fitToServer(initial: DesignContext, design: Design, choose = chooseDesigns): Scale | undefined {
+  let best = chooseScale(initial, design, choose);
+  const windows = listShorterWindows(initial);
   if (windows.length === 0) return best;
-  const rate = (scale: Scale | undefined): number => {
-    const context = scale === undefined ? open : contextOf(withValues(open.profile, scale.values, 'default'));
+  const computePenalty = (scale: Scale | undefined): number => {
+    const context = scale === undefined ? initial : contextOf(withValues(initial.profile, scale.values, 'default'));
     return listChecks(context.profile, choose(context).selected)
       .filter((check) => isExceeded(context, check))
       .reduce((sum, check) => sum + (makesInfeasible(context, check) ? failureWeight : 1), 0);
   };
-  let least = rate(best);
+  let least = computePenalty(best);
   for (const seconds of windows) {
     if (least === 0) break;
     const window = { [dedupTableWindowPath]: seconds };
-    const context = contextOf(withValues(open.profile, window, 'default'));
+    const context = contextOf(withValues(initial.profile, window, 'default'));
     const { values, reasons = {} } = chooseScale(context, choose(context).selected, choose) ?? {};
     const scale = { values: { ...values, ...window }, reasons };
-    const penalty = rate(scale);
+    const penalty = computePenalty(scale);
     if (penalty < least) [best, least] = [scale, penalty];
   }
   return best;

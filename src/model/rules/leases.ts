@@ -11,7 +11,7 @@ import { includeIfKnown, type Rule } from './rule.ts';
 /** A processing time within this fraction of a multiple of the visibility timeout can vary the deliveries by one. */
 const nearWhole = 0.05;
 
-const hasCurve = (profile: Profile): boolean => profile.inputs.has('source.backoff');
+const hasBackoffSchedule = (profile: Profile): boolean => profile.inputs.has('source.backoff');
 
 export const leaseRules: readonly Rule[] = [
   {
@@ -61,11 +61,16 @@ export const leaseRules: readonly Rule[] = [
     check: ({ profile, value }) => {
       const work = quantity(profile, 'consumer.slowTime') ?? quantity(profile, 'consumer.workTime');
       const overlap = value('lease.overlap');
-      if (work === undefined || overlap === undefined || hasCurve(profile) || value('lease.copies') === undefined)
+      if (
+        work === undefined ||
+        overlap === undefined ||
+        hasBackoffSchedule(profile) ||
+        value('lease.copies') === undefined
+      )
         return undefined;
       const leases = overlap > 0 ? work / (work - overlap) : 0;
-      const beside = Math.abs(leases - Math.round(leases));
-      return overlap > 0 && beside > 0 && beside < nearWhole * leases
+      const distanceFromWhole = Math.abs(leases - Math.round(leases));
+      return overlap > 0 && distanceFromWhole > 0 && distanceFromWhole < nearWhole * leases
         ? {
             message: `Processing takes about ${Math.round(leases)} times the visibility timeout, so a small change adds or removes one of the {lease.copies} deliveries.`,
             figures: ['lease.copies'],

@@ -4,13 +4,14 @@ import { listSubjects } from '../diagram/subjects.ts';
 import { type Html, html, markIfAdvised, textHtml } from './markup.ts';
 
 /** The message flow diagrams. They are HTML rather than SVG so that text wraps and the boxes stack on narrow screens. */
-export function renderFlows(stated: Plan): Html {
-  const isCaptioned = (stated.review ?? stated.corrected) !== undefined || stated.recommendation.feasible === false;
-  return html`${listSubjects(stated).map(
+export function renderFlows(statedPlan: Plan): Html {
+  const isCaptioned =
+    (statedPlan.review ?? statedPlan.corrected) !== undefined || statedPlan.recommendation.feasible === false;
+  return html`${listSubjects(statedPlan).map(
     ({ title, verdict, plan }) =>
       html`<figure>
         <figcaption class="${isCaptioned ? '' : 'unseen'}">${title}</figcaption>
-        ${markIfAdvised(plan, stated, html`<div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>`)}
+        ${markIfAdvised(plan, statedPlan, html`<div class="flow">${traceFlow(plan, verdict).map((stage) => renderStage(plan, stage))}</div>`)}
       </figure>`,
   )}`;
 }
