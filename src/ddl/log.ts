@@ -5,24 +5,39 @@ import { describeHighWatermark, describeMarkers, describeTopicId, findSubstitute
 import type { SqlTable } from './schedule.ts';
 import { printType } from './table.ts';
 
-/** How a log names its partitions and the positions in them. */
+/** What the generated code for stored offsets needs to know about a log, such as Kafka or Kinesis. */
 export interface Log {
-  /** The offsets table, and its column for a partition. */
+  /** The table of stored offsets. */
   readonly offsets: SqlTable;
+  /** The name of the column of that table that identifies a partition. */
   readonly partition: string;
-  /** Positions are integers, which can be compared with the range that the broker retains. */
+  /** Offsets are integers, which can be compared with the range that the broker retains. */
   readonly isNumeric: boolean;
-  /** The client can ask the broker for the log id. Otherwise, the id is a setting of the consumer. */
+  /**
+   * Whether the client can ask the broker for `log_id`, which changes when the log is recreated. Otherwise, the id is a
+   * setting of the consumer.
+   */
   readonly hasBrokerId: boolean;
+  /**
+   * Sentences that the generated script inserts into its instructions.
+   * - `identity`: what to pass as `log_id`.
+   * - `start`: the first offset to store for a partition that the group has never consumed.
+   * - `adopt`: the first offset to store when a running service switches to stored offsets.
+   * - `commit`: why the consumer must still commit the broker's own offsets or checkpoints.
+   * - `resume`: where to seek when a partition is assigned.
+   * - `end`: how to find the end of a partition, when reporting up to which time it has been consumed.
+   * - `retired`: what to do with the rows of a group or partition that is no longer read.
+   */
   readonly notes: Readonly<Record<'identity' | 'start' | 'adopt' | 'commit' | 'resume' | 'end' | 'retired', string>>;
-  /** How the stored offset passes transaction markers, if the log has them. */
+  /** How to advance the stored offset past Kafka's transaction markers. Empty for other logs. */
   readonly markerNotes: readonly string[];
-  /** What stands for the consumer's position while the client has none. */
+  /** Which offset to use as the consumer's fetch position when the Kafka client cannot report one. */
   readonly positionNotes: readonly string[];
   /** How to seek and to stop on an offset out of range, if the client has no callback or error for that. */
   readonly assignmentNotes: readonly string[];
 }
 
+/** The notes for any log with integer offsets. Kafka overrides some of them. */
 const numbered: Log['notes'] = {
   identity: 'log_id must change when the log is recreated or replaced. Use its address and creation time.',
   start: "Such a partition has no checkpoint. Use the partition's first offset minus 1.",
@@ -81,7 +96,7 @@ export function describeLog(offsets: SqlTable): Log {
   };
 }
 
-/** The types of the columns that identify a partition, its log and a position. */
+/** The types of the columns that identify a partition, its log and an offset. */
 export function listLogTypes(
   sql: Dialect,
   { offsets: { layout } }: Log,
@@ -96,7 +111,7 @@ export function listLogTypes(
   return { partition: listTypes(layout.primaryKey), logId, offset };
 }
 
-/** Compares the stored position with a parameter. */
+/** Compares the stored offset with a parameter. */
 export const compareOffset = ({ isNumeric }: Log, operator: '<' | '>=', parameter = ':offset'): string =>
   ['applied_offset', parameter]
     .map((value) => (isNumeric ? value : `lpad(${value}, ${sequenceDigits}, '0')`))

@@ -9,6 +9,8 @@ import { createIndexes, createTable, describeSizing, listNames, printColumn } fr
 
 /** The producer's outbox table, its relay and its cleanup. */
 export function buildOutbox(sql: Dialect, plan: Plan, outbox: SqlTable): readonly DdlPart[] {
+  // A polling relay marks a row as published with an 'update' or a 'delete'. The mark is undefined for a CDC connector
+  // such as Debezium, which needs no relay statements.
   const mark = markedBy(plan.profile);
   return [
     buildTable(sql, outbox),
@@ -60,7 +62,10 @@ function upgradeTable(sql: Dialect, outbox: SqlTable): readonly string[] {
   ]);
 }
 
-/** An upgrade replaces only the indexes of the relay. */
+/**
+ * Leaves out the indexes that the profile adds, because an upgrade replaces only the relay's indexes. These are on
+ * the relay's own columns, such as `published_at`, whose `use` is 'value'.
+ */
 function withoutStatedIndexes(outbox: SqlTable): SqlTable {
   const indexes = outbox.layout.indexes.filter(({ columns }) => columns.every(({ use }) => use === 'value'));
   return { ...outbox, layout: { ...outbox.layout, indexes } };

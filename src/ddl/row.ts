@@ -1,11 +1,12 @@
-// The dedup key in the row that the handler inserts: what the output for every store has in common.
+// The store-independent parts of the generated code for a design without an inbox, in which the dedup key is a unique
+// key of the row that the handler inserts.
 import { designOf, type Plan, plainTable, type Store } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeFilling, readStatedBatch } from './batch/size.ts';
 import { type KeyTable, scheduleKeys } from './schedule.ts';
 import { layOutTable } from './table.ts';
 
-/** The key of an inbox, in a table that stands for the user's own. */
+/** Lays out `your_table`, a placeholder for the user's business table, with only the key columns of an inbox. */
 export function layOutRow(plan: Plan, store: Store): KeyTable {
   const inbox = layOutTable(plan.profile, plainTable, store);
   const { primaryKey } = inbox.layout;
@@ -13,7 +14,7 @@ export function layOutRow(plan: Plan, store: Store): KeyTable {
   return scheduleKeys(plan, { ...inbox, table: 'your_table', layout });
 }
 
-/** When the key of a row is enough. */
+/** Notes on the conditions under which a unique key on the inserted row removes duplicates. */
 export function listRowConditions({ figures, selected }: Plan, { keyColumns }: KeyTable): readonly string[] {
   const window = figures.get('window.default')?.value;
   const retention = window === undefined ? 'as long as a duplicate can come' : `at least ${printQuantity(window, 's')}`;
@@ -30,7 +31,7 @@ export function listRowConditions({ figures, selected }: Plan, { keyColumns }: K
 
 /**
  * @param method how the store inserts several rows
- * @param isShort whether the script has no room for the time that a batch needs to fill
+ * @param isShort whether to omit the note on how long a batch takes to fill, to keep the script short
  */
 export function describeRowBatch(plan: Plan, method: string, isShort = false): readonly string[] {
   const size = readStatedBatch(plan);

@@ -1,4 +1,5 @@
-// What the baseline read from configuration files, and the change cannot.
+// Finds the settings that could be read from the configuration files of the baseline (`base`), but cannot be read after
+// the change (`head`). An `UnreadTrace` names a setting or file that the configuration reader could not read.
 import {
   applies,
   findConfigured,
@@ -12,16 +13,19 @@ import {
 
 /** A setting whose deployed value is no longer known. */
 export interface LostSetting {
-  /** Its input. A whole file has none. */
+  /** The path of the input that the setting sets. Absent if a whole file or queue is lost. */
   readonly path?: string;
-  /** Its name and place. */
+  /** The name and location of the setting, for a message. */
   readonly name: string;
 }
 
 const isSameTrace = (one: UnreadTrace, other: UnreadTrace): boolean =>
   one.setting === other.setting && one.input === other.input && (!one.isFile || one.file === other.file);
 
-/** A saved plan has no traces, but its list of unread settings has their names. */
+/**
+ * Whether the baseline could not read this setting either. A saved plan has no `evidence`, so only the names in its
+ * `practices.unread` can be compared.
+ */
 const wasUnread = (trace: UnreadTrace, { evidence, inputs }: Profile): boolean =>
   evidence === undefined
     ? listRecords(inputs.get('practices.unread')?.value).some(({ setting }) => setting === trace.setting)
@@ -35,7 +39,7 @@ const describeInput = ({ path, origin }: ResolvedInput): LostSetting => ({
   name: origin.kind === 'setting' ? `${origin.setting} in ${origin.file}` : path,
 });
 
-/** The values that settings gave, as opposed to what a reader inferred from the kind of a resource. */
+/** The inputs read from a setting or a table definition, as opposed to those inferred from the type of a resource. */
 const listRead = ({ inputs }: Profile): readonly ResolvedInput[] =>
   [...inputs.values()].filter(
     ({ path, origin, excerpts }) => origin.kind === 'setting' && (excerpts !== undefined || /\.table\./.test(path)),
@@ -45,13 +49,16 @@ const findFile = ({ origin }: ResolvedInput): string => (origin.kind === 'settin
 
 const isDefaulted = ({ origin }: ResolvedInput): boolean => origin.kind === 'setting' && origin.isDefault === true;
 
-/** A setting that is still there, with a value that no file resolves. It was known if it was set, or left at its default. */
+/**
+ * The settings that are still in the files, but whose value can no longer be resolved. The baseline knew a value if the
+ * setting was set there, or left at its default.
+ */
 function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
   return fresh.flatMap((trace) => {
     const { input: path, setting, file } = trace;
     if (path === undefined) return [];
     const kind = base.inputs.get(path)?.origin.kind;
-    // A value such as "no limit" sets another input than a number does.
+    // Also match by the name of the setting, because a value such as "no limit" sets a different input than a number.
     const hadSetting = [...base.inputs.values()].some(
       ({ path: other, origin }) =>
         origin.kind === 'setting' && origin.setting === setting && origin.file === file && !findConfigured(head, other),
@@ -62,8 +69,8 @@ function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrac
 }
 
 /**
- * A value that is missing may have been deleted, and is then judged by its default. It was lost instead if something
- * new is unread, or if nothing is left of its file or queue.
+ * The settings that disappeared without evidently being deleted. A deleted setting just returns to its default. One
+ * counts as lost instead if something else has become unreadable, or if nothing is left of its file or queue.
  */
 function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
   const read = listRead(base);
@@ -71,6 +78,7 @@ function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]
   const isRead = ({ path }: ResolvedInput): boolean => findConfigured(head, path) !== undefined;
   const lacksSource = base.evidence?.hasSource === true && head.evidence?.hasSource !== true;
   const isNarrowed = listRemovedPaths(base, head).length > 0;
+  // The value came from an overriding file that the profile no longer lists, so now at most an older file sets it.
   const wasOverride = (input: ResolvedInput): boolean =>
     isNarrowed &&
     (input.excerpts ?? []).some(({ file }) => isGone(file)) &&
@@ -89,9 +97,13 @@ function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]
     .map(describeInput);
 }
 
+/** Strips trailing slashes and the `#NAME` suffix, which selects one queue in the files. */
 const withoutName = (path: string): string => path.replace(/#[^/]*$/, '').replace(/\/+$/, '');
 
-/** The paths that the key `from` no longer has. None if it gained another one, as it does when a directory is renamed. */
+/**
+ * The configuration paths that the change removed from the profile's `from` list. Empty if the change also added a
+ * path, as when a directory is renamed.
+ */
 export function listRemovedPaths(base: Profile, head: Profile): readonly string[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.paths);
   const listOnly = (some: readonly string[], others: readonly string[]): readonly string[] =>
@@ -99,10 +111,13 @@ export function listRemovedPaths(base: Profile, head: Profile): readonly string[
   return listOnly(after, before).length > 0 ? [] : listOnly(before, after);
 }
 
-/** Of `envs/prod/queues.billing`, that is `queues`. */
+/** The Terraform module call that declares a queue: `queues` for `envs/prod/queues.billing`. */
 const findCallName = (queue: string): string => queue.replaceAll(/^.*\/|\..*$/g, '');
 
-/** A missing queue may have been deleted. It was lost instead if its module call or something new is unread. */
+/**
+ * The queues that disappeared without evidently being deleted: their Terraform module call was not read in full, or
+ * something else has become unreadable.
+ */
 function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.queues);
   const mayHaveMoved = before.length > after.length && fresh.some(({ input }) => input === undefined);

@@ -1,4 +1,5 @@
-// The regressions of a configuration that no finding of its plan shows. Each function returns clauses for a message.
+// Detects changes to configuration files that are worse than the baseline although they cause no finding. Each function
+// takes the baseline and then the change, and returns text for the CI message, or nothing if there is no regression.
 import { type Protection, sanitize, summarizeRule } from '../model/index.ts';
 import { constants, findConfigured, isStated, isUnknown, joinFirstWords, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
@@ -14,7 +15,7 @@ export function describeUnread(
 ): readonly string[] {
   const lost = listLostSettings(base.profile, profile).map(({ name }) => name);
   if (lost.length > 0) return [`${listSome(lost)} could be read in the baseline, but no longer can`];
-  // A window that the planner chose follows the delays that it can see.
+  // Only a stated window counts as shortened. A window that the planner chose is just derived from the known delays.
   const isShortened = keptFor < (base.keptFor ?? 0) && isStated(profile, 'inbox.window');
   return isShortened && unreadDelays.length > 0
     ? [
@@ -23,13 +24,16 @@ export function describeUnread(
     : [];
 }
 
-/** Stating a value settles its unread setting. */
+/** Advises setting the inputs of unreadable settings in the profile, because a stated value replaces the setting. */
 export function adviseStating(base: Protection, { profile }: Protection): readonly string[] {
   const keys = listLostSettings(base.profile, profile).flatMap(({ path }) => (path ? nameKey(path, profile) : []));
   return keys.length === 0 ? [] : [`If you know what is deployed, state ${listSome(keys)} in the profile instead.`];
 }
 
-/** Without a stated outage, a retention of a day is taken to outlast one. */
+/**
+ * Reports a message retention that was shortened to less than a day. If the profile states no outage duration, a day
+ * is assumed to outlast any outage.
+ */
 export function compareRetention(
   { survivedOutage: before = 0 }: Protection,
   { survivedOutage: after = Infinity }: Protection,
@@ -41,7 +45,10 @@ export function compareRetention(
 
 const deadLetterInputs = ['source.deadLetters', 'source.deadLetterRetention'];
 
-/** A plan allows for dead letters that are configured elsewhere, such as in a policy. Deleting the known ones is still a loss. */
+/**
+ * Reports a deleted dead-letter queue. No finding does, because a plan allows for one that is configured outside the
+ * files, such as in a broker policy.
+ */
 export function compareDeadLetters(base: Profile, head: Profile): readonly string[] {
   const isDeleted =
     deadLetterInputs.some((path) => Boolean(findConfigured(base, path)?.value)) &&
@@ -51,7 +58,10 @@ export function compareDeadLetters(base: Profile, head: Profile): readonly strin
     : [];
 }
 
-/** A problem of the deployed service counts although a stated value hides it, unless the baseline had it too. */
+/**
+ * Reports the first rule that would warn or fail with the values in the configuration files, had the profile not
+ * overridden them. The deployed service still has that problem. Rules that the baseline also broke are ignored.
+ */
 export const compareHidden = (base: Protection, { hiddenRules }: Protection): readonly string[] =>
   hiddenRules
     .filter((rule) => !base.rules.includes(rule) && !base.hiddenRules.includes(rule))

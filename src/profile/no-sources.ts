@@ -1,7 +1,10 @@
 import { InputError } from '../errors/input-error.ts';
 import type { ProfileSources } from './layers.ts';
 
-/** For a profile that was loaded before, as in a page or a saved plan: it extends nothing any more. */
+/**
+ * Sources that provide no presets and no files. They suffice for a profile whose `extends` is already resolved, such as
+ * the one embedded in an HTML report or in a saved plan.
+ */
 export const noSources: ProfileSources = {
   preset: () => undefined,
   presetNames: () => [],

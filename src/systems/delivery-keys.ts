@@ -1,4 +1,4 @@
-// Tells from its words whether a key that no table of settings lists can affect delivery.
+// Guesses from the words in its name whether a configuration key that the planner does not know can affect delivery.
 import type { UnreadConsequence } from '../model/index.ts';
 import type { SettingInput, SettingsKind } from './setting.ts';
 
@@ -24,7 +24,7 @@ const timeouts = matchAny(
 );
 const acknowledgement = matchAny('n?acks?|acknowledg\\w+|auto ?commit|(?:commit|failure) strategy|receive mode');
 
-/** A queue that deletes itself ends the longest outage. */
+/** Keys that delete an idle queue. They limit how long the consumers can be down without losing messages. */
 const idleExpiry = matchAny('^(?:x )?expires$|expiration policy|delete on idle|inactive threshold');
 const deadLetters = matchAny('dlq|dlt|dead letter');
 
@@ -33,7 +33,7 @@ const harmless = matchAny(
   '(?:re)?connect(?:ion)?s?|socket|handshake|request timeout|api timeout|network|metadata|heartbeat|session|client retry options|try timeout',
   '(?:poll|receive|read|write|close|shutdown|dial|idle|flush|rebalance|admin|send|query|availability) timeout|fetch|startup',
   'batch (?:timeout|delay)',
-  // Kafka clients wait this long between two requests, within the timeouts that are read.
+  // The pause between two requests of a Kafka client. It falls within timeouts that the planner already reads.
   '(?<!topic )retry backoff(?: max)? ms',
   // Deployment, security and monitoring.
   '^timeouts (?:create|read|update|delete)|^(?:lifecycle|tags|labels|annotations|template|provisioner|for each|depends on)',
@@ -44,10 +44,10 @@ const harmless = matchAny(
   '(?:name|topic|queue|exchange|routing key|prefix|suffix|url|arn|class|id)$',
 );
 
-/** The server-wide keys that reach a consumer. Servers have hundreds of internal timeouts. */
+/** The broker-wide keys that affect a consumer. Others are ignored: brokers have hundreds of internal timeouts. */
 const ofServers = matchAny('log cleanup policy|default retention time|subscription expiration time|message ttl');
 
-/** The input that makes up for an unread key, or undefined if the key does not affect delivery. */
+/** The input that an unknown key may affect, and that the user can state instead. Undefined if the key is harmless. */
 export function findAffectedInput(
   kind: SettingsKind,
   key: string,
@@ -60,6 +60,7 @@ export function findAffectedInput(
   if (harmless.test(words) || kind.harmlessKeys?.test(`${words}=${value?.toLowerCase() ?? '?'}`) === true)
     return undefined;
   if (/\backs$/.test(words) && /^(?:all|-1)$/i.test(value ?? '')) return undefined;
+  // `P10675199D...` is the largest .NET TimeSpan, with which Azure means "never".
   const isOff = /^(?:0[a-z]{0,2}|false|none|never|disabled|P10675199D.*)$/i.test(value ?? '');
   if (kind.part === 'producer' || kind.part === 'outbox') {
     if (isOff) return undefined;
@@ -83,6 +84,6 @@ export function findOnlyConsequence(key: string, value: string | undefined): Unr
   const words = splitWords(key);
   if (/\bcleanup policy$/.test(words)) return 'compaction';
   const canLose = [limits, retention, timeouts, acknowledgement, idleExpiry].some((pattern) => pattern.test(words));
-  // A structure can have a limit among its fields.
+  // The value must be a plain number or duration, because a nested object could have a limit among its fields.
   return pauses.test(words) && !canLose && /^(?:PT?)?\d[\w. ]*$/i.test(value ?? '') ? 'duplicates' : undefined;
 }

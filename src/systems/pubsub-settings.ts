@@ -81,6 +81,7 @@ export const pubsubSubscriptionKind: SettingsKind = {
         endlessRedeliveryMapping,
       ],
       zero: 5,
+      // Without a dead-letter policy, Pub/Sub has no delivery limit, which -1 stands for.
       valueWhenAbsent: (view) =>
         view.has('dead_letter_policy') ||
         view.has('dead_letter_policy.dead_letter_topic') ||

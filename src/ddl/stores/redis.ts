@@ -1,3 +1,4 @@
+// Generates the Lua scripts that store dedup keys and claims in Redis or Valkey.
 import { countCharacters, listKeyColumns } from '../../model/inputs.ts';
 import { listKeyParts, listUnsetElements, listUnsetValues } from '../message-key.ts';
 import {
@@ -24,7 +25,10 @@ const printStrings = (values: readonly string[]): string => `{${values.map((valu
 
 const rejectKey = "return redis.error_reply('INVALID_KEY the dedup key is not set')";
 
-/** The last part of a key ends its name. Any others follow the prefix and a hash tag. */
+/**
+ * Lua that rejects a dedup key if one of its parts is a placeholder for a missing value, such as an empty string.
+ * The last part is the text after the last colon. Any other parts follow `dedup:CONSUMER:` and an optional hash tag.
+ */
 function printKeyCheck(keys: StoreKeys): string {
   const others = '([^:]*):'.repeat(listKeyParts(keys.layout).length - 1);
   const parts = [
@@ -47,7 +51,10 @@ for _, unset in ipairs(${printStrings(elements)}) do
 end`;
 }
 
-/** Sets `state` to 'free', 'done' or the claim. Every key of these scripts has a TTL, which business data often lacks. */
+/**
+ * Lua that sets `state` to 'free', 'done' or 'claim:TOKEN', and fails on any other value. A key without a TTL fails
+ * too: these scripts always set one, and business data often has none.
+ */
 const printState = (keys: StoreKeys): string => `${printKeyCheck(keys)}
 local function read(key)
   local kind = redis.call('TYPE', key).ok
@@ -59,7 +66,10 @@ local state = read(KEYS[1])
 if not state then return redis.error_reply('ERR the dedup key has a value that these scripts did not write') end
 `;
 
-/** Business data under the old name is the collision that the prefix ends, so it is no error. */
+/**
+ * With `--upgrade`, also looks the key up under its old name, without the prefix. That name can collide with business
+ * data, which is why the prefix exists, so a value that these scripts did not write counts as 'free', not as an error.
+ */
 const readOldName = "if state == 'free' then state = read(KEYS[#KEYS]) or 'free' end\n";
 
 /** The start of a script that decides whether a message is new. */

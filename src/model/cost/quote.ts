@@ -12,7 +12,7 @@ import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import { evaluateBill, type Purchase } from './bill.ts';
 import { findCommandThreads, listUpgrades, placeMemory, placeOn } from './instances.ts';
 
-/** The bill of one design on one service. */
+/** The bill of one design on one cloud service, such as RDS. */
 export interface Quote extends Load, Purchase {
   /** USD per month; NaN if unknown. */
   readonly monthly: number;
@@ -49,15 +49,23 @@ function completeQuote(context: DesignContext, design: Design, load: Load, wante
   };
 }
 
-/** A unique key is in the database that is priced. A warehouse or a state store is another system. */
+/**
+ * Where a design without tables keeps keys that count toward the bill. Only a unique index is in the priced database.
+ * Keys in a warehouse or in a stream processor's state store are in another system.
+ */
 const findBilledKeys = ({ hasUniqueRow }: Design): KeyPlace | undefined => hasUniqueRow && 'unique-index';
 
-/** The instance and volume with the lowest whole bill among those that carry the load. More RAM can save IOPS. */
+/**
+ * Quotes the instance and volume with the lowest total bill among those that can carry the load. That need not be the
+ * cheapest instance, because more RAM can save IOPS.
+ * @param least the smallest instance to consider
+ * @param base the quote for the same database without dedup, if the design shares it with the effect
+ */
 function buyServer(context: DesignContext, design: Design, service: Service, least?: Instance, base?: Quote): Quote {
   const { profile } = context;
   const [loadOn, target] = [prepareLoad(context, design, findBilledKeys(design)), findTargetUtilization(profile)];
   const atLimit = loadOn(findLargestMachine(profile));
-  // Without a load model, nothing shows what a smaller cache would cost.
+  // Without a CPU and I/O model of the store, the cost of cache misses is unknown, so require the full cache size.
   const cache = storeOf(profile).load === undefined ? atLimit.read('provision.memoryBytes') : 0;
   let best: Quote | undefined;
   for (const instance of listUpgrades(profile, service, least)) {
@@ -73,12 +81,15 @@ function buyServer(context: DesignContext, design: Design, service: Service, lea
   return best ?? completeQuote(context, design, atLimit, { service, placement: undefined, base });
 }
 
-/** A copy, because its quote is the whole database and not a difference to it. */
+/**
+ * The design for which the database without dedup is quoted. It is a copy so that it has its own cache entry: its quote
+ * is for the whole database, whereas that of `atLeastOnce` is for what the design adds.
+ */
 const withoutDedup: Design = { ...atLeastOnce };
 
 const quotesOf = oncePerDesign(() => new Map<Service, Quote>());
 
-/** A plan asks for the same quote to rank, to explain and to report. */
+/** Caches quotes, because a plan needs the same one to rank a design, to explain the ranking and to report the cost. */
 function recall(context: DesignContext, design: Design, service: Service, compute: () => Quote): Quote {
   const quotes = quotesOf(context, design);
   const quote = quotes.get(service) ?? compute();

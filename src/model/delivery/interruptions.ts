@@ -1,14 +1,23 @@
+// The formulas for duplicates from rebalances and consumer crashes. `either(a, b)` is the first operand that is known.
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
-/** An interruption repeats only messages that have arrived, and the handlers must have time to run them. */
+/**
+ * The formula for duplicates per day: `rate` interruptions that repeat `each` messages. It is capped by the daily
+ * traffic, since only messages that have arrived can repeat, and by how many the handlers have time to process.
+ */
 const countPerDay = (rate: string, each: string): string =>
   `atMost(${rate} * ${each}, shortest(traffic.perDay, duplicates.ceiling))`;
 
+/** The fallback of `countReplaying` if the crash rate is unknown: it includes the rebalances from crashes. */
 const withoutCrashRate =
   'consumer.rebalanceRate * (1 - consumer.gracefulShare + consumer.gracefulShare * rebalance.gracefulReplay)';
 
-/** @param abrupt the rate of the rebalances that are no crashes, and still lack a final commit */
+/**
+ * The formula for the rate of rebalances that replay messages, excluding crashes. An abrupt rebalance counts in full,
+ * and a graceful one by the fraction that it replays.
+ * @param abrupt the rate of rebalances without a final commit, excluding crashes
+ */
 const countReplaying = (abrupt: string): string =>
   `either(${abrupt} + (rebalance.otherRate - ${abrupt}) * rebalance.gracefulReplay, ${withoutCrashRate})`;
 
@@ -122,7 +131,7 @@ export const rebalances = cite(sections.rebalances, {
   },
 });
 
-/** What a crash of a consumer brings again, and how much of that was applied. */
+/** How many messages are redelivered after a consumer crash, and how many of them had already been processed. */
 export const crashes = cite(sections.crashes, {
   'crash.redeliveredAfter': {
     label: 'redelivery delay after a crash',

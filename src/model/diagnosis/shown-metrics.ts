@@ -27,12 +27,15 @@ function describesAny({ profile }: DesignContext, designs: readonly Design[], id
   if (id.startsWith('design.')) return designs.some(({ key }) => id.startsWith(`design.${key}.`));
   const table = isOfInbox(id) ? statedInbox : allTables.findLast((each) => isMetricOf(each, id));
   if (table === statedInbox) return designs.some(usesWindow);
-  // A stream processor keeps these keys without a table.
+  // `listTables` is not enough here: a stream processor keeps the keys of its dedup table in a state store.
   if (table === dedupTable) return designs.some(hasDedupTable);
   return table === undefined || designs.some((design) => listTables(profile, design).includes(table));
 }
 
-/** Returns whether any of some metrics concerns the answer: the workload, its designs, or those that it compares. */
+/**
+ * Creates a test of whether any of the given metrics is relevant to the summary. A metric is relevant if it describes
+ * the workload, the selected or recommended design, or a design that the summary compares them with.
+ */
 export function createMetricTest(context: DesignContext, choice: DesignChoice): (ids: readonly string[]) => boolean {
   const own = [choice.selected, choice.recommended];
   const shown = [...own, ...listBaselines(context, own)];

@@ -48,7 +48,10 @@ const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...warehouseInputs,
 };
 
-/** The derived inputs, by the name that expressions use. */
+/**
+ * All derived inputs, by the name that formulas use. A derived input is a number that code computes from the profile
+ * for formulas to read, such as the sum of a list or a choice as 1 or 0.
+ */
 export const derivedInputs: ReadonlyMap<string, DerivedInput> = new Map([
   ...Object.entries(commonInputs),
   ...stores.flatMap(({ model }) => Object.entries(model?.settings ?? {})),

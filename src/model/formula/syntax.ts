@@ -10,8 +10,11 @@ const nameOrNumeral = /\d[\d.]*e[-+]\d+|[\w.]+/g;
 export const hashStructure = (expression: string): string => hashShape(expression.replaceAll(nameOrNumeral, '_'));
 
 /**
- * The tree that mathjs parsed in `npm run generate`, since mathjs is too large for the page. It is stored in prefix
- * order: `_` is the next word of the expression, a letter calls that word (`a` with one operand), and `~` negates.
+ * Returns the syntax tree of a built-in formula. mathjs is too large to bundle into the HTML report, so it parses the
+ * formulas in `npm run generate`. Each tree is stored as codes in prefix order:
+ * - `_` is the next name or numeral of the expression.
+ * - A letter calls the function with the next name: `a` with one operand, `b` with two, and so on.
+ * - `~` is negation, `?` is the conditional, and any other code is a binary operator.
  */
 export function readSyntax(expression: string): Syntax | undefined {
   const codes = formulaTrees[hashStructure(expression)]?.match(/.=?/g)?.values();

@@ -4,7 +4,7 @@ import { declaredTable } from './table.ts';
 import { memory } from './memory.ts';
 import { retention } from './retention.ts';
 
-/** The outbox has the same table inputs as the inbox. */
+/** Derives the declaration of an outbox table input from the inbox's, by rewording its label, note and condition. */
 function alike<Declaration extends InputDeclaration>(declaration: Declaration): Declaration {
   const { onlyWhen } = declaration;
   return {
@@ -15,7 +15,10 @@ function alike<Declaration extends InputDeclaration>(declaration: Declaration): 
   };
 }
 
-/** The planner chooses nothing for the outbox, so its default is always the one in use. */
+/**
+ * Like `alike`, for an input whose value the planner may choose for the inbox. It never does for the outbox, where the
+ * default applies instead, so the part of the note about that choice is removed.
+ */
 const unchosen = <Declaration extends InputDeclaration>(declaration: Declaration): Declaration => ({
   ...alike(declaration),
   note: alike(declaration).note.replace(/ If it is not set, .*/, ''),

@@ -52,11 +52,14 @@ import { recommend, selectDesign } from './recommendation.ts';
 import { findThresholds } from './thresholds.ts';
 
 export interface PlanOptions {
-  /** Whether to compare all designs. Without it, there are no details either. Default: true. */
+  /** Whether to compare all designs. False also turns off `details`. Default: true. */
   readonly comparison?: boolean;
   /** The maximum number of thresholds. Default: 8. */
   readonly flipPoints?: number;
-  /** Whether to find what only the full report shows: thresholds, savings, other services and the plan on a queue. Default: true. */
+  /**
+   * Whether to compute what only the full report shows: thresholds, savings, prices on other cloud services, and the
+   * recommendation if the source were a queue. Default: true.
+   */
   readonly details?: boolean;
   /** Whether to look for stated inputs that the plan ignores, which can take as long as the rest. Default: true. */
   readonly unused?: boolean;
@@ -85,7 +88,8 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     const value = evaluation.read(declaration.id);
     if (!Number.isFinite(value)) continue;
     const { id, label, unit, expression, note, source, reads } = declaration;
-    // An object spread per metric would take longer than all the arithmetic.
+    // Fields are copied by name, because spreading each declaration would take longer than evaluating all formulas.
+    // `bound` and `without` are set if the value is only a bound, because some metrics behind it are unknown.
     const { bound, without } = open.of(id, value);
     const figure = { id, label, unit, expression, note, source, reads, value };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
@@ -132,7 +136,8 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const corrected = correctPlan(configuration, findings);
   const onQueue = details && !isProducer ? recommendOnQueue(profile) : undefined;
   const load = evaluateDesign(context, selected);
-  // These stay out of the context, where they would stand in for a metric that another design lacks.
+  // The load and cost metrics describe only the selected design. They go into a copy of the map, because through
+  // `context.value` they would be mistaken for those of another design.
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
   for (const figure of load.listFigures()) if (Number.isFinite(figure.value)) figures.set(figure.id, figure);
   markGrowing(profile, selected, figures);
@@ -171,10 +176,13 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   };
 }
 
-/** Each format of a report asks for it. The key survives the copies of a plan that add ranges or regressions. */
+/**
+ * Caches `planCorrected`, which every report format calls. The key is `plan.corrected` rather than the plan, because a
+ * plan is copied when ranges or regressions are added to it.
+ */
 const correctedPlans = new WeakMap<CorrectedPlan, Plan>();
 
-/** The plan of the same profile with the corrections of `corrected`. Undefined if there are none. */
+/** Plans the same profile again with its fixes applied. Undefined if the plan has no fixes. */
 export function planCorrected({ profile, corrected }: Plan, details = false): Plan | undefined {
   if (corrected === undefined) return undefined;
   const planned =
@@ -184,7 +192,10 @@ export function planCorrected({ profile, corrected }: Plan, details = false): Pl
   return planned;
 }
 
-/** A loaded profile also finds its inputs under their former paths, which a copy with the planner's values would not. */
+/**
+ * The inputs of a loaded profile are a Map subclass that also accepts the former paths of renamed inputs. This restores
+ * that subclass on `planned`, the copy with the planner's values, which has a plain Map.
+ */
 function withLookupsOf(stated: Profile, planned: Profile): Profile {
   if (planned.inputs === stated.inputs) return planned;
   const inputs = new Map(planned.inputs);
@@ -192,7 +203,7 @@ function withLookupsOf(stated: Profile, planned: Profile): Profile {
   return { ...planned, inputs };
 }
 
-/** The metrics of designs that are no candidates here, and of tables that only they have, would be noise. */
+/** Drops the metrics of designs that are not candidates here, and of tables that only those designs have. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Map<string, Figure> {
   const ofDesigns = new Set(
     allDesigns

@@ -1,3 +1,5 @@
+// Writes the rationale for recommending stored offsets or an inbox. Its texts are templates, in which `{inbox.rows}` is
+// replaced with that metric or input. The `weigh*` functions give the one reason that the summary shows under "Why".
 import { isReadByLambda } from '../delivery/commits.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
@@ -86,13 +88,13 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   };
 }
 
-/** For an insert, a reviewer first asks why a unique key is not enough. */
+/** If the effect is an insert, a unique key on its row is the obvious alternative. Explains why that lost on cost. */
 function weighUniqueKey(context: DesignContext, design: Design): string | undefined {
   const rejection = insertsRow(context) ? compareDeployed(context, designs.uniqueRow, design) : undefined;
   return rejection?.step === 'cost' ? rejection.reason : undefined;
 }
 
-/** What the team must write, beyond the one insert of an inbox. */
+/** The code that stored offsets require from the user, whereas an inbox requires only one insert. */
 function describeCode({ profile }: DesignContext, design: Design): string {
   const reports = hasDedupTable(design) && cleanupOf(profile, dedupTable) !== 'ttl' ? ', progress reports' : '';
   return `They need code for seeking on assignment, log ids${reports} and dead letters.`;
@@ -117,7 +119,10 @@ export function inboxAlternative(context: DesignContext, design: Design): Design
   return decide(context, [designs.keyedInboxExpiring, designs.keyedInbox, designs.keyedInboxPartitioned]);
 }
 
-/** The client of a log commits its offsets by itself, and a library acknowledges for its handler. */
+/**
+ * Says when to acknowledge. Empty for a log, whose client commits offsets itself, and for a library, which acknowledges
+ * for its handler.
+ */
 function describeAcknowledgement({ profile }: DesignContext): string {
   if (choice(profile, 'source.kind') === 'log' || profile.library !== undefined) return '';
   const reply = flag(profile, 'source.pushes') === true ? 'Respond with success' : 'Acknowledge';
@@ -188,7 +193,7 @@ const ruleOutOffsets = ({ profile }: DesignContext): string =>
     ? `${hasTrait(profile, 'source', 'answers-callers') ? 'Requests' : 'Pushed messages'} have no offsets to store instead.`
     : 'Messages are acknowledged one by one, so there are no offsets to store instead.';
 
-/** Where the broker can deduplicate, a reviewer first asks why that is not enough. */
+/** Why a queue needs an inbox. If the broker can deduplicate, that is the obvious alternative, so it is ruled out. */
 function weighOnQueue(context: DesignContext): string {
   if (supportsDesign(context, 'source', 'broker-dedup') !== true) return ruleOutOffsets(context);
   const isOff = context.profile.systems?.source?.window?.onByDefault === false && !context.value('broker.window');
@@ -214,7 +219,7 @@ function weighInbox(context: DesignContext, design: Design, method: CleanupMetho
       : 'Stored offsets cannot be used for this service.';
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
     return 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.';
-  // The comparison shows what they would cost.
+  // If stored offsets lost only on cost, give no reason, because the comparison table already shows their cost.
   const isUnfit = compareDeployed(context, findOffsets(context), design)?.step !== 'cost';
   return isUnfit ? explainInboxChoice(context, design, method)[0] : undefined;
 }

@@ -24,7 +24,10 @@ export interface DesignChoice {
   readonly stated: StatedDesign | undefined;
   /** What provisioning, cost and findings describe: the stated design, or else the recommended one. */
   readonly selected: Design;
-  /** What the user asks `ddl` and `drill` for. `practices.reliesOn` describes what runs today, which is no such request. */
+  /**
+   * The design that the user wants the `ddl` and `drill` commands to build. Unlike `stated`, it never comes from
+   * `practices.reliesOn`, which only describes what runs today.
+   */
   readonly requested: StatedDesign | undefined;
 }
 
@@ -38,10 +41,11 @@ export const selectOnly = (design: Design): DesignChoice => ({
 export function recommendDesign(context: DesignContext): Design {
   const { profile } = context;
   const isOwned = findOwningLibrary(profile) !== undefined;
-  // Claims for a write to a broker are a candidate only so that they can be reviewed.
+  // If the effect is a write to a broker, claims are not recommended. They are a candidate only so that a user's own
+  // claim design can be reviewed.
   const omitsClaims = readOptionalChoice(profile, 'effect.kind') === 'broker-write' && !isOwned;
   return decide(
-    // Whatever is built will have a cleanup, so the size of an uncleaned table must not decide.
+    // Rank as if keys expired, even if they never do today, because any newly built design will have a cleanup.
     keepsKeysForever(profile) && !isOwned ? evaluateWith(profile, { 'practices.expiry': 'each-key' }) : context,
     listAdvisable(profile).filter((design) => !omitsClaims || !hasTable(design, 'claims')),
   );
@@ -76,7 +80,10 @@ export function statesCleanup({ inputs }: Profile): boolean {
   return origin !== 'default' && origin !== 'preset';
 }
 
-/** Of the designs that the user can mean, the one that suits these systems, unless the profile has fixed the layout of its inbox. */
+/**
+ * The design that `input` names. If the name covers several variants, this is the best one for the profile, unless the
+ * profile already determines the layout of its inbox.
+ */
 function findNamed(
   context: DesignContext,
   input: 'design' | 'practices.reliesOn',
@@ -96,10 +103,14 @@ function findNamed(
   return { input, design: inbox && named.includes(inbox) ? inbox : decide(context, named) };
 }
 
-/** A table that was read or is never cleaned is the user's inbox. A cleanup method or a delete job chooses the layout of a recommended one. */
+/**
+ * The inbox that the profile implies without naming a design, if it differs from the recommended design.
+ * - The user already has an inbox if the profile has a table definition, or says that keys are never cleaned up.
+ * - If an inbox is recommended anyway, a stated cleanup method or the settings of a delete job select its layout.
+ */
 function findDescribed(context: DesignContext, recommended: Design): StatedDesign | undefined {
   const { profile, value } = context;
-  // Next to stored offsets, the table that was read is their dedup table.
+  // If the service relies on stored offsets, the table definition is that of their dedup table, not of an inbox.
   const isRead = profile.inputs.has('inbox.table.columns') && findWindowInput(profile) === 'inbox.window';
   const isDescribed =
     hasTable(recommended, 'keys') && (statesCleanup(profile) || value('cleanup.ceiling') !== undefined);
@@ -112,7 +123,10 @@ function findDescribed(context: DesignContext, recommended: Design): StatedDesig
     : { design, input: isDescribed || !isRead ? 'inbox.retention.kind' : 'inbox.table.columns' };
 }
 
-/** A key that is written once, before, with or after the effect, is an inbox and not a claim. */
+/**
+ * If claims are recommended but the user writes each key only once, the user's design is an inbox. `practices.marker`
+ * says when the key is written: before, with or after the effect, or as a claim.
+ */
 function findSingleWrite(context: DesignContext, recommended: Design): StatedDesign | undefined {
   const { inputs } = context.profile;
   const marker = inputs.get('practices.marker');
@@ -133,7 +147,10 @@ const tableInputs = [
   'practices.expiry',
 ] as const;
 
-/** An insert needs no dedup table. A profile that describes one all the same has it, so that table is still checked. */
+/**
+ * For when a unique key on the inserted row is recommended, which needs no separate table of keys. If the profile
+ * describes such a table anyway, the user evidently has one, so a design with that table is returned to be checked.
+ */
 function findOwnTable(context: DesignContext): StatedDesign | undefined {
   const { profile, value } = context;
   const isDescribed =

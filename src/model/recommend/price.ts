@@ -8,8 +8,9 @@ import { clearlyBelow } from './clear-saving.ts';
 export const bytesPerWriteUnit = 7e9;
 
 /**
- * Returns why a design loses to a rival on price, if it does by a clear margin. The stepless cost is compared, because
- * the bill jumps at each instance size. Undefined if no rival can save enough.
+ * Returns a function that says why `design` loses to a rival on price, if it does by a clear margin. Undefined if no
+ * rival can save enough. The bill jumps at each instance size, so this compares `cost.usageMonthly` instead: what a
+ * design would cost if any fraction of an instance could be bought.
  */
 export function comparePrice(
   context: DesignContext,

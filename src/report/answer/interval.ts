@@ -1,3 +1,4 @@
+// Text for the summary on the partition interval, which is the time span of one partition of a time-partitioned inbox.
 import {
   type ComparedDesign,
   designOf,
@@ -14,7 +15,10 @@ import { SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
 
-/** Whether a row has hourly partitions because of a flag, and not because its window is short. */
+/**
+ * Whether a design in the comparison table has hourly partitions because that interval was set, and not because the
+ * planner chose it for a short window.
+ */
 export const isHourly = ({ design, plan: { profile } }: ComparedDesign): boolean =>
   design.tables.includes(partitionedTable) &&
   !isOpen(profile, intervalInput) &&
@@ -26,8 +30,9 @@ function measureRecommended(plan: Plan): Expenses {
 }
 
 /**
- * The recommended interval, and what the other commands give until it is stated.
- * @param daily the plan without these values
+ * Advises hourly partitions, and gives the IOPS of daily ones, which other commands assume until the interval is set.
+ * @param daily the plan with the default daily partitions
+ * @param values the input values that select hourly partitions
  */
 export const describeInterval = (daily: Plan, values: Readonly<Record<string, number>>): Text =>
   [

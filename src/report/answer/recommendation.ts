@@ -1,3 +1,5 @@
+// Writes the recommendation in the summary. `stated` is the plan of the profile as the user gave it. `fixed` is the
+// plan with its fixes and the recommended partition interval applied. A `review` judges the user's own design.
 import { describeTableConditions, designOf, type DesignReview, type Plan } from '../../model/index.ts';
 import { findOwningLibrary } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
@@ -8,7 +10,7 @@ import type { Statement } from './parts.ts';
 import type { Step } from './steps.ts';
 
 function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
-  // A design that the fix names is not the user's.
+  // If the fix switches to another design, the reviewed design is no longer the user's, so say nothing about it.
   if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
     return undefined;
   const yours = `${stated.corrected === undefined ? 'Your' : 'With the fix, your'} design (${review.name})`;
@@ -28,11 +30,12 @@ function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string
 
 /**
  * The verdict on the user's design, and what to build. Each statement starts with the name of its design.
- * @param steps those of the user's design if they can keep it, and otherwise of the recommended one
+ * @param steps how to implement the user's design if they can keep it, and otherwise the recommended one
  */
 export function listRecommendations(stated: Plan, fixed: Plan, steps: readonly Step[]): readonly Statement[] {
   const { recommendation, review, profile } = fixed;
   const texts = steps.map(({ text }) => text);
+  // `isVerdict` marks the statement that judges the plan. It gets a ✓ if the plan is safe as stated.
   const state = (
     isVerdict: boolean,
     opening: Text,

@@ -1,4 +1,6 @@
 // The entry point of a drill's consumer. It is a separate process, so that it can be killed and paused.
+// It reads every lane (a queue or topic with its own load), and records each delivery in the ledger, the tables from
+// which the drill counts its results. The parent process sends it commands, and is told when each one is complete.
 import { messageOf, StoreError } from '../connections/driver.ts';
 import { SplitMix64 } from '../../model/explore.ts';
 import { translateBrokerError } from './brokers/errors.ts';
@@ -40,6 +42,7 @@ async function prepare(config: ConsumerConfig): Promise<void> {
   const pool = await Pool.open(connect, Math.min(handler.concurrency * config.lanes.length, maxConnections));
   const ledger = new LedgerWriter(await connect(), config.schema, reportError);
   const random = new SplitMix64(config.seed);
+  // The milestone 'triggered' tells the drill that the message count for injecting the fault has been reached.
   const onProgress = (): void => {
     if (!reached.has('started') && lanes.every(({ hasStarted }) => hasStarted)) reportMilestone('started');
     if (reached.has('triggered') || 'seconds' in trigger) return;
@@ -67,6 +70,7 @@ async function prepare(config: ConsumerConfig): Promise<void> {
 }
 
 async function run(command: Command): Promise<void> {
+  // A response answers a request of `embedded/client.ts`, which has its own listener.
   if (command.type === 'response') return;
   await (command.type === 'prepare' ? prepare(command.config) : actions?.[command.type]());
   reportMilestone(command.type);

@@ -1,3 +1,5 @@
+// Evaluates the control runs of a drill: runs without dedup, which test whether a fault causes as many duplicates as
+// the plan predicts. Each lane (a queue or topic with its own load) gives one sample.
 import type { DrillControl, DrillDocument } from './document.ts';
 import type { CauseName, Expectation } from './causes.ts';
 import { predictRepeats } from './prediction.ts';

@@ -1,4 +1,5 @@
-// Reduces the text behind a setting to hashes, which stay the same when lines move or comments change.
+// Hashes the pieces of configuration text that a setting's value comes from, so that a comparison with a baseline can
+// detect edits. The hashes stay the same when lines move or comments change.
 import { createHash } from 'node:crypto';
 import type { Excerpt } from '../../model/inputs.ts';
 import type { SettingsFile } from './syntax.ts';
@@ -21,7 +22,7 @@ function split(node: Node): readonly [own: readonly Excerpt[], below: readonly N
     case 'expression':
       return [[quote([node.operation, ...node.path].join(), node.place)], node.operands];
     case 'resource':
-      // An id starts with its directory or file.
+      // Hash only the name of the resource, without the directory or file that its id starts with.
       return [[quote(node.id.replace(/.*[/#]/, ''), node.place)], node.sources ?? []];
     case 'list':
       return [[], node.items];
@@ -30,10 +31,10 @@ function split(node: Node): readonly [own: readonly Excerpt[], below: readonly N
   }
 }
 
-/** Many services can share one unread module or file. */
+/** Caches `listExcerpts`, because many services can refer to the same node, such as a module that could not be read. */
 const known = new WeakMap<Node, readonly Excerpt[]>();
 
-/** From the setting itself to the definitions that it refers to. */
+/** The excerpts of a setting: first its own text, and then that of the definitions that it refers to. */
 export function listExcerpts(root: Node): readonly Excerpt[] {
   const seen = new Set<Node>();
   const visit = (node: Node): readonly Excerpt[] => {

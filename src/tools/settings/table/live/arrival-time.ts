@@ -27,8 +27,9 @@ export const selectEpochUnit = (value: string): string =>
 
 /** What the arrival times say about a table, in seconds and rows per second. */
 export interface Timing {
+  /** The time between the oldest and the newest row. */
   readonly span: number;
-  /** The span without the rows that may be stragglers. */
+  /** The span as estimated without the oldest `stragglerFraction` of the rows. */
   readonly bulkSpan: number;
   readonly newestAge: number;
   readonly meanRate: number | undefined;
@@ -36,7 +37,10 @@ export interface Timing {
   readonly recentRate: number | undefined;
 }
 
-/** Quiet days, such as a weekend, stretch a span or lower a rate by less than this. */
+/**
+ * The factor by which two spans or two rates must differ to be reported. Quiet days, such as a weekend, cause smaller
+ * differences.
+ */
 const notable = 1.5;
 
 /** The statistics that follow from the times, and what a reader should know about them. */
