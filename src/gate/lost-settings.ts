@@ -53,8 +53,8 @@ const isDefaulted = ({ origin }: ResolvedInput): boolean => origin.kind === 'set
  * The settings that are still in the files, but whose value can no longer be resolved. The baseline knew a value if the
  * setting was set there, or left at its default.
  */
-function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
-  return fresh.flatMap((trace) => {
+function listUnresolved(base: Profile, head: Profile, newlyUnread: readonly UnreadTrace[]): readonly LostSetting[] {
+  return newlyUnread.flatMap((trace) => {
     const { input: path, setting, file } = trace;
     if (path === undefined) return [];
     const kind = base.inputs.get(path)?.origin.kind;
@@ -72,7 +72,7 @@ function listUnresolved(base: Profile, head: Profile, fresh: readonly UnreadTrac
  * The settings that disappeared without evidently being deleted. A deleted setting just returns to its default. One
  * counts as lost instead if something else has become unreadable, or if nothing is left of its file or queue.
  */
-function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
+function listMissing(base: Profile, head: Profile, newlyUnread: readonly UnreadTrace[]): readonly LostSetting[] {
   const read = listRead(base);
   const isGone = (file: string): boolean => base.evidence?.files.has(file) === true && !head.evidence?.files.has(file);
   const isRead = ({ path }: ResolvedInput): boolean => findConfigured(head, path) !== undefined;
@@ -86,7 +86,7 @@ function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]
   const isLost = (input: ResolvedInput): boolean => {
     if (wasOverride(input)) return true;
     if (isRead(input)) return false;
-    if (!isDefaulted(input) && fresh.some((trace) => trace.input === undefined)) return true;
+    if (!isDefaulted(input) && newlyUnread.some((trace) => trace.input === undefined)) return true;
     const file = findFile(input);
     return (isGone(file) || lacksSource) && !read.some((other) => findFile(other) === file && isRead(other));
   };
@@ -98,7 +98,7 @@ function listMissing(base: Profile, head: Profile, fresh: readonly UnreadTrace[]
 }
 
 /** Strips trailing slashes and the `#NAME` suffix, which selects one queue in the files. */
-const withoutName = (path: string): string => path.replace(/#[^/]*$/, '').replace(/\/+$/, '');
+const stripQueueName = (path: string): string => path.replace(/#[^/]*$/, '').replace(/\/+$/, '');
 
 /**
  * The configuration paths that the change removed from the profile's `from` list. Empty if the change also added a
@@ -107,7 +107,7 @@ const withoutName = (path: string): string => path.replace(/#[^/]*$/, '').replac
 export function listRemovedPaths(base: Profile, head: Profile): readonly string[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.paths);
   const listOnly = (some: readonly string[], others: readonly string[]): readonly string[] =>
-    some.filter((path) => withoutName(path) !== '' && !others.map(withoutName).includes(withoutName(path)));
+    some.filter((path) => stripQueueName(path) !== '' && !others.map(stripQueueName).includes(stripQueueName(path)));
   return listOnly(after, before).length > 0 ? [] : listOnly(before, after);
 }
 
@@ -118,9 +118,9 @@ const findCallName = (queue: string): string => queue.replaceAll(/^.*\/|\..*$/g,
  * The queues that disappeared without evidently being deleted: their Terraform module call was not read in full, or
  * something else has become unreadable.
  */
-function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTrace[]): readonly LostSetting[] {
+function listMovedQueues(base: Profile, head: Profile, newlyUnread: readonly UnreadTrace[]): readonly LostSetting[] {
   const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.queues);
-  const mayHaveMoved = before.length > after.length && fresh.some(({ input }) => input === undefined);
+  const mayHaveMoved = before.length > after.length && newlyUnread.some(({ input }) => input === undefined);
   const isUnread = (call: string): boolean =>
     head.evidence?.incompleteCalls?.has(call) === true && !after.map(findCallName).includes(call);
   const remaining = new Set(after);
@@ -130,12 +130,14 @@ function listMovedQueues(base: Profile, head: Profile, fresh: readonly UnreadTra
 }
 
 export function listLostSettings(base: Profile, head: Profile): readonly LostSetting[] {
-  const fresh = (head.evidence?.unread ?? []).filter((trace) => !wasUnread(trace, base));
-  const files = fresh.filter(({ isFile, file }) => isFile && base.evidence?.files.has(file));
+  const newlyUnread = (head.evidence?.unread ?? []).filter((trace) => !wasUnread(trace, base));
+  const files = newlyUnread.filter(({ isFile, file }) => isFile && base.evidence?.files.has(file));
   // The error in a file explains why its settings are missing.
   if (files.length > 0) return files.map(({ file, line }) => ({ name: `${file}:${line}` }));
-  const unresolved = listUnresolved(base, head, fresh);
-  const missing = listMissing(base, head, fresh).filter(({ path }) => !unresolved.some((each) => each.path === path));
+  const unresolved = listUnresolved(base, head, newlyUnread);
+  const missing = listMissing(base, head, newlyUnread).filter(
+    ({ path }) => !unresolved.some((each) => each.path === path),
+  );
   const lost = [...unresolved, ...missing];
-  return lost.length > 0 ? lost : listMovedQueues(base, head, fresh);
+  return lost.length > 0 ? lost : listMovedQueues(base, head, newlyUnread);
 }

@@ -90,7 +90,7 @@ const withoutDedup: Design = { ...atLeastOnce };
 const quotesOf = oncePerDesign(() => new Map<Service, Quote>());
 
 /** Caches quotes, because a plan needs the same one to rank a design, to explain the ranking and to report the cost. */
-function recall(context: DesignContext, design: Design, service: Service, compute: () => Quote): Quote {
+function cacheQuote(context: DesignContext, design: Design, service: Service, compute: () => Quote): Quote {
   const quotes = quotesOf(context, design);
   const quote = quotes.get(service) ?? compute();
   quotes.set(service, quote);
@@ -111,12 +111,12 @@ function computeQuote(context: DesignContext, design: Design, service: Service):
   }
   // The database without dedup: the stated or usual instance, or a larger one if the effect alone needs it.
   const usual = findInstance(service, text(profile, 'cost.existing.instance') ?? service.baseInstance);
-  const base = recall(context, withoutDedup, service, () => buyServer(context, withoutDedup, service, usual));
+  const base = cacheQuote(context, withoutDedup, service, () => buyServer(context, withoutDedup, service, usual));
   return buyServer(context, design, service, base.placement?.instance ?? service.instances.at(-1), base);
 }
 
 export const quoteDesign = (context: DesignContext, design: Design, service: Service): Quote =>
-  recall(context, design, service, () => computeQuote(context, design, service));
+  cacheQuote(context, design, service, () => computeQuote(context, design, service));
 
 /** The `provision.*` metrics of a design and, if a service is named, its `cost.*` metrics. */
 export function evaluateDesign(context: DesignContext, design: Design): Load {

@@ -82,7 +82,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const configuration = configure(stated);
   const { evaluation, choice } = configuration;
   const { profile } = configuration.context;
-  const open = findUnknownCauses(profile, evaluation);
+  const unknownCauses = findUnknownCauses(profile, evaluation);
   const all = new Map<string, Figure>();
   for (const declaration of evaluation.figures) {
     const value = evaluation.read(declaration.id);
@@ -90,7 +90,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     const { id, label, unit, expression, note, source, reads } = declaration;
     // Fields are copied by name, because spreading each declaration would take longer than evaluating all formulas.
     // `bound` and `without` are set if the value is only a bound, because some metrics behind it are unknown.
-    const { bound, without } = open.of(id, value);
+    const { bound, without } = unknownCauses.of(id, value);
     const figure = { id, label, unit, expression, note, source, reads, value };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
   }
@@ -105,7 +105,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const missing = listMissingInputs(
     profile,
     evaluation,
-    open,
+    unknownCauses,
     [recommended, selected].flatMap((design) => (hasDedupTable(design) ? listMissingDelays(context) : [])),
     (tried) => decide(contextOf(profile, tried)) !== recommended,
   );
@@ -167,7 +167,7 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, details) }),
     findings,
     ...(accepted && { accepted }),
-    unknownCauses: open.causes,
+    unknownCauses: unknownCauses.causes,
     unbounded: evaluation.figures
       .map(({ id }) => id)
       .filter((id) => id.startsWith('duplicates.') && evaluation.read(id) === Infinity),

@@ -41,7 +41,7 @@ export interface Timing {
  * The factor by which two spans or two rates must differ to be reported. Quiet days, such as a weekend, cause smaller
  * differences.
  */
-const notable = 1.5;
+const notableFactor = 1.5;
 
 /** The statistics that follow from the times, and what a reader should know about them. */
 export function interpretTiming(timing: Timing | undefined): {
@@ -54,7 +54,7 @@ export function interpretTiming(timing: Timing | undefined): {
       statistics: {},
       notes: ['No time range could be read, so the insert rate and retention are unknown. Set --throughput.'],
     };
-  const hasStragglers = bulkSpan > 0 && span > notable * bulkSpan;
+  const hasStragglers = bulkSpan > 0 && span > notableFactor * bulkSpan;
   const notes = hasStragglers
     ? [
         `At most 1% of the rows are much older than the rest, up to ${printEstimate(span, 's')}. The retention leaves them out.`,
@@ -63,7 +63,7 @@ export function interpretTiming(timing: Timing | undefined): {
   if (
     meanRate !== undefined &&
     recentRate !== undefined &&
-    Math.max(recentRate / meanRate, meanRate / recentRate) > notable
+    Math.max(recentRate / meanRate, meanRate / recentRate) > notableFactor
   )
     notes.push(
       `The insert rate has changed. The recent ${printEstimate(recentRate, 'row/s')} is used; the mean is ${printEstimate(meanRate, 'row/s')}.`,
