@@ -17,16 +17,17 @@ import { buildInboxTransaction } from './transactions.ts';
 export interface ScriptContext {
   readonly plan: Plan;
   readonly sql: Dialect;
-  /** The stored offsets, if the design has them. */
+  /** The source log whose offsets are stored. Undefined if the design has no stored offsets. */
   readonly log: Log | undefined;
   /** The tables of keys that the handler writes to. */
   readonly keys: readonly KeyTable[];
+  /** How long a stalled consumer may hold its locks. */
   readonly pause: PauseLimit;
 }
 
-/** The SQL of one table role. */
+/** Generates the SQL for the tables of one role. A step is an operation on such a table, such as `insert-key`. */
 interface Builder<Printed extends Step> {
-  /** The name of the statement that it prints for each step. */
+  /** For each step, the name of the generated statement that performs it. */
   readonly statements: Readonly<Record<Printed, string>>;
   /** The tables of keys that a table of this role adds to the handler. */
   readonly schedule?: (plan: Plan, table: SqlTable) => readonly KeyTable[];
@@ -67,7 +68,10 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
   },
 };
 
-/** All tables of keys share one transaction. It is printed with the offsets, or else with the first of them. */
+/**
+ * Builds all key tables and the one transaction that they share. Only the call for the first key table returns
+ * anything, and none does in a design with stored offsets, where the `offsets` builder generates this SQL.
+ */
 function buildKeys({ plan, sql, log, keys, pause }: ScriptContext, { spec }: SqlTable): readonly DdlPart[] {
   const [first] = keys;
   if (log !== undefined || first?.spec !== spec) return [];
@@ -80,8 +84,8 @@ function buildKeys({ plan, sql, log, keys, pause }: ScriptContext, { spec }: Sql
 }
 
 /**
- * Throws if a script lacks the statement of a step. The types cannot see that a builder writes to a table of a fixed
- * name, or leaves out a step when roles are combined.
+ * Throws unless the script has a statement for every step of every table. The type checker cannot catch a builder that
+ * hard-codes a table name, or that omits a step when a design combines several roles.
  */
 export function checkSteps(sql: Dialect, { tables, parts }: DdlScript): void {
   const printed = parts.flatMap(({ application }) => application);

@@ -1,3 +1,4 @@
+// The dedup key in the generated SQL: a CHECK constraint that rejects unset keys, and notes on what to pass as the key.
 import { adviseKey, type Layout, type LayoutColumn, uniqueColumns } from '../model/index.ts';
 import { isNamedLike, isVariable, type Profile } from '../model/inputs.ts';
 import type { Dialect, KeyCheck } from './dialect.ts';
@@ -7,7 +8,7 @@ const nilUuid = '00000000-0000-0000-0000-000000000000';
 const nilDigits = nilUuid.replaceAll('-', '');
 const nilUuids = [nilUuid, nilDigits];
 
-/** In the other tables, equal keys do not discard a message. */
+/** Whether the primary key is a dedup key. In an offsets table or an outbox, equal keys do not discard a message. */
 export const holdsMessageKeys = ({ spec }: SqlTable): boolean => spec.role !== 'offsets' && spec.role !== 'outbox';
 
 /** The names of the columns that come from the message, without the partition, the prefix and the handler. */
@@ -26,16 +27,16 @@ function listUnsetIn(layout: Layout, { use, type }: LayoutColumn): readonly stri
   return ['smallint', 'int', 'bigint'].includes(type) && listKeyParts(layout).length === 1 ? ['0'] : [];
 }
 
-/** The same for code that takes every part of a key as text. */
+/** The values of `listUnsetIn` for all key columns, for code that handles every part of a key as text. */
 export const listUnsetValues = ({ layout }: SqlTable): readonly string[] => [
   ...new Set(['', ...layout.primaryKey.flatMap((column) => listUnsetIn(layout, column))]),
 ];
 
-/** The stated unique columns, if they are not the printed ones. */
+/** The unique columns that the profile states, if the generated table has other key columns. Otherwise empty. */
 function listRenamedColumns({ spec, layout, context }: SqlTable): readonly string[] {
   const key = listKeyParts(layout);
   const printed = new Set(layout.primaryKey.map(({ name }) => name));
-  // The time of arrival differs for a duplicate.
+  // An arrival time is left out: a duplicate arrives at another time, so it would get a different key.
   const stated = uniqueColumns(context.profile).filter(
     (name) => !isNamedLike('arrival', { name }) && (key.includes(name) || !printed.has(name)),
   );
@@ -43,6 +44,7 @@ function listRenamedColumns({ spec, layout, context }: SqlTable): readonly strin
   return isOwn || stated.every((name) => key.includes(name)) ? [] : stated;
 }
 
+/** Whether the stated unique columns outnumber the key columns, and so are passed as one JSON array. */
 const isJsonArray = (table: SqlTable): boolean => listRenamedColumns(table).length > listKeyParts(table.layout).length;
 
 /** The unset elements of a key that is a JSON array, or none for any other key. */
@@ -56,7 +58,7 @@ function listConditions(sql: Dialect, table: SqlTable, column: LayoutColumn): re
   if (type === 'uuid') return [`${name} <> ${sql.uuidLiteral(nilUuid)}`];
   if (values.length === 1) return [`${name} <> ${isVariable(column) ? "''" : '0'}`];
   const literals = [...values.map((value) => `'${value}'`), ...(type === 'bytes' ? [sql.bytesLiteral(nilDigits)] : [])];
-  // Text is compared instead of parsed, so that a stored key in another form stays valid.
+  // `["a", null]` becomes `,"a",null,` for LIKE. It is not parsed, so that a stored key that is not JSON stays valid.
   const elements = `replace(replace(replace(${name}, ' ', ''), '[', ','), ']', ',')`;
   const unset = use === 'key' && type === 'text' ? listUnsetElements(table) : [];
   return [`${name} NOT IN (${literals.join(', ')})`, ...unset.map((value) => `${elements} NOT LIKE '%,${value},%'`)];
@@ -72,7 +74,7 @@ export function findKeyCheck(sql: Dialect, sqlTable: SqlTable): KeyCheck | undef
 export const describeInvalidKey = (sql: Dialect, table: SqlTable): string =>
   `${sql.invalidKeyError(findKeyCheck(sql, table)?.name, table.layout.primaryKey)}: an empty or invalid key. Dead-letter the message.`;
 
-/** How to bind the parts of a key for which a driver has several forms. */
+/** Notes on how to bind the key columns that a database driver accepts in several formats. */
 export const describeKeyForms = (sql: Dialect, keys: KeyTable): readonly string[] =>
   keys.layout.primaryKey.flatMap((column) => sql.describeKeyForm(column, keys) ?? []);
 
@@ -85,7 +87,7 @@ function describeUniqueColumns(table: SqlTable): readonly string[] {
     : [`Pass ${stated} as ${key}.`];
 }
 
-/** Which id of a message to use, in the words of the summary. */
+/** The advice on which id of a message to use as the dedup key, worded as in the summary. */
 export function describeKeyChoice(profile: Profile): string {
   const { use, avoid } = adviseKey(profile);
   return `Dedup key: ${use}${avoid === undefined ? '' : ` ${avoid}`}`;

@@ -14,7 +14,7 @@ import type { SqlTable } from './schedule.ts';
 
 export function layOutTable(profile: Profile, spec: TableSpec, store: Store): SqlTable {
   const placed = placeTable(profile, spec, store);
-  // An old partition could still hold an unpublished event.
+  // An outbox is always cleaned with DELETE, because dropping an old partition could lose an unpublished event.
   const context: TableContext = spec.role === 'outbox' ? { ...placed, cleanup: 'delete' } : placed;
   return { table: spec.name, spec, context, layout: spec.layOut(context) };
 }

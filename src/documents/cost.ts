@@ -1,3 +1,4 @@
+// The schemas of the `provisioning` and `cost` objects in the JSON output of a plan.
 import * as v from 'valibot';
 import { comparedMachine, growth, instanceChoice, resources } from '../model/shapes.ts';
 import { described, designKey, flag, number, text, texts } from './document.ts';

@@ -4,7 +4,10 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 export const isInside = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep);
 
-/** `.git` can hold the token of a CI job, and the job keeps its baseline and its cache in `.dedup-planner-*`. */
+/**
+ * Whether a path is under `root` but outside `.git` and `.dedup-planner-*`. Those directories are excluded because
+ * `.git` can hold the token of a CI job, and the job keeps its baseline and its cache in `.dedup-planner-*`.
+ */
 export const isInRepository = (path: string, root: string): boolean =>
   isInside(path, root) &&
   !relative(root, path)

@@ -59,7 +59,10 @@ export class InputsWithFormerPaths extends Map<string, ResolvedInput> {
   }
 }
 
-/** Migrates a member of `ties`, keeping its leading minus sign. */
+/**
+ * Migrates an input path listed under `ties`, the groups of inputs that vary together. A leading minus sign, which
+ * makes the input vary inversely, is kept.
+ */
 export const migrateTie = (member: string): string => member.replace(/[^\s-]+/, migratePath);
 
 /** An old name that the user wrote, and what to write instead. */

@@ -12,17 +12,17 @@ import { type Amount, type Cell, approximateDigits, isTrivialBound, type TableCo
 import { printCost } from './sections/cost.ts';
 
 function toAmount({ value, unit, bound, metrics: [figure, ...others] }: HeadlineFigure): Amount {
-  // The load is a rough estimate.
+  // The metrics without a unit, such as vCPUs and IOPS, are rough estimates, so they get two significant digits.
   if (unit === '1' && value > 0)
     return { value: value < 10 ? Math.max(value, 0.01) : Math.ceil(value), unit, digits: 2, ...(bound && { bound }) };
   return { value, unit, ...(bound && { bound }), ...(figure !== undefined && others.length === 0 && { figure }) };
 }
 
-/** For a figure next to its label, which would repeat the unit of a row count. */
+/** Prints a metric that appears next to its label. A row count omits its unit, which the label already gives. */
 export const printBesideLabel = (figure: HeadlineFigure | undefined): Cell =>
   printHeadline(figure, (amount) => (amount.unit === 'row' ? { ...amount, bare: true } : amount));
 
-/** A percentile of samples has fewer digits than a count. */
+/** Prints `value`, a sampled percentile of this metric. It is approximate, so it is rounded unless it is a duration. */
 export function printPercentile({ label, unit }: HeadlineFigure, value: number): Cell {
   if (!Number.isFinite(value)) return 'unbounded';
   return printBesideLabel({

@@ -36,7 +36,10 @@ export function listTableSets(): readonly (readonly TableSpec[])[] {
   return [...new Map(sets.map((tables) => [joinKeys(tables), tables])).values()];
 }
 
-/** Like an uncleaned table, rows without a retention are sized for one year. */
+/**
+ * The formula for the number of rows in the user's own table. If no retention is set, one year of inserts is counted,
+ * as for a table without cleanup.
+ */
 const ownRows = 'inbox.insertsPerSecond * either(inbox.rowRetention, oneYear)';
 
 const keySizes: Readonly<Record<KeyPlace, string>> = {
@@ -54,7 +57,11 @@ const sizeKeys = (place: KeyPlace, medium: Store['medium']): Record<'data' | 'di
   memory: medium === 'memory' ? 'provision.dataBytes / load.shards' : '0',
 });
 
-/** What these tables need together, or the keys of a design without any, whatever it costs. */
+/**
+ * Declares the metrics for the storage and writes that these tables need together. Prices play no part in them.
+ * @param medium what the store provisions: a disk, memory for all keys, or write units for `items`, as in DynamoDB
+ * @param place where a design without tables keeps its keys. If set, those keys are sized instead of `tables`.
+ */
 export function declareDemand(tables: readonly TableSpec[], medium: Store['medium'], place?: KeyPlace): Declarations {
   const keyed = withoutOffsets(tables);
   const add = (name: string, among = tables): string => sum(...among.map((table) => metricOf(table, name)));

@@ -1,3 +1,6 @@
+// Chooses which price of a design a report shows first. `cost.monthly` is the added cost: the bill with the design,
+// less the bill for the effect alone. `cost.usageMonthly` is the share: what the design would cost if any fraction of
+// an instance could be bought.
 import { findTargetUtilization } from '../capacity/load.ts';
 import { toMachine } from '../capacity/machines.ts';
 import { publishesOnly } from '../delivery/relay.ts';
@@ -16,7 +19,7 @@ export interface Priced {
   readonly figures: Pick<ReadonlyMap<string, { readonly value: number }>, 'get'>;
 }
 
-/** Nobody starts a cluster for keys that need less than this part of its smallest node. */
+/** Keys that need at most this fraction of the smallest node are assumed to go into an existing cache. */
 const smallPart = 0.5;
 
 /** Whether the keys and their commands fit in a part of one cache node. */
@@ -31,8 +34,8 @@ function fitsNode({ profile, figures }: Priced, service: Service, node: Instance
 }
 
 /**
- * The cache node that the user runs, if `cost.existing.instance` names one. It can also name the database of the
- * effect. A price file lists few of a provider's nodes, so the prefix of their names decides.
+ * The value of `cost.existing.instance` if it names a cache node and not the database of the effect. A price file lists
+ * only some of a provider's nodes, so only the prefix is compared, such as `cache` in `cache.r6g.xlarge`.
  */
 export function findStatedNode(profile: Profile): string | undefined {
   const [service, name] = [profile.pricing?.service, text(profile, 'cost.existing.instance')];
@@ -41,7 +44,7 @@ export function findStatedNode(profile: Profile): string | undefined {
   return service.instances.some((node) => node.name.split('.')[0] === prefix) ? name : undefined;
 }
 
-/** Whether the keys go into a cache that already runs: the stated one, or any if they are few. */
+/** Whether the keys go into a cache that already runs: the stated node, or an assumed one if the keys are small. */
 function joinsCache(priced: Priced): boolean {
   const service = priced.profile.pricing?.service;
   const [first] = service?.instances ?? [];
@@ -49,11 +52,14 @@ function joinsCache(priced: Priced): boolean {
   const name = findStatedNode(priced.profile);
   const stated = findInstance(service, name);
   if (name !== undefined) return stated === undefined || fitsNode(priced, service, stated, 1);
-  // Capacity is sold by the GiB, and its instances are price bands.
+  // A `cache-capacity` service is sold by the GiB and lists price bands as instances, so 1 GiB is its smallest node.
   return fitsNode(priced, service, service.billing === 'cache-capacity' ? { ...first, memory: GiB } : first, smallPart);
 }
 
-/** The keys of a call go into a SQL database that already runs. */
+/**
+ * Whether the keys are in another store than the effect. If the effect is an external call, only an in-memory store
+ * counts, because a SQL database for the keys is assumed to run already.
+ */
 function hasSeparateStore(profile: Profile): boolean {
   if (!keysAreSeparate(profile)) return false;
   const [store, effect] = [storeOf(profile), text(profile, 'effect.system')];
@@ -61,15 +67,15 @@ function hasSeparateStore(profile: Profile): boolean {
   return store.medium === 'memory' || (effect !== undefined && choice(profile, 'effect.kind') !== 'external-call');
 }
 
-/** Nothing else uses the rest of such a store's nodes. */
+/** Whether the store runs only for the dedup keys, so that the design pays for its whole nodes. */
 const holdsOnlyKeys = (priced: Priced): boolean => hasSeparateStore(priced.profile) && !joinsCache(priced);
 
 /** Whether the price is a share of a cache that the effect does not use, and that is assumed or stated to run already. */
 export const sharesCache = (priced: Priced): boolean => hasSeparateStore(priced.profile) && joinsCache(priced);
 
 /**
- * The price of a design in a store that also has other work. The change in the bill depends on where the effect leaves off between two
- * instance sizes, so it means something only for an instance that the user has.
+ * The price metric for a store that also does other work. The added cost jumps whenever a larger instance is needed, so
+ * it is used only if the user states the database instance. Otherwise the share is used.
  */
 function chooseSharedMetric(profile: Profile): PriceMetric {
   const service = profile.pricing?.service;
@@ -83,14 +89,20 @@ export const headlineMetric = (priced: Priced): PriceMetric =>
 
 const producerFigures = ['cost.monthly', 'duplicates.total', 'outbox.bytes', 'outbox.walPerSecond'];
 
-/** The default metrics of JSON and CSV, led by the share where it can differ from `cost.monthly` and no instance is stated. */
+/**
+ * The default metrics of JSON and CSV output. If the service has a share that can differ from the added cost, the
+ * result of `chooseSharedMetric` comes first.
+ */
 export function listUsualMetrics(profile: Profile): readonly string[] {
   const hasShare = profile.pricing !== undefined && billing[profile.pricing.service.billing].usage !== undefined;
   const figures = publishesOnly(profile) ? producerFigures : headlineFigures;
   return hasShare ? [...new Set([chooseSharedMetric(profile), ...figures])] : figures;
 }
 
-/** The price on which one version is compared with the other. A plan of an early release has no share. */
+/**
+ * The price metric of `side` in a comparison of two versions of a plan, which are `sides`. A plan saved by an early
+ * release lacks `cost.usageMonthly`, so both versions then use `cost.monthly`.
+ */
 export function chooseComparedMetric(
   side: Priced,
   sides: readonly Pick<PlanSnapshot, 'profile' | 'figures'>[],
@@ -103,7 +115,7 @@ export function chooseComparedMetric(
     : 'cost.monthly';
 }
 
-/** Which of the two prices of a design leads; null if it is unknown. */
+/** The value of the price that `headlineMetric` selects; null if it is unknown. */
 export function chooseHeadline(
   priced: Priced,
   { monthly, usageMonthly }: { readonly monthly?: number | null; readonly usageMonthly?: number | null },

@@ -38,7 +38,10 @@ function countDuplicates({ fix, figures }: Finding, { value }: RuleContext): num
   return Math.max(0, ...figures.filter((id) => perDay.test(id)).map((id) => value(id) ?? 0));
 }
 
-/** Notes keep the order of the rules. Of the findings that share a cure, its main one comes first. */
+/**
+ * The sort key of a finding; higher values come first. All notes have the same key, so they keep the order of the
+ * rules. The last element puts the main finding first among those that one fix removes.
+ */
 const rate = (finding: Finding, context: RuleContext): readonly number[] =>
   finding.level === 'info'
     ? [0]
@@ -50,7 +53,11 @@ const rate = (finding: Finding, context: RuleContext): readonly number[] =>
         Number(finding.fix?.rules[0] === finding.rule),
       ];
 
-/** Every finding, the worst first: by level, then stated before assumed, then by duplicates, then wrong data before housekeeping. */
+/**
+ * Runs every rule and returns the findings, the worst first: by level, then those based on stated inputs before those
+ * based on assumptions, then by duplicates per day, then risks to the data before all other problems.
+ * @param others findings from outside the rules, to be sorted with the rest
+ */
 export function diagnose(context: RuleContext, others: readonly Finding[] = []): readonly Finding[] {
   const found = rules.flatMap((rule) => {
     const judged = judgeRule(rule, context);

@@ -37,7 +37,7 @@ export interface LibrarySetting extends NativeSetting {
   readonly except?: Readonly<Record<string, string>>;
 }
 
-/** A finding in the terms of a library. The texts are templates. */
+/** A finding in the terms of a library. The texts can have `{id}` placeholders for metrics and inputs. */
 interface Rewording {
   readonly message?: string;
   readonly advice?: string;
@@ -48,12 +48,15 @@ interface Rewording {
 export interface Library {
   readonly id: string;
   readonly name: string;
-  /** The release that the facts are for. It follows the name. */
+  /** The release of the library that this entry describes. Reports print it after the name, as in "CAP 10.0". */
   readonly version: string;
   /** The repository, and the files in it that the facts come from. */
   readonly source: string;
   readonly files: readonly string[];
-  /** The inputs that describe its table. A log of messages that removes no duplicates works like an outbox. */
+  /**
+   * Whether the `inbox.*` or the `outbox.*` inputs describe its table. A table that stores received messages without
+   * removing duplicates, as in CAP, is modelled as an outbox.
+   */
   readonly section: 'inbox' | 'outbox';
   /** The engine that the layout is for. */
   readonly store: string;
@@ -65,11 +68,13 @@ export interface Library {
   readonly summary: string;
   /** Its dedup key, unless the user chooses that. */
   readonly key?: string;
-  /** Sentences for "Safe if", without their period. */
+  /** The conditions that the summary lists under "Safe if", as sentences without a final period. */
   readonly requires?: readonly string[];
-  /** Templates. */
+  /** Further remarks for the report. A placeholder `{id}` is replaced with that metric or input of the plan. */
   readonly notes?: readonly string[];
-  /** Per message, besides the insert and the transaction of the handler. */
+  /**
+   * The row updates and commits that the library adds per message, besides its insert and the handler's transaction.
+   */
   readonly writes: { readonly updates: number; readonly ownCommits: number };
   readonly defaults: WrittenValues;
   /** Further defaults, by the id of the store. */

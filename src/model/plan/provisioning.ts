@@ -63,7 +63,7 @@ export function planProvisioning(
     });
   }
   const store = storeOf(profile);
-  // A count of commits alone says too little.
+  // A disk store without a load model is checked only for its commit rate, which is too little to count as checked.
   const isLoadChecked =
     (store.load !== undefined || store.medium !== 'disk') &&
     listLoadChecks(profile, selected).some((check) => runCheck(context, check) !== undefined);
@@ -98,7 +98,7 @@ function describeScale(
   };
 }
 
-/** These describe the consumer's database. */
+/** The paths of the inputs that describe the consumer's database, and so do not apply to the producer's. */
 const ofConsumerDatabase =
   /^(?:provision\.(?:existing\.|shards$)|cost\.existing\.|inbox\.(?:memory|maxWalSize)$|effect\.cpuUnits$)/;
 
@@ -183,7 +183,7 @@ const limitNames: readonly (readonly [rules: RegExp, name: string])[] = [
   [/item-too-large/, 'the item size'],
 ];
 
-/** Every other check is a deadline. */
+/** Names the limit that a rule checks. The rules that `limitNames` does not match all check a timeout. */
 const nameLimit = (rule: string): string => limitNames.find(([rules]) => rules.test(rule))?.[1] ?? 'a timeout';
 
 function findFirstLimit(contextIn: (month: number) => DesignContext, design: Design): Growth['firstLimit'] {

@@ -2,23 +2,25 @@ import type { Profile, TableSection } from '../inputs/profile.ts';
 import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import type { RuleResult, RuleHeading } from './rule.ts';
 
+/** The table that a rule inspects, with its profile. */
 export interface Subject {
   readonly profile: Profile;
   readonly table: DeclaredTable;
   readonly role: TableSection;
-  /** Known only in a plan. */
+  /** The insert rate and the row count are known only in a plan. */
   readonly insertsPerSecond?: number | undefined;
   readonly rows?: number | undefined;
 }
 
 export interface Problem extends Pick<RuleResult, 'message' | 'advice' | 'level' | 'fix'> {
+  /** The `file:line` of the declaration that has the problem. */
   readonly at: string | undefined;
 }
 
-/** A rule about a table definition. It works without a plan, so `settings` runs it too. */
+/** A rule about a table definition. It works without a plan, so the `settings` command runs it too. */
 export interface SchemaRule extends RuleHeading {
   readonly inspect: (subject: Subject) => Problem | undefined;
-  /** The same for a table whose columns the profile does not list. */
+  /** Replaces `inspect` for a table whose columns the profile does not list. */
   readonly inspectInputs?: (profile: Profile, role: TableSection) => Problem | undefined;
 }
 

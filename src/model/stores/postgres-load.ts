@@ -1,3 +1,4 @@
+// The load model of PostgreSQL: formulas for the WAL, page I/O and CPU time that a table causes.
 import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, type LoadModel } from './load.ts';
 
@@ -8,8 +9,13 @@ const vacuumKeys = 'table.postgres.vacuumKeys';
 const checkpointKeys = 'table.postgres.checkpointKeys';
 const toastPages = 'table.postgres.toastPages';
 const recordShare = 'table.postgres.recordShare';
+/** A term of `limitKeysPerPage`: the keys per page that reach the WAL limit if every index page logs its images. */
 const excess = `(table.walLimit / 2 / (table.postgres.treePages * table.postgres.treeImageBytes) - 1) / ${recordShare}`;
-/** The two terms cancel for a large index, so this only gives the images per key, which then hardly depend on it. */
+/**
+ * The keys per index page, x, at which the WAL reaches half of max_wal_size. It solves x = excess + e^-x / recordShare.
+ * For a large index the two terms nearly cancel and x loses precision. It is therefore used only in `firstTouches(x)`,
+ * the page images per key, which is close to 1 for any small x.
+ */
 const limitKeysPerPage = `${excess} + lambertW(exp(-${excess}) / ${recordShare})`;
 
 /** How many pages a key changes for the first time since a checkpoint. None of this depends on the cache. */

@@ -16,13 +16,17 @@ import { leaveOpen, type Need } from './need.ts';
 
 const likelyFirst: readonly Need['kind'][] = ['rule', 'delay', 'condition', 'capacity', 'guarantee'];
 
-/** An outage of a day is less likely than a mistake in the code. */
+/**
+ * The sort position of a requirement. An outage of a day or more comes last: it is less likely than a coding mistake.
+ */
 const rank = ({ id, kind, seconds = 0, isSetup }: Need): number =>
   id === 'delay.outage' && seconds >= constants.oneDay.value
     ? likelyFirst.length
     : likelyFirst.indexOf(isSetup ? 'rule' : kind);
 
-/** In the order in which the open ones are likely to fail. */
+/**
+ * The requirements of a design, those most likely to fail first. A `Need` is a requirement before the rules have run.
+ */
 const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] =>
   [
     ...(publishesOnly(context.profile)
@@ -33,7 +37,10 @@ const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] 
   ].toSorted((one, other) => rank(one) - rank(other)),
 );
 
-/** A design that does not suit the service has one of these findings for all that it lacks. */
+/**
+ * Rules that report a design as unsuitable for the service. One such finding stands for all broken requirements of that
+ * design, except those on capacity.
+ */
 const unsuitable: ReadonlySet<string> = new Set<RuleId>([
   'design.unsuitable',
   'effect.not-idempotent',
@@ -69,7 +76,10 @@ function findReport(
 /** If duplicates have no impact, a missing safeguard is a valid choice. */
 const isOptional = ({ profile }: RuleContext, { kind }: Need): boolean => kind !== 'capacity' && !isHarmful(profile);
 
-/** A check, or a practice that departs from a condition, whose own rule found that harmless in this plan. */
+/**
+ * Whether a rule has noted that this broken requirement is harmless in this plan. A condition is matched to the note by
+ * its inputs, and any other requirement by its id.
+ */
 const isExcused = ({ profile }: RuleContext, { id, kind, inputs }: Need, findings: readonly Finding[]): boolean =>
   findings.some(
     (finding) =>
@@ -107,7 +117,10 @@ export function reportRequirements(context: RuleContext, findings: readonly Find
   ];
 }
 
-/** A warning that rests on an assumption leaves its requirement open. */
+/**
+ * Links a requirement to the finding that reports it. If that is a warning based on an assumption, the requirement is
+ * open instead of broken.
+ */
 function attach({ limit, ...need }: Requirement, { rule, level, basis }: Finding): Requirement {
   const isOpen = level === 'warning' && basis === 'assumed';
   // A condition that no rule knows about counts as a risk, because nothing says that it is harmless.
@@ -143,7 +156,10 @@ export function listRequirements(
   });
 }
 
-/** Each failure or warning that reports none of the requirements is one more, and so is a note about a risk. */
+/**
+ * Adds a requirement for each failure or warning that is not linked to one yet. An unlinked note adds an open
+ * requirement if its risk has a `limit`: the condition under which the design is safe.
+ */
 export function addFindings(
   requirements: readonly Requirement[],
   findings: readonly Finding[],

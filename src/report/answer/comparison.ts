@@ -1,3 +1,6 @@
+// Builds the comparison table of a summary. `stated` is the plan of the profile as the user wrote it, and `fixed` is
+// that plan with the suggested fixes. The advised design is the one to build: the user's own if it is correct, and
+// otherwise the recommended one.
 import {
   type ComparedDesign,
   type DesignComparison,
@@ -28,7 +31,9 @@ import { boundsMerge } from './sizes.ts';
 
 const arrow = '→ ';
 
-/** The full name would push the last column off the screen. */
+/**
+ * The name of a design in the table. That of a partitioned inbox is shortened, so that the last column fits the screen.
+ */
 export const labelRow = (row: ComparedDesign): string =>
   isPartitioned(row) && !row.isFilter ? 'partitioned inbox' : row.name;
 
@@ -37,7 +42,7 @@ export interface LabelledRow extends ComparedDesign {
   readonly label: string;
 }
 
-/** The row that has the window which the user typed, unless the advised design has it too. */
+/** The row with the dedup window that the user entered. Undefined if the advised design has that window too. */
 export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison): ComparedDesign | undefined {
   const hasWindow = ({ design, plan }: ComparedDesign): boolean =>
     usesWindow(design) && quantity(plan.profile, 'inbox.window') === quantity(stated.profile, 'inbox.window');
@@ -46,7 +51,10 @@ export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison):
     : undefined;
 }
 
-/** What to build, what the user has or asked for, the row that the text names, and then the others. Inboxes come first. */
+/**
+ * Selects up to `most` rows in this priority: the advised design, what the user has or asked for, the row that the text
+ * mentions (`named`), and then the others. The result lists inboxes first.
+ */
 function selectRows(
   stated: Plan,
   comparison: DesignComparison,
@@ -70,12 +78,15 @@ function selectRows(
   return rows.filter((row) => selected.includes(row)).toSorted((one, other) => isInbox(other) - isInbox(one));
 }
 
+/**
+ * The prefix of a row's label. It marks the advised design, the user's own, and rows that differ in having the fixes.
+ */
 function introduce(row: ComparedDesign, { rows, advised }: DesignComparison): string {
   const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
   if (row === advised) return arrow;
   if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
   if ((row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter) return '';
-  // The planner chose the offsets, and any window that the user did not give.
+  // "as stated" is only for a window or filter that the user gave. Whatever the planner chose is labelled "as is".
   const { profile } = row.plan;
   const isGiven = usesWindow(row.design) && isStated(profile, 'inbox.window') && !isFromPreset(profile, 'inbox.window');
   return isGiven || row.isFilter ? 'as stated: ' : 'as is: ';
@@ -84,13 +95,13 @@ function introduce(row: ComparedDesign, { rows, advised }: DesignComparison): st
 function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison, isBrief: boolean): Cell {
   const hourly = isBrief ? 'inbox, hourly' : `hourly ${labelRow(row)}`;
   const [prefix, name] = [introduce(row, comparison), isHourly(row) ? hourly : labelRow(row)];
-  // A table that is never cleaned has a time at which it reaches its size.
+  // A table that is never cleaned keeps growing, so the label says that its size is the one after a year.
   if (row.figures.size?.grows) return [prefix, `${name} in a year`];
   const window = prefix === '' && row === findTypedRow(stated, comparison) && quantity(stated.profile, 'inbox.window');
   return window ? `${name}, your ${printEstimate(window, 's')}` : [prefix, name];
 }
 
-/** The full words would push the last column off the screen. */
+/** The suffix of a metric that is not a total, such as "/30 d". It is abbreviated, so that the last column fits. */
 function printBasis({ basis, unit }: HeadlineFigure, partition: string): string {
   if (basis === 'per partition') return unit === 'row' ? `/${partition}` : '/row';
   return basis === undefined ? '' : '/30 d';
@@ -99,7 +110,10 @@ function printBasis({ basis, unit }: HeadlineFigure, partition: string): string 
 const hasFlaw = ({ misses }: ComparedDesign, ...ids: readonly string[]): boolean =>
   misses.some(({ kind, id }) => kind === 'flaw' && ids.includes(id));
 
-/** Each proviso marks the cells that it limits, and is a sentence of the footnote. */
+/**
+ * Caveats on the duplicates that a design catches. If `limits` is true for a row, its "catches" cells get a `*`, and
+ * `sentence` goes into the footnote. With `isOfResends`, the cell for replays gets no `*`.
+ */
 const provisos = [
   {
     sentence: 'Except in a crash, which can repeat or lose a message.',
@@ -114,6 +128,7 @@ function nameFlaw(row: ComparedDesign): string | undefined {
   return hasFlaw(row, 'unsafe') || (hasFlaw(row, 'loss') && !row.isFilter) ? 'unsafe' : undefined;
 }
 
+/** A "catches" cell: how late a duplicate can arrive, in `seconds`, and still be caught. */
 function printReach(row: ComparedDesign, seconds: number, isOfResends: boolean, within = ''): string {
   const flaw = nameFlaw(row);
   if (flaw !== undefined) return flaw;
@@ -174,7 +189,10 @@ function tabulate(
   };
 }
 
-/** Heads may wrap, and the margin of the arrow takes the place of the gap before the first column. */
+/**
+ * Whether the table fits the width of a summary. Headers after the first may wrap between words. The arrow is not
+ * counted, because it takes the place of the gap before the first column.
+ */
 function fitsWidth(table: Table): boolean {
   const { heads, rows } = printTable(table);
   const widths = heads.map((head, at) =>
@@ -186,7 +204,9 @@ function fitsWidth(table: Table): boolean {
   return widths.reduce((sum, width) => sum + width + 2, 0) <= formWidth;
 }
 
-/** No cell of a summary wraps, so a wide table has a shorter label, and then does without the count of rows. */
+/**
+ * Cells in a summary do not wrap. A table that is too wide gets shorter labels or, failing that, loses the row count.
+ */
 function fitWidth(whole: Table, draw: (isBrief: boolean) => Table): Table {
   if (fitsWidth(whole)) return whole;
   const brief = draw(true);
@@ -195,7 +215,9 @@ function fitWidth(whole: Table, draw: (isBrief: boolean) => Table): Table {
   return { kind: 'table', columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) };
 }
 
-/** A batch lowers the load, so the reader must know which rows have another one than the steps give. */
+/**
+ * A footnote for the rows whose batch size differs from that of the advised design, because batching lowers the load.
+ */
 function explainBatches(rows: readonly ComparedDesign[], advised: ComparedDesign | undefined): string | undefined {
   const findBatch = ({ plan, design }: ComparedDesign): number => findResources(plan, design)?.batch ?? 1;
   const others = rows
@@ -219,7 +241,8 @@ export function tabulateDesigns(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
   const isSummary = depth === 'summary';
-  // A MERGE uses the user's window itself, so an inbox that cannot run needs no row for it.
+  // If the advised design is a warehouse MERGE, its row already shows the user's window. Impossible designs, such as an
+  // inbox with that window, are then left out unless they are the user's own.
   const hasMerge = comparison.advised !== undefined && boundsMerge(fixed, comparison.advised.design);
   const rows = selectRows(stated, comparison, isSummary ? form.size.rows : Infinity, named).filter(
     (row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')),
@@ -259,7 +282,10 @@ function describeToday({ profile, figures }: Plan): string | undefined {
     : `Today your table has ${printEstimate(rows, 'row')} and takes ${printEstimate(bytes, 'B')}.`;
 }
 
-/** "Provision" names only the service after the fix, which can move the keys away from another one. */
+/**
+ * A footnote for a fix that moves the keys to another cloud service. The "Provision" part of the summary names only the
+ * new service, so this names the one that the prices before the fix are for.
+ */
 function nameFormerService({ cost }: Plan, rows: readonly ComparedDesign[]): string | undefined {
   const former = rows.find((row) => !row.isFixed && row.figures.cost !== undefined)?.plan.cost?.serviceName;
   return cost && former && former !== cost.serviceName ? `The price before the fix is for ${former}.` : undefined;

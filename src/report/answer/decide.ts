@@ -1,3 +1,5 @@
+// Writes the "Decide" line of a summary: a question about a fact that the planner does not know. A question has the
+// input `values` of a suggested answer, and an `outcome`: the design that would be advised with those values.
 import {
   type ComparedDesign,
   hasTable,
@@ -19,6 +21,7 @@ import { writeFlag } from './input-hints.ts';
 import type { LabelledLine } from './parts.ts';
 import { nameInProse } from './why.ts';
 
+/** A question with the design to build now (`advised`) and the metric by which designs are compared (`load`). */
 interface Asked extends Question {
   readonly advised: ComparedDesign;
   readonly load: LoadMeasure;
@@ -29,11 +32,11 @@ const printTime = (seconds: unknown): string => printEstimate(Number(seconds), '
 const printFigure = (row: ComparedDesign, measure: LoadMeasure | 'size'): string =>
   plainText(printExpense(row, measure));
 
-/** What the outcome saves, as a predicate. */
+/** The size, IOPS or saving of the outcome, as the end of a sentence, such as "costs $20 less per month". */
 function describeExpense({ outcome, advised, load }: Asked): string {
   if (load === 'writes' || !needsLess(outcome, advised, load)) return `takes ${printFigure(outcome, 'size')}`;
   if (load === 'iops') return `needs ${printFigure(outcome, load)} IOPS`;
-  // The table has rounded prices, whose difference a reader will check.
+  // Round before subtracting, so that the saving equals the difference of the prices in the comparison table.
   const saved = Math.round(readExpense(advised, load)) - Math.round(readExpense(outcome, load));
   return `costs $${printEstimate(saved, '1')} less per month`;
 }
@@ -60,7 +63,7 @@ function askAboutRow(asked: Asked): string {
   return `${question}? Then ${nameInProse(outcome)} ${gain}`;
 }
 
-/** The design that another delay gives, or else what it does to this one. */
+/** What follows from the suggested `delay`: another recommended design, or else a new window, bill or size. */
 function describeOutcome({ outcome, advised }: Asked, delay: unknown): string {
   const window = `a window of ${printTime(outcome.reach.resends)}`;
   const merged = outcome.plan.figures.get('warehouse.mergeBytes');
@@ -76,21 +79,21 @@ const askAboutDelay = (question: string, input: string, asked: Asked): string =>
 
 function askAboutResends(asked: Asked): string {
   const { design, reach } = asked.advised;
-  // The steps of an inbox already say that its window is a guess.
+  // For an inbox, the summary already says that the window is a guess, so that is not repeated here.
   const guess = usesWindow(design) ? '' : ` ${printTime(reach.resends)} is a guess, so state yours.`;
   return askAboutDelay(`How late can a resend come?${guess}`, 'producer.upstreamHorizon', asked);
 }
 
 function askAboutSpace({ outcome, advised, load }: Asked): string {
   const { disk = outcome.figures.size } = outcome.figures;
-  // The IOPS of some stores are provisioned as a range, so their ratio is the one figure that holds.
+  // IOPS are given as a ratio, because for some stores the summary shows only a range for the absolute number.
   const ratio = (readExpense(outcome, load) / readExpense(advised, load)).toFixed(1);
   const more = load === 'iops' ? `${ratio} times the IOPS` : `${printFigure(outcome, load)} per month`;
   const other = needsLess(advised, outcome, load) && load !== 'writes' ? ` and ${more}` : '';
   return `Can you afford ${plainText(printHeadline(disk))} of disk${other}? Then ${nameInProse(outcome)} is enough, and simpler`;
 }
 
-/** Each has the question and its consequence, without the flags. */
+/** For each unknown fact, writes the question and what follows from the answer. The caller appends the flags. */
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
   'provider-key': ({ values, advised }) => {
     const period = printTime(values['effect.idempotencyKeyWindow']);
@@ -111,7 +114,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
 /** The open question, what follows from an answer, and the flags that give it. */
 export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
   const { fact, outcome } = question;
-  // This synonym says what the design is.
+  // `unique-key` is a synonym of the design `natural-idempotence`, and describes this outcome more clearly.
   const values = {
     ...question.values,
     ...('design' in question.values && outcome.design.hasUniqueRow && { design: 'unique-key' }),

@@ -17,9 +17,13 @@ function stateOther(plan: Plan, { level, message }: Finding, advice?: string): S
   return { kind: 'statement', topic: 'problem', mark: levelMarks[level], tone: level, sentences: [text] };
 }
 
+/** The failures and warnings of a plan, the worst first. */
 const listRanked = ({ findings }: Plan): readonly Finding[] => findings.filter(({ level }) => level !== 'info');
 
-/** Logs and table statistics were collected without the fix, so they cannot contradict it. */
+/**
+ * Whether a finding compares the plan with logs or table statistics. Those were collected without the fix, so such a
+ * finding is not reported for the fixed plan.
+ */
 const comparesObservation = (finding: Finding): boolean =>
   isOfRule(
     finding,
@@ -42,7 +46,7 @@ function stateChanges({ profile }: Plan, changes: readonly Correction[]): readon
   return texts === '' ? [] : [{ kind: 'statement', topic: 'problem', sentences: [`After that, also ${texts}.`] }];
 }
 
-/** The worst budget that does not hold, by name. */
+/** Names the worst failed budget, and counts the others. */
 function stateBudgets(gate: Gate | undefined): Statement | undefined {
   const broken = gate?.budgets.filter(isBroken) ?? [];
   const worst = broken.find(({ level }) => level === 'failure') ?? broken[0];
@@ -73,7 +77,7 @@ function stateFindings(stated: Plan, fixed: Plan): readonly Statement[] {
     const { rule, level, advice } = finding;
     if (finding === worst) return stateWorst(stated, finding);
     const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
-    // The plan after the fixes is not compared with the baseline.
+    // The fixed plan is not compared with the baseline, so a baseline finding that it lacks does not count as gone.
     const isGone = !isApplied(finding) && !isBaselineRule(rule) && remaining.every((each) => each.rule !== rule);
     if (level === 'warning' && (isAdvised || isGone)) return [];
     const isSuperseded = finding.fix?.options[0]?.some(({ input }) => further.some((each) => each.input === input));
@@ -84,7 +88,7 @@ function stateFindings(stated: Plan, fixed: Plan): readonly Statement[] {
   const exposed = remaining
     .filter((finding) => !comparesObservation(finding) && ranked.every(({ rule }) => rule !== finding.rule))
     .map((finding): Statement => {
-      // The marks are those of the stated profile, like the exit code.
+      // Omit the failure or warning mark: like the exit code, marks reflect only the profile as the user stated it.
       const { kind, topic, sentences } = stateOther(
         fixed,
         { ...finding, message: `After the fix: ${finding.message}` },

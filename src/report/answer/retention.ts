@@ -1,3 +1,5 @@
+// Writes the sentences of a summary on how long dedup keys are kept. They are templates: the caller replaces each
+// `{id}` with that metric or input. `stated` is the plan as the user stated it, and `fixed` has the suggested fixes.
 import {
   describeKeyPeriods,
   findDelay,
@@ -29,10 +31,10 @@ import {
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
 
-/** The longest delay against a window. */
+/** How a dedup window compares with the longest duplicate delay. */
 interface Coverage {
   readonly fit: 'short' | 'exact' | 'ample';
-  /** A template: a clause on how late a duplicate can come if the window is short, and otherwise a name of the delay. */
+  /** If the window is short, a clause on how late a duplicate can come. Otherwise the name of the delay. */
   readonly delay: string;
 }
 
@@ -61,7 +63,7 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   return { fit: 'ample', delay: label + length + condition };
 }
 
-/** @param link what joins a delay that is as long as the window */
+/** The clause on the longest delay that ends a sentence on the window. `link` introduces it if the two are equal. */
 function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and'): string {
   if (coverage === undefined) return '';
   const { fit, delay } = coverage;
@@ -81,7 +83,7 @@ function describeOrigin({ profile, corrected }: Plan): string {
     : `, the default of ${findOwningLibrary(profile)?.name ?? 'this system'}`;
 }
 
-/** A redrive long after the window looks unsafe unless the reason is given. */
+/** Explains why a stated redrive delay is safe with a dedup table, even if it is far longer than the window. */
 export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design): string | undefined =>
   hasDedupTable(design) &&
   isUserEntered(profile.inputs.get('horizons.deadLetter')) &&
@@ -91,7 +93,10 @@ export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design):
 
 const keepResults = 'Keep results for {window.effective}, so that a duplicate needs no call.';
 
-/** The provider's keys are the window that a repeated call depends on, whatever the stored results add. */
+/**
+ * Describes how long the provider of an external API retains idempotency keys. That period decides whether a repeated
+ * call runs twice, however long the consumer keeps the results of its calls.
+ */
 function describeProviderWindow(plan: Plan, design: Design, window: number): string {
   const results = hasTable(design, 'call-results') ? `${keepResults} ` : '';
   const coverage = findCoverage(plan, window);
@@ -102,7 +107,7 @@ function describeProviderWindow(plan: Plan, design: Design, window: number): str
   return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
 }
 
-/** The longest delay is what a stated period would have to cover. */
+/** For a provider whose key retention is not stated, says how long it must be: as long as the longest delay. */
 function describeUnknownRetention(plan: Plan): string {
   const isKnown =
     plan.figures.has('window.required') && !knowsOnlyTimeout(plan.profile, (id) => plan.figures.get<string>(id)?.value);
@@ -128,7 +133,7 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
     return lacksKeyRetention(fixed.profile) ? `${keepResults} ${describeUnknownRetention(fixed)}` : keepResults;
   const coverage = findCoverage(fixed, window.value);
   const isGuess = hasGuessedWindow(fixed);
-  // A delay of minutes or hours is no reason for a window of days.
+  // Delays of less than a day do not explain a guessed window of days, so none of them is given as the reason.
   if (isGuess && fixed.horizons.every(({ seconds, proviso }) => seconds < SECONDS.day && proviso === undefined))
     return isOpen(fixed.profile, 'horizons.deadLetter') && isQueue(fixed.profile)
       ? 'Keep keys for {window.effective}, a guess that leaves time to redrive failed messages.'

@@ -1,3 +1,4 @@
+// Writes the numbered steps of a summary, which tell the user how to build a design.
 import {
   adviseInterval,
   adviseKey,
@@ -84,7 +85,7 @@ const qualifyWindow = (stated: Plan, fixed: Plan, design: Design): readonly Temp
 function describeIdCleanup({ profile, figures }: Plan): string {
   if (isUncleaned(profile, dedupTable.role)) return 'As stated, ids are kept forever.';
   const method = cleanupOf(profile, dedupTable);
-  // With resends, "Safe if" says where the window comes from.
+  // With a resend delay, the "Safe if" part of the summary explains the window, so it is not explained here.
   const isDerived =
     isOpen(profile, 'inbox.shortWindow.length') && !(inputNumber(profile, 'narrowCheck.upstreamDelay') > 0);
   const isOfRelay = figures.get('narrowCheck.relayDelay')?.value === figures.get('narrowCheck.required')?.value;
@@ -124,7 +125,10 @@ function describeKey({ profile }: Plan): readonly Template[] {
   return [id === undefined ? `Dedup key: ${use}` : `As the key, use ${id}.`, avoid];
 }
 
-/** One bound serves a live batch and a replay alike. With stable event times, the design has a cheaper one of its own. */
+/**
+ * The instructions for a warehouse MERGE, with one time bound that is safe for both live batches and replays. Undefined
+ * if resends keep their event time, because the design's own instructions then give a cheaper bound.
+ */
 const describeMergeBound = (plan: Plan, design: Design): readonly Template[] | undefined =>
   boundsMerge(plan, design) && limitsResends(contextOf(plan.profile))
     ? [

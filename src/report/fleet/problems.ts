@@ -1,3 +1,4 @@
+// Describes the failures that a change to a profile introduces, for the report of the `check` command.
 import {
   type Cause,
   type CheckedChange,
@@ -15,8 +16,9 @@ import { inputText } from '../template.ts';
 import { listNewFailures } from './changes.ts';
 import { shorten } from './remarks.ts';
 
-/** The findings of one cause, as a reviewer reads them. */
+/** The findings that one fix removes (a `Cause`), worded for the reviewer of a change. */
 export interface Problem {
+  /** The main finding, whose text starts `message`. */
   readonly lead: FleetFinding;
   readonly findings: readonly FleetFinding[];
   readonly message: string;
@@ -41,12 +43,13 @@ const mostSteps = 4;
 
 const isRevert = ({ fix }: Cause): boolean => fix.some(({ kind }) => kind !== 'set');
 
-/** Traffic and delays are facts, which the author may be unable to take back. */
+/** Whether a step undoes a change to the traffic or a delay. The author may be unable to revert such a fact. */
 const isFact = ({ kind, path }: FixStep): boolean => kind !== 'set' && /^(?:workload|horizons)\./.test(path);
 
 function describeFix(cause: Cause, failures: readonly FleetFinding[]): Text {
   const { fix, alternative, notes } = cause;
-  // The table has the edits of the profile, but only a step names a configuration file.
+  // A long revert refers to the table of profile edits that the report prints below it. That table lacks the edits to
+  // configuration files, so those steps are always spelled out.
   const inFiles = fix.filter(({ text }) => text !== undefined);
   const isLong = isRevert(cause) && fix.length - inFiles.length > mostSteps;
   const steps = joinWithAnd(isLong ? [...inFiles.map(describeStep), 'revert the edits below'] : fix.map(describeStep));
@@ -92,7 +95,7 @@ function describeCause(cause: Cause, row: FleetRow): readonly Problem[] {
   const lead = findings.find(isLate) ?? findings[0];
   if (lead === undefined) return [];
   const failures = findings.filter(({ level }) => level === 'failure');
-  // One edit can do two kinds of damage, and nobody should accept the second unseen.
+  // One edit can cause several distinct failures. Show each, so that a reviewer does not accept one without seeing it.
   const shown = [lead];
   for (const finding of isRevert(cause) ? failures : [])
     if (!shown.some((other) => isRestated(finding, other))) shown.push(finding);

@@ -19,7 +19,7 @@ interface Column extends TableColumn {
   readonly hasTotal: boolean;
 }
 
-/** Without a priority, a figure is shown at any width. */
+/** The metric columns. A narrow terminal omits those of lowest priority first, and never one without a priority. */
 const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
   ['window', 7],
   ['duplicates', 3],
@@ -32,7 +32,10 @@ const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
   ['cost'],
 ];
 
-/** A store has either of these, so the lack of one leaves no sum open. */
+/**
+ * For each metric, another one that a store can have instead: an in-memory store has RAM, but no disk or IOPS. If a
+ * profile lacks a metric but has its counterpart, the metric counts as 0 and not as unknown in the total.
+ */
 const counterparts: Partial<Record<HeadlineId, HeadlineId>> = { disk: 'ram', ram: 'disk', iops: 'ram' };
 
 function readFigure({ results, shards = 1 }: FleetRow, id: HeadlineId): HeadlineFigure | undefined {
@@ -90,7 +93,7 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
       print: ([row]) => row?.headline?.design ?? '–',
       hasTotal: false,
     });
-  // A budget on the change in the bill must agree with a column above it.
+  // The cost column can show another price than `cost.monthly`, so a budget on that metric adds a column for it.
   if (budgets.some((budget) => budget.figures.includes('cost.monthly')))
     columns.push({ head: 'added to the bill', align: 'right', priority: 8, print: printAddedCost, hasTotal: true });
   if (budgets.length > 0)

@@ -7,7 +7,9 @@ export interface Environment {
   readonly broker: BrokerKind;
   readonly isLog: boolean;
   readonly handler: HandlerSettings;
-  /** Messages per second and lane. */
+  /**
+   * Messages per second in each lane. A lane is a queue or topic with its own load, and gives one sample of a fault.
+   */
   readonly rate: number;
   /** The time until the broker redelivers the messages of an unresponsive consumer. */
   readonly recovery: number;
@@ -42,6 +44,11 @@ interface Cause {
   readonly expect: (environment: Environment) => Expectation | undefined;
 }
 
+/**
+ * The causes of duplicates that a drill injects. `zombie` pauses a consumer until its work is reassigned, `cut` drops
+ * its connection, and `lease` stalls one message beyond the visibility timeout or poll interval. With `two-owners`, two
+ * consumers process the same messages at once.
+ */
 export const causeNames = ['kill', 'zombie', 'cut', 'lease', 'publish-twice', 'replay', 'two-owners', 'error'] as const;
 export type CauseName = (typeof causeNames)[number];
 
@@ -49,7 +56,10 @@ export type CauseName = (typeof causeNames)[number];
 const findMinPrefetch = ({ concurrency, ack }: HandlerSettings): number =>
   Math.max(concurrency, ack.by === 'count' ? ack.messages : 1);
 
-/** On Kafka, a member that comes back causes further rebalances, and their number depends on timing. */
+/**
+ * Expects the duplicates of one rebalance. There is no prediction on Kafka, where a consumer that rejoins its group
+ * causes further rebalances, and their number depends on timing.
+ */
 const expectOneRebalance = ({ broker }: Environment, extra: number): Expectation | undefined =>
   broker === 'kafka' ? undefined : { figure: 'rebalance.replayMean', extra };
 
@@ -78,7 +88,8 @@ export const causes: Readonly<Record<CauseName, Cause>> = {
       if (isLog) return expectOneRebalance(environment, 0);
       // A paused JetStream consumer has an open pull request, which takes one more message.
       if (broker !== 'rabbitmq') return { figure: 'crash.redelivered', extra: broker === 'jetstream' ? 1 : 0 };
-      // The connection is closed after two of the three heartbeat intervals at the earliest.
+      // `recovery` is three heartbeat intervals, but RabbitMQ can close the connection after two. There is a prediction
+      // only if the paused consumer's prefetch buffer is full by then.
       return (rate * recovery * 2) / 3 >= findMinPrefetch(handler) ? { figure: 'crash.redeliveredWorst' } : undefined;
     },
   },
@@ -104,7 +115,7 @@ export const causes: Readonly<Record<CauseName, Cause>> = {
         },
       };
     },
-    // On a log, both owners also apply the stalled record.
+    // On a log, the old and the new owner of the partition both apply the stalled record, which adds one duplicate.
     expect: (environment) =>
       environment.isLog ? expectOneRebalance(environment, 1) : { figure: 'duplicates.leaseExpiry' },
   },

@@ -1,3 +1,5 @@
+// Runs one scenario of a drill. The fault is injected into one consumer process, the victim, and a successor process
+// takes over. A lane is a queue or topic with its own load, and gives one sample of the fault.
 import { StoreError } from '../connections/driver.ts';
 import { consumerGroups } from './brokers/broker.ts';
 import type { ConsumerProcess } from './consumer/process.ts';
@@ -82,7 +84,10 @@ export async function runScenario(space: DrillSpace, scenario: Scenario, signal?
   }
 }
 
-/** The successor may never start: its partition can have no new records, or a lock of the victim can block it. */
+/**
+ * The longest wait for the successor to start processing. It may never do so: its partition can have no new records, or
+ * a lock of the victim can block it.
+ */
 const takeoverSeconds = 15;
 
 /** Injects the scenario's fault into the victim, and lets the successor take over. */
@@ -93,7 +98,8 @@ async function injectFault(
   successor: ConsumerProcess | undefined,
 ): Promise<void> {
   if (fault === 'none') return;
-  // The gap between two steps lasts milliseconds. Production hits it eventually, and a short drill has to aim for it.
+  // A consumer with claims or a deliberate mistake (a deviation) is vulnerable for milliseconds between two of its
+  // steps. A short drill would miss that gap, so `hold` stops the victim in the middle of a message until `release`.
   const hasGap = application.deviations.length > 0 || application.claims !== undefined;
   const holds = fault === 'stall' || fault === 'rewind' || hasGap;
   if (holds) await supervisor.perform([victim], 'hold');
@@ -147,7 +153,8 @@ async function drain(
   let restarts = 0;
   for (;;) {
     await supervisor.wait(drainPollSeconds);
-    // The last batch of a steady load would never fill. The batches of a backlog are left alone until it is consumed.
+    // Flush partial batches, because the last one would never fill. If all messages were published in advance (no
+    // `rate`), wait until the consumers are idle, so that the earlier batches keep their size.
     if (rate !== undefined || idlePolls > 0) await supervisor.perform(supervisor.alive, 'flush');
     const previous = progress;
     progress = supervisor.sum('received') + supervisor.sum('processed');

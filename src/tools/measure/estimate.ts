@@ -1,3 +1,4 @@
+// Computes what the planner predicts for a table that the `measure` command has loaded into a real server.
 import { compileSheet, declareTable, evaluateProfile, inputNumber, metricOf } from '../../model/index.ts';
 import { inputs, parseField, type Profile, quantity, withValues } from '../../model/inputs.ts';
 import { autovacuum } from './churn.ts';
@@ -21,8 +22,8 @@ const moveToServer = ({ profile, store }: MeasuredTable, { model, allocator }: M
   });
 
 /**
- * What the run did, under the names of the table formulas. Without deletes the steady-state formulas give fresh sizes,
- * also for the cleanup index, which has no fresh metric.
+ * The conditions of the measurement, as variables of the table formulas. With `deletesRows` at 0, the steady-state
+ * formulas give the size of a newly loaded table. The cleanup index has no other metric for that size.
  */
 const describeLoad = ({ kind, rows, churn }: Measurement): Readonly<Record<string, number>> => ({
   rows,
@@ -60,7 +61,8 @@ const day = 86_400;
 
 /**
  * The `inbox.rowSize` that gives the table the same peak size as the model of the measured server. A plan multiplies
- * a stated size by the peak rows and adds no room for a rehash, so expired rows are taken out and that room is put in.
+ * a stated row size by the peak row count, and adds nothing. The result therefore includes the room for a rehash
+ * (`spaceFactor`), and excludes any allowance for expired rows, which the peak row count already contains.
  */
 export function estimateRowSize(table: MeasuredTable, measurement: Measurement): number {
   const profile = moveToServer(table, measurement);

@@ -1,4 +1,6 @@
-// Joins an event source to a queue in another stack, where no reference in the files connects them.
+// Joins a Lambda event source to a queue in another stack, where no reference in the files connects them. A section is
+// the configuration of one resource. A part is a role in a plan, such as the source, and its alternatives are the
+// resources that could fill it. The user chooses among them with a selector, `PATH#NAME`.
 import type { Fault } from '../../errors/input-error.ts';
 import { kinesisKind, lambdaMappingKind, sqsQueueKind } from '../../systems/sqs-settings.ts';
 import { type Alternative, narrow, type Parts } from './alternatives.ts';
@@ -9,7 +11,7 @@ import { type Selection, writeSelection } from './suggestion.ts';
 import { normalizeSettingName } from './tree.ts';
 
 interface Named {
-  /** What a selector calls it. */
+  /** The name by which `PATH#NAME` selects the section. */
   readonly name: string;
   readonly section: SettingsSection;
 }
@@ -59,7 +61,7 @@ export function joinSelected(
   });
   const consumer = selectOne([unlinked, functions], names);
   if (consumer === undefined) return undefined;
-  // A dead-letter queue is no alternative until it has a consumer.
+  // A dead-letter queue without a consumer is not in `sources`, so the sections themselves are searched as well.
   const declared = sections.flatMap((section) =>
     section.kind.part === 'source' && section.name !== undefined ? { name: section.name, section } : [],
   );
@@ -68,7 +70,7 @@ export function joinSelected(
     names.filter((name) => name !== consumer.name),
   );
   if (queue === undefined || !canRead(consumer.section, queue.section, links)) return undefined;
-  // The queue's own ids can repeat in other stacks.
+  // Link by a new id, because the queue's own ids can also belong to resources in other stacks.
   const id = 'the selected queue';
   const linked: SettingsSection = {
     ...consumer.section,

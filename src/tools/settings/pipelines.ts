@@ -10,12 +10,15 @@ export interface Pipeline {
   readonly evaluations: readonly SectionEvaluation[];
 }
 
-/** The other settings of a dead-letter queue apply to its own consumers. */
+/**
+ * The inputs that a dead-letter queue gives to the pipeline that feeds it. Its other settings concern its own
+ * consumers.
+ */
 const deadLetterInputs: ReadonlySet<SettingInput> = new Set(['source.deadLetterRetention', 'horizons.deadLetter']);
 
 const isOfDeadLetters = ({ input }: { readonly input: SettingInput }): boolean => deadLetterInputs.has(input);
 
-/** A retention that was not read may be the longest. */
+/** The retention of dead letters. To be safe, an unknown retention counts as the longest. */
 const readRetention = ({ values }: SectionEvaluation): number =>
   Number(values.find(isOfDeadLetters)?.value ?? Number.MAX_VALUE);
 
@@ -26,8 +29,8 @@ export function isDeadLetter(section: SettingsSection, links: Links): boolean {
 }
 
 /**
- * Follows references from each consumer to its source, and from there to the dead-letter queue. Whatever several of
- * them refer to is part of each.
+ * Follows references from each consumer to its source, and from there to the dead-letter queue. A resource that several
+ * pipelines refer to, such as a shared dead-letter queue, is included in each of them.
  * @param isRequested whether a dead-letter queue is planned although the files declare no consumer for it
  */
 export function listPipelines(
@@ -92,7 +95,7 @@ const keepDeadLetterValues = (evaluation: SectionEvaluation): SectionEvaluation 
   isDeadLetter: true,
 });
 
-/** To its own consumer, the retention of a dead-letter queue is that of the source. */
+/** Evaluates a dead-letter queue as an ordinary queue: for its own consumer, its retention is that of the source. */
 const evaluateAsSource = (section: SettingsSection, links: Links): SectionEvaluation =>
   evaluate(section, {
     ...links,

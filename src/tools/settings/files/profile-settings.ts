@@ -17,6 +17,7 @@ import { readSettingsSources, type SettingsSources, type SourceContext } from '.
 const reject = (heading: MetadataEntry, message: string): InputError =>
   new InputError([{ ...locationOf(heading), message }]);
 
+/** Removes deployment stages from the selector in `path#name`: `orders+prod` becomes `orders`. */
 function removeStages(name = ''): string | undefined {
   const kept = name.split('+').filter((each) => each !== '' && !isStageName(each));
   return kept.length === 0 ? undefined : kept.join('+');
@@ -42,7 +43,8 @@ export class ProfileSettings {
   }
 
   /**
-   * The stated broker and store select the settings. `--preset` is left out, because its systems are only an example.
+   * Reads the settings that apply to the broker and store that the user states. `--preset` is ignored for this, because
+   * the systems of a preset are only an example.
    */
   async read(
     operands: readonly string[],
@@ -80,7 +82,10 @@ export class ProfileSettings {
     return read;
   }
 
-  /** An entry that selects an environment replaces the one that the paths select. */
+  /**
+   * Converts the `from` entries of a profile to operands of `--from`. An entry that is only a selector, such as
+   * `#staging`, replaces any stage that the paths select, as in `infra#prod`.
+   */
   #listOperands(entries: readonly MetadataEntry[], profile: string): readonly string[] {
     const [paths, selectors] = [entries.filter((entry) => !isSelector(entry)), entries.filter(isSelector)];
     const toOperand = (path: MetadataEntry, select?: (name: string | undefined) => string | undefined): string =>
@@ -110,7 +115,7 @@ export class ProfileSettings {
       throw reject(heading, 'takes only paths. To read a database or standard input, use --from');
     const { path, name: written } = splitOperand(heading.text, directory);
     const name = select(written);
-    // A baseline would otherwise read the files of the change.
+    // With an absolute path, the baseline revision would read the files of the changed revision instead of its own.
     if (isAbsolute(path)) throw reject(heading, 'must be relative to this file');
     const [target, start] = [resolve(directory, path), resolveLinks(cwd)];
     const shown = target === start ? '.' : displayName(target, start);

@@ -39,7 +39,8 @@ export function convertSettings(settings: readonly FlagValue[], stated: Layer): 
   if (listNamedSystems(inputs).some((id) => findSystem(id) === undefined))
     return { values: [], context: [], unset: [], notes: [] };
   const { chosen, unknown, faults } = chooseMeanings(settings, inputs);
-  // Whoever writes `source: queue` runs an unlisted one, even if a listed one has a setting of the same name.
+  // `source: queue` means a queue that is not a built-in system. No system is then inferred, even if a built-in one has
+  // a setting of the same name.
   const isUnlisted =
     inputs.get('source.kind') === 'queue' &&
     stated.get('source.kind')?.short !== undefined &&
@@ -68,6 +69,7 @@ export function convertSettings(settings: readonly FlagValue[], stated: Layer): 
   };
 }
 
+/** One `--set` flag: its chosen meaning (`candidate`), the inputs that it sets, and the systems that it implies. */
 interface Reading {
   readonly candidate: Candidate;
   readonly evaluation: SectionEvaluation;
@@ -91,7 +93,8 @@ function implyClient(chosen: readonly Candidate[], inputs: SystemInputs): readon
     clients.map(({ text }) => text),
     String,
   );
-  // A file shows the function behind a mapping on a queue. A flag cannot.
+  // A file declares the Lambda function of an event source mapping, but a flag cannot. A setting of a mapping therefore
+  // implies the Lambda framework, if the source is a queue that can trigger a function.
   const mappings = chosen.filter((each) => each.kind === lambdaMappingKind && !isOwnWord(each));
   const isInvoked =
     !inputs.has('consumer.framework') && findSystem(source ?? '')?.traits?.includes('lambda-queue') === true;
@@ -102,7 +105,10 @@ function implyClient(chosen: readonly Candidate[], inputs: SystemInputs): readon
   ];
 }
 
-/** As with a file, the consumer of a queue behind a sender is not pushed to, unless a setting says so. */
+/**
+ * If the source pushes messages, as a webhook does, but a setting belongs to a queue that it delivers into, the
+ * consumer polls that queue. `source.pushes` is then false unless a setting sets it, as with a configuration file.
+ */
 function implyQueue(chosen: readonly Candidate[], inputs: SystemInputs): readonly FlagValue[] {
   const path = 'source.pushes';
   if (inputs.has(path) || !pushesIntoQueues(inputs.get('source.system') ?? '')) return [];
@@ -124,7 +130,7 @@ function implySystems(chosen: readonly Candidate[], inputs: SystemInputs): reado
     const isNamed = source === system || (system !== candidate.kind.system && source?.startsWith(system) === true);
     return isNamed ? [] : [deriveFlag(candidate, 'source.system', system)];
   });
-  // A client says more than its broker.
+  // The first flag for an input wins. Consumer settings come first, because a client is more specific than its broker.
   const rank = ({ kind }: Candidate): number => Number(kind.part !== 'consumer');
   const implied = chosen
     .toSorted((left, right) => rank(left) - rank(right))
@@ -153,7 +159,7 @@ function findInvalid({ candidate, evaluation, values }: Reading): readonly Fault
   ];
 }
 
-/** As with a file, no default stands in for an input that a setting leaves open or unlimited. */
+/** Lists the inputs that a setting leaves unknown or unlimited, so that they do not get their defaults. */
 function markOpen(readings: readonly Reading[], stated: Layer, isSet: (path: string) => boolean): readonly FlagValue[] {
   const lists = listOpenInputs(
     readings.flatMap(({ evaluation }) => evaluation.questions),
@@ -169,7 +175,10 @@ function markOpen(readings: readonly Reading[], stated: Layer, isSet: (path: str
   });
 }
 
-/** As with a file, a limit that is removed can leave a delay that no input holds. */
+/**
+ * A setting that removes a limit can allow a delay that no input represents. Such a setting is added to
+ * `practices.unread`, the list of settings that the plan does not account for, as it would be if read from a file.
+ */
 function markUnread(
   readings: readonly Reading[],
   stated: Layer,

@@ -1,3 +1,5 @@
+// Resolves a name in `--set NAME=VALUE` as a system's or library's own setting.
+// `typed` is the flag as the user typed it.
 import { inputAt, type InputPath, type Library, type Role } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { systemRoles } from '../../../profile/system-names.ts';
@@ -18,7 +20,10 @@ import type { SystemInputs } from './fit.ts';
 
 const isInputPath = (path: string): path is InputPath => inputAt(path) !== undefined;
 
-/** The options of a system, and every name that advice prints for it, in the printed unit. */
+/**
+ * The settings that `--set` accepts for a system: its declared options, and every native name that the planner's advice
+ * can tell the user to change. The latter are read in the unit that the advice uses.
+ */
 function listAccepted(id: string, role: Role): readonly Setting[] {
   const names = findSettingNames(id, role);
   const paths = Object.keys(names).filter(isInputPath);
@@ -39,7 +44,7 @@ function listAccepted(id: string, role: Role): readonly Setting[] {
 const readWord = ({ means, except = {} }: NonNullable<Library['settings']>[string], value: string): string =>
   Object.entries(except).find(([, pattern]) => new RegExp(pattern).test(value))?.[0] ?? means ?? value.toLowerCase();
 
-/** The settings of a library. A duration without a unit of its own is a TimeSpan. */
+/** The settings of a library. A duration for which the library declares no unit is read as a .NET TimeSpan. */
 const listLibrarySettings = ({ settings = {} }: Library): readonly Setting[] =>
   Object.entries(settings).flatMap(([input, setting]): Setting[] => {
     const { name, unit } = setting;
