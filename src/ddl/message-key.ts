@@ -40,8 +40,8 @@ function listRenamedColumns({ spec, layout, context }: SqlTable): readonly strin
   const stated = uniqueColumns(context.profile).filter(
     (name) => !isNamedLike('arrival', { name }) && (key.includes(name) || !printed.has(name)),
   );
-  const isOwn = spec.role === 'call-results' || layout.existing !== undefined;
-  return isOwn || stated.every((name) => key.includes(name)) ? [] : stated;
+  const keepsOwnColumns = spec.role === 'call-results' || layout.existing !== undefined;
+  return keepsOwnColumns || stated.every((name) => key.includes(name)) ? [] : stated;
 }
 
 /** Whether the stated unique columns outnumber the key columns, and so are passed as one JSON array. */

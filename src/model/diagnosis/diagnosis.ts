@@ -18,14 +18,14 @@ function complete(judged: Judged, rule: Rule, context: RuleContext): Finding {
     return isHarmlessNote(finding, context.profile) ? { inputs: Object.keys(proposed), ...finding } : finding;
   const { profile } = context;
   const triggers = listTriggers(finding, Object.keys(proposed), rule, context);
-  const isAsked = finding.level === 'warning' && triggers.every((path) => isOpen<string>(profile, path));
+  const hasOnlyUnsetTriggers = finding.level === 'warning' && triggers.every((path) => isOpen<string>(profile, path));
   const { fix, advice = finding.advice } = findFix(judged, rule, context) ?? {};
-  const isAnswered = assumed.every((path) => advice.includes(`(${path})`));
+  const namesAssumedInputs = assumed.every((path) => advice.includes(`(${path})`));
   return {
     ...finding,
-    advice: question === undefined || isAnswered ? advice : `${advice} ${question}`,
+    advice: question === undefined || namesAssumedInputs ? advice : `${advice} ${question}`,
     inputs: [...new Set([...triggers, ...assumed])],
-    basis: isAsked || assumed.length > 0 ? 'assumed' : 'stated',
+    basis: hasOnlyUnsetTriggers || assumed.length > 0 ? 'assumed' : 'stated',
     ...(fix && { fix }),
   };
 }
@@ -42,7 +42,7 @@ function countDuplicates({ fix, figures }: Finding, { value }: RuleContext): num
  * The sort key of a finding; higher values come first. All notes have the same key, so they keep the order of the
  * rules. The last element puts the main finding first among those that one fix removes.
  */
-const rate = (finding: Finding, context: RuleContext): readonly number[] =>
+const computeSortKey = (finding: Finding, context: RuleContext): readonly number[] =>
   finding.level === 'info'
     ? [0]
     : [
@@ -64,7 +64,7 @@ export function diagnose(context: RuleContext, others: readonly Finding[] = []):
     return judged === undefined ? [] : complete(judged, rule, context);
   });
   return [...others, ...found, ...reportRequirements(context, found)]
-    .map((finding) => ({ finding, rating: rate(finding, context) }))
+    .map((finding) => ({ finding, rating: computeSortKey(finding, context) }))
     .toSorted((one, other) => other.rating.map((part, at) => part - (one.rating[at] ?? 0)).find(Boolean) ?? 0)
     .map(({ finding }) => finding);
 }

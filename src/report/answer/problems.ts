@@ -73,7 +73,7 @@ function stateFindings(stated: Plan, fixed: Plan): readonly Statement[] {
   const further = listFurtherChanges(stated);
   const isApplied = ({ fix }: Finding): boolean =>
     fix?.options[0]?.every(({ input }) => stated.corrected?.changes.some((each) => each.input === input)) === true;
-  const before = ranked.flatMap((finding, index) => {
+  const statedProblems = ranked.flatMap((finding, index) => {
     const { rule, level, advice } = finding;
     if (finding === worst) return stateWorst(stated, finding);
     const isAdvised = ranked.slice(0, index).some((each) => each.advice === advice || each.fix?.rules.includes(rule));
@@ -96,5 +96,5 @@ function stateFindings(stated: Plan, fixed: Plan): readonly Statement[] {
       );
       return { kind, topic, sentences };
     });
-  return [...before, ...stateChanges(stated, further), ...exposed];
+  return [...statedProblems, ...stateChanges(stated, further), ...exposed];
 }

@@ -79,14 +79,14 @@ function describeWaiver(findings: readonly FleetFinding[], { accepted = [], sele
   ];
   // Settings that were checked without a plan have no profile to accept a finding in.
   if (rules.length === 0 || selected === undefined) return [];
-  const isSpent = accepted.some(({ rule }) => rules.includes(rule));
+  const isAlreadyAccepted = accepted.some(({ rule }) => rules.includes(rule));
   return [
     'If this is intended, add ',
     ...joinWithAnd(rules.map((code) => ({ code }))),
     ' with a reason under ',
     { code: 'accept' },
     ' in the profile.',
-    ...(isSpent ? [' An entry that is already in the baseline does not apply, so give a new reason.'] : []),
+    ...(isAlreadyAccepted ? [' An entry that is already in the baseline does not apply, so give a new reason.'] : []),
   ];
 }
 

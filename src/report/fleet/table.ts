@@ -47,11 +47,11 @@ function readFigure({ results, shards = 1 }: FleetRow, id: HeadlineId): Headline
 function addFigures(rows: readonly FleetRow[], id: HeadlineId): HeadlineFigure | undefined {
   const known = rows.flatMap((row) => readFigure(row, id) ?? []);
   if (known.length === 0 || rows.length === 1) return known[0];
-  const isOpen =
+  const isLowerBound =
     known.some(({ bound, basis }) => bound === 'at-least' || basis !== undefined) ||
     rows.some(({ results = {} }) => (results[id] ?? results[counterparts[id] ?? id]) === undefined);
-  const value = known.reduce((sum, each) => sum + (isOpen && each.bound === 'at-most' ? 0 : each.value), 0);
-  const bound = isOpen ? 'at-least' : known.find((each) => each.bound !== undefined)?.bound;
+  const value = known.reduce((sum, each) => sum + (isLowerBound && each.bound === 'at-most' ? 0 : each.value), 0);
+  const bound = isLowerBound ? 'at-least' : known.find((each) => each.bound !== undefined)?.bound;
   return { ...toFigure(id, value), ...(bound && { bound }) };
 }
 
@@ -63,8 +63,8 @@ const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
 
 function printAddedCost(rows: readonly FleetRow[]): Cell {
   const known = rows.flatMap((row) => row.figures['cost.monthly'] ?? []);
-  const isOpen = known.length < rows.length || rows.some(({ atLeast }) => atLeast?.includes('cost.monthly'));
-  return printCost(known.length === 0 ? null : known.reduce((sum, cost) => sum + cost), isOpen);
+  const isLowerBound = known.length < rows.length || rows.some(({ atLeast }) => atLeast?.includes('cost.monthly'));
+  return printCost(known.length === 0 ? null : known.reduce((sum, cost) => sum + cost), isLowerBound);
 }
 
 function countBudgets(rows: readonly FleetRow[]): string {

@@ -48,13 +48,13 @@ export function estimateLoad(table: MeasuredTable, measurement: Measurement): (n
   const bindings = Object.fromEntries(Object.keys(load).map((name) => [name, name]));
   const spec = { ...table.spec, bindings: { ...table.spec.bindings, ...bindings } };
   const formulas = declareTable(spec, table.store, 'model');
-  const sheet = compileSheet(formulas, (id) => !formulas.has(id));
-  const results = new Float64Array(sheet.figures.length);
-  sheet.evaluate(
-    sheet.inputs.map((id) => load[id] ?? inputNumber(profile, id)),
+  const compiled = compileSheet(formulas, (id) => !formulas.has(id));
+  const results = new Float64Array(compiled.figures.length);
+  compiled.evaluate(
+    compiled.inputs.map((id) => load[id] ?? inputNumber(profile, id)),
     results,
   );
-  return (name) => results[sheet.positions.get(metricOf(spec, name)) ?? -1] ?? Number.NaN;
+  return (name) => results[compiled.positions.get(metricOf(spec, name)) ?? -1] ?? Number.NaN;
 }
 
 const day = 86_400;

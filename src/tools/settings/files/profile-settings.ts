@@ -14,8 +14,8 @@ import { splitOperand } from './search.ts';
 import { FileCache } from './settings-files.ts';
 import { readSettingsSources, type SettingsSources, type SourceContext } from './settings-sources.ts';
 
-const reject = (heading: MetadataEntry, message: string): InputError =>
-  new InputError([{ ...locationOf(heading), message }]);
+const reject = (fromEntry: MetadataEntry, message: string): InputError =>
+  new InputError([{ ...locationOf(fromEntry), message }]);
 
 /** Removes deployment stages from the selector in `path#name`: `orders+prod` becomes `orders`. */
 function removeStages(name = ''): string | undefined {
@@ -105,18 +105,18 @@ export class ProfileSettings {
    * a pull request can write this path, and reports quote the files that it leads to.
    */
   #toOperand(
-    heading: MetadataEntry,
+    fromEntry: MetadataEntry,
     root: string,
     select = (name: string | undefined): string | undefined => name,
   ): string {
     const { cache, cwd } = this.#context;
-    const directory = dirname(resolve(this.#cwd, heading.position?.file ?? '.'));
-    if (isDatabaseUrl(heading.text) || heading.text === '-' || /\p{Cc}/u.test(heading.text))
-      throw reject(heading, 'takes only paths. To read a database or standard input, use --from');
-    const { path, name: written } = splitOperand(heading.text, directory);
+    const directory = dirname(resolve(this.#cwd, fromEntry.position?.file ?? '.'));
+    if (isDatabaseUrl(fromEntry.text) || fromEntry.text === '-' || /\p{Cc}/u.test(fromEntry.text))
+      throw reject(fromEntry, 'takes only paths. To read a database or standard input, use --from');
+    const { path, name: written } = splitOperand(fromEntry.text, directory);
     const name = select(written);
     // With an absolute path, the baseline revision would read the files of the changed revision instead of its own.
-    if (isAbsolute(path)) throw reject(heading, 'must be relative to this file');
+    if (isAbsolute(path)) throw reject(fromEntry, 'must be relative to this file');
     const [target, start] = [resolve(directory, path), resolveLinks(cwd)];
     const shown = target === start ? '.' : displayName(target, start);
     const operand = shown === '-' || isDatabaseUrl(shown) ? `./${shown}` : shown;
@@ -128,7 +128,7 @@ export class ProfileSettings {
     }));
     if (!isConfined || isDatabaseUrl(selection))
       throw reject(
-        heading,
+        fromEntry,
         'leads outside the files of the repository. Use --from for such a path. If this is not a git repository, run the command from its top directory',
       );
     return selection;
