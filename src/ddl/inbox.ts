@@ -122,7 +122,10 @@ ${sql.endOfTable}`,
   };
 }
 
-/** The times that a backup must avoid. They follow from the window, which an upgrade may not know. */
+/**
+ * Says when partitions expire, so that backups can be scheduled between the drops. Returns nothing for an upgrade that
+ * keeps the installed window, because the times depend on that unknown window.
+ */
 function describeExpiry({ windowSeconds, keepsWindow }: KeyTable, { lengthSeconds }: PartitionedBy): readonly string[] {
   if (keepsWindow === true) return [];
   const time = new Date(1000 * (windowSeconds % lengthSeconds)).toISOString().slice(11, 16);
@@ -140,6 +143,7 @@ function buildPartitionMaintenance(sql: Dialect, plan: Plan, inbox: KeyTable, by
     title: `Partition maintenance of ${table}`,
     notes: [...partitions.maintenanceNotes, timeoutNote],
     setup: [...routines, make],
+    // The first routine creates one partition. The last two are make_<table>_partitions and drop_<table>_partitions.
     upgrade: [
       ...routines.slice(0, 1).flatMap(sql.replaceRoutine),
       ...(by.ahead > leastAhead ? routines.slice(-2, -1).flatMap(sql.replaceRoutine) : []),

@@ -32,6 +32,7 @@ export function compareVersions(
   const { came, went } = compareFindings(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
   const sides = [before, after].filter((side) => side !== undefined);
+  // Configuration edits that neither plan reflects, such as an edit to a setting that the planner cannot read.
   const unseen = before && after ? listUnseenEdits(before.profile, after.profile) : [];
   const change: ProfileChange = {
     profile,
@@ -62,7 +63,10 @@ const sortEntries = (input: InputChange['base']): string =>
       .toSorted(),
   );
 
-/** Budgets are compared by their meaning elsewhere, and so is what a reader could not find. The order of accepted findings has none. */
+/**
+ * Whether a changed input counts as a change of the plan. Budgets do not, and neither do the inputs that record what
+ * was found in configuration files: both are compared elsewhere. Reordering accepted findings is no change either.
+ */
 function isPlanInput(change: InputChange): boolean {
   const { path, base, head } = change;
   if (path === 'accept') return sortEntries(base) !== sortEntries(head);

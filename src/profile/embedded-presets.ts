@@ -2,7 +2,7 @@ import { presetTexts } from '../generated/bare-presets.ts';
 import type { Profile, ResolvedInput } from '../model/inputs.ts';
 import { loadProfile, noSources, type ProfileSources } from './index.ts';
 
-/** The page has the presets, and no files. */
+/** Profile sources for code that cannot read files, such as the web page: only the presets embedded at build time. */
 export const presetSources: ProfileSources = {
   ...noSources,
   preset: (name) => presetTexts.get(name),

@@ -18,7 +18,10 @@ function readThroughput(layers: readonly Layer[]): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-/** What a preset assumes for its own throughput is also the least that it assumes for any other. */
+/**
+ * Lets a capacity in a preset grow with the throughput, but never fall below its value at the preset's own throughput.
+ * For example, a drain rate of `3x` in a preset for 100 msg/s is at least 300 msg/s.
+ */
 function anchor(statement: Statement, own: number): Statement {
   const { path, value, growth } = statement;
   if (growth?.least === 0) return { ...statement, growth: { ...growth, least: growth.factor * own } };
@@ -29,8 +32,9 @@ function anchor(statement: Statement, own: number): Statement {
 }
 
 /**
- * Marks the capacities of a preset that may grow, and turns a multiple of the throughput into a rate.
- * @param layers the most specific first
+ * Records how a preset's capacities, such as its partition count, may grow with the throughput (`growth`), and converts
+ * a drain rate such as `3x` to msg/s.
+ * @param layers the values from each source of the profile, such as flags, a file or a preset, the most specific first
  */
 export function settleCapacities(layers: readonly Layer[]): { layers: readonly Layer[]; faults: readonly Fault[] } {
   const [throughput, drain] = [readThroughput(layers), firstOf(layers, drainInput)];
@@ -53,7 +57,10 @@ const rejectMultiple = (drain: Statement): Fault => ({
   example: retypeFlag(drain.origin, '6000/s') ?? 'drainRate: 6000/s',
 });
 
-/** A stated processing time replaces the drain rate of a preset. A provider's limit stays if it is the lower one. */
+/**
+ * Removes a preset's drain rate if the user states a processing time, from which the rate is then computed. A fixed
+ * rate in a preset is the rate limit of an external provider, so it stays unless the computed rate is lower.
+ */
 export function withStatedCapacity(profile: Profile): Profile {
   const drain = profile.inputs.get(drainInput);
   if (

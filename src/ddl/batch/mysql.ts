@@ -11,6 +11,7 @@ interface Field {
   /** The member of the object, and its type in JSON_TABLE. */
   readonly member: string;
   readonly type: string;
+  /** The SQL expression that converts the member to the column's value. */
   readonly value: string;
   /** Conditions that all hold if the stored row has this value. */
   readonly matches: readonly string[];

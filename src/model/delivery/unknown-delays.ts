@@ -5,7 +5,7 @@ import { allDelays, inputDelays } from './delays.ts';
 import { redeliversWithoutEnd } from './redelivery.ts';
 import { assumesResendDelay } from './resends.ts';
 
-/** The delays of a redelivery are the longest, so they come first. */
+/** The delays that a profile can state. Those whose cause is a redelivery are the longest, so they are listed first. */
 const asked = inputDelays.toSorted(
   (one, other) => Number(other.cause === 'redelivery') - Number(one.cause === 'redelivery'),
 );
@@ -20,10 +20,16 @@ export function listUnknownDelays(profile: Profile, value: Lookup<number | undef
     .map(({ id, words, input }) => ({ id, label: words.plural, input }));
 }
 
-/** A retention, or the most that a sender resends on request, does not say that anyone replays that much. */
+/**
+ * Whether the replay delay is only assumed. Unless the user states it, the plan uses the source's retention, or the
+ * longest period that a sender resends on request. Neither proves that anyone replays that far back.
+ */
 export const assumesReplay = (profile: Profile): boolean => !isStated(profile, 'horizons.replay');
 
-/** Whether the required window is only the delay of a first redelivery. That can fail a window, but cannot justify one. */
+/**
+ * Whether the required window is only the delay of the first redelivery, because nothing limits further ones. A shorter
+ * window is then certainly too short, but a longer one is not known to be long enough.
+ */
 export const knowsOnlyTimeout = (profile: Profile, value: Lookup<number | undefined>): boolean =>
   value('window.required') === value('horizon.redelivery') && redeliversWithoutEnd(profile);
 
@@ -32,15 +38,16 @@ export const hasUnknownResends = (profile: Profile): boolean =>
   assumesResendDelay(profile) && quantity(profile, 'producer.upstreamRetryRate') !== 0;
 
 /**
- * Whether a redelivery outlasts a window only if several deliveries in a row time out. That is a condition without a
- * delivery limit, and a limit can only shorten it.
+ * Whether the delay `id` is a redelivery that outlasts `window` only if several deliveries in a row time out. Such a
+ * delay is reported as an open requirement, not as a failure. A queue without a delivery limit is treated that way, and
+ * a queue with a limit must not be judged more harshly, because the limit can only shorten the delay.
  */
 export const needsRepeatedTimeouts = (value: Lookup<number | undefined>, id: string, window: number): boolean =>
   id === 'redelivery' &&
   (value('redelivery.oneTimeout') ?? Infinity) <= window &&
   (value('horizon.redelivery') ?? 0) > window;
 
-/** Whether a window covers every known delay but that. */
+/** Whether the only known delay that exceeds `window` is a redelivery after several timeouts in a row. */
 export const missesOnlyTimeouts = (value: Lookup<number | undefined>, window: number): boolean =>
   needsRepeatedTimeouts(value, 'redelivery', window) &&
   allDelays.every(({ id, metric }) => id === 'redelivery' || (value(metric) ?? 0) <= window);

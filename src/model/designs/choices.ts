@@ -10,13 +10,14 @@ import { simplestFirst } from './simplicity.ts';
 export function listDesignsNamed(name: string): readonly Design[] {
   if (name === 'nothing') return [designs.atLeastOnce];
   if (name === 'stored-offsets-only') return [designs.storedPosition, designs.sinkPosition];
-  // JSON gives a key with reconciliation the family at-least-once, but only the name of the key selects it.
+  // Designs are matched by `id`, which their variants share, except in the next two cases. The design "idempotency key
+  // + reconciliation" has the id at-least-once, but must be selected by the names of the idempotency key instead.
   if (name === 'external-idempotency-key') return listDesignsNamed('provider-key');
   if (name === 'at-least-once') return simplestFirst.filter(({ id, choices }) => id === name && choices === undefined);
   return simplestFirst.filter(({ id, choices = [] }) => id === name || choices.includes(name));
 }
 
-/** The value of `design` that selects a design. A producer alone has none. */
+/** The value of the `design` input that selects a design. Undefined for the design of a service with no consumer. */
 export function nameChoice(design: Design, stated?: string): string | undefined {
   const { id, choices = [] } = design;
   return design === designs.outboxAlone ? undefined : (choices.find((each) => each === stated) ?? choices[0] ?? id);
@@ -50,11 +51,17 @@ export function nameDesign(profile: Profile, { key, id, parts, name }: Design): 
   };
 }
 
-/** A name with the parts that `nameDesign` adds. A saved plan has no design key to tell them from the design's own. */
+/**
+ * The name of a design, followed by the parts that `nameDesign` added, as in "… + outbox". A saved plan has no `key`
+ * with which to look up the design's own parts, so a part is appended unless the name already contains it.
+ */
 export const nameWithParts = ({ name, parts }: Pick<NamedDesign, 'name' | 'parts'>): string =>
   [name, ...parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part))].join(' + ');
 
-/** The outbox is the producer's, whatever the consumer does, so a design is measured as its twin without one. */
+/**
+ * Returns the same design without the outbox, if the plan lists one. Designs are compared without it, because the
+ * producer has its outbox whichever design the consumer uses.
+ */
 export function omitOutbox(plan: Plan, design: DesignVerdict): DesignVerdict {
   const parts = design.parts.filter((part) => part !== 'outbox');
   if (parts.length === design.parts.length) return design;

@@ -28,11 +28,17 @@ const statesResends = (profile: Profile): boolean =>
 
 const isChangeStream = (profile: Profile): boolean => hasTrait(profile, 'source', 'records-changes');
 
-/** A sender resends under its own id. In a change stream, a repeated write is a new record with a new id. */
+/**
+ * Describes the id that the source keeps in every resend, such as a webhook sender's event id. A change stream with
+ * stated resends has no such id, because a repeated write is a new record with a new id.
+ */
 const findStableId = (profile: Profile): string | undefined =>
   isChangeStream(profile) && statesResends(profile) ? undefined : profile.systems?.source?.ids?.stable;
 
-/** A queue, log or framework behind a sender gives each delivery an id of its own, and a library can read that one. */
+/**
+ * Whether a message can have a delivery id in addition to the sender's stable id. A queue, log or framework between the
+ * sender and the handler assigns its own id, and a dedup library can be configured to use that id as its key.
+ */
 const hasSecondId = (profile: Profile): boolean =>
   !isChangeStream(profile) &&
   (flag(profile, 'source.pushes') !== true ||

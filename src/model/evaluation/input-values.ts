@@ -29,7 +29,10 @@ export function withDerivedInputs(paths: readonly string[]): readonly string[] {
   return [...names];
 }
 
-/** The number through which alone these profile keys reach a derived input, if there is one. */
+/**
+ * The intermediate number of the derived input `name`, such as the partition length, provided that `paths` affect the
+ * input only through that number. A caller that varies `paths` need not recompute the input until the number changes.
+ */
 export function findIntermediate(name: string, paths: readonly string[]): Intermediate | undefined {
   const { from = [], through } = derivedInputs.get(name) ?? {};
   return from.every((path) => !paths.includes(path) || through?.from.includes(path) === true) ? through : undefined;

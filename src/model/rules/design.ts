@@ -33,15 +33,17 @@ function lackedCleanup(profile: Profile): string | undefined {
 }
 
 /**
- * A preset, a library or a priced service can also select the store, so there may be no value to remove. The advice is
- * one sentence, because the summary prints no more than that below a worse problem.
+ * Advises moving the dedup keys into the effect's database. It says to set `inbox.store`, not to remove it, because a
+ * preset, a library or `cost.service` can also select the store. The advice is one sentence, because the summary prints
+ * only one for a finding that is not the worst.
  */
 function adviseMovingKeys(profile: Profile): string {
   const { pricing } = profile;
   const effect = databaseOf(profile);
   const write = 'Write the dedup key in the same transaction as your data';
   const move = `set inbox.store to ${effect?.id ?? 'that database'}`;
-  // A whole provider probably runs a database that the profile does not name.
+  // If the effect's database is unknown, assume that a cloud provider (`compared` lists its services) offers it, and
+  // that a single named service does not.
   const losesPrice = effect === undefined ? pricing?.compared.length === 0 : excludesStore(pricing, effect.id);
   return losesPrice
     ? `${write}, ${move}, and remove cost.service or set it to a service that runs ${effect?.name ?? 'the database'}.`
@@ -66,7 +68,10 @@ const needsRewrite = (context: RuleContext): boolean =>
   isHarmful(context.profile) &&
   context.choice().selected.hasIdempotentEffect === true;
 
-/** Only the user partitions the dedup table of stored offsets, so it is under review even without a stated design. */
+/**
+ * Reports a partitioned dedup table whose event time can differ in a resend. The planner never partitions this table by
+ * itself, so the partitions are the user's choice and are checked even if the profile states no design.
+ */
 function checkPartitionedKeys(context: RuleContext): RuleResult | undefined {
   if (cleanupOf(context.profile, dedupTable) !== 'drop-partitions' || !isHarmful(context.profile)) return undefined;
   const condition = eventTimeIsStable(context);
@@ -171,7 +176,8 @@ export const designRules: readonly Rule[] = [
       // reliance.call-outside-the-inbox and store.not-shared report these.
       if (choice(profile, 'effect.kind') === 'external-call' || findStoreName(profile)?.keys) return undefined;
       const inUse = context.choice().selected;
-      // Until the effect is rewritten as an upsert, the keys in the store that the profile names are all there is.
+      // If the design is an upsert but the profile sets a dedup store, the keys in that store are the only protection
+      // until the handler is rewritten. The finding is then about that inbox.
       const usesKeys = inUse === designs.idempotentUpsert && !isOpen(profile, 'inbox.store');
       const about = usesKeys ? configuredInbox(context) : inUse;
       const isAvoidable = keysAreSeparate(profile) && couldHoldKeys(context);
@@ -186,7 +192,7 @@ export const designRules: readonly Rule[] = [
       const isRepeated = isClaimed && !deliversOnce(profile);
       const risk = isRepeated ? 'applied twice' : 'lost or applied twice';
       const daily = isRepeated ? 'claim.interruptedPerDay' : 'inbox.atRiskPerDay';
-      // One message is what the defaults give at any throughput.
+      // The default inputs give a count of 1 at any throughput, so that count is not printed as a number.
       const count =
         context.value('inbox.atRiskPerCrash') === 1 ? 'each message in progress' : 'up to {inbox.atRiskPerCrash}';
       const remedy = isAvoidable ? ` A key in ${effect?.name ?? "the effect's database"} leaves nothing at risk.` : '';

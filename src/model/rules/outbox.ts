@@ -29,7 +29,10 @@ function afterLostSlot(profile: Profile): string {
   }
 }
 
-/** Only for a producer alone is the profile's database that of the business change. */
+/**
+ * Reports an outbox that is in another store than the business data. That is certain only for a service with no
+ * consumer. Otherwise `effect.system` is the consumer's database, and the producer's data may be elsewhere.
+ */
 function checkOutboxStore(profile: Profile): RuleResult | undefined {
   const [outbox, data] = [findEngine(text(profile, 'outbox.store')), databaseOf(profile)];
   if (outbox === undefined || data === undefined || outbox.id === data.id) return undefined;
@@ -44,7 +47,10 @@ function checkOutboxStore(profile: Profile): RuleResult | undefined {
   };
 }
 
-/** A relay publishes some events twice, which a stated design without keys would apply. */
+/**
+ * Proposes an outbox. Its relay publishes some events twice, so if the stated design would apply those duplicates, the
+ * fix also switches to a design that removes them, if one is recommended.
+ */
 function proposeOutbox(context: RuleContext): Pick<RuleResult, 'fix' | 'advice'> {
   const fix = { 'practices.publishes': 'outbox' };
   const advice = 'Insert the event into an outbox table in the same transaction, and publish it with a relay.';

@@ -64,9 +64,9 @@ function inspectUuid({ profile, table, role, rows }: Subject): Problem | undefin
 }
 
 function inspectCleanupIndex({ profile, table, role }: Subject): Problem | undefined {
-  // Many relays delete a row by its id as soon as it is published.
+  // Without a retention, an outbox may need no time index: many relays delete a row by its id once it is published.
   if (role === 'outbox' && quantity(profile, 'outbox.rowRetention') === undefined) return undefined;
-  // The fix for the missing cleanup includes the index.
+  // A library's table that is never cleaned gets a finding for the missing cleanup, whose fix includes this index.
   if (findOwningLibrary(profile, role) && isUncleaned(profile, 'keys')) return undefined;
   const missing = findMissingIndex(profile, role, table);
   if (missing === undefined) return undefined;

@@ -44,14 +44,17 @@ const byName = new Map(stores.flatMap((store) => storeNames(store).map((name) =>
 export const findStore = (name: unknown): Store | undefined =>
   typeof name === 'string' ? (byName.get(name) ?? byName.get(name.toLowerCase())) : undefined;
 
-/** The same for a name that can also be a product, such as ElastiCache. */
+/** Like `findStore`, but also resolves a product to its engine, such as ElastiCache to Redis. */
 export const findEngine = (name: unknown): Store | undefined =>
   findStore(name) ?? (typeof name === 'string' ? findStore(findProduct(name)?.system) : undefined);
 
 const findProduct = (name: string): SystemName | undefined =>
   findStore(name) ? undefined : listMeanings(name).find(({ system }) => findStore(system) !== undefined);
 
-/** The product in `inbox.store` that runs a listed engine. The loader has replaced one that is also the database. */
+/**
+ * The product that `inbox.store` names, such as ElastiCache, if it runs an engine in `stores`. Undefined if
+ * `effect.system` names the same product, because loading the profile then replaces the name with a store id.
+ */
 export const findStoreProduct = (profile: Profile): SystemName | undefined => {
   const name = text(profile, 'inbox.store');
   return name === undefined ? undefined : findProduct(name);
@@ -83,15 +86,16 @@ export function databaseOf(profile: Profile): Store | undefined {
     : undefined;
 }
 
+/** Whether the storage of the dedup store grows automatically, so that there is no disk to provision. */
 export const growsByItself = (profile: Profile): boolean =>
   findStoreProduct(profile)?.traits?.includes('elastic-storage') ??
   (hasTrait(profile, 'effect', 'elastic-storage') && text(profile, 'inbox.store') === databaseOf(profile)?.id);
 
-/** What the word in `inbox.store` means, unless it is the id of a store. */
+/** Looks up the value of `inbox.store` in the list of product names and alternative spellings (systems/names.yaml). */
 export const findStoreName = (profile: Profile): SystemName | undefined =>
   listMeanings(text(profile, 'inbox.store')).find(({ question }) => question?.role !== 'source');
 
-/** A template with the name of the dedup store. */
+/** The name of the dedup store for a message template. For an unknown store, it is the placeholder `{inbox.store}`. */
 export function storeName(profile: Profile): string {
   const [{ id, name }, database, word] = [storeOf(profile), databaseOf(profile), text(profile, 'inbox.store')];
   if (word === undefined) return name;

@@ -15,13 +15,14 @@ import { endSentence, withFlags, withInputs } from './input-hints.ts';
 export interface ListedAssumption {
   readonly inputs: readonly string[];
   readonly text: Text;
-  /** Without the key of an input that has no flag. */
+  /** Like `text`, but it names only a flag, never a profile key. */
   readonly brief: Text;
   readonly isDecisive: boolean;
-  /** Of a preset's value: both texts as clauses, which share one sentence. */
+  /** Present if the value comes from a preset: `text` and `brief` as clauses of the sentence "From the preset: …". */
   readonly ofPreset?: Pick<ListedAssumption, 'text' | 'brief'>;
 }
 
+/** The sort key of an assumption: its weight in steps of 0.05, so that nearly equal weights tie. */
 const rate = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 0 : Math.round(20 * weight));
 
 function describe(plan: Plan, assumptions: readonly Assumption[]): readonly ListedAssumption[] {
@@ -47,7 +48,10 @@ function describe(plan: Plan, assumptions: readonly Assumption[]): readonly List
     });
 }
 
-/** A fix can select another default, but the duplicates are counted with the one before it. */
+/**
+ * Adds the value before the fix to the text, if the fix changes a system's default for the assumed input. The reader
+ * needs both values, because the reported duplicates are counted without the fix.
+ */
 function addStatedValue(assumption: Assumption, stated: Plan, fixed: Plan): Assumption {
   const { input, text } = assumption;
   const [before, after] = [stated, fixed].map(({ profile }) => profile.inputs.get(input));
@@ -76,7 +80,8 @@ export function listAssumptions(
 /** The assumptions of a summary: the weightiest, and those of a preset that decide a figure. */
 export function selectAssumptions(ranked: readonly ListedAssumption[]): readonly ListedAssumption[] {
   const { values } = form.assumed;
-  // How the name of a system was read is no value, and must be seen.
+  // An assumption without inputs says how a system's name was interpreted, as in "X is planned as Redis". It is always
+  // shown, and does not count towards the limit of `values` assumptions.
   const own = ranked.filter(({ ofPreset, inputs }) => !ofPreset && inputs.length > 0).slice(0, values);
   return ranked.filter(
     (each, at) => own.includes(each) || each.inputs.length === 0 || (each.ofPreset && (each.isDecisive || at < values)),

@@ -4,11 +4,11 @@ import { printEstimate } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
 import { nameFlagOrKey } from '../../profile/input-names.ts';
 
-/** The duplicates of one crash, which need no rate. */
+/** The number of duplicates that one crash causes. Reports show it when the crash rate is unknown. */
 export interface Interruption {
-  /** The metric of the cause, which is unknown. */
+  /** The id of the metric that cannot be computed without the rate, such as `duplicates.rebalance`. */
   readonly figure: string;
-  /** Where the count is computed. */
+  /** The profile and the metric from which `mean` was computed. */
   readonly source: { readonly profile: Profile; readonly metric: string };
   readonly mean: number;
   /** Such as `about 5,000`. */
@@ -17,7 +17,7 @@ export interface Interruption {
   readonly per: string;
   /** The count assumes that one instance carries all the traffic. */
   readonly isOfAllTraffic?: boolean;
-  /** What gives the daily count. */
+  /** The flag or profile key that sets the crash rate, which the user needs for a daily count. */
   readonly flag: Inline;
 }
 
@@ -55,7 +55,8 @@ function countOnLog({ figures, profile }: Plan): Count | undefined {
       evaluateProfile(withValues(profile, { 'source.partitions': 2 })).read(metric);
   const counted = { source: { profile, metric }, mean, count: printAbout(mean), isOfAllTraffic };
   const { source } = profile.systems ?? {};
-  // Such a client has no commit rule, so the interval is a guess, and nothing saves a checkpoint before a rebalance.
+  // The source has no known rule for committing offsets, and the profile sets none. The checkpoint interval is then a
+  // guess, so the text names it. No checkpoint is saved before a rebalance either, so every restart counts.
   if (
     source !== undefined &&
     source.commits === undefined &&

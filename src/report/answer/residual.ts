@@ -16,18 +16,21 @@ import { omitUndefined } from '../template.ts';
 const countPerDay = (opening: string, value: number): readonly Inline[] | undefined =>
   value > 0 ? [opening, { value, unit: 'msg/day' }, '.'] : undefined;
 
-/** What a design leaves by construction, as a condition, with the messages per day that it loses or lets through. */
+/**
+ * Describes the risk that remains even if a design works as intended ("You accept that …"), with the number of messages
+ * per day that are lost or applied twice.
+ */
 export function describeResidual(plan: Plan, { key, figures, guarantee }: DesignVerdict): Text | undefined {
   const { profile } = plan;
   const design = designOf({ key });
-  // Its headline says that it covers nothing.
+  // The headline of a design without dedup already says that it removes no duplicates.
   if (ignoresDuplicates(design)) return undefined;
   const read = (metric: string | undefined): number => plan.figures.get(metric ?? '')?.value ?? 0;
   const hasClaims = hasTable(design, 'claims');
   const repeated = Math.max(read(figures.hop2Left), hasClaims ? read('claim.repeatedPerDay') : 0);
   const retried = hasClaims ? Math.min(repeated, read('claim.retriedPerDay')) : 0;
   const [missed, lost] = [read(figures.hop1Left) + repeated - retried, read(figures.lost)];
-  // If a design removes nothing, the duplicates of the plan are its count.
+  // Omit a count that would only repeat the plan's total of duplicates, as it does if the design removes none.
   const isCounted = lost > 0 || missed !== read('duplicates.total') || hasClaims;
   const hasFailover = hasClaims && storeOf(profile).medium === 'memory' && canLoseKeysInFailover(profile);
   const effect = readOptionalChoice(profile, 'effect.kind') === 'external-call' ? 'call' : 'write';

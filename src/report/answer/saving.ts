@@ -1,3 +1,4 @@
+// Sentences that suggest a change of one input which would make the same design much smaller or cheaper.
 import {
   findShorterMerge,
   headlineDeclarations,
@@ -27,6 +28,7 @@ export function describeSaving({ change, measure, result }: LargeSaving): Text {
   return [`If no ${late} ${printEstimate(Number(change.value), 's')}, `, flag, ` ${effect}`];
 }
 
+/** Suggests a shorter dedup window for a data warehouse, if its MERGE statement would then scan much less data. */
 export function describeShorterMerge(plan: Plan): Text | undefined {
   const trial = findShorterMerge(plan);
   const bytes = trial?.outcome.plan.figures.get('warehouse.mergeBytes')?.value;

@@ -1,3 +1,4 @@
+// The section of a design note (a Markdown document about a plan) that lists the plan's inputs.
 import { isMap, isSeq, visit } from 'yaml';
 import { type Plan, plan as planProfile } from '../../model/index.ts';
 import { joinWords, type Profile } from '../../model/inputs.ts';
@@ -10,10 +11,10 @@ import { listApplicableInputs, omitUndefined } from '../template.ts';
 
 const [profileName, pricesName] = ['service.yaml', 'prices.yaml'];
 
-/** The note has the name and the description at its top. */
+/** Prints a profile as YAML. The name and description are left out, because the design note starts with them. */
 function printProfile({ name: _name, description: _description, ...profile }: Profile): string {
   const document = createDocument(profile, listStatedLines(profile, pricesName));
-  // A column of a table takes one line.
+  // Print each mapping in a list, such as a column definition, on one line.
   visit(document, (_key, node, path) => {
     if (isMap(node) && isSeq(path.at(-1))) node.flow = true;
   });

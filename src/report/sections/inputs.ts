@@ -51,7 +51,10 @@ export function describeGroup({ profile }: Plan, title: string, inputs: readonly
   return [`${title}: `, ...joinWithCommas(values), '.'];
 }
 
-/** What the user did not write takes a paragraph for each source. `explain` has the line or the fact. */
+/**
+ * The title of the paragraph that groups an input with the others from its preset or system. Undefined for any other
+ * input, which gets a table row. The exact origin of a grouped value is left to the `explain` command.
+ */
 function nameGroup({ origin }: ResolvedInput): string | undefined {
   if (origin.kind === 'preset') return `From the preset ${origin.preset}`;
   return origin.kind === 'system' ? `Defaults of ${origin.system}` : undefined;

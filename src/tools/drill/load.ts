@@ -5,7 +5,10 @@ import type { Scenario } from './scenario.ts';
 
 const tickMilliseconds = 20;
 
-/** Publishes the messages of a scenario. Counts are per lane. */
+/**
+ * Publishes the messages of a drill scenario to all its lanes. A lane is a queue or topic with its own messages, and
+ * gives one sample of the fault. Counts and rates are per lane.
+ */
 export class Load {
   published = 0;
   resent = 0;
@@ -27,7 +30,10 @@ export class Load {
     return this.published >= this.#lanes.messagesPerLane;
   }
 
-  /** All lanes publish at the same instants, so only a fault halfway between two messages gives an unbiased count. */
+  /**
+   * Seconds until the next instant that is halfway between two publishes, which is when a fault is injected. All lanes
+   * publish at the same instants, so a fault at any other time would bias the duplicate count of every lane alike.
+   */
   get secondsUntilMidpoint(): number {
     const { rate } = this.#scenario;
     if (rate === undefined) return 0;

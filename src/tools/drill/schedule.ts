@@ -1,3 +1,5 @@
+// Plans the scenarios of a drill. A scenario injects one kind of fault (a cause) into several lanes at once. A lane is
+// a queue or topic with its own messages, and gives one sample of the number of duplicates.
 import type { DrillDocument } from './document.ts';
 import type { Plan } from '../../model/index.ts';
 import { choice, quantity } from '../../model/inputs.ts';
@@ -15,7 +17,7 @@ export interface DrillRequest {
   readonly program: string;
   readonly plan: Plan;
   readonly causes: readonly CauseName[];
-  /** Faults to inject with the design. */
+  /** The number of faults, of all causes together, to inject into the runs that use the dedup design. */
   readonly crashes: number;
   /** Messages per second and in total, over all queues. */
   readonly limits: { readonly rate: number; readonly rows: number };
@@ -32,12 +34,17 @@ interface Trial {
 
 export interface Schedule {
   readonly trials: readonly Trial[];
+  /** The inputs that the drill changes, each with its value in the profile and in the drill. */
   readonly scaled: DrillDocument['scaled'];
 }
 
 export const parallelScenarios = 3;
 
-/** A uniform count needs about 16 samples for its confidence interval to exclude half and twice the mean. */
+/**
+ * The minimum number of samples in a run without dedup. If the duplicate count depends on when in the acknowledgement
+ * cycle the fault occurs, it is uniformly distributed. It then takes about 16 samples for the confidence interval to
+ * exclude half and twice the mean.
+ */
 const minSamples = { uniform: 16, constant: 8 };
 
 /** Seconds until the broker redelivers the messages of an unresponsive consumer, with the settings of a drill. */

@@ -75,7 +75,8 @@ export const ddl = command({
     const { directory, for: target, schema, upgrade, short } = args;
     const options = { schema, upgrade, short, delimiter: args['no-delimiter'] !== true };
     const read = async (): Promise<Plan> => requirePossible(plan(await loadProfileFromArguments(args, io)));
-    // Nobody sees the comments of a script that is piped into a client.
+    // Reports the design's problems and remarks as messages, because nobody sees the comments of a script that is piped
+    // into a client. `printed` is the plan that the script implements, and `judged` the one whose findings apply.
     const judge = (planned: Plan): Verdict => {
       const { printed, judged } = adaptPlan(planned, target, options);
       const remarks = [

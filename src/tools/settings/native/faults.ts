@@ -1,3 +1,5 @@
+// Errors for a broker or client setting that is passed under its native name, as in `--set max.poll.records=500`.
+// `typed` is the name and value as the user typed them. A candidate is one system's setting that the name could mean.
 import { findStore } from '../../../model/index.ts';
 import { inputAt, isDuration } from '../../../model/inputs.ts';
 import type { Fault, FlagValue } from '../../../profile/index.ts';
@@ -40,7 +42,10 @@ function printSystem(candidate: Candidate): string {
   return `${nameKey(`${role}.system`)}=${inputs['producer.system'] ?? system}`;
 }
 
-/** A name that a client knows and no plan reads. Kafka's `batch.size` must not pass for Lambda's `BatchSize`. */
+/**
+ * Rejects a real client setting that does not affect a plan. Otherwise it could be taken for a setting with a similar
+ * name, such as Kafka's `batch.size` for Lambda's `BatchSize`.
+ */
 export function describeUnused(typed: FlagValue, candidates: readonly Candidate[]): Fault | undefined {
   const kind = settingsKinds.find(({ otherKeys }) => otherKeys?.includes(typed.path) === true);
   const isRead = candidates.some(({ lines }) =>
@@ -51,7 +56,10 @@ export function describeUnused(typed: FlagValue, candidates: readonly Candidate[
   return { place: locate(typed), message: `this ${kind.name} setting does not affect a plan; remove it${assumption}` };
 }
 
-/** A bare number for an unlisted queue, under a name that listed systems read in different units. */
+/**
+ * Rejects a duration without a unit if the profile's queue is not a known system, and the known systems that have a
+ * setting of this name read it in different units.
+ */
 export function describeOpenUnit(
   typed: FlagValue,
   candidates: readonly Candidate[],
@@ -117,6 +125,7 @@ export function describeAmbiguous(typed: FlagValue, candidates: readonly Candida
   };
 }
 
+/** Rejects a setting that belongs only to systems other than those in the profile. */
 export function describeForeign(typed: FlagValue, candidates: readonly Candidate[], inputs: SystemInputs): Fault {
   const fits = candidates.map((each) => judgeFit(each, inputs)).filter((fit) => fit.is === 'foreign');
   const path = fits[0]?.path ?? 'source.system';

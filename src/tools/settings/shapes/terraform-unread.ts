@@ -1,4 +1,4 @@
-// The calls of modules whose source was not read.
+// Reports Terraform `module` blocks (calls) whose source could not be read, and finds the queues that they may affect.
 import type { Fault } from '../../../errors/input-error.ts';
 import { describeFault } from '../add-unread.ts';
 import type { UnreadSetting } from '../section.ts';
@@ -20,7 +20,10 @@ export function reportUnread({ key, value, place }: SettingEntry): Fault {
   return { place: `${place.file}:${place.line}`, position: place, message };
 }
 
-/** An unread module belongs to the queues of the nearest call around it that has any, or else to all queues. */
+/**
+ * Attaches each unread module to the queues of the innermost enclosing module that declares any. `others` has the
+ * unread modules for which only the root module is left. They may affect every queue.
+ */
 export function assignUnread(
   declared: readonly DeclaredSection[],
   calls: readonly UnreadCall[],

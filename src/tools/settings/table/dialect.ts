@@ -80,8 +80,9 @@ function listBySyntax({ text }: SqlFile): Database[] {
 }
 
 /**
- * The dialects in which to read a history, the likeliest first, or the name of a database that is not supported.
- * Syntax of only one dialect outweighs a stated store, so that a PostgreSQL schema can be planned on MySQL.
+ * The dialects in which to parse a sequence of migration files, the likeliest first, or the name of a database that is
+ * not supported. Syntax of only one dialect outweighs `stated`, so that a PostgreSQL schema can be planned on MySQL.
+ * @param declarations Prisma lock files and Drizzle journals, which name the database of their migrations
  */
 export function rankDialects(
   files: readonly SqlFile[],

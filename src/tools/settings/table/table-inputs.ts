@@ -13,7 +13,7 @@ import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading }
 import { findHighestValue } from './sequences.ts';
 import { printMeasuredPercent } from '../../../units/index.ts';
 
-/** Names are printed, and listed with commas between them. */
+/** Replaces the characters of a column name that would be unsafe to print or would break a comma-separated list. */
 export const sanitizeName = (name: string): string => name.replaceAll(/[\p{C},(){}]|^\s|\s$/gu, '_');
 
 const locate = (place: Place | undefined): Fields =>
@@ -49,7 +49,7 @@ function describeUniqueness({
   const nulls = nullSafe.length > 0 ? { equalNulls: listNames(nullSafe) } : undefined;
   if (predicate === undefined) return { ...nulls };
   const { columns, test } = predicate;
-  // Such rows would not conflict in a full index either.
+  // Ignore a predicate that only excludes NULLs in indexed columns: those rows do not conflict in a full index either.
   if (test === 'IS NOT NULL' && columns.every(isIndexed)) return {};
   return {
     ...nulls,

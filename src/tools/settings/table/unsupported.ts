@@ -24,7 +24,10 @@ const listTables = ({
       return { file, name, library: recognizeTable(name, statement.match(/\w+/g) ?? []) };
     });
 
-/** Reports migrations in an unsupported dialect, at the file with the inbox or outbox, or else at `first`. */
+/**
+ * Reports migrations in an unsupported dialect. The error points to the file that creates the inbox or outbox, or else
+ * to `first`, the first file in which the dialect was recognized.
+ */
 export function reportUnsupported(database: string, first: string, files: readonly SqlFile[]): UnsupportedSql {
   const tables = files.flatMap(listTables);
   const table =

@@ -1,11 +1,17 @@
-// How each kind of variable is assigned. The name alone is not enough: `timeout` is a key in many unrelated files.
+// Recognizes the places where a deployment overrides the default of a variable: a Terraform or environment variable, a
+// template parameter (CloudFormation or ARM) or a Helm value. Matching the name is not enough, because a name such as
+// `timeout` is a key in many unrelated files.
 import { findEnvironment } from '../environments.ts';
 import { folderOf, findIgnoringCase, normalizeSettingName, type VariableDefault } from '../tree.ts';
 import type { Assignment } from './assignments.ts';
 
 interface VariableKind {
+  /**
+   * Whether an assignment sets this variable. Its `form` is `key` (a mapping entry), `pair` (an item with name and
+   * value fields) or `word` (`NAME=value` in a line). Its `context` is the enclosing keys, or the text before a word.
+   */
   readonly assigns: (assignment: Assignment, variable: VariableDefault) => boolean;
-  /** Whether a file has a variable of that name for its own project. */
+  /** Whether a file declares or uses a variable of that name, which shows that the file's project has its own. */
   readonly declares: (text: string, name: string, file: string) => boolean;
 }
 
