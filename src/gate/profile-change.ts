@@ -84,9 +84,9 @@ export const affectsPlan = ({ status, renamedFrom, findings, inputs, unseen, bas
 
 function summarizeDesign(
   { selected, recommendation, figures, protection, headline }: PlanSnapshot,
-  price: string,
+  comparedCostMetric: string,
 ): DesignSummary {
-  const [bytes, monthlyCost, headlineCost] = ['provision.dataBytes', 'cost.monthly', price].map(
+  const [bytes, monthlyCost, headlineCost] = ['provision.dataBytes', 'cost.monthly', comparedCostMetric].map(
     (id) => figures.get(id)?.value,
   );
   return {

@@ -22,12 +22,12 @@ function readThroughput(layers: readonly Layer[]): number | undefined {
  * Lets a capacity in a preset grow with the throughput, but never fall below its value at the preset's own throughput.
  * For example, a drain rate of `3x` in a preset for 100 msg/s is at least 300 msg/s.
  */
-function anchor(statement: Statement, own: number): Statement {
+function addGrowthFloor(statement: Statement, layerThroughput: number): Statement {
   const { path, value, growth } = statement;
-  if (growth?.least === 0) return { ...statement, growth: { ...growth, least: growth.factor * own } };
+  if (growth?.least === 0) return { ...statement, growth: { ...growth, least: growth.factor * layerThroughput } };
   const isCount = growth === undefined && growingCounts.flat().some((each) => each === path);
   return isCount && typeof value === 'number'
-    ? { ...statement, growth: { factor: value / own, least: value } }
+    ? { ...statement, growth: { factor: value / layerThroughput, least: value } }
     : statement;
 }
 
@@ -40,9 +40,9 @@ export function settleCapacities(layers: readonly Layer[]): { layers: readonly L
   const [throughput, drain] = [readThroughput(layers), firstOf(layers, drainInput)];
   if (throughput === undefined) return { layers, faults: drain?.growth ? [rejectMultiple(drain)] : [] };
   const settled = layers.map((layer, depth) => {
-    const own = readThroughput(layers.slice(depth)) ?? throughput;
+    const layerThroughput = readThroughput(layers.slice(depth)) ?? throughput;
     const settle = (stated: Statement): Statement => {
-      const statement = stated.origin.kind === 'preset' ? anchor(stated, own) : stated;
+      const statement = stated.origin.kind === 'preset' ? addGrowthFloor(stated, layerThroughput) : stated;
       return statement.path === drainInput ? scaleToThroughput(statement, throughput) : statement;
     };
     return new Map([...layer].map(([path, statement]) => [path, settle(statement)]));

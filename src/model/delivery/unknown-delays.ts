@@ -6,13 +6,13 @@ import { redeliversWithoutEnd } from './redelivery.ts';
 import { assumesResendDelay } from './resends.ts';
 
 /** The delays that a profile can state. Those whose cause is a redelivery are the longest, so they are listed first. */
-const asked = inputDelays.toSorted(
+const orderedDelays = inputDelays.toSorted(
   (one, other) => Number(other.cause === 'redelivery') - Number(one.cause === 'redelivery'),
 );
 
 /** The causes of late duplicates that can occur, and whose maximum delay is neither stated nor derived. */
 export function listUnknownDelays(profile: Profile, value: Lookup<number | undefined>): readonly UnknownDelay[] {
-  return asked
+  return orderedDelays
     .filter(({ input, metric, isUnknown }) => {
       const hasLength = value(metric) !== undefined;
       return !profile.inputs.has(input) && (isUnknown?.(profile, hasLength) ?? !hasLength);

@@ -23,11 +23,11 @@ export interface ListedAssumption {
 }
 
 /** The sort key of an assumption: its weight in steps of 0.05, so that nearly equal weights tie. */
-const rate = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 0 : Math.round(20 * weight));
+const roundWeight = ({ weight, isDetail }: Assumption): number => (isDetail === true ? 0 : Math.round(20 * weight));
 
 function describe(plan: Plan, assumptions: readonly Assumption[]): readonly ListedAssumption[] {
   return assumptions
-    .toSorted((one, other) => rate(other) - rate(one))
+    .toSorted((one, other) => roundWeight(other) - roundWeight(one))
     .map(({ input, text, weight, isReading }) => {
       const inputs = isReading ? [] : [input];
       // The name of a setting, such as VisibilityTimeout, keeps its capital.

@@ -29,10 +29,10 @@ export function writeFirstProfile(
     .map(({ input, readOff }) => describeInput(input, readOff));
   const isAnswered = (path: string): boolean =>
     enteredValues.has(path) || (path === 'inbox.window' && enteredValues.has(keptForever.path));
-  const open = [...derived, ...missing].filter(
+  const commentedOutInputs = [...derived, ...missing].filter(
     ({ path }) => profile.inputs.get(path)?.origin.kind !== 'preset' && !isAnswered(path),
   );
-  return printProfileYaml(name, preset, [...answered, ...open], profile);
+  return printProfileYaml(name, preset, [...answered, ...commentedOutInputs], profile);
 }
 
 /** What a choice or a system stands for, or else what the input means. */
