@@ -14,16 +14,23 @@ const isDouble = (value: string): string => `CONVERT(${value} USING latin1) REGE
 
 const isText = ({ type, use }: LayoutColumn): boolean => type === 'text' && use === 'key';
 
-/** The stored form of a binary string. A UUID of another length becomes NULL, because binary(16) would pad it. */
+/**
+ * The SQL expression that converts `value`, a binary string, to the stored key. A UUID that is neither 16 bytes nor 32
+ * hex digits becomes NULL, because binary(16) would pad it.
+ */
 export function spellKey(column: LayoutColumn, value: string): string {
   if (column.type === 'uuid')
     return `CASE WHEN length(${value}) = 16 THEN ${value}\n    WHEN length(replace(${value}, '-', '')) = 32 THEN ${decodeHex(value)} END`;
   return isText(column) ? `if(${isDouble(value)},\n    CAST(${value} AS decimal(21)), ${value})` : value;
 }
 
-/** Tables with batches are only inserted into. In an UPDATE, MariaDB would not use the index for the subquery. */
+/**
+ * The SQL expression for a bound key. If the table also has batch statements, a subquery normalizes the key as they do.
+ * Such tables are only inserted into, so it does no harm that MariaDB would not use the index for it in an UPDATE.
+ */
 export const printKeyParameter: Dialect['keyParameter'] = (column, keys) => {
-  // A number would be compared without the index. After one, a prepared INSERT also stores "07" as "7".
+  // Without the cast, a key bound as a number would be compared without the index. Once a number has been bound, a
+  // prepared INSERT would also store the string "07" as "7".
   const value = `CAST(:${column.name} AS BINARY)`;
   const spelled = keys?.isBatched === true ? spellKey(column, 'id') : 'id';
   // The subquery names the value, so that the statement takes it only once.
@@ -43,8 +50,9 @@ export const describeKeyForm: Dialect['describeKeyForm'] = ({ name, type, use },
 };
 
 /**
- * IGNORE leaves a row as it is if its key is also stored in the other spelling. At the default isolation level, the
- * scan would block every insert.
+ * Upgrade statements that rewrite text keys stored with an exponent, such as 1.735689600123456e15, as plain digits.
+ * IGNORE skips a row if its key is already stored as digits too. They use READ COMMITTED, because at the default
+ * isolation level the scan would block every insert.
  */
 export const respellKeys = (table: string, { keyColumns, isBatched }: KeyTable): readonly string[] =>
   keyColumns

@@ -1,3 +1,4 @@
+// Prints the MySQL and MariaDB stored procedures of a script, including those that expire keys and manage partitions.
 import {
   type Cleanup,
   type Dialect,
@@ -75,11 +76,17 @@ ${indentLines([...declared.map((variable) => `DECLARE ${variable};`), ...stateme
 END`;
 }
 
-/** SELECT INTO reads a snapshot. A subquery in SET would lock the offset rows that consumers are updating. */
+/**
+ * Sets `cutoff` to `seconds` before `progress`, the time up to which messages have been processed (at most now). It
+ * uses SELECT INTO, which reads a snapshot. A subquery in SET would lock the offset rows that consumers are updating.
+ */
 const setCutoff = (progress: string, seconds: number): string =>
   `SELECT least(${progress}, utc_timestamp(6)) - INTERVAL ${seconds} SECOND INTO cutoff;`;
 
-/** Without a match, MySQL returns NULL and MariaDB an empty string. */
+/**
+ * The SQL expression that reads the window, in seconds, from the `setCutoff` statement of an installed routine. Without
+ * a match, MySQL returns NULL and MariaDB an empty string, which `nullif` turns into NULL too.
+ */
 export const windowInRoutine = `nullif(regexp_substr(routine_definition,
       '(?<=utc_timestamp[(]6[)][)] - INTERVAL )[0-9]{1,15}(?= SECOND INTO cutoff;)'), '')`;
 
@@ -113,6 +120,10 @@ const execute = 'PREPARE dedup_ddl FROM @dedup_ddl; EXECUTE dedup_ddl; DEALLOCAT
 const fromPartitions = (table: string): string =>
   `FROM information_schema.partitions\n    WHERE table_schema = database() AND table_name = '${table}'`;
 
+/**
+ * Prints the procedure that creates the partition for an event time if it is missing. It sets `state` to 'ready', to
+ * 'expired' for a time below the watermark, or to 'invalid' for NULL.
+ */
 export function printAdd({ table }: KeyTable, by: PartitionedBy, qualify: Qualify): string {
   const values =
     by.column === 'event_date'
@@ -141,6 +152,7 @@ export function printAdd({ table }: KeyTable, by: PartitionedBy, qualify: Qualif
   });
 }
 
+/** Prints a wrapper around the procedure of `printAdd` that returns `state` as a result set. */
 export function printEnsure({ table }: KeyTable, qualify: Qualify): string {
   return `CREATE PROCEDURE ${qualify(`ensure_${table}_partition`)}(IN event_time datetime(6))
 BEGIN
@@ -150,6 +162,7 @@ BEGIN
 END`;
 }
 
+/** Prints the procedure that creates the partition for `moment`, `by.behind` earlier ones and `by.ahead` later ones. */
 export function printMake({ table }: KeyTable, by: PartitionedBy, qualify: Qualify): string {
   return `CREATE PROCEDURE ${qualify(`make_${table}_partitions`)}(IN moment datetime(6))
 BEGIN

@@ -1,3 +1,5 @@
+// Notes that tell the user which time to pass to the cleanup job. That time, the consumer's progress, is the publish
+// time of the oldest unacknowledged message. Keys expire relative to it, so that they outlast an outage or a backlog.
 import { type Plan, readsKafka } from '../model/index.ts';
 import { choice, flag, type Profile, quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
@@ -54,12 +56,15 @@ function findProgressSource(profile: Profile): string | undefined {
     : read;
 }
 
-/** A sender of webhooks has no backlog that its receiver could ask about. */
+/** Whether the source pushes messages and has no backlog that the consumer could query, like a sender of webhooks. */
 export const hidesBacklog = (profile: Profile): boolean =>
   flag(profile, 'source.pushes') === true &&
   (quantity(profile, 'source.retention') === undefined || findProgressSource(profile) === undefined);
 
-/** A marker waits behind the backlog, so its time never passes a message that has not been delivered. */
+/**
+ * For a broker that does not report the progress: a marker is a message that carries only its publish time. It waits
+ * behind the backlog, so when it arrives, every older message has been delivered.
+ */
 const markerNote =
   'Have the scheduler publish a marker message with the current time to the same queue, at the lowest priority. The consumer that receives a marker runs the cleanup with that time. With several queues, record the time of the last marker from each, and use the earliest.';
 
@@ -71,7 +76,10 @@ function describeSource(profile: Profile): string {
   return `Set --source to see where your broker reports it. Any queue that delivers in order can use markers instead. ${markerNote} A receiver of webhooks always passes the current time.`;
 }
 
-/** By the clock, a key must outlast the delay of its duplicate and then the wait of that duplicate in the backlog. */
+/**
+ * Says when it is safe to pass the current time instead of the progress. The window must then cover both the delay of a
+ * duplicate and the time that the duplicate waits in the backlog.
+ */
 function describeClock({ figures }: Plan, { windowSeconds, keepsWindow, followsOffsets }: KeyTable): string {
   const delay = figures.get('window.required')?.value ?? 0;
   const margin = windowSeconds - delay;
@@ -89,7 +97,7 @@ export const describeProgressSource = (plan: Plan, keys: KeyTable): readonly str
   describeClock(plan, keys),
 ];
 
-/** The time from which cleanup counts the window back, where no stored offset gives it. */
+/** The notes on which time to pass to cleanup, for a design without stored offsets to read the progress from. */
 export const describeProgress = (plan: Plan, keys: KeyTable): readonly string[] =>
   hidesBacklog(plan.profile)
     ? ["Pass the current time. The window must cover the sender's retries."]

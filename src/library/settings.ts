@@ -12,10 +12,16 @@ export interface Settings {
   readonly reading: SettingsReading;
 }
 
-/** Kept apart from `Settings`, which a program may clone or send to a worker. */
+/**
+ * For each result of `readSettings`, the function that filters it by the broker that a profile names. It is not a field
+ * of `Settings`, because a program may clone that object or send it to a worker, and functions cannot be cloned.
+ */
 const selectors = new WeakMap<SettingsReading, (stated: Layer) => SettingsReading>();
 
-/** The settings without those of other brokers than the stated one. */
+/**
+ * The settings that apply to the broker named in `stated`, the inputs that the user set. Settings for other brokers are
+ * dropped. A cloned `Settings` is not filtered.
+ */
 export const selectReading = ({ reading }: Settings, stated: Layer): SettingsReading =>
   selectors.get(reading)?.(stated) ?? reading;
 

@@ -11,6 +11,7 @@ type ScopedDeclarations = Readonly<Record<string, ScopedDeclaration>>;
 /** From the mean over all shards to the peak of one. */
 const atPeak = (mean: string): string => `(${mean}) * workload.peakFactor / load.shards`;
 
+/** CPU units per second that one vCPU delivers. One unit is a default pgbench (TPC-B) transaction. */
 const speed = 'either(provision.tpcbPerVcpu, usualCpuSpeed)';
 const flushesOf = (commits: string): string =>
   `given(provision.commitsPerSecond) * shortest(${commits}, oneSecond / load.flushTime)`;
@@ -19,7 +20,10 @@ const drainFactor = 'drain.rate / traffic.peakPerSecond';
 const declareUse = (resource: string, expression: string, note: string) =>
   declareLoad(`${resource} utilization`, 'share', expression, note);
 
-/** The formulas of a table that depend on the cache, as `provision.table.*` for the machine in question. */
+/**
+ * Declares the table formulas that depend on the cache size again, as `provision.table.*`. These copies read
+ * `provision.cacheBytes`, the cache of the machine that is being sized.
+ */
 function declareForMachine(table: TableSpec, { model }: Store, { byCache }: LoadModel): ScopedDeclarations {
   const scope = (name: string): string => {
     if (name === 'table.cacheBytes') return 'provision.cacheBytes';
@@ -50,6 +54,7 @@ function declareDatabase(
   const [misses, writes] = [pages('pageReadsPerSecond'), pages('pageWritesPerSecond')];
   const hasVacuum = 'table.vacuumReadsPerSecond' in model.byCache;
   const reads = hasVacuum ? `${misses} + ${pages('vacuumReadsPerSecond')}` : misses;
+  // `effectCpu` and `effectLog` are [per message, per transaction]. `pageBytes` is [per read, per write].
   const { effectCpu, effectLog, pageBytes } = model;
   const log = `${effects} * (${effectLog[0]} + ${effectLog[1]} / ${batch}) + ${sum('walPerSecond', '0 * flushBytes / oneSecond')}`;
   const transfer = `((${reads}) * ${pageBytes[0]} + ${writes} * ${pageBytes[1]}) * onePage / oneSecond`;
@@ -107,7 +112,7 @@ function declareDatabase(
   };
 }
 
-/** The rates that a machine limits. They also decide which one is bought. */
+/** The CPU, IOPS and bandwidth utilization of a machine. The planner also uses them to choose the machine. */
 export const rateUtilization: Declarations = {
   'provision.cpuUtilization': declareUse(
     'CPU',

@@ -1,3 +1,5 @@
+// Finds the input changes that make a failed capacity check pass, such as more instances, a larger batch or a shorter
+// window. A "usual" value is a round one that people configure, such as 12 partitions or 16 shards.
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
@@ -34,7 +36,7 @@ export function clears(profile: Profile, check: Check, values: Values): boolean 
   return [...checks].every((each) => !isExceeded(context, each) && !((each.goal?.(context) ?? 0) > 1));
 }
 
-/** The duration of a transaction with a larger batch, if that of the present one is known. */
+/** The seconds that a transaction takes with `batch` messages. Undefined if `effect.transactionTime` is not set. */
 function lengthenTransaction(profile: Profile, batch: number): number | undefined {
   const time = quantity(profile, 'effect.transactionTime');
   const stated = isOpen(profile, 'inbox.messagesPerTransaction')
@@ -44,7 +46,7 @@ function lengthenTransaction(profile: Profile, batch: number): number | undefine
   return time === undefined ? undefined : time + added * constants.batchedMessageTime.value;
 }
 
-/** A new value of an input, with what follows from it. */
+/** The inputs to set for a new value. A new batch size also changes the transaction time. */
 export function applyChange(profile: Profile, input: QuantityPath, value: number): Values {
   const time = input === 'inbox.messagesPerTransaction' ? lengthenTransaction(profile, value) : undefined;
   return { [input]: value, ...(time !== undefined && { 'effect.transactionTime': time }) };
@@ -64,10 +66,13 @@ export const countDelivered = (profile: Profile): number =>
     ),
   );
 
-/** Most of what a batch can save is saved at this size. */
+/** The batch size to suggest. A batch of 50 already gives most of the saving that batching can give. */
 export const findUsualBatch = (profile: Profile): number => Math.min(50, findLargestBatch(profile));
 
-/** A service that needs more instances or partitions needs another architecture, unless it is nearly that large already. */
+/**
+ * The most instances or partitions to suggest, because a service that needs more needs another architecture. For one
+ * that is nearly this large already, `findMaximum` allows twice its present count.
+ */
 const largestFleet = 4000;
 
 function findMaximum(profile: Profile, input: QuantityPath): number {
@@ -76,7 +81,10 @@ function findMaximum(profile: Profile, input: QuantityPath): number {
   return isFleet ? roundCapacity(input, Math.max(largestFleet, 2 * (quantity(profile, input) ?? 0))) : 1e9;
 }
 
-/** If no usual count lets the consumers keep up, a smaller one that removes another limit would mislead. */
+/**
+ * Whether the consumers fall behind even with the most partitions and instances that may be suggested. More partitions
+ * are then not suggested for any check, since a count that only passes another check would mislead.
+ */
 function outgrowsPartitions(profile: Profile): boolean {
   const most = findMaximum(profile, 'source.partitions');
   const values = { 'source.partitions': most, 'consumer.instances': most };
@@ -97,7 +105,10 @@ function searchCount(from: number, maximum: number, isEnough: (count: number) =>
   return high;
 }
 
-/** The usual count above the smallest one that is enough. A check with a goal has its margin in that. */
+/**
+ * Finds the smallest count that passes the check, adds headroom and rounds up to a usual count. A check with a `goal`,
+ * such as a target utilization, gets no headroom, because the goal already includes some.
+ */
 function chooseCount(
   profile: Profile,
   check: Check,
@@ -108,7 +119,7 @@ function chooseCount(
   const maximum = findMaximum(profile, input);
   const least = searchCount(quantity(profile, input) ?? 1, maximum, isEnough);
   if (least === undefined) return undefined;
-  // A full batch is the most that a broker takes in one send.
+  // A send batch gets no headroom either, because a broker accepts no more than a full batch in one send.
   const needsMargin = check.goal === undefined && input !== 'producer.sendBatch';
   const usual = Math.min(
     maximum,
@@ -120,14 +131,17 @@ function chooseCount(
 /** At this multiple of the throughput, a backlog takes twice as long to drain as it took to build up. */
 const drainHeadroom = 1.5;
 
-/** Capacity is proportional to a size or a rate. */
+/**
+ * Estimates the size or rate that passes the check with headroom, assuming that capacity is proportional to `input`.
+ */
 function scaleAmount(context: DesignContext, check: Check, input: QuantityPath): number {
   const { needed: least = 1, available = 1 } = runCheck(context, check) ?? {};
   const headroom = quantity(context.profile, 'provision.headroom') ?? defaultHeadroom;
   const needed = least * (input === 'consumer.drainRate' ? drainHeadroom : 1 + headroom);
   const now = quantity(context.profile, input) ?? 1;
   const shards = countShards(context.profile);
-  // A running table adds its own size to the free disk, and a capacity of zero cannot be scaled.
+  // Two cases add the shortfall instead of scaling. The disk capacity is not proportional to the free disk, because it
+  // includes the present size of the table. A capacity of zero cannot be scaled.
   const added = (needed - available) / (input === 'inbox.freeDisk' ? shards : 1);
   const estimate = input === 'inbox.freeDisk' || available === 0 ? now + added : now * (needed / available);
   return roundCapacity(input, estimate);
@@ -145,7 +159,8 @@ const implicitCounts: readonly QuantityPath[] = [
 export const canRaise = (profile: Profile, input: QuantityPath): boolean =>
   applies(profile, input) &&
   (profile.inputs.has(input) || implicitCounts.includes(input)) &&
-  // A sender that pushes waits for the answer to each message, a call is claimed on its own, and a library commits each message.
+  // Batching is impossible in three cases: a sender that pushes waits for the response to each message, each external
+  // call needs its own claim, and a library commits each message.
   (input !== 'inbox.messagesPerTransaction' ||
     (flag(profile, 'source.pushes') !== true &&
       choice(profile, 'effect.kind') !== 'external-call' &&
@@ -163,7 +178,7 @@ function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath
   return value === undefined ? undefined : describeChange(profile, check, input, value);
 }
 
-/** Each handler of a log needs a partition, so more of only one may not be enough. */
+/** Raises instances and partitions together. Each handler of a log needs a partition, so either alone may not help. */
 function raiseWithPartitions({ profile }: DesignContext, check: Check): readonly Change[] {
   const [instances, partitions] = ['consumer.instances', 'source.partitions'] as const;
   if (![instances, partitions].every((input) => check.raisedBy.includes(input) && canRaise(profile, input))) return [];
@@ -241,7 +256,10 @@ function testResize(context: DesignContext, check: Check): Change | undefined {
   return resized && clears(context.profile, check, listValues(resized)) ? { ...resized, limit: check.rule } : undefined;
 }
 
-/** A batch that is not enough alone can still make a smaller machine enough. */
+/**
+ * The fix that the check computes itself, such as a larger machine, if it works. It is combined with a batch if that
+ * makes a smaller machine enough, even though the batch alone would not pass the check.
+ */
 function resize(context: DesignContext, check: Check): Change | undefined {
   const alone = testResize(context, check);
   const batch = check.resize && proposeBatch(context.profile, check);
@@ -250,7 +268,7 @@ function resize(context: DesignContext, check: Check): Change | undefined {
   return { ...batched, with: { ...batched.with, ...listValues(batch) }, text: `${batched.text}, and ${batch.text}` };
 }
 
-/** The new values and the choices that each remove an exceeded limit alone. */
+/** Alternative fixes for a failed check, each enough by itself. `changes` set numbers; `choices` set other inputs. */
 export interface Remedies {
   readonly changes: readonly Change[];
   readonly choices: readonly Choice[];

@@ -20,6 +20,7 @@ import {
 } from './deliveries.ts';
 import { hasTrait } from '../inputs/system.ts';
 
+/** The inputs that determine when a queue stops redelivering a message. */
 const givenUpPaths = [...intervalPaths, 'source.deliveries', 'source.leaseCheck'] as const;
 
 const deadLetterPaths = ['source.deadLetterRetention', 'source.deadLetterAge', 'source.retention'] as const;
@@ -33,6 +34,7 @@ const followedBy = [
 
 export const workPaths = ['consumer.workTime', 'consumer.slowTime'] as const;
 
+/** The inputs that determine how many messages all consumer instances process concurrently. */
 export const groupPaths = [...bufferPaths, 'consumer.instances'] as const;
 
 /** The slow processing time, or else the usual one, or else 0. */
@@ -57,13 +59,17 @@ export const redeliversWithoutEnd = (profile: Profile): boolean =>
 export const hasPartialLimit = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'amqp-queues') && isQuorumQueue(profile) && isLimited(profile);
 
-/** A periodic scan for expired messages lengthens each interval by up to its period. */
+/** Adds `source.leaseCheck` to each timeout: a broker that scans periodically notices an expiry up to that late. */
 function swept(profile: Profile, intervals: readonly number[]): readonly number[] {
   const sweep = quantity(profile, 'source.leaseCheck') ?? 0;
   return intervals.map((interval) => interval + sweep);
 }
 
-/** Renewal without a maximum still ends with the handler. Where there is a retention, that remains the bound. */
+/**
+ * The visibility timeout of each delivery. Unlimited renewal makes it infinite, but renewal stops when the handler
+ * ends. With a delivery limit, each timeout is therefore the unrenewed one plus `work`, the processing time in seconds.
+ * If the source has a retention, the timeouts stay infinite, and the retention bounds the delay instead.
+ */
 function boundIntervals(profile: Profile, work: number): readonly number[] {
   const intervals = listDeliveryTimeouts(profile);
   const isEndless = intervals[0] === Infinity && isLimited(profile) && !profile.inputs.has('source.retention');
@@ -84,7 +90,10 @@ function redeliveryFollows(profile: Profile): boolean {
   return followedBy.some((ingredients) => mustAgreeWith(profile, path, ingredients));
 }
 
-/** The same for the dead-letter delay. With `none` there are no dead letters. */
+/**
+ * Whether the dead-letter delay is calculated: if it is not set, or if its inputs are set as well. A stated `none` (0)
+ * means that there are no dead letters.
+ */
 function deadLettersFollow(profile: Profile): boolean {
   const path = 'horizons.deadLetter';
   const stated = profile.inputs.get(path)?.value;

@@ -26,11 +26,18 @@ import { uniqueRow } from './unique-row.ts';
 const always = (): boolean => true;
 const keepsRetries = ({ profile }: DesignContext): boolean => lacksIdempotentProducer(profile);
 const hasOutbox = ({ profile }: DesignContext): boolean => usesOutbox(profile);
+/**
+ * Whether stored offsets with an idempotent producer, and no dedup table, are a candidate: on a log that supports
+ * idempotence, if upstream resends are ruled out or there are producer retries to remove.
+ */
 const mayNeedNoKeys = ({ profile, value }: DesignContext): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   !lacksIdempotentProducer(profile) &&
   (resendsNothing(profile) !== undefined || (value('duplicates.producerRetry') ?? 0) > 0);
-/** A stated delay or an outbox says that resends occur, even if nobody knows how often. */
+/**
+ * Whether broker transactions also need a dedup table in the stream processor's state store, to remove resends. If the
+ * resend rate is unknown, a stated resend delay or an outbox counts as evidence that resends occur.
+ */
 function needsStateStore({ profile, value }: DesignContext): boolean {
   if (choice(profile, 'effect.kind') !== 'broker-write') return false;
   const resends = value('duplicates.upstreamResend') ?? quantity(profile, 'producer.upstreamHorizon') ?? 0;
@@ -38,7 +45,10 @@ function needsStateStore({ profile, value }: DesignContext): boolean {
   return resends + republishes > 0 || isExplicit(profile, 'inbox.shortWindow.length');
 }
 
-/** Every design and combination, in the order of a comparison. */
+/**
+ * Every design and combination, in the order of a comparison. In the keys, `Position` means stored offsets, `Narrow`
+ * adds a dedup table, and `Unnumbered` means no idempotent producer, so that the dedup table also removes retries.
+ */
 export const designs = {
   atMostOnce,
   atLeastOnce,

@@ -1,3 +1,5 @@
+// Tests whether an input affects a plan, by evaluating probes: copies of the profile in which only that input differs.
+// An aspect is a part of the plan other than its metrics, such as the choice of design.
 import { parseQuantity } from '../../units/index.ts';
 import { evaluateProfile, type Evaluation } from '../evaluation/evaluation.ts';
 import { domainOf } from '../evaluation/intervals.ts';
@@ -7,7 +9,7 @@ import { applies, type InputValue, type Profile, withValues } from '../inputs/pr
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import type { Aspect } from './aspects.ts';
 
-/** What a profile leads to. The aspects take far longer than the metrics, so each is computed on demand. */
+/** An evaluated profile. `describe` gives an aspect as JSON, on demand, because aspects are far slower than metrics. */
 export interface Result {
   readonly profile: Profile;
   readonly evaluation: Evaluation;
@@ -32,7 +34,9 @@ function readExample(path: string): number | undefined {
   return parsed?.ok === true ? parsed.value : undefined;
 }
 
-/** A check that passes changes nothing nearby, so a number is tried far off on both sides. */
+/**
+ * The factor by which a number is raised and lowered. It is large, because a small change rarely makes a check fail.
+ */
 const farOff = 1e4;
 
 /** Other values of an input, or usual ones if it is not set. */
@@ -57,7 +61,8 @@ function listProbes(profile: Profile, path: string): readonly Profile[] {
   const others = (applies(profile, path) ? listValues(profile, path) : []).flatMap((value) =>
     value === undefined ? [] : { ...profile, inputs: new Map(profile.inputs).set(path, { ...input, value }) },
   );
-  // Being stated can be all that matters. Formulas rely on a default, so an input that has one keeps a value.
+  // The last probe leaves the input unstated, because a plan can depend on whether it is stated at all. An input with a
+  // default keeps its value and only changes its origin, because formulas rely on it having a value.
   const keepsValue = 'default' in (inputAt(path) ?? {});
   return [...others, withValues(profile, { [path]: keepsValue ? input.value : undefined }, 'default')];
 }
@@ -72,7 +77,11 @@ function listChanged(
   return changed.map(({ id }) => id);
 }
 
-/** Whether any value of an input changes metrics that count, by default any, or else one of some aspects. */
+/**
+ * Whether some probe of the input at `path` changes the metrics or an aspect of the plan.
+ * @param listAspects the aspects to compare if no change of metrics counts; it is told whether any metric changed
+ * @param counts decides from the ids of the changed metrics whether the change counts; by default, any does
+ */
 export function changes(
   base: Result,
   path: string,

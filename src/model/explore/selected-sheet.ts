@@ -1,3 +1,5 @@
+// A sheet is a profile's formulas in dependency order, compiled for repeated evaluation. The functions here extend it
+// with the metrics that depend on which design is selected, such as its cost.
 import { evaluateDesign } from '../cost/quote.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { designs } from '../designs/index.ts';
@@ -16,12 +18,12 @@ import { measureResults } from '../plan/summary.ts';
 
 /**
  * The sheet of a profile, followed by the metrics of the selected design. Each evaluation selects the design and the
- * instance again from `profile`, which a Variation updates in place.
- * @param kept a design that stays selected
+ * machine again, because the caller (the `Variation` class) changes the inputs of the profile in place.
+ * @param kept a design to use in every evaluation, instead of selecting one
  */
 export const selectedSheetFor = (stated: Profile, kept?: Design): Sheet => extendSheet(stated, [], kept);
 
-/** The same, followed by the figures of the summary under their short names. */
+/** Like `selectedSheetFor`, followed by the headline figures, such as `size`. */
 export const headlineSheetFor = (stated: Profile, kept?: Design): Sheet => extendSheet(stated, headlineIds, kept);
 
 function declareResult(id: HeadlineId): Omit<SheetFigure, 'reads'> {
@@ -30,7 +32,8 @@ function declareResult(id: HeadlineId): Omit<SheetFigure, 'reads'> {
 }
 
 function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: Design | undefined): Sheet {
-  // A profile that is already narrowed stays the same object.
+  // Drops the consumer inputs from the profile of a producer. If there is nothing to drop, the result is the same
+  // object, so the in-place changes of the caller remain visible.
   const profile = publishesOnly(stated) ? narrowToProducer(stated) : stated;
   const base = sheetFor(profile);
   // Any input can change the design, and with it the cost.
@@ -71,9 +74,13 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
   };
 }
 
+/** Setting any of these inputs counts as a request for the metrics of the selected design. */
 const requests = ['cost.service', 'workload.growth', ...inputPaths.filter((path) => path.startsWith('provision.'))];
 
-/** The metrics of the selected design need a decision for every sample, so they are evaluated only on request. */
+/**
+ * Chooses the smallest sheet that has the `wanted` metrics. The metrics of the selected design are included only on
+ * request, because they require selecting a design in every evaluation.
+ */
 export function chooseSheet({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor {
   if (wanted.some(isHeadlineId)) return headlineSheetFor;
   return wanted.some(isOfSelectedDesign) || requests.some((path) => inputs.has(path)) ? selectedSheetFor : sheetFor;

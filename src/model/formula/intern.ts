@@ -1,6 +1,7 @@
 /**
- * The same text as a property key, of which the engine keeps one copy. A map finds such a key by identity, but compares
- * a joined or sliced string character by character, and looking up ids is most of the work of a decision.
+ * Interns a string by using it as a property key, of which the JavaScript engine keeps one copy. A Map finds such a key
+ * by identity, but compares a joined or sliced string character by character. That matters because looking up ids is
+ * most of the work of choosing a design.
  */
 export const intern = (id: string): string => Object.keys({ __proto__: null, [id]: true })[0] ?? id;
 

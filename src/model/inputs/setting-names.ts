@@ -1,9 +1,10 @@
+// Prints inputs as the user's broker, framework or library calls them, such as `max.poll.records` for `consumer.fetch`.
 import { printQuantity } from '../../units/index.ts';
 import { inputs, isDuration, type QuantityPath } from './index.ts';
 import { flag, isFromSystem, nameOf, type Profile } from './profile.ts';
 import type { NativeSetting } from './system.ts';
 
-/** An input that advice can name. A list stands for each of its entries. */
+/** An input that advice can name. `source.backoff` is a list, and a value advised for it applies to each entry. */
 export type SettingPath = QuantityPath | 'source.backoff';
 
 /** What the systems of a profile call an input, and the limits that they put on it. */
@@ -17,7 +18,7 @@ export function findNativeSetting(
   return given.has('consumer.functionTimeout') ? (setting?.inFunction ?? setting) : setting;
 }
 
-/** The mode of its system that a value needs, if it exceeds the usual maximum. */
+/** If `value` exceeds the usual maximum of the setting: the mode of the system that allows more, if there is one. */
 export function findExtension(profile: Profile, path: string, value: number): NativeSetting['extended'] {
   const { maximum = Infinity, extended } = findNativeSetting(profile, path) ?? {};
   return value > maximum ? extended : undefined;
@@ -29,13 +30,18 @@ const isFromFile = ({ inputs: given }: Profile, path: string): boolean => given.
 export const nameSetting = (profile: Profile, path: SettingPath): string =>
   isFromFile(profile, path) ? nameOf(profile, path) : (findNativeSetting(profile, path)?.name ?? path);
 
-/** The value of a choice as its system writes it, such as `auto.offset.reset=error`. Undefined if the record has no such word. */
+/**
+ * A choice as its system writes it, such as `auto.offset.reset=error`. Undefined if no spelling of `value` is known.
+ */
 export function spellSetting(profile: Profile, path: string, value: string): string | undefined {
   const { name, values } = findNativeSetting(profile, path) ?? {};
   return values?.[value] === undefined ? undefined : `${name}=${values[value]}`;
 }
 
-/** Follows a value that only the default of a system gives. The limits of a sender that pushes are no settings. */
+/**
+ * The suffix " (assumed)" for a value that is only a system default, or else an empty string. A source that pushes gets
+ * no suffix, because its limits are not settings that the user could have changed.
+ */
 export const markAssumed = (profile: Profile, path: SettingPath): string =>
   isFromSystem(profile, path) && flag(profile, 'source.pushes') !== true ? ' (assumed)' : '';
 
@@ -46,7 +52,10 @@ function printDuration(seconds: number, unit: NativeSetting['unit']): string {
   return unit === undefined ? duration : `${seconds * perSecond[unit]} (${duration})`;
 }
 
-/** A value as it is written for that setting. The unit of a name in a file is not known here, so that gets a duration. */
+/**
+ * A value in the unit of the system's setting, such as `30000 (30 s)`. If the input was read from a configuration file,
+ * the unit of the setting in that file is not known here, so only the duration is printed.
+ */
 export function printSetting(profile: Profile, path: SettingPath, value: number): string {
   const { unit } = inputs[path];
   if (unit !== 's') return String(value);

@@ -1,3 +1,5 @@
+// Builds the plan that a report advises: the stated plan with its fixes and, where it helps, a shorter interval for the
+// time partitions of the inbox.
 import { printEstimate } from '../../units/index.ts';
 import { designOf } from '../designs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -28,15 +30,20 @@ export function keepsOwnDesign(stated: Plan): boolean {
   return review?.verdict === 'acceptable' && isReplaced !== true;
 }
 
+/** Whether the user already has a time-partitioned inbox: the plan has one, and they stated its design or columns. */
 const hasOwnPartitions = ({ review, assessment, profile }: Plan): boolean =>
   designOf(assessment).tables.includes(partitionedTable) &&
   (review !== undefined || profile.inputs.has('inbox.table.columns'));
 
+/** The shard count and the batch size keep their planned values when the plan is redone with another interval. */
 const heldInputs = [shardInput, batchInput] as const;
 
 const readHeld = (profile: Profile, input: (typeof heldInputs)[number]): number => quantity(profile, input) ?? 1;
 
-/** Stated values are no decisions, but these are still the planner's. */
+/**
+ * Replanning passes `values` as stated inputs, so the new plan does not list them among its decisions (the values that
+ * the planner supplied). The planner did choose them, so this lists them again.
+ */
 function restoreDecisions(before: Plan, values: IntervalAdvice['values'], free: Profile): readonly Decision[] {
   return before.decisions.flatMap((decision) => {
     const value = values[decision.input];
@@ -63,7 +70,7 @@ function planWith(before: Plan, interval: number, details: boolean): IntervalAdv
   });
   const free = replan({ [intervalInput]: interval });
   let advice = free;
-  // The batch depends on the shards, so it is compared once they are held.
+  // The batch size depends on the shard count, so it is compared only after the shard count has been restored.
   for (const input of heldInputs) {
     const held = readHeld(before.profile, input);
     if (readHeld(advice.plan.profile, input) !== held) advice = replan({ ...advice.values, [input]: held });
@@ -73,7 +80,10 @@ function planWith(before: Plan, interval: number, details: boolean): IntervalAdv
   return { ...advice, plan: { ...advice.plan, decisions: decisions.toSorted((a, b) => order(a) - order(b)) } };
 }
 
-/** Each format of a report asks for it. The key survives the copies of a plan that add ranges or regressions. */
+/**
+ * Caches `proposeInterval`, which every report format calls. The key is a part of the plan and not the plan itself, so
+ * that it still matches in the shallow copies of a plan that add ranges or regressions.
+ */
 const proposals = new WeakMap<Plan['assessment' | 'recommendation'], IntervalAdvice | undefined>();
 
 /** The interval for a design of this plan, whoever chose that design. Undefined if the default is good enough. */
@@ -91,8 +101,9 @@ export function proposeInterval(
 }
 
 /**
- * The interval that is part of the recommendation. A design that is the user's is described as it is.
- * @param planned the plan to add it to; by default, the one with the fixes
+ * The partition interval to recommend. Undefined if the user has a time-partitioned inbox or keeps another design of
+ * their own, because the report then describes that design unchanged.
+ * @param planned the plan to add the interval to; by default, the one with the fixes
  */
 export const adviseInterval = (
   stated: Plan,

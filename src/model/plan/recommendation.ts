@@ -18,6 +18,7 @@ import { storeName } from '../stores/index.ts';
 import { explainDesign } from './rationale.ts';
 import { inboxAlternative, listInboxInstructions } from './table-rationale.ts';
 
+/** The most metrics and inputs that a recommendation lists in `decidedBy`. */
 const decidingNumbers = 3;
 
 /** The recommended design with its reasons, its feasibility and the alternatives that were rejected. */
@@ -65,13 +66,16 @@ export function recommend(
 
 /** What the handler does in a design, whoever chose it. The cleanup of an inbox is left out. */
 export function listInstructions(context: DesignContext, design: Design): readonly string[] {
-  // These designs are never recommended, and borrow the rationale of doing nothing.
+  // Some designs are never recommended and reuse the explanation of "no dedup", so their summary is used instead.
   if (design.explain === explainNoDedup && design !== atLeastOnce) return [design.summary];
   const isOwnInbox = design.explain === 'inbox' && findOwningLibrary(context.profile) === undefined;
   return isOwnInbox ? listInboxInstructions(context, design) : [explainChoice(context, design).headline].flat();
 }
 
-/** The design of a library was not chosen among others, and nobody has to build it. */
+/**
+ * Explains why the design is recommended. If the profile's library implements it, the library's summary replaces the
+ * instructions and reasons: the design was not chosen among others, and the user does not have to build it.
+ */
 function explainChoice(context: DesignContext, design: Design): Rationale {
   const [rationale, library] = [
     explainDesign(context, design),
@@ -82,7 +86,10 @@ function explainChoice(context: DesignContext, design: Design): Rationale {
   return { ...rationale, headline: library.summary, reason: undefined, reasons };
 }
 
-/** On a queue, the condition that the consumers keep up already names the missing input. */
+/**
+ * Asks for `effect.transactionTime` if the throughput of an inbox or of stored offsets could not be checked. This is
+ * only for a log: on a queue, the requirement `consumers-keep-up` already names the missing input.
+ */
 function uncheckedThroughput({ profile }: DesignContext, design: Design, { feasible }: Feasibility): readonly string[] {
   if (feasible !== null || (design.id !== 'keyed-inbox' && design.id !== 'stored-position')) return [];
   if (choice(profile, 'source.kind') !== 'log') return [];

@@ -5,7 +5,10 @@ import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { readExpense } from './expense.ts';
 
-/** The rows that could take the place of the advised one, the cheapest first. Those that miss late duplicates come last. */
+/**
+ * The rows of the comparison table that are alternatives to `advised`, the row of the design to build. They are sorted
+ * by how many kinds of duplicates they miss, and then by load and size, the smallest first.
+ */
 export function listRivals({ rows, advised, load }: DesignComparison): readonly ComparedDesign[] {
   if (advised === undefined) return [];
   const { design, isRecommended } = advised;
@@ -14,7 +17,8 @@ export function listRivals({ rows, advised, load }: DesignComparison): readonly 
     rows
       .filter((row) => row !== advised && !row.isOwn && row.isFixed === advised.isFixed)
       .filter((row) => row.isRecommended || row.misses.every(({ kind }) => kind === 'late'))
-      // Offsets with and without the idempotent producer are one choice, but the user's own inbox can be shortened.
+      // Drops mere variants of the advised design, such as stored offsets with and without an idempotent producer. An
+      // inbox with a shorter window does count as an alternative if the user keeps a design of their own.
       .filter(
         (row) =>
           (row.isShortened === true && !isRecommended) ||

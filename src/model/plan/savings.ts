@@ -1,3 +1,6 @@
+// Finds changes that make a design cheaper, and compares a provider's services. A design has two prices: what it adds
+// to the bill (`cost.monthly`), and its share of the machine and storage (`cost.usageMonthly`). The headline price is
+// the one that the report shows first.
 import { printExact } from '../../units/index.ts';
 import { listFailedChecks } from '../capacity/checks.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
@@ -42,6 +45,7 @@ const proposeChange = (input: InputPath, value: string | number, advice: string)
   text: advice,
 });
 
+/** Proposes another billing mode for the same store, such as provisioned instead of on demand. */
 export const proposeMode = ({ id, name }: Service): Correction => proposeChange('cost.service', id, `Use ${name}`);
 
 /** The single changes that can make a design cheaper. */
@@ -100,7 +104,7 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
   const compare = ({ input, value, text: advice }: Correction, other: Quote): Saving[] => {
     const fall = (id: string): number => quote.read(id) - other.read(id);
     const written = isDuration(input) ? printExact(Number(value), 's') : String(value);
-    // A smaller share of a larger bill saves nothing.
+    // A change that lowers the design's price but raises the whole bill (`cost.total`) is not a saving.
     return fall(headline) >= smallestSaving && !(fall('cost.total') < 0)
       ? [
           {
@@ -128,7 +132,10 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
   return [...changes, ...modes].toSorted((one, other) => saved(other) - saved(one))[0];
 }
 
-/** Plans the keys on each service of a provider while the effect stays where it is. Safety orders before price. */
+/**
+ * Prices the dedup keys on each service of a provider, while the effect stays in its present store. Services with the
+ * strongest guarantee come first, and each group is sorted by price.
+ */
 export function compareServices(profile: Profile, pricing: Pricing): readonly ServiceCost[] {
   const current = text(profile, 'inbox.store') ?? '';
   const named = text(profile, 'effect.system');

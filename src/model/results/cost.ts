@@ -12,14 +12,14 @@ export interface Utilization {
   readonly bottleneck?: ResourceName;
 }
 
-/** What the selected design leaves of the user's database. */
+/** The capacity of the user's database that remains unused with the selected design. */
 export interface SpareCapacity {
   readonly resource: ResourceName;
   /** The unused fraction of that resource at peak. It is negative if the resource is exceeded. */
   readonly fraction: number;
   /** The mean throughput at which a resource is fully used at peak. */
   readonly maxThroughput: number;
-  /** That throughput takes more commits on one table than the model can vouch for. */
+  /** `maxThroughput` needs more commits on one table than the model is valid for, so the real limit may be lower. */
   readonly isUpperBound?: true;
 }
 
@@ -29,7 +29,7 @@ export interface DesignResources extends Resources, Utilization {
   readonly selected: boolean;
   /** Its guarantee is weaker than that of the recommended design, or its keys are in a separate store. */
   readonly weaker: boolean;
-  /** The messages per transaction and the shards that it gets as the stated design. Each is absent if it is 1. */
+  /** The messages per transaction and the shards that this design gets if the user states it. Each is absent if 1. */
   readonly batch?: number;
   readonly shards?: number;
   /** The size and the mean writes of its tables with that batch, over all shards and without an outbox. */
@@ -61,11 +61,12 @@ export interface CostLine {
   readonly monthly: number | null;
 }
 
+/** A change that lowers the cost: set `input` to `value`. `text` describes the change. */
 export interface Saving {
   readonly input: string;
   readonly value: string;
   readonly text: string;
-  /** By how much each of the two prices falls. The headline price falls most with this change. */
+  /** By how much `ServiceCost.monthly` and `ServiceCost.usageMonthly` fall, in USD. */
   readonly monthly: number;
   readonly usageMonthly: number;
 }
@@ -79,8 +80,9 @@ export interface ServiceCost {
   readonly usageMonthly: number | null;
   /** The whole bill, as `cost.total`. */
   readonly totalMonthly: number | null;
-  /** Among `services`: the headline price of a plan on this service, which is one of the first two. */
+  /** Set in `CostEstimate.services`: `monthly` or `usageMonthly`, whichever a plan on this service shows first. */
   readonly price?: number | null;
+  /** The amounts leave out the load of storing the keys, for which there is no model. */
   readonly isLowerBound: boolean;
   readonly weaker: boolean;
 }
@@ -96,7 +98,7 @@ export interface PriceSource {
 
 /** Why a design has no price, in sentences. */
 export interface Unpriced {
-  /** It starts in lower case, as it follows the place of `cost.service`. */
+  /** Starts in lower case, because `CostEstimate.problem` prefixes it with where `cost.service` was set. */
   readonly reason: string;
   readonly detail?: string;
   readonly fix?: string;
@@ -116,6 +118,7 @@ export interface CostEstimate extends ServiceCost {
   readonly instance?: InstanceChoice;
   readonly saving?: Saving;
   readonly notes: readonly string[];
+  /** What the estimate leaves out. */
   readonly notSized: readonly string[];
   /** If a provider was named: its services, the safest first and then by price. */
   readonly services: readonly ServiceCost[];

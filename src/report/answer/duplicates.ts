@@ -1,3 +1,4 @@
+// The "Duplicates per day" part of the summary, and the table of all causes in the full report.
 import type { Plan } from '../../model/index.ts';
 import { sentenceCase, joinWords } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
@@ -23,7 +24,7 @@ type NameRemedy = (figure: string) => string;
 
 const title = 'Duplicates per day';
 
-/** The smallest of more causes share a row. */
+/** The most rows of causes in the summary. With more causes, the smallest share the last row, "other causes". */
 const mostCauses = 4;
 
 /** Fewer duplicates round to zero, so reports give no number for them. */
@@ -101,7 +102,10 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, 
   ];
 }
 
-/** Without a rate, the duplicates of one crash. */
+/**
+ * Gives the duplicates per crash, for a profile without a crash rate, and names the flag that sets that rate.
+ * @param isAlone no daily count precedes this sentence
+ */
 const describeEach = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
   `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per}`,
   ...(isOfAllTraffic ? [', with one instance (', { code: '--instances' }, ')'] : []),
@@ -117,7 +121,7 @@ function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefin
   return names.length > most ? 'causes of unknown rate' : joinWords(names);
 }
 
-/** No cause has a count. That is 0 only if no rate is missing. */
+/** The text for a plan in which no cause has a count. It says "Unknown" if the rate of any cause is missing. */
 function describeUncounted(plan: Plan): readonly Text[] {
   const flags = plan.unknownCauses
     .flatMap(({ inputs: [input = '', ...others] }) => (others.length === 0 && hasFlag(plan, input) ? input : []))
@@ -128,7 +132,10 @@ function describeUncounted(plan: Plan): readonly Text[] {
   return plan.unknownCauses.length === 0 ? timeout : [joinSentences([`Unknown.${advice}`, ...timeout])];
 }
 
-/** Duplicates per day by cause: a table or, for one cause, an unknown rate of interruptions or in brief, a line. */
+/**
+ * Duplicates per day by cause. The result is a table, or a single line if `isBrief` is set, fewer than two causes have
+ * a count, or only the duplicates per crash are known for one cause.
+ */
 export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: NameRemedy): Part | undefined {
   const counted = listCounted(plan);
   const each = describeInterruption(plan);

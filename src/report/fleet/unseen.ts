@@ -5,6 +5,10 @@ import type { Remark } from './remarks.ts';
 
 const about = 'Not checked';
 
+/**
+ * Describes a configuration edit that the compared plans do not reflect: the file is no longer listed in the profile,
+ * the planner cannot read the setting, or a stated input overrides it. `base` and `head` are the old and the new value.
+ */
 export function describeUnseen(edit: UnseenEdit): Remark {
   const { kind, setting, file, input = '', base = 'not set', head = 'not set' } = edit;
   if (kind === 'removed-path')

@@ -11,7 +11,7 @@ import { sectionHtml } from './blocks.ts';
 import { type Html, html, markIfAdvised } from './markup.ts';
 import { type FullAnswer } from '../answer/index.ts';
 
-/** Each number opens its calculation. */
+/** A table of all metrics. In the page, each value is a button that shows how it was calculated. */
 function listMetrics(plan: Plan): Section {
   // Without a transaction time, throughput factors say nothing about this workload.
   const isConstant = (id: string): boolean =>
@@ -22,7 +22,7 @@ function listMetrics(plan: Plan): Section {
   return { title: 'All metrics', blocks: [{ kind: 'table', columns: labelColumns, rows }] };
 }
 
-/** The full report, sorted into the parts that the page folds. */
+/** The full report as HTML, grouped into the three collapsible parts of the page. */
 export function renderAppendix(
   stated: Plan,
   answer: FullAnswer,
@@ -44,7 +44,7 @@ const nameColumn = (resource: ResourceName): string => sentenceCase(resourceLabe
 
 function renderResource(design: DesignResources, resource: ResourceName): Html {
   const fraction = design.utilization?.[resource] ?? 0;
-  // A database reads what its cache does not hold, so its memory cannot be exceeded.
+  // A disk-based store reads from disk whatever its cache does not hold, so memory above 100% is not a failure.
   const isExceeded = fraction > 1 && (resource !== 'memory' || design.diskBytes === undefined);
   return html`<div class="metric ${isExceeded ? 'exceeded' : ''}">
     <span class="metric-label">${nameColumn(resource)}</span> <span>${printUtilization(design, resource)}</span>

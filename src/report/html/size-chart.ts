@@ -1,3 +1,4 @@
+// An SVG chart of storage size against throughput, with one line for each design in the comparison table.
 import { type DesignChange, type SizeCurve, traceRecommendation, traceSizes } from '../../model/explore.ts';
 import type { Plan } from '../../model/index.ts';
 import { quantity, sentenceCase } from '../../model/inputs.ts';
@@ -14,7 +15,10 @@ const decades = 5;
 const choosePeriod = (rate: number): { readonly name: string; readonly seconds: number; readonly start: number } =>
   rate < 1 ? { name: 'day', seconds: 86_400, start: 3 } : { name: 'second', seconds: 1, start: 0 };
 
-/** The axis holds the rate and ten times as much. It moves only for that, so that it stands still under a slider. */
+/**
+ * The ticks of the throughput axis, in msg/s. The axis shifts from its usual range only as far as needed to include
+ * `rate` and ten times `rate`, so that it mostly stays still while the user drags the throughput slider.
+ */
 function listRateTicks(rate: number): readonly number[] {
   const { seconds, start } = choosePeriod(rate);
   const exponent = Math.log10(rate * seconds);
@@ -37,7 +41,7 @@ function scaleTo(ticks: readonly number[], isUpward = false): (value: number) =>
 const printRate = (rate: number): string => printEstimate(Number(rate.toPrecision(3)), 'msg/s');
 const printTick = (rate: number): string => rate.toLocaleString('en', { notation: 'compact' }).replace('K', 'k');
 
-/** A row of the comparison as a line. The advised one has the first style. */
+/** The line of one design. `style` numbers its CSS class, and is 0 for the design that the report advises. */
 interface Series {
   readonly row: LabelledRow;
   readonly style: number;
@@ -51,7 +55,7 @@ function describeChanges([first, ...changes]: readonly DesignChange[], isFixed: 
   return `${scope} recommendation changes from ${first?.recommended ?? ''} ${later.join(', and ')}.`;
 }
 
-/** What the lines assume, and why one is not whole. */
+/** The caption that says what the lines assume, and why a line may stop early. */
 const describeLines = (series: readonly Series[]): string =>
   [
     series.some(({ row }) => row.figures.window) && "Each line keeps today's window, unless a backlog needs more.",
@@ -60,7 +64,10 @@ const describeLines = (series: readonly Series[]): string =>
     .filter(Boolean)
     .join(' ');
 
-/** A row in the legend, with its size at today's rate. Only a size of this plan opens its calculation. */
+/**
+ * A legend entry, with the design's size at the current throughput. The size is a button that shows its calculation,
+ * unless it comes from another plan than `plan`.
+ */
 function renderEntry(plan: Plan, { row, style }: Series): Html {
   const { size } = row.figures;
   return html`<li class="series series-${style}">

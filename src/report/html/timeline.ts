@@ -28,6 +28,7 @@ interface Span {
   readonly label: string;
   readonly seconds: number;
   readonly text: Text;
+  /** The CSS class. `apart` is a delay that the window need not cover, such as one that stored offsets handle. */
   readonly style: Tone | 'window' | 'apart';
 }
 
@@ -40,7 +41,10 @@ const foreignWindows = [
   { figure: 'keys.window', label: 'Window at the provider' },
 ] as const;
 
-/** The window of the answer's design and every duplicate delay on one logarithmic axis. Empty without a window. */
+/**
+ * Draws the dedup window of the design that the summary describes (`key`) and every duplicate delay on one logarithmic
+ * axis. Empty without a window. `stated` is the plan before its fixes, and `plan` the one after them.
+ */
 export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'plan' | 'key'>): Html {
   const design = designOf({ key });
   const { window } = measureDesign(plan, design);

@@ -16,12 +16,12 @@ export function printCost(monthly: number | null, isLowerBound = false): string 
   return isLowerBound ? `≥ ${printMoney(Math.floor(monthly * 100) / 100)}` : printMoney(monthly);
 }
 
-/** The summary names the engine already. */
+/** The service name without a suffix such as " for PostgreSQL", because the summary already names the engine. */
 export const nameService = ({ serviceName }: CostEstimate): string => serviceName.replace(/ for \w+$/, '');
 
 /**
- * The bill of the selected design; undefined without a service.
- * @param shown the input of a saving that the summary has already given
+ * The cost section for the selected design. Undefined if the plan has no priced service.
+ * @param shown the input of the saving that the summary already suggests, so that it is not repeated here
  */
 export function costSection(plan: Plan, shown?: string): Section | undefined {
   const { cost } = plan;
@@ -49,7 +49,10 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
   };
 }
 
-/** How the share relates to the table below it, where the two differ. */
+/**
+ * Explains the two prices of a design if they differ: what it adds to the bill (`monthly`, which the cost table
+ * itemizes), and the value of the share of the machine and storage that it uses (`usageMonthly`).
+ */
 function explainShare(plan: Plan, { monthly, usageMonthly }: CostEstimate): readonly string[] {
   if (usageMonthly === null || printCost(usageMonthly) === printCost(monthly)) return [];
   return headlineMetric(plan) === 'cost.monthly'

@@ -17,6 +17,7 @@ import type { Io } from '../../io.ts';
 
 type Parse = (text: ProfileText) => Promise<PlanSnapshot>;
 
+/** One file in the base or the head directory: its text, and its plan or error. Empty if the file does not exist. */
 interface Side {
   readonly text?: ProfileText;
   readonly snapshot?: PlanSnapshot;
@@ -87,7 +88,11 @@ async function readSide(file: string | undefined, parse: Parse, io: Io): Promise
   }
 }
 
-/** Price files, other configuration and unchanged fragments that profiles extend are not profiles to report. */
+/**
+ * Whether to report a file that is not a valid profile in the head directory. It is reported if it was valid in the
+ * base, has become unreadable, or is new or edited and either looks like a profile or is invalid YAML. That leaves out
+ * price files, other configuration, and unchanged fragments that profiles extend.
+ */
 function isBrokenByChange(old: Side, { text }: Side): boolean {
   if (old.snapshot !== undefined) return true;
   if (text === undefined) return old.error === undefined;

@@ -12,11 +12,14 @@ const changesRow = (pool: Pool, statement: ApplicationStatement, values: Values)
 
 interface Holding {
   readonly isTakeover: boolean;
-  /** Read before the statement, so that the claim cannot be older than this. */
+  /** `performance.now()` just before the claiming statement, so that the age of the claim is never underestimated. */
   readonly since: number;
 }
 
-/** Keeps the delivery while another worker holds the claim, which works on every broker. Undefined if it is complete. */
+/**
+ * Claims the key, or takes over an expired claim. While another worker holds the claim, this polls instead of returning
+ * the message to the broker, because polling works on every broker. Undefined if the claim is already complete.
+ */
 async function acquire(pool: Pool, claims: Claims, values: Values, { record }: Hooks): Promise<Holding | undefined> {
   for (let tries = 0; ; tries += 1) {
     const since = performance.now();
@@ -28,7 +31,10 @@ async function acquire(pool: Pool, claims: Claims, values: Values, { record }: H
   }
 }
 
-/** Stops at the crash point. True if the worker continues because its claim was taken over. */
+/**
+ * Blocks at the crash point, where the drill injects its fault, until the drill releases the worker (false) or another
+ * worker takes over its claim (true).
+ */
 async function stall({ crashPoint, wasTakenOver }: Hooks): Promise<boolean> {
   const released = crashPoint().then(() => true);
   while (!(await Promise.race([released, sleep(pollMilliseconds, false)]))) if (await wasTakenOver()) return true;
@@ -46,11 +52,13 @@ export async function applyClaimed(
   const { work, record, crashesBeforeEffect } = hooks;
   const run = (statement: ApplicationStatement): Promise<boolean> => changesRow(pool, statement, values);
   const holding = await acquire(pool, claims, values, hooks);
+  // 'marker stands' is the outcome for a duplicate: the key is already recorded.
   if (holding === undefined) return 'marker stands';
   const { isTakeover, since } = holding;
   if (isTakeover) {
     record('taken over');
-    // A stalled worker continues during this pause. Once the claim is complete, it would be rejected without a token too.
+    // Pauses for half the expiry time, so that the stalled worker resumes while the claim is still incomplete. That
+    // tests the claim's fencing token: a completed claim would reject the stalled worker even without the token.
     await sleep((claims.expiry * 1000) / 2);
   }
   if (!(await work())) {

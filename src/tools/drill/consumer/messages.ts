@@ -1,3 +1,5 @@
+// The messages between a drill and its consumer processes. A lane is one of the queues or topics that a process reads.
+// The ledger is the record, in the database, of what happened to the deliveries.
 import type { StoreErrorKind } from '../../connections/driver.ts';
 import type { EmbeddedRequest, EmbeddedResponse } from '../embedded/protocol.ts';
 import type { ConsumerConfig } from './config.ts';
@@ -14,7 +16,10 @@ export type Action =
   /** Acknowledges all processed messages and writes the ledger. */
   | 'flush';
 
-/** A completed action, or a point that the process has reached. `started` means every lane has processed a message. */
+/**
+ * A completed command, or a point that the process has reached. `started`: every lane has processed a message.
+ * `triggered`: the process has received or processed the number of messages at which the fault is due.
+ */
 export type Milestone = Action | 'prepare' | 'started' | 'triggered';
 
 /** From the drill to a consumer process. */
@@ -28,7 +33,9 @@ export interface Counters {
   received: number;
   inProgress: number;
   processed: number;
+  /** The total time of the processed messages, from the start of the handler until the acknowledgement. */
   workSeconds: number;
+  /** The part of `workSeconds` after the effect was applied. */
   afterEffectSeconds: number;
 }
 
