@@ -26,7 +26,7 @@ const givenUpPaths = [...intervalPaths, 'source.deliveries', 'source.leaseCheck'
 const deadLetterPaths = ['source.deadLetterRetention', 'source.deadLetterAge', 'source.retention'] as const;
 
 /** The sets of inputs from which the redelivery delay can be calculated. */
-const followedBy = [
+const redeliveryDelaySources = [
   ['source.lease', 'source.deliveries'],
   ['source.backoff', 'source.deliveries'],
   ['consumer.pollInterval'],
@@ -60,7 +60,7 @@ export const hasPartialLimit = (profile: Profile): boolean =>
   hasTrait(profile, 'source', 'amqp-queues') && isQuorumQueue(profile) && isLimited(profile);
 
 /** Adds `source.leaseCheck` to each timeout: a broker that scans periodically notices an expiry up to that late. */
-function swept(profile: Profile, intervals: readonly number[]): readonly number[] {
+function addExpiryCheckDelay(profile: Profile, intervals: readonly number[]): readonly number[] {
   const sweep = quantity(profile, 'source.leaseCheck') ?? 0;
   return intervals.map((interval) => interval + sweep);
 }
@@ -87,7 +87,7 @@ function deadLetterRetention(profile: Profile): number {
 function redeliveryFollows(profile: Profile): boolean {
   const path = 'horizons.redelivery';
   if (!profile.inputs.has(path)) return true;
-  return followedBy.some((ingredients) => mustAgreeWith(profile, path, ingredients));
+  return redeliveryDelaySources.some((ingredients) => mustAgreeWith(profile, path, ingredients));
 }
 
 /**
@@ -112,7 +112,7 @@ export const redeliveryInputs = {
     unit: 's',
     note: 'Includes the time until the broker detects its expiry.',
     from: [...givenUpPaths, 'source.retention'],
-    value: (profile) => intervalOf(swept(profile, boundIntervals(profile, 0)), limit(profile)),
+    value: (profile) => intervalOf(addExpiryCheckDelay(profile, boundIntervals(profile, 0)), limit(profile)),
   },
   'lease.waits': {
     label: 'time until the last delivery',
@@ -122,7 +122,7 @@ export const redeliveryInputs = {
     value: (profile) =>
       isLimited(profile)
         ? computeLastDeliveryTime(
-            swept(profile, listDeliveryGaps(profile, boundIntervals(profile, longestWork(profile)))),
+            addExpiryCheckDelay(profile, listDeliveryGaps(profile, boundIntervals(profile, longestWork(profile)))),
             limit(profile),
             groupHandlersOf(profile),
             longestWork(profile),
@@ -163,7 +163,7 @@ export const redeliveryInputs = {
     label: 'the redelivery delay is calculated',
     unit: '1',
     note: '1 if horizons.redelivery is not set, or if the inputs that determine it are set as well.',
-    from: ['horizons.redelivery', ...new Set(followedBy.flat())],
+    from: ['horizons.redelivery', ...new Set(redeliveryDelaySources.flat())],
     value: (profile) => (redeliveryFollows(profile) ? 1 : Number.NaN),
   },
   'replay.reach': {

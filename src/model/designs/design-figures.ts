@@ -67,13 +67,13 @@ export const designMetrics = {
 export const designFigure = cacheIds(({ key }: Design, part: DesignPart): string => `design.${key}.${part}`);
 
 /** Maps each metric of a design to the id of the table's metric that contributes to it. */
-export function listTerms(table: TableSpec, isAlone = false): Expressions {
+export function listTerms(table: TableSpec, isOnlyTable = false): Expressions {
   const isPeak = table.isComparedAtPeak === true;
   const own = (name: string): string => metricOf(table, name);
   const size = { rows: own(isPeak ? 'peakRows' : 'rows'), bytes: own(isPeak ? 'peakBytes' : 'bytes') };
   // If the design also has consumer tables, the outbox's load is left out, because it falls on the producer's database.
   const load =
-    table.role === 'outbox' && !isAlone ? [] : ['walPerSecond', 'pagesPerInsert', ...Object.keys(loadMetrics)];
+    table.role === 'outbox' && !isOnlyTable ? [] : ['walPerSecond', 'pagesPerInsert', ...Object.keys(loadMetrics)];
   // Throughput factors were measured in SQL transactions, so they do not apply to an inbox whose keys expire by TTL.
   const isTimed = ['keys', 'dedup-table', 'offsets'].includes(table.role) && table !== expiringTable;
   const names = ['writesPerSecond', ...load, ...(isTimed ? ['throughputLow', 'throughputHigh'] : [])];

@@ -24,7 +24,7 @@ import { sinkPosition, storedPosition } from './stored-offsets.ts';
 import { uniqueRow } from './unique-row.ts';
 
 const always = (): boolean => true;
-const keepsRetries = ({ profile }: DesignContext): boolean => lacksIdempotentProducer(profile);
+const storesProducerRetries = ({ profile }: DesignContext): boolean => lacksIdempotentProducer(profile);
 const hasOutbox = ({ profile }: DesignContext): boolean => usesOutbox(profile);
 /**
  * Whether stored offsets with an idempotent producer, and no dedup table, are a candidate: on a log that supports
@@ -90,12 +90,17 @@ export const designs = {
     [outbox, idempotentProducer, dedupTableForResends],
     hasOutbox,
   ),
-  storedPositionUnnumbered: compose('storedPositionUnnumbered', storedPosition, [dedupTableForRetries], keepsRetries),
+  storedPositionUnnumbered: compose(
+    'storedPositionUnnumbered',
+    storedPosition,
+    [dedupTableForRetries],
+    storesProducerRetries,
+  ),
   outboxStoredPositionUnnumbered: compose(
     'outboxStoredPositionUnnumbered',
     storedPosition,
     [outbox, dedupTableForRetries],
-    (context) => keepsRetries(context) && hasOutbox(context),
+    (context) => storesProducerRetries(context) && hasOutbox(context),
   ),
   sinkPosition,
   externalIdempotencyKey,

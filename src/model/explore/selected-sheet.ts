@@ -75,7 +75,11 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
 }
 
 /** Setting any of these inputs counts as a request for the metrics of the selected design. */
-const requests = ['cost.service', 'workload.growth', ...inputPaths.filter((path) => path.startsWith('provision.'))];
+const requestingInputs = [
+  'cost.service',
+  'workload.growth',
+  ...inputPaths.filter((path) => path.startsWith('provision.')),
+];
 
 /**
  * Chooses the smallest sheet that has the `wanted` metrics. The metrics of the selected design are included only on
@@ -83,5 +87,7 @@ const requests = ['cost.service', 'workload.growth', ...inputPaths.filter((path)
  */
 export function chooseSheet({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor {
   if (wanted.some(isHeadlineId)) return headlineSheetFor;
-  return wanted.some(isOfSelectedDesign) || requests.some((path) => inputs.has(path)) ? selectedSheetFor : sheetFor;
+  return wanted.some(isOfSelectedDesign) || requestingInputs.some((path) => inputs.has(path))
+    ? selectedSheetFor
+    : sheetFor;
 }

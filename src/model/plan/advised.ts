@@ -44,7 +44,11 @@ const readHeld = (profile: Profile, input: (typeof heldInputs)[number]): number 
  * Replanning passes `values` as stated inputs, so the new plan does not list them among its decisions (the values that
  * the planner supplied). The planner did choose them, so this lists them again.
  */
-function restoreDecisions(before: Plan, values: IntervalAdvice['values'], free: Profile): readonly Decision[] {
+function restoreDecisions(
+  before: Plan,
+  values: IntervalAdvice['values'],
+  withIntervalOnly: Profile,
+): readonly Decision[] {
   return before.decisions.flatMap((decision) => {
     const value = values[decision.input];
     if (value === undefined) return [];
@@ -58,7 +62,7 @@ function restoreDecisions(before: Plan, values: IntervalAdvice['values'], free: 
         }
       : {
           ...decision,
-          reason: `That also suits daily partitions; hourly ones alone would get ${readHeld(free, held)}.`,
+          reason: `That also suits daily partitions; hourly ones alone would get ${readHeld(withIntervalOnly, held)}.`,
         };
   });
 }
@@ -68,14 +72,17 @@ function planWith(before: Plan, interval: number, details: boolean): IntervalAdv
     values,
     plan: plan(restate(before.profile, values), { details, unused: false, trials: false }),
   });
-  const free = replan({ [intervalInput]: interval });
-  let advice = free;
+  const withIntervalOnly = replan({ [intervalInput]: interval });
+  let advice = withIntervalOnly;
   // The batch size depends on the shard count, so it is compared only after the shard count has been restored.
   for (const input of heldInputs) {
     const held = readHeld(before.profile, input);
     if (readHeld(advice.plan.profile, input) !== held) advice = replan({ ...advice.values, [input]: held });
   }
-  const decisions = [...advice.plan.decisions, ...restoreDecisions(before, advice.values, free.plan.profile)];
+  const decisions = [
+    ...advice.plan.decisions,
+    ...restoreDecisions(before, advice.values, withIntervalOnly.plan.profile),
+  ];
   const order = ({ input }: Decision): number => before.decisions.findIndex((each) => each.input === input);
   return { ...advice, plan: { ...advice.plan, decisions: decisions.toSorted((a, b) => order(a) - order(b)) } };
 }

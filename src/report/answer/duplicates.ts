@@ -106,7 +106,7 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, 
  * Gives the duplicates per crash, for a profile without a crash rate, and names the flag that sets that rate.
  * @param isAlone no daily count precedes this sentence
  */
-const describeEach = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
+const describePerCrash = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
   `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per}`,
   ...(isOfAllTraffic ? [', with one instance (', { code: '--instances' }, ')'] : []),
   '. For a daily count, add ',
@@ -138,17 +138,17 @@ function describeUncounted(plan: Plan): readonly Text[] {
  */
 export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: NameRemedy): Part | undefined {
   const counted = listCounted(plan);
-  const each = describeInterruption(plan);
-  if (counted.length === 0 && each === undefined && plan.figures.get('sender.retryTime')?.value === 0)
+  const interruption = describeInterruption(plan);
+  if (counted.length === 0 && interruption === undefined && plan.figures.get('sender.retryTime')?.value === 0)
     return labelLine('duplicates', ['None from crashes, because the sender never retries by itself.']);
-  if (counted.length === 0 && each === undefined) return labelLine('duplicates', describeUncounted(plan));
+  if (counted.length === 0 && interruption === undefined) return labelLine('duplicates', describeUncounted(plan));
   const line = labelLine('duplicates', [
     ...(counted.length === 0
       ? []
-      : [describeInProse(plan, counted, describeUnknown(plan, each), isBrief ? undefined : nameRemedy)]),
-    ...(each === undefined ? [] : [describeEach(each, counted.length === 0)]),
+      : [describeInProse(plan, counted, describeUnknown(plan, interruption), isBrief ? undefined : nameRemedy)]),
+    ...(interruption === undefined ? [] : [describePerCrash(interruption, counted.length === 0)]),
   ]);
-  if (isBrief || counted.length < 2 || each !== undefined) return line;
+  if (isBrief || counted.length < 2 || interruption !== undefined) return line;
   return { kind: 'table', topic: 'duplicates', table: tabulateCauses(plan, title, mostCauses, nameRemedy) };
 }
 
