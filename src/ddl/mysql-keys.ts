@@ -26,7 +26,7 @@ export function spellKey(column: LayoutColumn, value: string): string {
 
 /**
  * The SQL expression for a bound key. If the table also has batch statements, a subquery normalizes the key as they do.
- * Such tables are only inserted into, so it does no harm that MariaDB would not use the index for it in an UPDATE.
+ * In an UPDATE, that subquery would stop MariaDB from using the index, but such tables are only inserted into.
  */
 export const printKeyParameter: Dialect['keyParameter'] = (column, keys) => {
   // Without the cast, a key bound as a number would be compared without the index. Once a number has been bound, a

@@ -24,7 +24,7 @@ type NameRemedy = (figure: string) => string;
 
 const title = 'Duplicates per day';
 
-/** The most rows of causes in the summary. With more causes, the smallest share the last row, "other causes". */
+/** The most rows of causes in the summary. If there are more, the smallest are merged into "other causes". */
 const mostCauses = 4;
 
 /** Fewer duplicates round to zero, so reports give no number for them. */
