@@ -1,3 +1,5 @@
+// Builds the `ddl` output for a service whose inbox or outbox table is created by a third-party messaging library: the
+// settings to change, and the cleanup index and cleanup job if they are missing.
 import type { RuleId } from '../generated/ids.ts';
 import {
   type Fields,
@@ -24,7 +26,7 @@ import { dayInSeconds, deletes, readMetric } from './schedule.ts';
 import type { DdlPart, DdlScript } from './script.ts';
 import { longestName } from './table.ts';
 
-/** A library's table in one database. Without a dialect, the work on it is given in words. */
+/** A library's table in one database. Without an SQL dialect, the changes are described in prose only. */
 interface Subject {
   readonly plan: Plan;
   readonly library: Library;
@@ -60,7 +62,7 @@ function readImportedName({ plan, library }: Subject): readonly string[] | undef
 
 const quoteName = ({ sql }: Subject, name: string): string => sql?.quote(name) ?? name;
 
-/** A requested schema replaces that of the table. */
+/** The table's name for use in SQL. A schema given with `--schema` replaces the table's own schema. */
 function nameTable(subject: Subject): string {
   const { table, sql } = subject;
   const path =
@@ -76,7 +78,10 @@ function readOwn({ plan: { profile }, library: { section } }: Subject, part: 'co
   return input?.origin.kind === 'system' ? [] : listRecords(input?.value);
 }
 
-/** A naming convention can change the spelling of the library's column. */
+/**
+ * The name of the timestamp column by which rows expire. The spelling in the user's own table takes precedence, because
+ * a naming convention can change the library's spelling.
+ */
 function nameAgeColumn(subject: Subject): string {
   const own = readOwn(subject, 'columns').find((column) => hasAgeColumn(subject.table, [column]))?.['name'];
   return own === undefined ? subject.table.age.column : quoteName(subject, own);
@@ -110,6 +115,7 @@ function buildIndex(subject: Subject): readonly DdlPart[] {
   return [{ title: 'Missing index', notes, setup: setup ?? [], application: [] }];
 }
 
+/** The SQL condition that selects the rows to delete: those older than `seconds`. */
 function printOld(subject: Subject, seconds: number, sql: Dialect): string {
   const { age } = subject.table;
   const cutoff = age.isEpochMillis

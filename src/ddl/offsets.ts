@@ -16,6 +16,7 @@ export interface OffsetsDesign {
   readonly log: Log;
   /** The dedup tables, if the design has any. */
   readonly tables: readonly KeyTable[];
+  /** How long a consumer transaction may stay idle while it holds locks. */
   readonly pause: PauseLimit;
 }
 
@@ -111,7 +112,10 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
   };
 }
 
-/** Record timestamps cannot serve as progress: an idle partition has none, and a producer can set any. */
+/**
+ * The statements with which a consumer reports its progress: the time up to which it has processed a partition. They
+ * use the database clock. Record timestamps would not work: an idle partition has none, and a producer can set any.
+ */
 function buildProgress({ bind, qualify, now }: Dialect, { log, tables }: OffsetsDesign): DdlPart {
   const interval = Math.min(...tables.map(({ cleanup }) => cleanup.intervalSeconds));
   return {

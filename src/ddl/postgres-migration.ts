@@ -1,6 +1,9 @@
 import { type Dialect, lockTimeoutSeconds, type MigrationSql, printKeyCheck } from './dialect.ts';
 
-/** A concurrent build waits for every older transaction. Nobody queues behind it, and a timeout discards its work. */
+/**
+ * The lock timeout of CREATE INDEX CONCURRENTLY, which waits for every older transaction. It is long because the wait
+ * blocks no reads or writes, and a timeout discards the work done so far.
+ */
 const buildTimeout = '10min';
 
 const addIndex: MigrationSql['addIndex'] = ({ table, columns, checks = [], kind, name, key }) => {
@@ -25,9 +28,10 @@ export function createMigrationSql(qualify: Dialect['qualify']): MigrationSql {
       alter(table, `ALTER ${column} DROP DEFAULT`),
       ...(primaryKey === undefined ? [] : [alter(table, `DROP CONSTRAINT ${table}_pkey,\n  ADD ${primaryKey}`)]),
     ],
-    // A change that fails is rolled back as a whole.
+    // PostgreSQL rolls a failed upgrade back as a whole, so the statements are safe to run again as they are.
     resumeColumn: (_table, _column, statements) => statements,
     resumeIndex: (_table, _name, create) => create,
+    // `keys` lists the primary key columns. `marksRows` is true if the relay marks published rows with an UPDATE.
     addSequence: (keys, marksRows) => [
       `DROP INDEX ${(marksRows ? ['outbox_waiting', 'outbox_published_at'] : ['outbox_created_at']).map(qualify).join(', ')}`,
       alter('outbox', 'ADD sequence_number bigint'),

@@ -14,7 +14,10 @@ import { readBatchSize } from './batch/size.ts';
 
 export const dayInSeconds = 86_400;
 
-/** The future partitions of a dedup table, and of every table up to 0.6.0. */
+/**
+ * The number of future partitions that a dedup table keeps ready. An inbox can keep more, except with the SQL that
+ * dedup-planner 0.6.0 and earlier generated.
+ */
 export const leastAhead = 2;
 
 /** Retention by dropping event-time partitions. */
@@ -48,7 +51,7 @@ export interface SqlTable {
   readonly spec: TableSpec;
   readonly context: TableContext;
   readonly layout: Layout;
-  /** An upgrade leaves the installed window as it is. */
+  /** `ddl --upgrade` does not change the dedup window of the deployed table. */
   readonly keepsWindow?: boolean;
 }
 
@@ -59,11 +62,14 @@ export interface KeyTable extends SqlTable {
   readonly windowSeconds: number;
   /** The input that would determine the window, if the window had to be assumed. */
   readonly missingInput?: string;
-  /** The plan counts on other messages skipping the table. */
+  /** Only messages that upstream can resend get a key here. The planned size assumes that all others skip the table. */
   readonly resendableOnly?: boolean;
   readonly insertsPerSecond: number;
   readonly cleanup: PartitionedBy | DeletedBy;
-  /** Keys expire by the progress that is stored with the offsets. */
+  /**
+   * The window is counted back from the consumers' progress, which is stored with the offsets: the time up to which
+   * every message has been processed.
+   */
   readonly followsOffsets: boolean;
   /** The script also has statements for a batch of keys. */
   readonly isBatched: boolean;
@@ -105,7 +111,8 @@ function schedule(plan: Plan, table: SqlTable, window: number, insertsPerSecond:
   const { spec, context, layout } = table;
   const windowSeconds = Math.ceil(window);
   const followsOffsets = spec.role === 'dedup-table';
-  // Such a key may outlive its window by a tenth. It waits for a progress report and then for a cleanup run.
+  // A key of a dedup table may outlive its window by a tenth. That slack must cover the wait for the next progress
+  // report, and then the wait for the next cleanup run.
   const slack = windowSeconds / 10;
   const partition = layout.primaryKey.find(({ use }) => use === 'partition');
   const length = followsOffsets ? Math.max(1, Math.ceil(slack)) : context.partitionLength;
@@ -151,7 +158,7 @@ function partitions(column: string, lengthSeconds: number, windowSeconds: number
     column,
     lengthSeconds,
     intervalSeconds: roundInterval(lengthSeconds / 10),
-    // PostgreSQL creates them in one transaction, and thousands would exhaust its lock table.
+    // Capped, because PostgreSQL creates the partitions in one transaction, and thousands would exhaust its lock table.
     behind: Math.min(31, Math.ceil(windowSeconds / lengthSeconds)),
     ahead,
   };

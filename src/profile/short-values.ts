@@ -1,3 +1,6 @@
+// Resolves the keys whose meaning is not a plain alias. A short name is a flag or top-level profile key that stands for
+// an input path, such as `window` for `inbox.window`. A layer holds the values from one origin, such as the flags or
+// one file.
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
 import { findChoice, inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
@@ -16,7 +19,10 @@ export const keptForever: Assignment = { path: 'practices.expiry', text: 'none' 
 
 export const dedupTableWindowPath = 'inbox.shortWindow.length';
 
-/** The input and the value that a key and its text stand for, as far as no other input decides that. */
+/**
+ * Resolves a key and its text to an input path and a canonical value. Cases that depend on other inputs are left to
+ * `settleShortNames`.
+ */
 export function resolveAssignment({ path: key, text }: Assignment): Assignment {
   const [short, path] = [findShortName(key), resolveKey(key)];
   if (short?.name === 'window' && text.trim().toLowerCase() === 'forever') return keptForever;
@@ -29,13 +35,17 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
 }
 
 /**
- * With stored offsets or broker transactions as the design, `window` also sets the window of their keys. The path
- * `inbox.window` does not, because released profiles state it for the inbox that they compare that design with.
+ * Whether, under this design, the short name `window` also sets the window of the dedup table. The path `inbox.window`
+ * never does: existing profiles use it only to size the inbox that the design is compared with.
  */
 export const sharesWindow = (design: unknown): boolean =>
   familyOf(design) === 'stored-position' || design === 'broker-transactions';
 
-/** Only the short name wins from any layer, because released commands override the path in a file with `--window`. */
+/**
+ * Whether the dedup table's window was stated by its short name, `resend-window`, which `window` never overrides. If it
+ * was stated by its full path, `window` in a more specific layer does override it, because existing command lines rely
+ * on `--window` overriding that path in a file.
+ */
 export const outranksWindow = (statement: Statement | undefined): boolean =>
   statement?.short?.path === dedupTableWindowPath;
 
@@ -64,8 +74,8 @@ export const describeRepeat = (later: Statement, earlier: Statement): Fault => (
 });
 
 /**
- * Settles the short names whose meaning depends on another input: `batch-size` on the source, `peak` as a rate on the
- * throughput, and `window` on the design.
+ * Resolves the short names whose meaning depends on another input. `batch-size` depends on the kind of source, `peak`
+ * given as a rate on the throughput, and `window` on the design.
  * @param layers the most specific first
  */
 export function settleShortNames(layers: readonly Layer[]): { layers: readonly Layer[]; faults: readonly Fault[] } {
@@ -84,7 +94,8 @@ export function settleShortNames(layers: readonly Layer[]): { layers: readonly L
         result.delete(path);
         result.set(target, { ...statement, path: target });
       } else if (short?.name === 'peak' && !isOverridden(path)) {
-        // A file that has both rates describes a factor, which stays the same when a flag changes the mean.
+        // Prefer the throughput of the same layer. A file with both a mean and a peak rate describes a peak factor,
+        // which stays the same when a flag changes the mean.
         const factor = convertPeak(statement, layer.get('workload.throughput') ?? find('workload.throughput'));
         if (typeof factor === 'number') result.set(path, { ...statement, value: factor, written: String(factor) });
         else if (factor !== undefined) faults.push(factor);

@@ -3,9 +3,9 @@ import type { NamedSystem } from '../model/inputs.ts';
 import { findFamily, findSettingNames, findSystem, type System } from './index.ts';
 
 /**
- * The source of a service. The one that the user stated stays, unless it is only the broker of a client that the
- * settings show.
- * @param implied the systems that settings belong to, the most telling first
+ * Selects the source system of a service. The one that the user stated wins, unless it is a broker and the settings
+ * imply a client library of that broker. If none is stated, the first client wins, or else the first system.
+ * @param implied the systems that the service's settings belong to, in order of preference
  */
 export function selectSource<Named>(
   stated: Named | undefined,
@@ -17,19 +17,25 @@ export function selectSource<Named>(
   return implied.find((each) => findBroker(each) !== undefined) ?? implied[0];
 }
 
-/** Each framework is described in the record of one of its brokers. */
+/**
+ * A framework has no entry of its own in the built-in catalogue of systems. `system` is the entry that describes it,
+ * running on one particular broker.
+ */
 const frameworks = [
   { id: 'celery', name: 'Celery', system: 'celery', kind: 'queue' },
   { id: 'lambda', name: 'Lambda', system: 'dynamodb-streams', kind: 'log' },
 ] as const;
 
-/** Timeouts and retention are the broker's, and so is retrying until the retention ends. */
+/**
+ * Whether an input describes the framework rather than its broker. Timeouts and retention (`source.*`) belong to the
+ * broker, and so does retrying a batch until the retention ends (`consumer.poisonBatch`).
+ */
 const isOfFramework = (path: string): boolean =>
   path === 'source.kind' || !(path.startsWith('source.') || path === 'consumer.poisonBatch');
 
 /**
- * The part of a framework's record that holds on any broker. Undefined if the record of the source includes it, or the
- * source is of another kind.
+ * The part of a framework's catalogue entry that applies on any broker. Undefined if the entry of `source` already
+ * includes the framework, or if the source's kind (log or queue) is not the framework's.
  */
 export function findFramework(id: string | undefined, source = '', kind?: string): (System & NamedSystem) | undefined {
   const framework = frameworks.find((each) => each.id === id && each.kind === (kind ?? each.kind));
@@ -41,7 +47,7 @@ export function findFramework(id: string | undefined, source = '', kind?: string
     ...rest,
     id: framework.id,
     name: framework.name,
-    // A log gives its records their ids.
+    // Keep the message ids only for a framework on a queue. On a log, the broker assigns the ids.
     ...(framework.kind === 'queue' && ids && { ids }),
     requires: requires.filter(({ isOfBroker }) => isOfBroker !== true),
     defaults: { source: (record.defaults.source ?? []).filter(({ path }) => isOfFramework(path)) },

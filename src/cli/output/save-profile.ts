@@ -1,3 +1,5 @@
+// Saves the inputs of a `plan` run as a profile. Values that the planner chose, such as the design, are pinned: written
+// to the file as stated values, so that a later release cannot choose differently.
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
@@ -15,7 +17,7 @@ import { openOutput } from './output.ts';
 import { type Draft, printDraft } from './profile-draft.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
-/** These describe a run, so a profile has no key for them. */
+/** Flags that control one run and have no profile key, so they cannot be saved. */
 const runFlags = ['baseline', 'fail-on', 'samples', 'seed'] as const;
 
 export type SaveArguments = ReportArguments &
@@ -35,14 +37,14 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
   const path = resolve(io.cwd, file);
   const check = (): void => {
     output.check();
-    // Unlike a report, a profile that we wrote may have been edited since.
+    // Overwriting needs --force even if the planner wrote the file, because users edit their profiles.
     if (args.force !== true && existsSync(path))
       throw new InputError([
         { place: `--output ${file}`, message: 'already exists', expected: 'another name, or --force' },
       ]);
   };
   const write = (profile: Profile): readonly string[] => {
-    // The loader resolves the price file from the real directory of a profile.
+    // Resolve symbolic links, because the path of the price file is read relative to the profile's real directory.
     const name = existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
     const { draft, notes } = pinChoices(startDraft(profile, name, args, io), name, io);
     output.write(printDraft(draft, notes));
@@ -75,7 +77,11 @@ function startDraft(profile: Profile, name: string, { budget = [], budgets }: Bu
   };
 }
 
-/** A pin must not change the answer, which has the recommended partition interval. */
+/**
+ * Adds the pins to the draft, and checks that planning the saved file gives the same result as this run. A pin that
+ * would change the result is left out, with a note. If the recommended partition interval is pinned, the result to
+ * reproduce is the plan with that interval (`pinned`).
+ */
 function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; notes: readonly string[] } {
   const planned = plan(start.profile, { details: false });
   const { pins, pinned } = listPins(planned);

@@ -90,8 +90,10 @@ function watchCleanup({ plan, sql, side }: Context, table: GrowingTable): Alert 
   const oldest = expiry && selectOldest(sql, table, expiry);
   if (expiry === undefined || oldest === undefined) return undefined;
   const { windowSeconds, cleanup, follows } = expiry;
-  // A job that passes the progress rightly deletes nothing while consumers are down.
+  // With `passed-progress`, the cleanup job counts the window back from the consumers' progress: the time up to which
+  // every message has been processed. It correctly deletes nothing while consumers are down, so allow for an outage.
   const outage = follows === 'passed-progress' ? (limitOutage(plan) ?? 0) : 0;
+  // A running backup can delay dropping a partition, so allow for that too.
   const backup =
     follows === 'passed-progress' && cleanup.kind === 'partitions'
       ? limitDropDelay(plan, windowSeconds, cleanup.lengthSeconds)
@@ -104,7 +106,8 @@ function watchCleanup({ plan, sql, side }: Context, table: GrowingTable): Alert 
     condition: (select) => {
       const lag = follows === 'offsets' ? ` - ${select(selectProgressAge(sql))}` : '';
       const age = `${select(selectCheckTime(sql, side))}${lag}\n  - ${select(oldest)}`;
-      // A cleanup that drains a backlog is late too, but its oldest row changes.
+      // Also require the oldest row to stay the same. A cleanup that is draining a backlog is late, but has not
+      // stalled.
       return `${age} > ${Math.ceil(windowSeconds) + slack}\nand changes(${select(oldest)}[${printDuration(slack)}]) == 0`;
     },
     forSeconds: Math.ceil(Math.max(300, 2 * cleanup.intervalSeconds)),
@@ -134,7 +137,7 @@ function watchRate({ plan, sql }: Context, spec: TableSpec, tables: readonly Gro
   const limit = limitRate(plan, planned);
   const inserts = limit === undefined ? undefined : selectInserts(sql, spec.name, tables, planned);
   if (limit === undefined || inserts === undefined) return undefined;
-  // Any shorter range would fire on weekdays.
+  // Average over a whole week. Weekday traffic is above the planned mean, so a shorter range would raise false alerts.
   const range = 7 * dayInSeconds;
   return {
     name: 'DedupThroughputAbovePlan',
@@ -155,7 +158,8 @@ function watchRate({ plan, sql }: Context, spec: TableSpec, tables: readonly Gro
 function watchPartitions({ sql }: Context, table: GrowingTable): Alert | undefined {
   const by = findPartitioning(table);
   if (by === undefined) return undefined;
-  // With the current partition, that leaves a day, whether they are daily or hourly.
+  // Warn when fewer than half of the future partitions are left. With daily and with hourly partitions, that leaves up
+  // to a day to react, counting the current partition.
   const half = Math.ceil(by.ahead / 2);
   return {
     name: 'DedupPartitionMissing',
@@ -163,7 +167,8 @@ function watchPartitions({ sql }: Context, table: GrowingTable): Alert | undefin
     labels: { table: table.table },
     condition: (select) => {
       const future = select(selectFuturePartitions(sql, table, by));
-      // The routines of 0.6.0 keep only two ready, so the early warning needs a table that has had more.
+      // The maintenance routines that dedup-planner 0.6.0 generated keep only two future partitions. So that they raise
+      // no permanent alert, warn early only if the table recently had more than `half`.
       const most = `max_over_time(${future}[${printDuration(by.ahead * by.lengthSeconds)}])`;
       return `${future} < 1${half > 1 ? `\nor (${future} < ${half}\n  and ${most} > ${half})` : ''}`;
     },
@@ -196,7 +201,7 @@ function watchClaims({ plan, sql }: Context, table: GrowingTable): Alert | undef
     name: 'DedupClaimStuck',
     severity: 'warning',
     labels: { table: table.table },
-    // The query sees a claim only briefly.
+    // The health query counts a stuck claim for only two minutes, so keep the alert firing for an hour.
     condition: (select) => `max_over_time(${select(stuck)}[1h]) > 0`,
     forSeconds: 0,
     summary: `In the last hour, a claim was still open after ${printTime(limit)}.`,

@@ -1,3 +1,5 @@
+// Prints the `ddl` output for a dedup store without SQL, such as Redis: Lua or JavaScript code, with instructions in
+// comments. `problems` are the plan's findings, which are printed below the title.
 import { cleanupOf, commitsWithEffect, findStore, type Plan, storeOf } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
 import { describeAdoption } from '../adoption.ts';
@@ -123,7 +125,7 @@ function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, problems: 
   return { schema, queries, print };
 }
 
-/** The consumer's code as one text. The producer's outbox follows in words. */
+/** The consumer's code as one script. If the producer has an outbox, comments at the end describe it. */
 export function printStoreScript(
   plan: Plan,
   store: StoreCode,

@@ -23,11 +23,15 @@ export interface Deadline extends Check {
   readonly span: string;
   /** The timeout in effect as a multiple of the setting; 1 by default. */
   readonly factor?: number | undefined;
-  /** A longer time that the timeout should last. Below it, the overrun is only a warning. */
+  /**
+   * A recommended minimum for the timeout. A timeout that covers `span` but is below this minimum is only a warning.
+   */
   readonly advised?: (profile: Profile) => number;
   /** The metrics that count the duplicates of an overrun: the mean, if there is one, and the worst case. */
   readonly counts: readonly [mean: string | undefined, worst: string];
-  /** A template: a sentence with its consequence. */
+  /**
+   * A sentence that says what happens if the timeout expires. `{id}` in it stands for the value of a metric or input.
+   */
   readonly consequence: (context: DesignContext) => string;
 }
 
@@ -41,6 +45,7 @@ function defineDeadline(deadline: Omit<Deadline, 'needed' | 'available' | 'raise
   return { needed, reads: [span], available: limit, raisedBy: [], ...deadline };
 }
 
+/** Whether the time `span` exceeds a message's first lease, which is its visibility timeout or ack deadline. */
 const outlasts = (context: DesignContext, span: string): boolean =>
   isShorter(readerOf(context)('lease.firstInterval'), readerOf(context)(span));
 
@@ -68,7 +73,10 @@ function describeHold(context: DesignContext): string {
     : `${subject} takes {lease.held}`;
 }
 
-/** No input gives the version of the broker, so the cause says which versions it concerns. */
+/**
+ * A sentence to append to a consequence that depends on the RabbitMQ version. No input gives the version, so the
+ * sentence names the versions that it applies to.
+ */
 function describeVersions(profile: Profile): string {
   if (hasPartialLimit(profile)) return ' Since RabbitMQ 4.3, the delivery limit does not end these redeliveries.';
   return hasTrait(profile, 'source', 'amqp-queues') && !isQuorumQueue(profile)
@@ -129,6 +137,10 @@ const stopRules: Readonly<Partial<Record<Stop['input'], RuleId>>> = {
   'producer.transactionTimeout': 'transaction.open-beyond-timeout',
 };
 
+/**
+ * The deadline for one run of the handler: the processing of one message, batch or poll. `stop` is the timeout that
+ * ends the run.
+ */
 function declareRun(profile: Profile, stop: Stop): Deadline {
   const { input, onExpiry, spans, factor } = stop;
   const size = findSizeInput(profile, stop);

@@ -9,7 +9,11 @@ import { describeOption, listCures, toValues } from './cure.ts';
 import { listOverruns } from './deadlines.ts';
 import { findRemedies, type Remedies } from './remedies.ts';
 
-/** One option of a cure, as a change of its first input together with the others. */
+/**
+ * Converts corrections that must be applied together to one `Change`: the first numeric input, with the others under
+ * `with`. Returns nothing if no value is numeric.
+ * @param limit the rule of the exceeded check
+ */
 function toChange(option: readonly Correction[], limit: string): readonly Change[] {
   const [first, ...others] = option.flatMap(({ input, value }) =>
     typeof value === 'number' ? [[input, value] as const] : [],
@@ -27,7 +31,11 @@ function toChange(option: readonly Correction[], limit: string): readonly Change
   ];
 }
 
-/** Capacity for redeliveries would only hide them, so it is sized for the corrected timeouts. */
+/**
+ * Finds the changes that make an exceeded check pass. If a timeout is too short, its redeliveries add load, and more
+ * capacity would only hide them. The best option of the `cure`, the correction of those timeouts, is therefore applied
+ * first, and capacity is sized for the load that remains.
+ */
 function findRealRemedies(context: DesignContext, check: Check): Remedies {
   const [cure] = listOverruns(context).length > 0 ? listCures(context) : [];
   const [best] = cure?.options ?? [];
@@ -60,7 +68,8 @@ export const listShortfalls = oncePerDesign((context, design): readonly Shortfal
 
 /**
  * Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit.
- * @param requirements those of this design. A limit that is only exceeded by an assumption is open, and does not count.
+ * @param requirements the design's requirements. A limit that only an assumed value exceeds has an open requirement,
+ * and does not make the design infeasible.
  */
 export function checkFeasibility(
   context: DesignContext,
@@ -86,6 +95,9 @@ export function checkFeasibility(
   };
 }
 
-/** A template that continues "does not fit:". */
+/**
+ * Joins the exceeded limits into the rest of a sentence that starts like "does not fit as configured:". The text can
+ * contain `{id}` placeholders for metrics.
+ */
 export const describeLimits = (limits: Feasibility['limits']): string =>
   `${limits.map(({ text }) => text).join('; ')}.`;

@@ -1,3 +1,5 @@
+// Cost formulas for databases that are billed by the instance. In an expression, `either` takes the first known value,
+// `longest` and `shortest` are max and min, and `given(x)` is 1 if x is known and unknown otherwise.
 import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import {
@@ -52,11 +54,13 @@ const serverFigures: Declarations = {
   ),
 };
 
+/** The factor that scales I/O to the low or high end of the cost range. `Monthly`, the central estimate, has none. */
 const scaleIo = (end: UsageEnd): string => (end === 'Monthly' ? '' : ` * either(billing.io${end}, 1)`);
 
 /**
- * The dearest of the added vCPUs, IOPS and cache. The cache counts because a larger one is bought to save I/O. A store
- * without a load model pays the step.
+ * The monthly cost of the design's fraction of an instance: the most expensive of the vCPUs, IOPS and cache that it
+ * adds. The cache counts because a larger one is bought to save I/O. If the store has no CPU estimate, the cost is that
+ * of the whole instance upgrade (`cost.instance`).
  */
 function shareInstance(end: UsageEnd): string {
   const cpu = end === 'Monthly' ? '' : ` * provision.vcpus${end} / provision.vcpus`;

@@ -10,6 +10,7 @@ import {
 import type { CommitRule } from '../inputs/system.ts';
 import { handlersPerPartition } from './deliveries.ts';
 
+/** The inputs that determine when a consumer commits its offsets. */
 export const commitPaths = [
   'source.kind',
   'consumer.commitBy',
@@ -22,6 +23,7 @@ export const commitPaths = [
   'consumer.batch',
 ] as const;
 
+/** The inputs that determine which partitions are replayed after a rebalance. */
 const movePaths = [
   ...commitPaths,
   'source.partitions',
@@ -52,7 +54,8 @@ export function commitRule(profile: Profile): CommitRule | undefined {
   const isCounted = isStated(profile, 'consumer.commitEvery') || isStated(profile, 'consumer.commitBytes');
   const by = readOptionalChoice(profile, 'consumer.commitBy');
   if (by !== undefined && isStated(profile, 'consumer.commitBy')) return by;
-  // KafkaJS commits after each fetch as well. If the size of that is unknown, its timer is the upper bound.
+  // Some clients, such as KafkaJS, commit after each fetch and also on a timer. If the fetch size is unknown, a stated
+  // commit interval is used as the upper bound on uncommitted work.
   const isBounded = by === 'fetch' && !profile.inputs.has('consumer.fetch');
   if (isTimed && (by === undefined || isBounded || hasRule(profile, 'timer'))) return 'timer';
   if (isCounted && (by === undefined || hasRule(profile, 'count'))) return 'count';
@@ -76,7 +79,10 @@ function countedCommit(profile: Profile): number {
   return rule === 'fetch' ? Number.NaN : (quantity(profile, 'consumer.commitEvery') ?? Number.NaN);
 }
 
-/** Lambda polls a Kinesis shard once per second, and other logs at least as often. */
+/**
+ * The mean number of uncommitted messages in a Lambda invocation, which is half a batch. A batch gathers messages for
+ * at least 1 s here: Lambda polls a Kinesis shard once per second, and other logs at least as often.
+ */
 function countOfInvocation(profile: Profile): number {
   if (!isReadByLambda(profile) || commitRule(profile) !== 'fetch') return Number.NaN;
   const batches = (quantity(profile, 'source.partitions') ?? 1) * handlersPerPartition(profile);

@@ -1,3 +1,5 @@
+// Estimates the duplicates from runs that exceed a timeout. A run is the work that one timeout covers: the processing
+// of one message, one batch or all records of one poll.
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, flag, isStated, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
@@ -113,10 +115,16 @@ const timeWithSlow = (profile: Profile, size: number): number =>
 const longestMessage = (profile: Profile): number =>
   Math.max(quantity(profile, 'consumer.workTime') ?? 0, readSlowProcessingTime(profile) || 0);
 
+/**
+ * The stated time for which a producer transaction stays open. Undefined unless the stop is the transaction timeout.
+ */
 const findOpenTime = (profile: Profile, { input }: Stop): number | undefined =>
   input === 'producer.transactionTimeout' ? quantity(profile, 'producer.openTransaction') : undefined;
 
-/** The messages that a handler processes in this time, or else those that arrive in it. */
+/**
+ * The number of messages in a transaction that is open for `open` seconds: as many as a handler processes in that time
+ * or, without a processing time, as many as arrive.
+ */
 function countInTransaction(profile: Profile, open: number): number {
   const mean = computeMeanProcessingTime(profile);
   return Math.max(1, Math.round(mean > 0 ? open / mean : open * (quantity(profile, 'workload.throughput') ?? 0)));
@@ -154,7 +162,8 @@ function findStoppedShare(profile: Profile, run: Run, size: number): number {
   if (!isLate(run)) return 0;
   const exceeds = (time: number): boolean => isShorter(run.limit, time);
   const [work, slowShare] = [quantity(profile, 'consumer.workTime') ?? 0, quantity(profile, 'consumer.slowShare')];
-  // The stated time is that of the slow transactions, or of all if none is slow.
+  // `producer.openTransaction` is taken as the duration of the slow transactions only. It applies to all transactions
+  // if none is slow, or if even a usual message exceeds the deadline.
   if (findOpenTime(profile, run.stop) !== undefined)
     return exceeds(work) || slowShare === 0 ? 1 : (slowShare ?? Number.NaN);
   if (exceeds(size * work)) return 1;
@@ -162,11 +171,15 @@ function findStoppedShare(profile: Profile, run: Run, size: number): number {
   return exceeds(size * computeMeanProcessingTime(profile)) ? 1 : 0;
 }
 
-/** Consumers that keep up with a log find about one record in each poll or batch. */
+/**
+ * The usual number of messages in a run. Consumers that keep up with a log find about one record in each poll or batch.
+ * A batch size that the user or a preset sets is assumed to be reached.
+ */
 function findUsualSize(profile: Profile, { stop, size }: Run): number {
   const handlers =
     groupHandlersOf(profile) || (quantity(profile, 'source.partitions') ?? 1) * handlersPerPartition(profile);
   const isBehind = (quantity(profile, 'workload.throughput') ?? 0) * computeMeanProcessingTime(profile) >= handlers;
+  // A precedence below 2 means that the batch size is only a default of the planner or of a system.
   const fillsWithBacklog =
     (stop.spans === 'poll' && findSizeInput(profile, stop) === 'consumer.fetch') ||
     (choice(profile, 'source.kind') === 'log' && precedenceOf(profile, findBatchInput(profile)) < 2);

@@ -158,7 +158,8 @@ export const atMostOnce: Design = {
 };
 
 function orderIsKept({ profile }: DesignContext): Condition {
-  // A sender that keeps no order does not make order irrelevant. No later message overwrites an appended row.
+  // Only a stated `source.order: none` counts. As the default of a source such as webhooks, it says that delivery is
+  // unordered, not that order is irrelevant. Appends are safe because no later message overwrites their row.
   const inAnyOrder =
     (choice(profile, 'source.order') === 'none' && isStated(profile, 'source.order')) ||
     ['versioned', 'append'].includes(choice(profile, 'effect.kind'));
@@ -243,7 +244,7 @@ export const idempotentUpsert: Design = {
     {
       id: 'effect-has-a-key',
       text: 'The effect can be written as one row per business key.',
-      // The instruction of such a system says so in its own terms.
+      // Omit this generic sentence if the system has its own instruction for writing by key, which says the same.
       ...((context.profile.systems?.effect?.upsert ?? context.profile.systems?.effect?.rowId) === undefined && {
         limit: 'Each message writes one row under its dedup key',
       }),
@@ -260,8 +261,9 @@ export const idempotentUpsert: Design = {
 };
 
 /**
- * An append only gains a unique key. A counter needs a row for each message, which is an inbox without cleanup, so it
- * is rewritten only where no key can commit with it.
+ * Whether the effect may be rewritten as an upsert by key. That is cheap for an append, which only needs a unique key.
+ * A counter would need a row for each message, which amounts to an inbox without cleanup. By default, it is therefore
+ * rewritten only if no dedup key can commit in the same transaction.
  */
 function mayBecomeUpsert(context: DesignContext): boolean {
   const { profile } = context;

@@ -1,3 +1,5 @@
+// Supports the search for stated inputs that have no effect on a plan. That search plans again with other values of an
+// input, and checks whether any metric or any of the aspects defined here changes.
 import { runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
 import { evaluateDesign } from '../cost/quote.ts';
@@ -19,19 +21,23 @@ import { applyRule } from '../rules/scope.ts';
 import { placeTable } from '../tables/table.ts';
 import { listRequirements } from '../verdict/requirements.ts';
 
-/** A part of a plan other than its common metrics. The result is compared as JSON. */
+/**
+ * Computes a result that the profile's own metrics do not show, such as the recommended design or the finding of one
+ * rule. Results are compared as JSON.
+ */
 export type Aspect = (context: RuleContext, evaluation: Evaluation) => unknown;
 
 const describeDesigns: Aspect = (context) => {
   const { profile } = context;
   const { recommended, selected } = context.choice();
-  // The limits of the machine repeat their inputs, whether or not anything is compared with them.
+  // Leave out metrics that read no other value, such as the database server's limits. They only repeat an input, so
+  // they would make it look used even if nothing is compared with it.
   const load = evaluateDesign(context, selected)
     .listFigures()
     .filter(({ reads }) => reads.length > 0);
   return [
     [recommended.key, selected.key, wantsShards(context, selected), limitsResends(context)],
-    // What rules out another table decides which one the summary compares.
+    // Whether each candidate design with a table is ruled out. That decides which of them the summary compares.
     allDesigns
       .filter((design) => recommended.tables.length > 0 && design.tables.length > 0 && isCandidate(context, design))
       .map((design) =>
@@ -50,7 +56,10 @@ const describeDesigns: Aspect = (context) => {
   ];
 };
 
-/** A rate of 0 or a delay of none answers a question. */
+/**
+ * The causes and delays of duplicates that are unknown. An input that sets a rate to 0 or a delay to none may change no
+ * metric, but it counts as used because it turns an unknown into a known.
+ */
 const describeUnknowns: Aspect = ({ profile, value }, evaluation) => [
   findUnknownCauses(profile, evaluation).causes.map(({ figure }) => figure),
   listUnknownDelays(profile, value),
@@ -68,15 +77,21 @@ const ruleAspects: readonly Aspect[] = rules.map((rule) => (context) => {
   return finding?.level === 'info' && finding.concerns?.role === 'alternative' ? undefined : finding;
 });
 
-/** An aspect with the inputs that it read. One that copies the profile can depend on any other too. */
+/** An aspect with the paths of the inputs that it read. */
 export interface Reader {
   readonly aspect: Aspect;
   readonly reads: readonly string[];
+  /**
+   * The aspect iterated over all inputs, as when it copies the profile, so it can also depend on those not in `reads`.
+   */
   readonly readsAll: boolean;
   readonly isRule: boolean;
 }
 
-/** Runs every aspect once. While the metrics stay the same, only an input that it read can change its result. */
+/**
+ * Runs every aspect once and records the inputs that it reads. As long as the metrics stay the same, only those inputs
+ * can change its result.
+ */
 export function listReaders(profile: Profile): readonly Reader[] {
   const paths = new Set<string | undefined>();
   const watched = watchInputs(profile, (path) => void paths.add(path));

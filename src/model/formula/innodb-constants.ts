@@ -35,6 +35,7 @@ export const innodbConstants = {
   },
   bufferPoolPerVcpu: { value: 6 * 2 ** 30, unit: 'B', note: 'buffer pool per vCPU of a memory-optimized instance' },
 
+  // One CPU unit is the server CPU time of one default pgbench transaction.
   innodbCommitCpuUnits: { value: 0.48, unit: '1', note: `CPU units of a transaction and its commit, ${both}` },
   innodbEffectCpuUnits: { value: 0.16, unit: '1', note: `CPU units of a one-row update, ${mariadb}` },
   innodbInsertCpuUnits: { value: 0.15, unit: '1', note: `CPU units to insert a key, ${mariadb}` },

@@ -11,13 +11,19 @@ export type Checked<Id extends string, Known extends string = ValueId> = Id exte
     ? Known
     : Id;
 
-/** A record requires its key only if that key is a literal, not `string` or a template. */
+/**
+ * Whether `Id` is a string literal. `Record<Id, unknown>` has a required key only for a literal, not for `string` or a
+ * template.
+ */
 type IsLiteral<Id extends string> = Partial<Record<Id, unknown>> extends Record<Id, unknown> ? false : true;
 
 /** Looks up a metric or input by a checked id. */
 export type Lookup<Result> = <Id extends string>(id: Checked<Id>) => Result;
 
-/** `checked-ids.d.ts` extends this within the project. That file is not published. */
+/**
+ * A switch for the compile-time checks of `IdMap`. `checked-ids.d.ts` turns them on by adding the key `maps` to this
+ * interface. That file is not published, so the checks are off for users of the library.
+ */
 export interface IdChecks {
   readonly lookups: true;
 }

@@ -8,14 +8,17 @@ import { planAdvised } from './advised.ts';
 import { type ComparedDesign, createSide, measureRow } from './compared-design.ts';
 import { plan, unprinted } from './plan.ts';
 
-/** Inputs that a summary offers, and what planning again with them gives. */
+/** Input values that a summary suggests to the user, and the result of planning again with them. */
 export interface Trial {
   readonly values: Values;
-  /** The row that would then have the arrow. */
+  /** The design that would then be selected, with its figures, as a row of the comparison table. */
   readonly outcome: ComparedDesign;
 }
 
-/** Plans again with these values, and with the fix of a warning that they add. Undefined if a new problem remains. */
+/**
+ * Plans again with these values. Undefined if the result has a new warning or failure, or needs a fix.
+ * @param canFix whether a fix that changes a single input may be added to the values, for one more attempt
+ */
 export function tryValues(stated: Plan, values: Values, canFix = true): Trial | undefined {
   const tried = plan(restate(stated.profile, values), unprinted);
   const isNew = ({ rule, level }: Finding): boolean =>
@@ -25,7 +28,8 @@ export function tryValues(stated: Plan, values: Values, canFix = true): Trial | 
     return { values, outcome: measureRow(createSide(advised, false), designOf(advised.assessment)) };
   }
   const [fix, ...others] = tried.corrected?.changes ?? [];
-  // A fix must contradict neither the offer nor the user's facts. A window is a choice, and no fact.
+  // The fix must change neither a suggested value nor an input that the user stated. `inbox.window` may change even if
+  // it is stated, because it is a design choice and not a fact about the service.
   const isFree = (input: string): boolean =>
     !(input in values) && (input === 'inbox.window' || !isStated(stated.profile, input));
   const isUsable = canFix && fix !== undefined && others.length === 0 && isFree(fix.input);

@@ -45,6 +45,10 @@ function sizeColumn(column: TableColumn): number {
   return (1 - (column.nulls ?? 0)) * (bytes[name] ?? storedBytes(column));
 }
 
+/**
+ * The mean bytes of these columns in a record, plus the NULL bitmap. `nulls` is a column's fraction of NULLs, and is
+ * undefined for NOT NULL.
+ */
 const sizeRecord = (columns: readonly TableColumn[]): number =>
   sumOf(columns, sizeColumn) + Math.ceil(columns.filter(({ nulls }) => nulls !== undefined).length / 8);
 
@@ -56,7 +60,8 @@ export const findClusteredIndex = ({ indexes }: Shape): TableIndex | undefined =
 /** The numbers that the InnoDB formulas read. */
 export const layOutMysql = perLayout((layout) => {
   const table = findSizedShape(layout);
-  // 0, or absent if the table has no secondary index.
+  // Added to the index totals below. It is NaN ("does not apply") if a table that the planner lays out has no secondary
+  // index, and otherwise 0.
   const none = sumOverIndexes(layout, () => 0);
   const clustered = findClusteredIndex(table);
   const key = clustered?.columns ?? [];
@@ -71,7 +76,7 @@ export const layOutMysql = perLayout((layout) => {
   const data = rowId + sizeRecord(table.columns);
   const header = storeConstants.innodbRecordBytes.value + storeConstants.innodbSystemBytes.value;
   const isOffPage = header + data > innodbConstants.innodbLongestRecord.value;
-  // The formulas add the key and an 8-byte received_at themselves.
+  // The bytes of the remaining columns. The formulas add the key and an 8-byte received_at themselves.
   const further = data - keyData - storeConstants.timeBytes.value;
   return {
     keyData,

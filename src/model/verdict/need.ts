@@ -10,11 +10,17 @@ export interface Need extends Omit<Requirement, 'rule' | 'level' | 'accepted'> {
   readonly unreported?: Partial<Pick<Finding, 'level' | 'advice'>>;
   /** The rule of a note or warning that casts enough doubt on it to withhold the tick. */
   readonly doubtedBy?: RuleId;
-  /** It is special to a named system or library, and so the most likely to be overlooked. */
+  /**
+   * The requirement is a setup step of a named system or library. It is listed early, because it is easy to overlook.
+   */
   readonly isSetup?: true;
 }
 
-/** A requirement that nothing in the profile confirms. */
+/**
+ * Creates an open requirement: one that nothing in the profile confirms.
+ * @param limit the sentence that the summary prints under "Safe if", without a period
+ * @param isMinor whether the requirement is much the same for every service, or rarely matters
+ */
 export const leaveOpen = (
   { id, kind, inputs }: Pick<Need, 'id' | 'kind' | 'inputs'>,
   limit: string,

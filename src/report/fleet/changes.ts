@@ -1,3 +1,5 @@
+// Reports how profiles changed between a baseline (`base`) and the current version (`head`). `findings.came` are the
+// new findings, and `findings.went` the resolved ones. `most` limits the number of entries in each list.
 import {
   type DesignSummary,
   type FleetRow,
@@ -55,7 +57,7 @@ export function reviewChanges(changes: readonly ProfileChange[], { profiles, rem
   const shown = changes.toSorted((one, other) => weighChange(other) - weighChange(one)).slice(0, profiles);
   const hidden = noteHidden(changes.length - shown.length, 'changed profiles are not shown');
   return [
-    // A saved plan can differ only in defaults of the planner, which nobody has to review.
+    // Omit empty sections. They occur if a saved plan differs only in the planner's defaults, which need no review.
     ...shown.map((change) => reviewChange(change, remarks)).filter(({ blocks }) => blocks.length > 0),
     ...(hidden.length === 0 ? [] : [{ title: 'Other changes', blocks: hidden }]),
   ];
@@ -79,14 +81,18 @@ export function describeStatus({ status, renamedFrom, findings }: ProfileChange)
 export const listEdits = ({ inputs, accepted }: ProfileChange): readonly InputChange[] =>
   inputs.filter(({ path, isEdit }) => isEdit && (path !== 'accept' || accepted.length === 0));
 
-/** The rows of the edits, and then those of their effects. */
+/**
+ * The table rows for one profile: first the edited inputs, then the resulting changes of the design and its figures.
+ * @param withProtection whether to include the rows "guarantee" and "at risk"
+ */
 export function compareSides(
   { base, head }: ProfileChange,
   inputs: readonly InputChange[],
   most: number,
   withProtection = true,
 ): Cell[][] {
-  // Extending another preset changes many inputs, which must not push out what the author wrote.
+  // Values from the profile or a flag come first. Switching to another preset changes many inputs, which would
+  // otherwise fill the `most` rows.
   const shownInputs = inputs
     .toSorted((one, other) => Number(isFromProfileOrFlag(other)) - Number(isFromProfileOrFlag(one)))
     .slice(0, most);
@@ -159,7 +165,7 @@ const compareInput = ({ path, base, head, edit }: InputChange): Cell[] => [
   '',
 ];
 
-/** A regression leads in plain words; its advice names the rule. */
+/** A regression from the baseline is shown as a paragraph without the rule id, because its advice names the rule. */
 function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Block[] {
   if (isBaselineRule(rule))
     return [paragraph([{ strong: message, tone: level === 'failure' ? level : 'warning' }, ` ${advice}`])];
@@ -170,7 +176,10 @@ function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Bl
 const nameRules = (label: string, findings: readonly SnapshotFinding[]): string[] =>
   findings.length === 0 ? [] : [`${label}: ${[...new Set(findings.map(({ rule }) => rule))].join(', ')}.`];
 
-/** Both sides must give the same price metric, so the cost is compared on its own. */
+/**
+ * The headline figures to compare, except the cost. That is compared through `headlineCost`, which is the same cost
+ * metric in both versions.
+ */
 const compared = headlineIds.filter((id) => id !== 'cost');
 
 const leastShown: Partial<Record<HeadlineId, number>> = negligible;

@@ -21,7 +21,7 @@ import { splitLabel } from '../explain/calculation.ts';
 import { calculateInLine } from '../explain/one-line.ts';
 import { omitUndefined } from '../template.ts';
 
-/** A smaller difference is lost in the three digits of a size. */
+/** A factor closer to 1 than this is not shown, because it would hardly change a size printed with three digits. */
 const visible = 0.004;
 
 const join = (operator: '+' | '*' | '/', first: Term, ...others: readonly (Term | undefined)[]): Term =>
@@ -38,8 +38,9 @@ function calculateBacklog(plan: Plan, table: TableSpec): { readonly rows: number
 }
 
 /**
- * The steps from the size of the assessed design to its disk or RAM. The formula has the same parts, but it branches on
- * weekdays and bloat, so the effect of the traffic is given as one factor.
+ * Prints the arithmetic that leads from the design's data size to the disk or RAM to provision. The model's own formula
+ * branches on weekdays and bloat, so this version is simplified: it shows the effect of traffic as one factor.
+ * @param isFixed whether the plan already includes a fix, which the label then says
  */
 export function calculateSpace(plan: Plan, isFixed: boolean): readonly Text[] {
   const { profile, figures } = plan;
@@ -61,7 +62,8 @@ export function calculateSpace(plan: Plan, isFixed: boolean): readonly Text[] {
     if (words !== undefined) names.set(operand, words);
     return { value, operand };
   };
-  // Added rows can be less bloated than the others.
+  // Backlog rows can be less bloated than the rest of the table. If traffic adds nothing to the peak, derive their size
+  // from the growth of the table instead of using its mean row size.
   const rowSize =
     backlog && !traffic ? (largest - size.value) / backlog.rows : figures.get(metricOf(table, 'bytesPerRow'))?.value;
   const added = backlog && join('*', toTerm(backlog.rows, 'row'), toTerm(rowSize ?? Number.NaN, 'B/row'));

@@ -12,7 +12,10 @@ import { isUnique, isVariable } from '../../model/inputs.ts';
 import type { KeyOrder, MeasuredColumn, MeasuredIndex, TableShape } from './row-shape.ts';
 import { lengthOf } from '../connections/scratch-values.ts';
 
-/** The user's own table in PostgreSQL or MySQL. None of its names, type names or predicates reach the SQL. */
+/**
+ * Describes a scratch table that takes the same space as the user's own table in PostgreSQL or MySQL, for `measure` to
+ * load. No name, type name or predicate of the user's table reaches the generated SQL.
+ */
 export function shapeExistingTable(table: DeclaredTable, dialect: Dialect, { order }: KeyOrder): TableShape {
   const distinct = findDistinctColumns(table);
   const locator = findLocator(table, distinct);
@@ -24,7 +27,9 @@ export function shapeExistingTable(table: DeclaredTable, dialect: Dialect, { ord
     if (column.values !== 'few') return column.values;
     if (distinct.has(column.name)) return 'ascending';
     if (column.sqlType.isTime) return 'constant';
-    // Each value before an ascending key is an insert point, and inbox.key.streams states their number.
+    // The column has `few` distinct values, like a status. If it is part of an ordered key, each value starts its own
+    // ascending sequence in the index, as in (partition, offset). `inbox.key.streams` gives the number of those
+    // streams.
     return order !== 'random' && keyColumns.some(isNamed(column)) ? 'stream' : 'few';
   };
   const convert = (part: TableColumn): MeasuredColumn => {
@@ -67,13 +72,16 @@ const isNamed =
   (other: TableColumn): boolean =>
     other.name === name;
 
-/** Whether the type has a value for each row of a large load. */
+/** Whether the column's type has enough distinct values to give every row of a large load its own. */
 const isWide = (column: TableColumn): boolean =>
   isVariable(column)
     ? lengthOf(column) >= 6
     : !['boolean', 'smallint'].includes(column.type) && column.sqlType.name !== 'enum';
 
-/** The message key, and one column of each unique index that it does not already make unique. */
+/**
+ * The columns that must differ in every row: the message key, and one column of each unique index that would otherwise
+ * have no such column.
+ */
 function findDistinctColumns({ key, indexes }: DeclaredTable): ReadonlySet<string> {
   const names = new Set(key && [key.name]);
   for (const { columns } of indexes.filter(isUnique)) {
@@ -85,6 +93,7 @@ function findDistinctColumns({ key, indexes }: DeclaredTable): ReadonlySet<strin
   return names;
 }
 
+/** Finds a column without NULLs whose value can identify a row, for deletes and partial indexes. */
 function findLocator({ columns }: DeclaredTable, distinct: ReadonlySet<string>): TableColumn {
   const filled = columns.filter(({ nulls = 0 }) => nulls === 0);
   const found =

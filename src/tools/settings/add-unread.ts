@@ -1,3 +1,5 @@
+// Records unread settings: keys, references or files in a service's configuration that could change the plan, but that
+// the planner could not interpret. Each becomes a finding and an entry of the input `practices.unread`.
 import type { Fault } from '../../errors/input-error.ts';
 import { describeUnread, unreadRule } from '../../model/index.ts';
 import { type Evidence, listRecords, type UnreadTrace } from '../../model/inputs.ts';
@@ -8,12 +10,17 @@ import { scalar } from './tree.ts';
 
 const path = 'practices.unread';
 
+/**
+ * What was read from configuration files: input values (`layer`), findings, and the hashes (`evidence`) with which a
+ * comparison with a baseline detects edits.
+ */
 interface Result {
   readonly layer: SettingsLayer;
   readonly findings: readonly SettingsFinding[];
   readonly evidence?: Evidence;
 }
 
+/** The location and hashes of an unread setting, with which a comparison with a baseline detects edits to it. */
 export const toTrace = ({
   setting,
   place,
@@ -30,6 +37,10 @@ export const toTrace = ({
   excerpts: [...listExcerpts(scalar(setting, place)), ...(node ? listExcerpts(node) : excerpts)],
 });
 
+/**
+ * Converts an unread setting to an entry of `practices.unread`. The entry's `input` names the profile input with which
+ * the user can supply the missing value.
+ */
 function toRecord(
   { setting, place, reason, input, defaultAt, belowWindow, only }: UnreadSetting,
   layer: SettingsLayer,
@@ -41,7 +52,8 @@ function toRecord(
     ...(reason !== undefined && { reason }),
     ...(belowWindow !== undefined && { belowWindow }),
     ...(only !== undefined && { only }),
-    // In a written profile, a value from the files would pass for the user's answer.
+    // If the files already set `input`, omit it, or name it together with the default that was read. In a saved
+    // profile, the value from the files would otherwise look as if the user had supplied it.
     ...(input !== undefined && read === undefined && { input }),
     ...(read !== undefined && defaultAt !== undefined && { input: read.path, default: read.written }),
   };
@@ -63,7 +75,7 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
     const { message, advice } = describeUnread([toRecord(each, layer)]);
     return { rule: unreadRule.id, level: unreadRule.level, setting: each.setting, ...each.place, message, advice };
   });
-  // The instances of a module share their places, but not their values.
+  // Use `all`, not the deduplicated list: instances of a Terraform module share file and line, but differ in values.
   const traces = all.filter(({ isUnlimited }) => !isUnlimited).map(toTrace);
   return {
     ...base,
@@ -73,7 +85,10 @@ export function addUnread<Base extends Result>(base: Base, all: readonly UnreadS
   };
 }
 
-/** A source that was not read can belong to any of the services. */
+/**
+ * Adds unread files to the overall result and to each variant (the settings of one queue and its clients), because such
+ * a file can belong to any of them.
+ */
 export const addUnreadSources = <Base extends Result & { readonly variants: readonly Result[] }>(
   reading: Base,
   unread: readonly UnreadSetting[],
@@ -88,7 +103,10 @@ export const describeFault = (setting: string, { place, position, message }: Fau
   reason: message,
 });
 
-/** @param hashes those of all files, by name */
+/**
+ * Describes a whole file as unread. Its content hash stands in for its value, so that edits to it are detected.
+ * @param hashes the content hash of each file, by name
+ */
 export function describeUnreadFile(setting: string, fault: Fault, hashes: Evidence['files']): UnreadSetting {
   const unread = describeFault(setting, fault);
   return { ...unread, isFile: true, node: scalar(hashes.get(unread.place.file) ?? '', unread.place) };

@@ -1,3 +1,5 @@
+// Leaves out queues and consumers that their configuration turns off. A section is the configuration of one queue,
+// topic, function, client or server.
 import type { Fault } from '../../errors/input-error.ts';
 import type { SettingsSection } from './section.ts';
 import { textOf } from './tree.ts';
@@ -9,7 +11,10 @@ export const disable = (
 ): readonly SettingsSection[] =>
   disabled === undefined ? sections : sections.map((section) => ({ ...section, disabled }));
 
-/** A switch that cannot be resolved counts as on. */
+/**
+ * Why a section is disabled, such as `enabled is false`. Undefined if it is enabled. A setting such as `enabled` whose
+ * value cannot be resolved counts as on.
+ */
 function findReason({ disabled, lines, otherLines = [] }: SettingsSection): string | undefined {
   const off = [...lines, ...otherLines].find(({ name, node }) =>
     /^(?:(?:enabled|create)=false|status=disabled)$/i.test(`${name}=${textOf(node)}`),
@@ -24,7 +29,8 @@ export function skipDisabled(
 ): { readonly sections: readonly SettingsSection[]; readonly skipped: readonly Fault[] } {
   const sections: SettingsSection[] = [];
   const skipped: Fault[] = [];
-  // The label of a resource in a module also names its other instances.
+  // Instances of one Terraform block share its label. If any instance is enabled, requesting that label must not also
+  // select the disabled ones.
   const enabled = new Set(all.flatMap((each) => (findReason(each) === undefined ? (each.block?.labels ?? []) : [])));
   for (const section of all) {
     const { kind, name, place, block } = section;

@@ -3,7 +3,10 @@ import { parseSettingValue } from './parse-value.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { normalizeSettingName } from './tree.ts';
 
-/** The defaults of Spring Cloud Stream's ConsumerProperties and Spring Boot's RabbitProperties. Times are in seconds. */
+/**
+ * The defaults of Spring Cloud Stream's ConsumerProperties and Spring Boot's RabbitProperties: the number of attempts,
+ * and the first and the longest delay in seconds.
+ */
 const usual = { attempts: 3, first: 1, cap: 10 };
 const schedules: Readonly<Partial<Record<string, { readonly prefix: RegExp; readonly multiplier: number }>>> = {
   'spring-cloud-stream': { prefix: /^(?:springcloudstreamdefaultconsumer)?(?:backoff|(?=maxattempts))/, multiplier: 2 },
@@ -12,7 +15,10 @@ const schedules: Readonly<Partial<Record<string, { readonly prefix: RegExp; read
 const keys = new Set(['enabled', 'maxattempts', 'maxretries', 'initialinterval', 'maxinterval', 'multiplier']);
 
 const longestSeconds = 60;
-/** Every attempt also runs the handler, for a time that the files do not give. */
+/**
+ * With more attempts, a schedule does not count as short even if its delays are. Every attempt also runs the handler,
+ * for a time that the files do not give.
+ */
 const mostAttempts = 10;
 
 /** The lines of a section's retry schedule and the sum of its delays, if that is known to be short. */
@@ -24,11 +30,14 @@ export function findShortRetry(
   if (schedule === undefined) return undefined;
   const findKey = ({ name }: Line): string =>
     schedule.prefix.test(normalizeSettingName(name)) ? normalizeSettingName(name).replace(schedule.prefix, '') : '';
-  // A deployment can override part of a packaged schedule, so the largest value of each key counts.
+  // Settings supplied at deployment can override part of the schedule in the files packaged with the application. Read
+  // both, and take the largest value of each key.
   const lines = all
     .filter((other) => other === section || (other.kind === section.kind && other.isDeployed !== section.isDeployed))
     .flatMap(({ otherLines = [] }) => otherLines)
     .filter((line) => keys.has(findKey(line)));
+  // The unit `share` parses a plain non-negative number. With `ms`, a bare number is in milliseconds, and the result in
+  // seconds.
   const read = (key: string, unit: 'ms' | 'share', fallback: number): number => {
     const values = lines
       .filter((line) => findKey(line) === key)

@@ -35,7 +35,7 @@ export interface BaselineRequest {
   /** The flags of the run. Only those that select prices apply to the baseline; the others are changes to judge. */
   readonly flags: readonly FlagValue[];
   readonly planning?: PlanOptions;
-  /** A baseline directory reads these too; otherwise every setting would count as a change. */
+  /** The `--from` arguments. They are also read in a baseline directory, or every setting would count as a change. */
   readonly settings?: SettingsArguments;
 }
 
@@ -88,11 +88,14 @@ export async function openBaseline(
   const plans = new Cache<Promise<Counterpart>>();
   const find: BaselineSource['find'] = (_profile, variant) =>
     plans.get([variant?.names, variant?.members], () => planBaseline(text, prepare(configuration, [], variant)));
-  // Unlike one in a directory, this baseline must be valid.
+  // Plan the baseline now, so that an invalid one throws. In a directory, an invalid baseline is only marked as such.
   await find(undefined);
   return { find };
 }
 
+/**
+ * Reads the `--from` paths in the baseline directory. Returns no paths and no services if they cannot be read there.
+ */
 async function readEarlierFlag(
   operands: readonly string[],
   from: readonly string[],
@@ -104,20 +107,23 @@ async function readEarlierFlag(
   try {
     return { from, ...(await findServices(operands, from, io, configuration)) };
   } catch (error) {
-    // The change may add or repair these settings.
+    // This is no error, because the change under review may be the one that adds or repairs these files.
     if (error instanceof InputError) return { from: [], services: [] };
     throw error;
   }
 }
 
-/** The earlier settings of a consumer, which gains or loses its `#NAME` when a second one is added or removed. */
+/**
+ * Finds the baseline variant (the settings of one queue and its consumer) that corresponds to `head`, the variant being
+ * checked. Names alone are not enough: a consumer has a `#NAME` suffix only while its files declare another one.
+ */
 async function matchVariant(
   earlier: readonly SettingsVariant[],
   head: SettingsVariant | undefined,
 ): Promise<SettingsVariant | undefined> {
   if (earlier.length === 0) return undefined;
   const { findSharedVariant } = await import('../../../tools/settings/shared-variant.ts');
-  // A single plan is compared with the one that the same command would have made.
+  // Without a `head` variant, use the variant that a command which makes one plan would select in the baseline.
   const shared = head === undefined ? findSharedVariant(earlier) : undefined;
   const primary = earlier.filter(({ isSecondary }) => !isSecondary);
   const [queue, ...others] = (head?.names.length ? head.names : head?.evidence?.queues) ?? [];
@@ -126,9 +132,10 @@ async function matchVariant(
     earlier.find(({ names }) => names.join('+') === head?.names.join('+')) ??
     (primary.length === 1 && !head?.isSecondary ? primary[0] : undefined) ??
     earlier.find(({ names }) => names.length > 0 && names.every((name) => head?.members?.includes(name))) ??
-    // The instances of a for_each that can no longer be evaluated become one.
+    // A Terraform for_each that can no longer be evaluated yields one queue, named after its block. Match that queue
+    // with an earlier instance of the block.
     earlier.find(({ members }) => others.length === 0 && queue !== undefined && members?.includes(queue));
-  // A conflict must not keep the change that resolves it from being compared.
+  // Drop the baseline's conflicts between settings, so that a change which resolves them can still be compared.
   return { names: [], layer: new Map(), findings: [], ...match, conflicts: [] };
 }
 
@@ -143,7 +150,7 @@ const reportMissing = (operand: string): InputError =>
     },
   ]);
 
-/** The counterpart to judge this profile against. */
+/** Plans a saved baseline again with this version of the planner, so that an upgrade does not count as a change. */
 export const renewCounterpart = (counterpart: Counterpart, head: Profile): Counterpart =>
   counterpart.kind === 'plan'
     ? {
@@ -176,7 +183,10 @@ async function readCounterpart(base: string, path: string | undefined, options: 
   }
 }
 
-/** The service of `--cost` may not run the store that the baseline used. Its other metrics must still be compared. */
+/**
+ * Plans the baseline. The cloud service that `--cost` names may not offer the baseline's dedup store. After an input
+ * error, the baseline is therefore planned without that service, so that its other metrics can still be compared.
+ */
 async function planBaseline(text: OperandText, options: OperandOptions): Promise<Counterpart> {
   try {
     return { kind: 'plan', ...(await parseOperand(text, options)) };

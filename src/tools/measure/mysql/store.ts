@@ -6,7 +6,10 @@ import { isSpaceName, markerText, type SpaceName, spacePrefix } from '../../conn
 import type { Store } from '../store.ts';
 import { createTable, createMysqlSpace } from './space.ts';
 
-/** MySQL has no database comments, so the marker is the comment of this table. */
+/**
+ * A marker text identifies a database as a scratch database (a `space`) that the planner created and may drop. MySQL
+ * has no database comments, so the marker is the comment of this table.
+ */
 const markerTable = 'dedup_planner_marker';
 
 /** MySQL or MariaDB. Each run has its own database. */
@@ -39,7 +42,10 @@ export async function createMysqlStore(connection: SqlConnection): Promise<Store
   };
 }
 
-/** DDL is not transactional, so a run killed before it wrote its marker leaves an empty database. That counts too. */
+/**
+ * Lists the planner's scratch databases. An empty database with a valid scratch name counts too: DDL is not
+ * transactional, so a run that is killed before it writes its marker leaves one behind.
+ */
 async function findMarked({ query }: SqlConnection): Promise<readonly SpaceName[]> {
   const { rows } = await query(
     `SELECT s.schema_name AS name, t.table_name AS present, t.table_comment AS marker
@@ -56,7 +62,8 @@ async function findMarked({ query }: SqlConnection): Promise<readonly SpaceName[
 }
 
 async function drop(connection: SqlConnection, name: SpaceName): Promise<void> {
-  // MySQL finishes a statement whose client has disconnected, and it may be the CREATE DATABASE.
+  // Wait for running statements first. MySQL finishes a statement whose client has disconnected, so a CREATE DATABASE
+  // could otherwise complete after the check below.
   await waitFor(async () => !(await isBusy(connection, name)));
   if (!(await findMarked(connection)).includes(name)) return;
   const { rows: foreign } = await connection.query(

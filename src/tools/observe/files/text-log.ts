@@ -13,13 +13,18 @@ export const hasPrefixedObject = (line: string): boolean => /^[^{]+\{\s*"[^"]/.t
 export const findPairValue = (line: string, name: string): string | undefined =>
   listPairs(line).find((pair) => pair[1] === name)?.[2];
 
-/** Recognizes logfmt and prefixed JSON. Below another line, which may be a mistyped CSV header, all fields must be named. */
+/**
+ * Whether the lines are logfmt, or JSON objects after a prefix. If the first line is neither and contains a CSV
+ * delimiter, it may be a mistyped CSV header. The file then counts as a text log only if its records contain every
+ * field that the user asked for.
+ */
 export function isTextLog(lines: readonly string[], columns: Columns): boolean {
   const isRecord = (line: string): boolean => hasPrefixedObject(line) || listPairs(line).length > 1;
   const filled = lines.filter((line) => line.trim() !== '');
   const [first = ''] = filled;
   const records = filled.filter(isRecord).join('\n');
   if (records === '') return false;
+  // `_time` need not occur in the text: it is the name that the reader gives to the timestamp of the line itself.
   const isNamed = (name: string): boolean =>
     name === '_time' || records.includes(`"${name}"`) || records.includes(`${name}=`);
   return (

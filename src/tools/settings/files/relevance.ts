@@ -1,4 +1,5 @@
-// Decides whether a file that could not be parsed can change a plan. This is stricter than the test of what to parse.
+// Decides whether a file that could not be parsed could change a plan, and so must be reported. Fewer files pass this
+// test than the keyword search that selects the files to parse.
 import { settingsKinds } from '../../../systems/settings-registry.ts';
 import { findSettingByName } from '../section.ts';
 import { toLoosePattern, type SettingsFile } from '../syntax.ts';
@@ -6,14 +7,17 @@ import { maxFileBytes } from '../tree.ts';
 import { removeComments } from '../variables/assignments.ts';
 import { decodeUnicode } from '../../../files/unicode.ts';
 
-/** They can set variables or select a profile for other files, without naming a setting. */
+/**
+ * Files that always count. They can set variables or select a Spring profile for other files, without naming a setting.
+ */
 const configurationNames =
   /\.tf(?:vars)?(?:\.json)?$|(?:^|\/)(?:[^/]*values|serverless|application|bootstrap)[^/]*\.(?:ya?ml|properties)$/;
 
 const keys = settingsKinds.flatMap((kind) =>
   (kind.identifyingKeys ?? []).map((key) => ({
     pattern: toLoosePattern(key),
-    // `applicationId` and `isolationLevel` occur in all kinds of data.
+    // Keys such as `applicationId` and `isolationLevel` occur in unrelated data too, so they count only in a file that
+    // also mentions a broker.
     isCommon:
       kind.ambiguousKeys?.includes(key) === true ||
       (/^\w+\.\w+$/.test(key) && findSettingByName(kind, key) === undefined),
@@ -39,7 +43,8 @@ const commonKeys = new RegExp(
 const brokers = /kafka|rabbit|amqp|service.?bus|mass.?transit|pub.?sub|pulsar|bindings|bootstrap.?servers/i;
 
 export function couldAffectPlan({ name, bytes }: SettingsFile): boolean {
-  // Of a file that is too large only the start is known, which is enough to tell JSON data.
+  // Only the start of an oversized file was read, so assume that it matters. For JSON, the start is enough to tell
+  // configuration from data.
   if (configurationNames.test(name) || (bytes.length > maxFileBytes && !name.endsWith('.json'))) return true;
   const text = removeComments(decodeUnicode(bytes) ?? new TextDecoder().decode(bytes));
   return declarations.test(text) || (commonKeys.test(text) && brokers.test(text));

@@ -22,7 +22,7 @@ export interface SourceContext extends ReadContext {
 export interface SettingsSources extends ReadOperands {
   /** Which tables were read, and what was missing. */
   readonly tableNotes: readonly string[];
-  /** Says that the SQL has no inbox. */
+  /** Says that the SQL files define tables, but neither an inbox nor an outbox. */
   readonly absenceNotes: readonly string[];
   /** Which files could not be read. */
   readonly skipNotes: readonly string[];
@@ -49,7 +49,8 @@ async function findTables(
       throw new InputError([{ place: '--table', message: 'needs .sql files or a database URL to read from' }]);
     return { readings: new Map(), skipped: [] };
   }
-  // SQL that merely lies in a repository must not keep its configuration from being read.
+  // An SQL error is fatal only if the user asked for a table or named an SQL file, or if there is no configuration to
+  // read. SQL files that just happen to be in a repository must not keep its configuration from being read.
   const isRequired =
     tables.length > 0 || sqlFiles.some(({ isNamed }) => isNamed) || reading.filesScanned === declarations.length;
   const { readSqlFiles } = await import('./sql-files.ts');
@@ -74,6 +75,7 @@ const noteSkipped = (kind: string, faults: readonly Fault[]): readonly string[] 
 
 const mostNoted = 5;
 
+/** Notes on the files and resources that were skipped deliberately, such as test fixtures and disabled queues. */
 const noteLeftOut = (faults: readonly Fault[]): readonly string[] => [
   ...faults.slice(0, mostNoted).map((fault) => `Not read: ${new InputError([fault]).message}`),
   ...(faults.length > mostNoted
@@ -94,13 +96,15 @@ export async function readSettingsSources(
     context,
   );
   const { readings, skipped, absence, missed = [] } = await findTables(url, files, context);
-  // Once a table is found, only code among its own migrations can have changed it.
+  // Migrations written in code instead of SQL cannot be read, so they are reported. If tables were found (`readings`),
+  // report only the migrations in the directory of a table's SQL, because only those can have changed it.
   const inCode = reportCodeMigrations(
     files.codeMigrations.filter(
       (name) =>
         readings.size === 0 || [...readings.values()].some(({ table }) => dirname(table.place.file) === dirname(name)),
     ),
   );
+  // Whether the file belongs to an environment other than the selected one.
   const isUnselected = ({ place }: Fault): boolean =>
     files.reading.variants[0]?.evidence?.unselected.includes(place) === true;
   const isRequested = context.tables.length > 0;
