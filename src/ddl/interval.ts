@@ -3,7 +3,10 @@ import { writeValues } from '../profile/input-names.ts';
 import { adoptionPage } from './adoption.ts';
 import { chooseTarget, type DdlTarget, isDialect } from './targets.ts';
 
-/** A script has the recommended interval only if that is stated, so it says what it lacks. */
+/**
+ * A note for a script whose inbox has the default daily partitions although hourly ones are recommended. The script
+ * uses hourly partitions only if the profile states that interval, so the note says how to state it.
+ */
 export function describeDefaultInterval(plan: Plan): readonly string[] {
   const advice = proposeInterval(plan);
   if (advice === undefined) return [];
@@ -12,6 +15,6 @@ export function describeDefaultInterval(plan: Plan): readonly string[] {
   ];
 }
 
-/** The same for a reader of the command's messages, where it prints SQL. */
+/** The note of `describeDefaultInterval` as a message of the `ddl` command. Empty unless the output is SQL. */
 export const remarkOnInterval = (plan: Plan, requested: DdlTarget | undefined): readonly string[] =>
   isDialect(chooseTarget(plan, requested, 'consumer')) ? describeDefaultInterval(plan) : [];

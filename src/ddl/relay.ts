@@ -8,7 +8,8 @@ import { listNames } from './table.ts';
 function selectBatch({ qualify, relay, now }: Dialect, { layout, context: { profile } }: SqlTable): WrittenStatement {
   const [mark, claim, isParallel] = [markedBy(profile), chooseClaim(profile), skipsClaimedRows(profile)];
   const batch = Math.max(1, Math.round(quantity(profile, 'outbox.batch') ?? 100));
-  // Passing over the lease of a crashed relay would publish later events first.
+  // A relay that keeps events in order must wait for leased rows. If it skipped the rows that a crashed relay had
+  // leased, it would publish later events first.
   const awaitsLease = claim === 'lease' && !isParallel;
   const columns = [...listNames(layout.primaryKey), 'topic', 'record_key', 'payload'];
   if (awaitsLease) columns.push(`claimed_until > ${now} AS is_claimed`);
@@ -32,7 +33,10 @@ function selectBatch({ qualify, relay, now }: Dialect, { layout, context: { prof
   };
 }
 
-/** The statements of a polling relay, with the claim that the profile states. */
+/**
+ * The SQL of a relay that polls the outbox. `chooseClaim` decides how concurrent relays keep from publishing the same
+ * rows: by row locks, a session lock or a lease.
+ */
 export function buildRelay(sql: Dialect, outbox: SqlTable): DdlPart {
   const { profile, steps } = outbox.context;
   const leaseSeconds = Math.max(

@@ -5,7 +5,10 @@ import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { whereKey } from './transactions.ts';
 
-/** An API keeps its response in the first extra column of the table of keys. */
+/**
+ * The column in which an API stores its response, so that it can return that response for a repeated request. This is
+ * the first column that the profile adds to the table of dedup keys. Undefined if no response is stored.
+ */
 export const findResponseColumn = ({ profile }: Plan, { layout }: SqlTable): string | undefined =>
   hasTrait(profile, 'source', 'answers-callers') && quantity(profile, 'inbox.responseSize') !== 0
     ? layout.columns.find(({ use }) => use === 'extra')?.name

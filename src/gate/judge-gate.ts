@@ -22,11 +22,14 @@ export type Counterpart =
   | ({ readonly kind: 'plan'; readonly renamedFrom?: string } & PlanSnapshot)
   | (Extract<Baseline, { kind: 'missing' }> & { readonly isInvalid?: true });
 
-/** A plan after its budgets and its baseline. */
+/** The result of checking a plan against its budgets and its baseline. `plan` includes the findings of that check. */
 export interface GateResult {
   readonly plan: Plan;
   readonly gate: Gate;
-  /** Under the impact and the delays of the baseline, if there is one. */
+  /**
+   * How well the design protects the effect, assessed with the baseline's impact and maximum delays so that editing
+   * those inputs cannot hide a regression. Absent without a baseline.
+   */
   readonly protection?: Protection;
 }
 
@@ -35,7 +38,7 @@ const growthRule = 'baseline.growth';
 const exceedsBaseline = ({ outcome, baseline }: BudgetVerdict): boolean =>
   !isPassingOutcome(outcome) && baseline !== undefined;
 
-/** The message of a finding is a template, in which braces would be placeholders. */
+/** Replaces braces in the message, because a finding's message is a template in which `{id}` is a placeholder. */
 const toFinding = (rule: RuleId, level: Finding['level'], message: string, advice: string): Finding => ({
   rule,
   level,
@@ -45,7 +48,10 @@ const toFinding = (rule: RuleId, level: Finding['level'], message: string, advic
   basis: 'stated',
 });
 
-/** An entry under `accept` lets the change that adds it exceed the limits relative to its baseline. */
+/**
+ * Passes the failed budgets that are relative to the baseline, if the change adds a `baseline.growth` entry to the
+ * profile's `accept` list. An entry that the baseline already has does not count.
+ */
 function acceptGrowth(plan: Plan, gate: Gate, base: PlanSnapshot): Pick<GateResult, 'plan' | 'gate'> {
   const entries = listAcceptEntries(plan.profile).filter(({ rule }) => rule === growthRule);
   const fresh = entries.find((entry) => !isListed(entry, base.profile));
@@ -70,7 +76,10 @@ function acceptGrowth(plan: Plan, gate: Gate, base: PlanSnapshot): Pick<GateResu
   };
 }
 
-/** Only a warning, because a profile that was wrong before must not keep its own repair from passing. */
+/**
+ * Adds the finding that the baseline is invalid. It is only a warning, so that a change that repairs an invalid profile
+ * can pass.
+ */
 function reportInvalid(plan: Plan, reason: string): Plan {
   const message = `The baseline is invalid, so nothing was compared: ${reason}.`;
   const finding = toFinding('baseline.invalid', 'warning', message, 'Review the whole profile, not only this change.');

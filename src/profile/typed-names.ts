@@ -1,7 +1,11 @@
 import type { NamedSystems, NativeSetting } from '../model/inputs.ts';
 import type { FlagValue } from './input-tree.ts';
 
-/** Makes advice name the source's settings as `--set` spelled them, since each tool has its own spelling. */
+/**
+ * Renames the source's native settings to the names that the user typed with `--set`, so that advice uses those names.
+ * Tools spell the same setting differently. Only a setting whose value maps directly to an input (`sameValue`) is
+ * renamed.
+ */
 export function withTypedNames(systems: NamedSystems, flags: readonly FlagValue[]): NamedSystems {
   const { source } = systems;
   if (source === undefined) return systems;
@@ -10,7 +14,7 @@ export function withTypedNames(systems: NamedSystems, flags: readonly FlagValue[
     const input = path === 'source.consumerTimeout' ? 'source.lease' : path;
     const usual = settings[input];
     if (usual === undefined || setting === undefined || sameValue === undefined) continue;
-    // "The function Timeout" says more than the bare word.
+    // Keep a built-in name that only adds context to the typed one, such as "the function Timeout" for `Timeout`.
     if (usual.name.endsWith(` ${setting.name}`)) continue;
     const { unit, maximum, extended } = usual;
     settings[input] = {

@@ -10,12 +10,15 @@ interface Line {
   readonly value?: unknown;
 }
 
-/** The systems say most about a service, so they come first. */
+/** The order of keys in a written profile. `source` and `database` say most about a service, so they come first. */
 const order = ['source', 'database', ...shortNames.map(({ name }) => name)];
 
 const rank = (key: string): number => (order.includes(key) ? order.indexOf(key) : order.length);
 
-/** Gives each line its key: the short name if that means the same, or else the dotted path. Short names come first. */
+/**
+ * Chooses the YAML key of each line: the input's short name (`window`) if that has the same meaning in this profile, or
+ * else its dotted path (`inbox.window`). Short names are sorted first.
+ */
 export function assignKeys<Each extends Line>(
   lines: readonly Each[],
   profile: Profile,
@@ -23,6 +26,7 @@ export function assignKeys<Each extends Line>(
   const valueAt = (path: string): unknown => lines.find((line) => line.path === path)?.value;
   const window = valueAt('inbox.window');
   const dedupTableWindow = valueAt(dedupTableWindowPath) ?? (followsWindow(profile) ? window : undefined);
+  // With stored offsets or broker transactions, the short name `window` also sets the dedup table's window.
   const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
   return lines
     .filter(({ path }) => !(path === dedupTableWindowPath && isShared && dedupTableWindow === window))
@@ -31,7 +35,8 @@ export function assignKeys<Each extends Line>(
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
-      // Next to the short key, this name would no longer stand for the provider's key that 0.4.0 saved under it.
+      // Release 0.4.0 saved a design that sends an idempotency key to a provider as `design: at-least-once` with
+      // `inbox.window`. Keep the dotted path: with the short name `window`, that design would be read as no dedup.
       if (path === 'inbox.window' && valueAt('design') === 'at-least-once') return { ...line, key: path };
       if (path === 'inbox.window' && isShared && dedupTableWindow !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';

@@ -15,6 +15,7 @@ import { findPlannedMachine, provenNode, statesDatabase } from './machines.ts';
 import { listUsage, type Usage } from './usage.ts';
 import { roundCapacity } from './usual-values.ts';
 
+/** The inputs that can relieve an overloaded store, by the kind of capacity that the store provisions. */
 const remedies: Readonly<Record<Store['medium'], Check['raisedBy']>> = {
   disk: ['inbox.messagesPerTransaction', 'provision.shards'],
   memory: ['provision.shards'],
@@ -36,7 +37,7 @@ function describeBottleneck(context: DesignContext, design: Design, end: 'low' |
   const [worst] = listUsageAtLimit(context, design).toSorted((one, other) => other[end] - one[end]);
   const subject = load.read('load.shards') > 1 ? 'each shard needs' : 'the peak needs';
   const size = findSizeLimit(context, design);
-  // The shards follow the memory of a cache if that needs more of them than its commands.
+  // For an in-memory store, name the size limit instead of the command rate if the size needs more shards.
   const isMemory =
     end === 'low' && storeOf(context.profile).medium === 'memory' && (size?.ratio ?? 0) > (worst?.low ?? 0);
   const other = end === 'low' ? size?.describe() : describeUnproven(context, design);
@@ -59,7 +60,10 @@ export function countCommits({ profile, value }: Pick<DesignContext, 'profile' |
   return (steps * (value('inbox.peakInsertsPerSecond') ?? Number.NaN)) / batch / countShards(profile);
 }
 
-/** CPU is linear in the model, but a public benchmark of a similar design on 96 vCPUs reached under a quarter of its rate. */
+/**
+ * The commits/s on one table above which the plan warns of contention. The model assumes that throughput grows linearly
+ * with CPU, but a public benchmark of a similar design on 96 vCPUs reached under a quarter of the predicted rate.
+ */
 export const provenCommits = 20_000;
 
 /** The IOPS of one shard at peak. NaN if the user has said what their volume delivers. */
@@ -75,13 +79,21 @@ function describeUnproven(context: DesignContext, design: Design): string {
     : `about ${printSignificant(countIops(context, design), '1', 3)} IOPS, and few nodes sustain more than ${printEstimate(provenNode.iops, '1')}`;
 }
 
-/** A remedy must bring the estimate itself down to the target, not only its optimistic end. */
+/**
+ * The fraction of the free capacity that the design uses, divided by the target utilization. A fix must bring this to 1
+ * or less, so it has to work for the central estimate of the load and not only for the optimistic one.
+ */
 function compareWithTarget(context: DesignContext, design: Design): number {
   const { profile } = context;
   const usage = listUsage(profile, prepareLoad(context, design)(findPlannedMachine(profile)));
   return findHighest(usage, ({ pressure, low }) => (low > 0 ? pressure : 0)) / findTargetUtilization(profile);
 }
 
+/**
+ * The capacities of an existing database that a profile can state. `input` is the capacity, and `used` is the input
+ * with its current utilization. `other` is the metric for what the existing workload consumes, and `provision.<name>`
+ * is the metric for what the design adds.
+ */
 const statedLimits = [
   {
     input: 'provision.existing.vcpus',
@@ -118,7 +130,7 @@ function resizeDatabase(context: DesignContext, design: Design): Omit<Change, 'l
   const [first, second] = raised;
   if (first === undefined || raised.some(({ name, size }) => size > findPlannedMachine(profile)[name]))
     return undefined;
-  // The other work stays the same, so it takes a smaller fraction.
+  // The existing workload does not grow with the database, so the fix also lowers the stated utilization.
   const fractions = limits.map(({ used, other, size }) => [used, read(other) / size] as const);
   return {
     input: first.input,
@@ -164,7 +176,8 @@ export function listLoadChecks(profile: Profile, design: Design): readonly Check
       resize: (context) => resizeDatabase(context, design),
       goal: (context) => compareWithTarget(context, design),
       problem: (context) => describeBottleneck(context, design, 'low'),
-      // The rate at which the largest node is overloaded is too far away to be worth its search.
+      // Search for a throughput threshold only if the profile describes a database. Otherwise the limit is the largest
+      // available node, which overloads at a rate too far from the planned one to be worth the search.
       ...(statesDatabase(profile) && { threshold }),
     },
     {

@@ -21,7 +21,7 @@ const describingPaths = inputPaths.filter((path) => path.startsWith('outbox.')).
 export const isRelayOutageUnknown = (profile: Profile): boolean =>
   usesOutbox(profile) && !profile.inputs.has('outbox.outage');
 
-/** A connector that reads the WAL does not need to mark rows. */
+/** Whether a connector reads the outbox from the WAL (change data capture), instead of a relay that polls it. */
 const isRead = (profile: Profile): boolean =>
   hasTrait(profile, 'producer', 'reads-wal') || quantity(profile, 'outbox.flushInterval') !== undefined;
 
@@ -29,7 +29,10 @@ const isRead = (profile: Profile): boolean =>
 export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>
   readOptionalChoice(profile, 'outbox.mark') ?? (isRead(profile) ? undefined : 'update');
 
-/** How relays coordinate in the printed SQL. A claim that loses or repeats events is replaced with the default. */
+/**
+ * How relays in the generated SQL claim outbox rows, so that only one relay publishes each row. The stated methods
+ * `none` and `permanent-mark` repeat or lose events, so they are replaced with the default.
+ */
 export function chooseClaim(profile: Profile): 'single' | 'session-lock' | 'skip-locked' | 'lease' {
   const stated = readOptionalChoice(profile, 'outbox.claim');
   if (stated !== undefined && stated !== 'none' && stated !== 'permanent-mark') return stated;
@@ -56,6 +59,7 @@ export const outboxPaths: readonly InputPath[] = [
   ...describingPaths,
 ];
 
+/** The inputs that `markedBy` reads. */
 export const markFrom = ['outbox.mark', 'outbox.flushInterval', 'producer.system'] as const;
 
 export const outboxInputs = {

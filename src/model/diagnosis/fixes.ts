@@ -39,7 +39,7 @@ const toOption = (remedy: Change | Choice): Option =>
     toCorrection(input, value, `use ${remedy.text}`),
   );
 
-/** The interval that is recommended anyway, if that alone is enough. */
+/** Proposes hourly inbox partitions, if the planner recommends them anyway and they alone make the check pass. */
 function tryInterval(profile: Profile, design: Design, check: Check): readonly Change[] {
   const value = chooseInterval(profile, design);
   return value !== undefined && clears(profile, check, { [intervalInput]: value })
@@ -47,7 +47,7 @@ function tryInterval(profile: Profile, design: Design, check: Check): readonly C
     : [];
 }
 
-/** The remedies of the check that the finding reports, or of which it is a consequence. */
+/** A fix from the exceeded capacity check that causes this finding: the input changes that make the check pass. */
 function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): Fix | undefined {
   const design = concerns === undefined ? context.choice().selected : designOf(concerns);
   const shortfall = listShortfalls(context, design).find(
@@ -73,7 +73,11 @@ function describeValue(profile: Profile, input: string, value: number | string |
   return `set ${input} to ${isQuantity ? printEstimate(value, declaration.unit) : String(value)}`;
 }
 
-/** A fix that moves the keys keeps their window. In the effect's database, the planner would choose another. */
+/**
+ * Adds the dedup table's current window to a proposed change of `inbox.store`. The dedup table takes its window from
+ * `inbox.window` only in a separate store. After a move to the effect's database, the planner would otherwise choose a
+ * different window.
+ */
 function keepWindow(finding: Judged, { profile }: RuleContext): Judged {
   const { proposed = {}, advice } = finding;
   const window = quantity(profile, dedupTableWindowPath);
@@ -107,14 +111,17 @@ function testProposal(
   return { fix: { rules: [rule.id], cause: message, options: [option], ...(duplicates && { duplicates }) }, advice };
 }
 
-/** The cleanup that a table lacks, if the finding follows from its growth. */
+/** Proposes cleanup for an inbox or outbox that has none, if that removes the finding. */
 function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const isOfOutbox = rule.id.startsWith('outbox.') || publishesOnly(context.profile);
   const cleanup = proposeCleanup(context, isOfOutbox ? 'outbox' : 'inbox');
   return cleanup && testProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, rule, context);
 }
 
-/** A cure comes first: capacity for redeliveries, or a window that covers them, would only hide their cause. */
+/**
+ * Finds input values that remove a finding. A correction of the settings that cause the duplicates (`listCures`) is
+ * preferred, because more capacity for redeliveries, or a window that covers them, would only hide their cause.
+ */
 export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
   const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
   if (cure !== undefined) return { fix: cure, advice: describeCure(cure) };

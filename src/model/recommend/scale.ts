@@ -22,7 +22,7 @@ export const shardInput = 'provision.shards';
 /** The batch size and the shards that a load needs. */
 export interface Scale {
   readonly values: Values;
-  /** For each of the values, a template with the reason. */
+  /** Why each value is needed, by input path. Each text is a template with `{id}` placeholders. */
   readonly reasons: Readonly<Record<string, string>>;
 }
 
@@ -71,7 +71,10 @@ function listBatches({ profile }: Pick<DesignContext, 'profile'>): readonly numb
   return [...new Set(sizes)].filter((size) => size > 1);
 }
 
-/** These describe one server, which the user has. More of them are a fix to propose, and not a choice. */
+/**
+ * Inputs that describe a server that the user already has. If one is set, the planner does not add shards by itself,
+ * and only proposes them as a fix.
+ */
 const serverInputs = ['inbox.memory', 'inbox.freeDisk', 'cost.existing.instance', 'cost.existing.storage'] as const;
 
 export const describesServer = (profile: Profile): boolean =>
@@ -115,7 +118,7 @@ function addShards(tryScale: TryScale, unsharded: Trial, most: number): Trial {
   return enough;
 }
 
-/** The fewest exceeded checks, then the fewest shards, then the smallest batch. */
+/** Searches for the trial with the fewest exceeded checks, then the fewest shards, then the smallest batch. */
 function relieve(tryScale: TryScale, start: Trial): Trial {
   const trials = [start];
   for (const batch of canBatch(start.context, start.design) ? listBatches(start.context) : []) {
@@ -139,8 +142,9 @@ export const isBusy = ({ value }: Pick<DesignContext, 'value'>): boolean =>
   (value('traffic.peakPerSecond') ?? 0) > manyCommits;
 
 /**
- * What a batch saves by a clear margin, as a clause. Each amount is proportional to the throughput. The size and price
- * of a database server are not, so a batch that depended on them would come and go as the load rises.
+ * The clear disadvantage of not batching, as a clause such as `needs much more CPU`. Only amounts that are proportional
+ * to the throughput are compared. The size and price of a database server are not proportional, so a batch that
+ * depended on them would come and go as the load rises.
  */
 function describeSaving(single: Trial, batched: Trial): string | undefined {
   const { profile } = single.context;
@@ -157,7 +161,8 @@ function describeSaving(single: Trial, batched: Trial): string | undefined {
     return saves((read) => read('provision.writeUnits') + read('provision.dataBytes') / bytesPerWriteUnit)
       ? 'costs clearly more'
       : undefined;
-  // The smaller design wins only with the batch, because without it that design writes too much.
+  // If the batch leads to a design that stores less, the reason is still the writes: without a batch, that design
+  // writes too much to be selected.
   const isSmaller = saves((read) => read('provision.dataBytes'));
   return isSmaller || saves((read) => read('provision.writesPerSecond')) ? 'needs many more writes' : undefined;
 }
@@ -171,14 +176,17 @@ function countAssumedPartitions({ context: { profile }, design }: Trial): number
 const describeFewerPartitions = (single: Trial, batched: Trial): string | undefined =>
   countAssumedPartitions(batched) < clearlyBelow(countAssumedPartitions(single)) ? 'needs more partitions' : undefined;
 
-/** A quota that both designs exceed is no new problem, although a batch can relieve only one of them. */
+/**
+ * Whether the batched trial exceeds a limit that the unbatched trial does not. The two can select different designs.
+ * All checks of the unbatched design are searched, because its `exceeded` omits a quota that no batch can relieve.
+ */
 const addsProblem = ({ context, design }: Trial, batched: Trial): boolean =>
   batched.exceeded.some(
     ({ rule }) =>
       !listChecks(context.profile, design).some((check) => check.rule === rule && isExceeded(context, check)),
   );
 
-/** The same shards with a batch that no check needs, if it saves much. */
+/** Adds a batch that no capacity check requires, if it clearly saves resources. The shard count stays the same. */
 function findSaving(
   tryScale: TryScale,
   single: Trial,
@@ -193,7 +201,10 @@ function findSaving(
   return { batched, reason: `At this load, a commit for each message ${saving}.` };
 }
 
-/** What goes wrong in a trial that lacks this input. Its ceilings are not those of the plan, so they are filled in here. */
+/**
+ * The problem of a trial that has no batch or no shards, as a clause. The throughput limits of stored offsets
+ * (`{position.*}`) are filled in here, because the final plan has different values for them.
+ */
 function describeLack({ context, exceeded }: Trial, input: typeof batchInput | typeof shardInput): string {
   const check = exceeded.find(({ raisedBy }) => raisedBy.includes(input)) ?? exceeded[0];
   if (check === undefined) return 'the load does not fit';

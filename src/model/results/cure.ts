@@ -13,9 +13,9 @@ export const correction = v.object({
 });
 
 const duplicates = v.object({
-  /** `worst`: they occur only during a backlog. */
+  /** Which estimate the numbers are. `worst` means that the duplicates occur only during a backlog. */
   case: v.picklist(['mean', 'worst']),
-  /** Absent if they are unbounded. */
+  /** Absent if the duplicates are unbounded. */
   before: v.exactOptional(number),
   after: number,
 });
@@ -24,9 +24,9 @@ const duplicates = v.object({
 export type Cure = Shape<typeof cure>;
 
 export const cure = v.object({
-  /** The rules whose findings it removes, the main one first. */
+  /** The rules whose findings the new values remove, the main rule first. */
   rules: described(texts, 'The rules whose findings it removes.'),
-  /** A template. */
+  /** The problem in words, as a template in which `{id}` stands for the value of a metric or input. */
   cause: text,
   /** The alternatives, the best first. Each needs all its corrections. */
   options: described(

@@ -11,7 +11,7 @@ export interface Risk {
   readonly messages?: number;
   /** `msg` counts the messages of one incident. */
   readonly unit: 'msg/day' | 'msg';
-  /** Whether the guarantee implies it. Other risks come from how the consumer or the sender is set up. */
+  /** Whether the risk follows from the design's guarantee, rather than from how the consumer or sender is set up. */
   readonly isOfGuarantee: boolean;
   /** The rule that reports it, if it is a failure that breaks the guarantee. */
   readonly failure?: string;
@@ -33,11 +33,14 @@ export interface UncoveredDelay {
 
 /** How well the selected design protects the effect. */
 export interface Protection {
-  /** The profile and the key of the design that were assessed. */
+  /** The profile that was assessed. */
   readonly profile: Profile;
+  /** The identifier of the design that was assessed, as `designOf` takes it. */
   readonly key: string;
   readonly guarantee: Guarantee;
-  /** 0 for the full guarantee. It also orders the designs that have the same weaker one. */
+  /**
+   * A rank: 0 for the strongest guarantee, and higher for weaker ones. Fractions order designs with the same guarantee.
+   */
   readonly weakness: number;
   /** The causes of duplicates that the design does not try to remove. */
   readonly ignored: readonly string[];
@@ -45,22 +48,33 @@ export interface Protection {
   readonly uncovered: readonly UncoveredDelay[];
   /** How long the design keeps a key, in seconds, if it has keys. */
   readonly keptFor?: number | undefined;
-  /** The longest outage that loses no message, in seconds. Absent if it is unknown, or if a rule judges a stated outage. */
+  /**
+   * The longest consumer outage in which the source's retention loses no message, in seconds. Absent if the retention
+   * is unknown, or if the profile states an outage, which a rule then checks.
+   */
   readonly survivedOutage?: number | undefined;
-  /** The unread settings that can lengthen a delay, each with its place. */
+  /**
+   * The settings in configuration files that the planner could not read and that can lengthen a maximum delay. Each is
+   * written as `name (location)`.
+   */
   readonly unreadDelays: readonly string[];
   /** The rules that fail or warn. */
   readonly rules: readonly string[];
-  /** The rules that would do so too, if stated values did not hide those of the configuration. */
+  /**
+   * The rules that would also fail or warn with the values in the configuration files, which stated values override.
+   */
   readonly hiddenRules: readonly string[];
 }
 
 /** What reports show of a `Protection`. */
 export interface ProtectionSummary {
   readonly guarantee: Guarantee;
-  /** The rules of the broken requirements that leave no guarantee. */
+  /** The ids of the rules that report a broken requirement without which the guarantee does not hold. */
   readonly brokenBy?: readonly string[];
-  /** In msg/day, without late duplicates and other single incidents; absent if no risk has a known rate. */
+  /**
+   * The messages that can be lost or applied twice, in msg/day. Late duplicates and other single incidents are not
+   * counted. Absent if no risk has a known rate.
+   */
   readonly atRisk?: number;
   /** The shortest window that a duplicate can outlast, in seconds. */
   readonly exceededWindow?: number;

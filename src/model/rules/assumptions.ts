@@ -26,14 +26,19 @@ interface Assumption {
   readonly harmless: number | undefined;
   /** The defaults that belong to it, and are removed with it. */
   readonly with?: readonly InputPath[];
-  /** A template that continues "This assumes". */
+  /** The rest of a sentence that starts with "This assumes". `{id}` stands for the value of an input. */
   readonly words: string;
 }
 
-/** A resend delay of 0 would say that there are no resends, and so change the design. */
+/**
+ * The harmless value of a resend delay, in seconds. 0 would mean that there are no resends, and so change the design.
+ */
 const instant = 1e-6;
 
-/** A log without partitions would have no offsets and no dedup table to find fault with. */
+/**
+ * The harmless partition count. Removing the input instead would leave a log with no stored offsets and no dedup table,
+ * so every failure about them would disappear.
+ */
 const manyPartitions = 1e9;
 
 /** What the owner of a queue or topic configures, unlike the fixed limits of a broker. */
@@ -45,6 +50,7 @@ const resourceSettings = [
   'source.transactionMaximum',
 ] as const;
 
+/** The longest lock duration that a source with the trait `five-minute-lock` allows, in seconds. */
 const longestLock = 300;
 
 function listAssumptions(context: RuleContext): readonly Assumption[] {
@@ -69,6 +75,7 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
   return [...assumptions, ...listGuesses(profile)];
 }
 
+/** The defaults of the source system that are guesses rather than documented values. */
 function listGuesses(profile: Profile): readonly Assumption[] {
   const timeout = Math.max(quantity(profile, 'source.lease') ?? 0, 2 * computeTimeToAck(profile, longestWork(profile)));
   const guesses: readonly Assumption[] = [
@@ -83,7 +90,10 @@ function listGuesses(profile: Profile): readonly Assumption[] {
   return guesses.filter(({ input }) => isGuessed(profile, input));
 }
 
-/** The designs stay as they are, so that only the assumptions differ. */
+/**
+ * The context with each of these assumptions set to its harmless value. The design is not selected again, so that only
+ * the assumptions differ.
+ */
 function suspend({ profile, choice }: RuleContext, assumptions: readonly Assumption[]): RuleContext {
   const values: Values = Object.fromEntries(
     assumptions.flatMap(({ input, harmless, with: others = [] }) => [
@@ -108,7 +118,11 @@ function restsOnAssumptions(rule: Rule, context: RuleContext): boolean {
   return !fails(rule, other);
 }
 
-/** Whoever submits a design and its window for review asks whether they hold when the offsets of a log are reset. */
+/**
+ * Whether the profile states both a design and a dedup window for a log. Such a user wants to know whether the window
+ * covers an offset reset, so a failure of the window stays a failure even if it depends on an assumption. False if the
+ * configuration files do not declare the topic.
+ */
 export const reviewsWindow = (profile: Profile): boolean =>
   !isQueue(profile) &&
   !(isOpen(profile, 'design') && isOpen(profile, 'practices.reliesOn')) &&
@@ -118,7 +132,10 @@ export const reviewsWindow = (profile: Profile): boolean =>
 const isUnderReview = ({ concerns }: Rule, { profile }: RuleContext): boolean =>
   concerns === 'window' && reviewsWindow(profile);
 
-/** The level of a rule's finding. An assumption causes no failure. */
+/**
+ * The level of a rule's finding. A failure that depends on an assumption becomes a warning, except as `reviewsWindow`
+ * describes.
+ */
 export function judgeLevel(rule: Rule, context: RuleContext): Judged['level'] | undefined {
   const level = applyRule(rule, context)?.level;
   return level === 'failure' && !isUnderReview(rule, context) && restsOnAssumptions(rule, context) ? 'warning' : level;
@@ -135,7 +152,7 @@ export function judgeRule(rule: Rule, context: RuleContext): Judged | undefined 
       context,
       all.filter((other) => other !== kept),
     );
-  // If removing one does not help, each of several causes the failure.
+  // If no single removal clears the failure, name each assumption that causes the failure by itself.
   const needed = all.filter((assumption) => fails(rule, without(assumption)));
   const deciding = [alone, needed].find(({ length }) => length > 0) ?? all;
   const paths = deciding.map(({ input }) => input);

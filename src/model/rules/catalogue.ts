@@ -37,7 +37,9 @@ const regressionRules = [
   },
 ] as const satisfies readonly RuleDescription[];
 
-/** These compare two plans, so `gate` judges them. */
+/**
+ * The rules that compare a plan with its baseline. They are only described here; the code in src/gate evaluates them.
+ */
 const baselineRules: readonly RuleDescription[] = [
   ...regressionRules,
   {
@@ -54,7 +56,7 @@ const baselineRules: readonly RuleDescription[] = [
   },
 ];
 
-/** It reports what no other rule does, so `diagnose` judges it last. */
+/** Reports a broken requirement that no other rule has reported, so `diagnose` evaluates it last. */
 export const requirementRule = {
   id: 'design.requirement-broken',
   level: 'failure',
@@ -62,7 +64,7 @@ export const requirementRule = {
   why: 'The guarantee of a design holds only if its requirements do.',
 } as const satisfies RuleDescription;
 
-/** It diagnoses the profile a second time, so it cannot be one of the rules that `diagnose` runs. */
+/** Evaluating this rule calls `diagnose` a second time, so it cannot be in the list of rules that `diagnose` runs. */
 export const hiddenRule = {
   id: 'settings.hidden',
   level: 'warning',
@@ -78,7 +80,10 @@ export const ruleCatalogue: readonly RuleDescription[] = [
   ...baselineRules,
 ];
 
-/** A finding has its rule as a string, because it can come from another release. This checks the ids that it is compared with. */
+/**
+ * Whether a finding is from one of these rules. `rule` is a plain string, because a finding can come from another
+ * release. Unlike a direct comparison, this function lets the compiler reject a misspelled id.
+ */
 export const isOfRule = ({ rule }: { readonly rule: string }, ...ids: readonly RuleId[]): boolean =>
   ids.some((id) => id === rule);
 
@@ -98,7 +103,10 @@ const byId: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, ru
 export const summarizeRule = (id: string): string =>
   findRisk(id)?.text ?? lowerFirst(ruleCatalogue.find((rule) => rule.id === id)?.when.replace(/\.(?: .*)?$/, '') ?? id);
 
-/** Whether a finding is a note about a setting that would do harm in another plan. */
+/**
+ * Whether a finding is a note from a rule that is downgraded when the design makes the problem harmless, or when the
+ * profile's impact is `none`.
+ */
 export function isHarmlessNote({ rule: id, level }: Pick<Finding, 'rule' | 'level'>, profile: Profile): boolean {
   const rule = byId.get(id);
   return level === 'info' && rule !== undefined && (rule.harmless !== undefined || hasNoImpact(rule, profile));

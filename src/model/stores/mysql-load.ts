@@ -1,7 +1,7 @@
 import { type Declarations, markIntermediate } from '../formula/figure.ts';
 import { countPages, countRows, declareLoad, declareLoadMetric, declareOffsetLoad, type LoadModel } from './load.ts';
 
-/** A constant that differs between the two servers, by its name without `mysql` or `mariadb`. */
+/** A formula that selects the constant `mysql<name>` or `mariadb<name>`, according to the table's server. */
 const byServer = (name: string, table = 'table'): string =>
   `(${table}.mysql.isMariadb > 0 ? mariadb${name} : mysql${name})`;
 
@@ -10,7 +10,7 @@ export const cpuFactor = (table = 'table'): string => `(${table}.mysql.isMariadb
 const batch = 'either(table.messagesPerTransaction, 1)';
 const [inPage, offPage] = ['table.mysql.loggedInPage', 'table.mysql.loggedOffPage'];
 
-/** Formulas that do not depend on the cache. */
+/** The InnoDB load formulas that do not depend on the size of the buffer pool. */
 export const innodbFigures: Declarations = {
   'table.mysql.addedInPage': markIntermediate(
     declareLoad(
@@ -64,6 +64,7 @@ export const innodbFigures: Declarations = {
 
 const cache = 'table.shards * table.cacheBytes';
 
+/** The formulas that depend on the size of the buffer pool. They are evaluated again for each machine size. */
 const byCache: Declarations = {
   'table.mysql.redoCapacity': declareLoad(
     'redo capacity',
@@ -108,6 +109,7 @@ export const innodbLoad: LoadModel = {
   effectLog: ['redoEffectBytes', byServer('CommitBytes', 'inbox')],
   // The doublewrite buffer writes each page a second time, in large sequential requests.
   pageBytes: ['innodbPageBytes', '2 * innodbPageBytes'],
-  // Both ends are from MariaDB with a cached table, where flushing comes in bursts. With cache misses it is 0.9 to 1.3.
+  // The lowest and highest ratio of measured to estimated I/O. Both were measured on MariaDB with a table that fits in
+  // the buffer pool, where flushing comes in bursts. With cache misses, the ratio is 0.9 to 1.3.
   ioRange: [0.44, 1.86],
 };

@@ -10,7 +10,10 @@ export interface LayoutInput extends Omit<DerivedInput, 'from' | 'value'> {
   readonly value: (layout: Layout, profile: Profile, section: TableSection) => number;
 }
 
-/** The size of a table in one engine. Its formulas are written once, over `table.*`, and serve every table. */
+/**
+ * The formulas for the size of a table in one engine. They use names such as `table.rows`, where `table` is replaced
+ * for each table of a design.
+ */
 export interface SizeModel {
   readonly figures: Declarations;
   readonly derived: Readonly<Record<string, LayoutInput>>;
@@ -42,13 +45,19 @@ export interface Store {
   readonly timePartitions: boolean;
   /** The most partitions that the engine allows in one table. */
   readonly partitionLimit?: number;
-  /** The most hourly partitions with which the generated inbox held on this engine, also during a backup. */
+  /**
+   * The most hourly partitions with which the generated inbox passed its tests on this engine, including a backup. If
+   * absent, hourly partitions are never recommended.
+   */
   readonly provenPartitions?: number;
   /** Present if the store expires keys itself. `lag` is how long an expired key typically still takes space, in seconds. */
   readonly ttl?: { readonly lag: number };
   /** Rows are stored in the primary key, and there are no partial indexes. */
   readonly isClustered?: true;
-  /** Where applications choose the id of a row, so that a dedup key needs no index of its own: how to use it, as a sentence. */
+  /**
+   * Present if applications choose the id of a row, as in DynamoDB, so that a dedup key needs no index of its own. The
+   * value is a sentence that tells the user how to use the dedup key as that id.
+   */
   readonly rowId?: string;
   /** Each consumer has its own instance, so no table takes the writes of all. */
   readonly isPerConsumer?: true;

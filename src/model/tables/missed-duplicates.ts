@@ -5,7 +5,10 @@ import { filters } from './filters.ts';
 import { claimFigures } from './claims.ts';
 import { ownAge, retentionLimits, sharedKeys } from './retention-limits.ts';
 
-/** A message whose event-time partition was dropped is rejected, not applied twice. */
+/**
+ * A factor in the formulas below: 0 if the inbox is partitioned by event time, otherwise 1. Such an inbox rejects a
+ * message whose partition was dropped, so a late duplicate is not applied twice.
+ */
 const applied = 'either(0 * given(inbox.refusingPartition), 1)';
 
 function retries(horizon: string, duplicates: string, words: string): FigureDeclaration {
@@ -18,6 +21,11 @@ function retries(horizon: string, duplicates: string, words: string): FigureDecl
   };
 }
 
+/**
+ * Formulas for how many of the last `age` seconds of traffic have lost their keys, on average. `cleared` assumes that
+ * key lifetimes are uniform between `memory.surest` and `memory.longest`. `evicted` assumes random eviction, that is,
+ * exponential lifetimes with the mean `memory.evictsAfter`.
+ */
 const missed = {
   cleared: (age: string): string =>
     `positive(shortest(${age}, memory.longest) - memory.surest) * positive(shortest(${age}, memory.longest) - memory.surest) / (2 * (memory.longest - memory.surest)) + positive(${age} - memory.longest)`,
@@ -26,7 +34,7 @@ const missed = {
 
 const reached = 'memory.replayWithin';
 
-/** What comes after the window of the inbox, and what becomes of it. */
+/** Metrics for the duplicates that arrive after the inbox's dedup window, and are applied twice or rejected. */
 const escapes = cite(sections.missed, {
   'escape.producerRetry': retries('producerRetry', 'producerRetry', 'producer retries'),
   'escape.upstream': retries('upstream', 'upstreamResend', 'upstream resends'),

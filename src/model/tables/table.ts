@@ -61,17 +61,20 @@ interface TableFields {
   /** The inputs that the functions below read, other than the store, key, columns, indexes and cleanup method. */
   readonly from: readonly InputPath[];
   readonly cleanup: (profile: Profile, store: Store) => CleanupMethod;
-  /** The length in seconds, and those of the inputs that nothing else of the table reads. */
+  /** Computes the length of a time partition, in seconds. Its own `from` lists the inputs that only it reads. */
   readonly partitionLength?: Intermediate;
   readonly steps: (profile: Profile) => readonly Step[];
   readonly layOut: (context: TableContext) => Layout;
-  /** The metrics or inputs that stand for names of the table formulas. Most tables bind `window` and `insertsPerSecond`. */
+  /**
+   * Maps a name in the shared `table.*` formulas to the metric or input that supplies it for this table, such as
+   * `window` to `window.requested`. Most tables bind `window` and `insertsPerSecond`.
+   */
   readonly bindings: Readonly<Record<string, string>>;
-  /** Its own formulas over `table.*`. */
+  /** Further `table.*` formulas that apply only to this table. */
   readonly figures?: Declarations;
   /** Designs are compared by its size just before cleanup instead of its steady state. */
   readonly isComparedAtPeak?: true;
-  /** Where it cannot exist, the store model is not run for it and it takes the row size of the inbox. */
+  /** Whether the table can exist in a profile. If not, its row size is not computed but copied from the inbox. */
   readonly appliesTo?: (profile: Profile) => boolean;
 }
 
@@ -80,7 +83,10 @@ export const sectionOf = ({ role }: TableSpec): TableSection => (role === 'outbo
 export const cleanupOf = (profile: Profile, table: TableSpec): CleanupMethod =>
   table.cleanup(profile, storeOf(profile, sectionOf(table)));
 
-/** @param store another store than that of the profile, for `ddl --for` and `measure --store` */
+/**
+ * Resolves the cleanup method, partition length and steps of a table in a store.
+ * @param store a store other than the profile's, for `ddl --for` and `measure --store`
+ */
 export function placeTable(
   profile: Profile,
   table: TableSpec,
@@ -90,7 +96,7 @@ export function placeTable(
   const isForeign = store !== storeOf(profile, sectionOf(table));
   const isMissing = wanted === 'ttl' ? store.ttl === undefined : wanted === 'drop-partitions' && !store.timePartitions;
   const method = isForeign && isMissing ? chooseRowCleanup(profile, store) : wanted;
-  // Partitions are part of the layout, whether or not they are dropped.
+  // Without a cleanup job the method is `never`. A partitioned table keeps its method, which also decides its layout.
   const cleanup = method !== 'drop-partitions' && isUncleaned(profile, table.role) ? 'never' : method;
   const length = cleanup === 'drop-partitions' ? table.partitionLength?.value(profile) : undefined;
   const steps = table.steps(profile);
@@ -101,7 +107,7 @@ export function placeTable(
 export const commitsWithEffect = (profile: Profile, { role }: TableSpec): boolean =>
   role === 'offsets' || ((role === 'keys' || role === 'dedup-table') && !keysAreSeparate(profile));
 
-/** Whether that is its only write. */
+/** Whether a table is written only once per message, in the transaction of the effect. */
 export const addsNoCommit = (profile: Profile, table: TableSpec): boolean =>
   commitsWithEffect(profile, table) && table.steps(profile).length === 1;
 

@@ -44,7 +44,9 @@ function describeIssue({ type, expected, received, message }: v.BaseIssue<unknow
 const descend = (tree: Tree, key: string): Tree =>
   (tree.kind === 'mapping' ? tree.entries.find((entry) => entry.key === key)?.value : undefined) ?? tree;
 
-/** The tree keeps scalars as they were written. */
+/**
+ * Converts the YAML tree to plain values for validation. The tree keeps scalars as written, so numbers are parsed here.
+ */
 function toValue(tree: Tree): unknown {
   if (tree.kind === 'empty') return null;
   if (tree.kind === 'list') return tree.items.map(toValue);

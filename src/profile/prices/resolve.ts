@@ -31,6 +31,8 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   const priceFile = path && loadPriceText(path, sources, base);
   const catalog = loadCatalog(priceFile);
   if (named === undefined) return { ...(priceFile && { priceFile }) };
+  // `cost.service` names either a service (`family`: that service and those that extend it) or a provider (`compared`:
+  // all its services).
   const family = catalog.filter((service) => service.id === named.value || service.extends === named.value);
   const compared = family.length > 0 ? [] : catalog.filter(({ provider }) => provider === named.value);
   const [first] = [...family, ...compared];
@@ -39,6 +41,7 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
     throw new InputError([unknownName(named, 'service', names)]);
   }
   const [store, database] = [merged.get('inbox.store'), merged.get('effect.system')];
+  // Finds the provider's service that a product name stands for, if that product has a price list of its own.
   const findOwn = (name: string | undefined): Service | undefined =>
     compared.find(({ id }) => listMeanings(name).some(({ service }) => service === id));
   const ofDatabase = findOwn(database?.alias);
@@ -71,7 +74,10 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   };
 }
 
-/** Another database service is a migration, so it does not count. */
+/**
+ * The provider's other billing modes for the same store, such as provisioned instead of on demand. A database server
+ * has none, because a switch to another database service is a migration.
+ */
 const listOtherModes = (service: Service, catalog: readonly Service[]): readonly Service[] =>
   isDatabaseServer(service)
     ? []

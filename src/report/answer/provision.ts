@@ -30,7 +30,7 @@ const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
 
 const toBytes = (value: number): Inline => ({ value, unit: 'B' });
 
-/** Any store has this much to spare. */
+/** Amounts that any store can spare. `disk` and `ram` are in bytes, and `writes` is per second. */
 export const negligible = { vcpus: 0.1, iops: 100, disk: 1e9, ram: 1e8, writes: 10 } as const;
 
 /** Whether the load needs no planning. */
@@ -46,15 +46,18 @@ export function isNegligible(plan: Plan): boolean {
   return (peakWriteUnits ?? commands ?? Infinity) < negligible.writes && memoryBytes < negligible.ram;
 }
 
-/** A TTL has to outlast an outage, so one is assumed for it. */
+/**
+ * Whether the dedup table's size already allows for a consumer outage. If none is stated, one is assumed for a store
+ * with a TTL, because the TTL has to outlast the outage.
+ */
 const countsOutage = ({ figures, shortWindow }: Plan): boolean =>
   figures.has('narrowCheck.backlogRows') || shortWindow?.assumed.includes('horizons.outage') === true;
 
 interface Peak {
   readonly bytes: number;
-  /** Such as `4 h of outage`, if an outage adds to it. */
+  /** Such as `4 h of outage`, if an outage adds to the size. */
   readonly outage: Text | undefined;
-  /** Such as `at peak`, if the traffic does. */
+  /** Such as `at peak`, if higher traffic adds to the size. */
   readonly traffic: string | undefined;
 }
 
@@ -77,11 +80,11 @@ export function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
   };
 }
 
-/** Storage that is billed by use, and RAM, have none. */
+/** The fraction of spare space to add to a disk. RAM and storage that is billed by use get no headroom. */
 export const findHeadroom = ({ profile }: Plan, medium: ReturnType<typeof storeOf>['medium']): number =>
   medium === 'disk' ? (quantity(profile, 'provision.headroom') ?? defaultHeadroom) : 0;
 
-/** What the space adds to the largest size. */
+/** What the provisioned space includes beyond the table's largest size, as a phrase such as ` plus 20%`. */
 function describeMargin(plan: Plan, { medium, model }: ReturnType<typeof storeOf>): string {
   if (medium === 'memory') return ' plus room for a rehash';
   const headroom = findHeadroom(plan, medium);
@@ -92,7 +95,9 @@ function describeMargin(plan: Plan, { medium, model }: ReturnType<typeof storeOf
   return parts.length === 0 ? '' : ` plus ${parts.join(' and ')}`;
 }
 
-/** Beyond this multiple of the size, the space looks like an error unless its reason is given. */
+/**
+ * If the provisioned space exceeds the table size by this factor, the summary says why, or it would look like an error.
+ */
 const muchLarger = 1.5;
 
 export const nameMedium = ({ profile }: Plan, isOnDisk: boolean): string =>
@@ -104,7 +109,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   const store = storeOf(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
   const shards = countShards(plan.profile);
   const [peak, margin] = [findPeak(plan, store.medium === 'disk'), describeMargin(plan, store)];
-  // A dedup table can grow many times over, which matters even below the usual limit.
+  // A dedup table can grow to many times its usual size, so its disk is reported from a tenth of `negligible.disk`.
   const grows = hasDedupTable(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
@@ -125,7 +130,10 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   return peak || margin ? [...amount, ` (${part}`, ...basis, ')'] : amount;
 }
 
-/** The growth of a dedup table in an outage that the space leaves out. It is a detail if an hour of it fits. */
+/**
+ * Says how fast a dedup table grows in an outage, if the provisioned space does not allow for one. The sentence has the
+ * lower priority `detail` if an hour of growth fits in that space.
+ */
 function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
   if (!hasDedupTable(designOf(plan.assessment)) || countsOutage(plan)) return [];
   const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(
@@ -142,7 +150,10 @@ function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources
   return 60 * perMinute < negligible.disk ? [] : toFacts(fits ? 'detail' : 'optional', text);
 }
 
-/** Without a named store, the missing estimate matters only at a rate that few databases reach. */
+/**
+ * Says that CPU and IOPS are not estimated. If the profile names no store, this is said only at a rate that few
+ * databases reach.
+ */
 function describeUnchecked(plan: Plan): Text | undefined {
   const { profile, figures } = plan;
   if (isNegligible(plan) || !profile.inputs.has('workload.throughput')) return undefined;
@@ -153,10 +164,13 @@ function describeUnchecked(plan: Plan): Text | undefined {
     : undefined;
 }
 
-/** In msg/s. From this peak, a user's own inserts need planning. */
+/** The peak rate in msg/s from which the report advises a load test of the user's own inserts. */
 const manyInserts = 1000;
 
-/** A design that changes the user's own write has no dedup table, but it is not free. */
+/**
+ * Says that the load is not estimated for a design that deduplicates in the user's own write, by an upsert or a unique
+ * key. Such a design has no dedup table, but it is not free.
+ */
 export function describeOwnWrites(plan: Plan): Text | undefined {
   const { assessment, figures } = plan;
   const count = figures.has('traffic.perDay') ? ' {traffic.perDay}' : '';
@@ -194,7 +208,9 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   ];
 }
 
-/** The comparison has no price for a unique key, because only its storage is known. */
+/**
+ * The cost of a unique key in the user's own table. Only its storage is known, so the comparison table has no price.
+ */
 function describeKeyPrice({ figures }: Plan): string {
   const storage = figures.get('cost.storage')?.value ?? 0;
   if (storage < 1) return 'The key is stored in your own rows, which are not priced.';
@@ -202,16 +218,19 @@ function describeKeyPrice({ figures }: Plan): string {
   return `Storing the key costs ${printCost(storage)} per month${when}. Your own rows and their writes are not priced.`;
 }
 
-/** @param column that of the comparison, if there is one */
+/**
+ * The sentences about the monthly cost of the selected design.
+ * @param column the price column of the comparison table, if the report has one
+ */
 export function listPrices(plan: Plan, column: LoadMeasure | undefined, depth: Depth): readonly Fact[] {
-  // The full report has the basis with its bill.
+  // The full report names the price lists and their dates with its bill, so they are not repeated here.
   const [bill, ...remarks] = describeBill(plan, column, depth !== 'full');
   if (bill === undefined) return [];
   if (designOf(plan.assessment).hasUniqueRow) return toFacts('required', describeKeyPrice(plan));
   return [...toFacts('required', bill), ...toFacts('optional', ...remarks)];
 }
 
-/** The size at the end of the projection, and the first limit. */
+/** The size and cost at the end of the projected traffic growth, and the first limit that the growth reaches. */
 export function summarizeGrowth(plan: Plan): readonly Text[] {
   const growth = findSelected(plan)?.growth;
   const last = growth?.projections.at(-1);

@@ -35,7 +35,10 @@ const describeFootprint = ({ rows, size }: HeadlineFigures): readonly Text[] => 
 const measureOutbox = (plan: Plan): HeadlineFigures =>
   plan.figures.has('outbox.bytes') ? measureTables(plan, designOf(plan.assessment), [outboxTable]) : {};
 
-/** The size of an outbox, also before its fix if it is never cleaned, and its load unless any database can spare that. */
+/**
+ * Describes the size of the outbox in the plan with the fixes. If the outbox is never cleaned without them, its size as
+ * stated comes first. The load is included unless it is negligible.
+ */
 export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
   const { profile, provisioning } = fixed;
   if (!usesOutbox(profile)) return [];
@@ -50,7 +53,7 @@ export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
     ...(before.size?.grows && !after.size.grows ? describeFootprint(before) : []),
     before.size?.value === after.size.value ? undefined : 'With the fix:',
     ...describeFootprint(after),
-    // For a producer alone, "Provision" has the load.
+    // For a profile without a consumer, the "Provision" part of the summary already gives the load.
     publishesOnly(profile) || profile.inputs.has('outbox.store')
       ? undefined
       : ['Its load is not estimated (', { code: 'outbox.store' }, ').'],
@@ -61,7 +64,10 @@ export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
   return [joinSentences(sentences)];
 }
 
-/** The keys alone, in rows whose layout is unknown. Only the selected design has this metric. */
+/**
+ * Describes the bytes that dedup keys add to the user's own rows. Only the length of the key is counted, because the
+ * row layout is unknown. The size is computed only for the selected design.
+ */
 function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   const { size } = readResults(plan);
   if (design.key !== plan.assessment.key || size === undefined) return [];
@@ -72,7 +78,7 @@ function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   return [templateText(`Before compression, a key of ${length} adds ${added} to ${place}.`, plan)];
 }
 
-/** Whether the design writes with a MERGE that one window bounds. */
+/** Whether the design writes to a warehouse with a MERGE that has to read only the keys of one dedup window. */
 export const boundsMerge = ({ profile, figures }: Plan, design: Design): boolean =>
   figures.has('warehouse.mergeBytes') && findKeyPlace(profile, design) === 'written-row';
 
@@ -102,7 +108,7 @@ function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
   return [joinSentences(['No dedup table is added.', ...keys])];
 }
 
-/** The size of what to build, for a summary with nothing to compare. */
+/** The size of the recommended design, for a summary that has no comparison table. */
 export function describeSizes(plan: Plan, depth: Depth): readonly Text[] {
   const design = designOf(plan.recommendation);
   const tables = listOwnTables(design).map((table) => ({ table, plan }));

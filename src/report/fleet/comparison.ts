@@ -16,7 +16,10 @@ export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: ReportLi
     remarks,
   );
 
-/** A check with a baseline: what changed or fails the run, and the remaining results. Nothing is in both. */
+/**
+ * The report of a `check` run with a baseline. `main` has what changed or fails the run, and `rest` has the remaining
+ * results. Nothing is in both.
+ */
 export function reviewComparison(
   fleet: Fleet,
   extent: ReportLimits,
@@ -29,6 +32,7 @@ export function reviewComparison(
   );
   const list = (title: string, read: (row: FleetRow) => readonly ProfileRemark[]): Section | undefined =>
     remarksSection(title, mergeRemarks(rows.flatMap(read)), extent.remarks);
+  // The findings and broken budgets that are not reported as changes. `refused` is true for those that fail the run.
   const listOthers = (row: FleetRow, refused: boolean): readonly ProfileRemark[] => [
     ...row.findings
       .filter((each) => each.refused === refused && each.level !== 'info' && !shown.has(each))
@@ -47,7 +51,7 @@ export function reviewComparison(
         about: entry.rule,
         text: describeAcceptEntry(entry),
       }));
-  // An edited budget can fail a profile that did not change.
+  // An edited budget can fail a profile that did not change. The failures are then not headed "Existing failures".
   const edited = new Set(budgetChanges.map(({ head }) => head?.expression));
   const failsNewBudget = rows.some(
     (row) => !changes.has(row) && row.budgets.some(({ refused, expression }) => refused && edited.has(expression)),
@@ -103,7 +107,10 @@ const listBudgets = (
   which: (budget: FleetBudget) => boolean,
 ): readonly ProfileRemark[] => budgets.filter(which).map((budget) => remarkOnBudget(profile, label, budget));
 
-/** A budget whose baseline lacks the profile. It is listed so that a wrong directory does not pass unnoticed. */
+/**
+ * Whether the baseline lacks the profile that this budget is for. Such budgets are listed so that a wrong baseline
+ * directory does not go unnoticed.
+ */
 export const isNew = ({ outcome }: FleetBudget): boolean => outcome === 'new';
 
 export const isMetWithNote = ({ outcome, note }: FleetBudget): boolean => outcome === 'met' && note !== undefined;

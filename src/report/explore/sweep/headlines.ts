@@ -18,7 +18,7 @@ import { fillRounded, inputText, listOf, paragraph } from '../../template.ts';
 const printPoint = (axes: readonly SweepAxis[], at: readonly number[]): readonly string[] =>
   axes.map(({ path }, index) => inputText({ path, value: at[index] ?? 0 }));
 
-/** Where the recommendation first changes after one step, and to what. */
+/** The first input value between two adjacent steps of the sweep at which the recommendation changes, and to what. */
 function findThresholds({ axes: [axis], planAt }: HeadlineSweep, from: number, to: number): readonly ListItem[] {
   const input = inputAt(axis?.path ?? '');
   const nameAt = (value: number): string => nameWithParts(planAt([value]).recommendation);
@@ -28,7 +28,7 @@ function findThresholds({ axes: [axis], planAt }: HeadlineSweep, from: number, t
   return [{ mark: '→', text }];
 }
 
-/** Each failure and warning once, in its words at the first step that has it. */
+/** Lists each failure and warning once, with its message at the first step that has it. */
 function listProblems({ axes, cells, verdicts, planAt }: HeadlineSweep): readonly ListItem[] {
   const has = ({ verdict }: SweepCell, rule: string): boolean =>
     verdicts[verdict]?.findings.some((each) => each.rule === rule) === true;
@@ -47,7 +47,9 @@ function listProblems({ axes, cells, verdicts, planAt }: HeadlineSweep): readonl
 
 const usualWidth = 80;
 
-/** The last figures are left out if a row would otherwise take two lines. */
+/**
+ * The table of the sweep. Unless the user named the figures, the last of `ids` are dropped until a row fits the line.
+ */
 function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
   const { axes, cells, verdicts, headlines } = sweep;
   const figures = listHeadlineColumns(sweep.isAsked ? ids : headlineIds.filter((id) => ids.includes(id)), headlines);
@@ -71,7 +73,7 @@ function tabulate(sweep: HeadlineSweep, ids: readonly HeadlineId[]): Table {
   return width <= usualWidth || ids.length <= 2 || sweep.isAsked ? table : tabulate(sweep, ids.slice(0, -1));
 }
 
-/** The rows of a sweep over the window are for an inbox, which need not be what to build. */
+/** A sweep over `inbox.window` shows an inbox. This note says so if the recommended design does not use that window. */
 function describeRecommended({ cells, planAt }: HeadlineSweep): readonly string[] {
   const plans = [cells[0], cells.at(-1)].map((cell) => planAt(cell?.at ?? []));
   const plan = plans.find(({ recommendation }) => !usesWindow(designOf(recommendation)));
@@ -85,7 +87,10 @@ function describeRecommended({ cells, planAt }: HeadlineSweep): readonly string[
   ];
 }
 
-/** One row for each step, then where the recommendation changes and what the marks are for. */
+/**
+ * The report of a sweep, which plans a profile at each step of a range of input values. It has one row per step, then
+ * the thresholds at which the recommendation changes, and the findings behind the marks in the rows.
+ */
 export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   const { axes, cells, headlines, ids } = sweep;
   const thresholds = cells.flatMap(({ at: [value = 0], changes }, index) =>

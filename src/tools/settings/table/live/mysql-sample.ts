@@ -10,10 +10,14 @@ const mostRecentRows = 200_000;
 
 const quote = (name = ''): string => `\`${name.replaceAll('`', '``')}\``;
 
-/** Ordering by the first column alone never needs a sort, even if later columns descend or are prefixes. */
+/**
+ * Whether the index can return rows in the order of its first column without a sort. The queries order by that column
+ * alone, so later columns may descend or be prefixes.
+ */
 const isOrdered = ({ parts: [first], assumption }: IndexDefinition): boolean =>
   first !== undefined && first.prefix === undefined && assumption === undefined && !/text|blob/.test(first.column.type);
 
+/** A subquery for the first (`ASC`) or last (`DESC`) rows of an index. Without an index, it reads any rows. */
 function selectEnd(
   table: TableDefinition,
   list: string,
@@ -27,7 +31,12 @@ function selectEnd(
   return `(SELECT ${list} FROM ${quote(table.schema)}.${quote(table.name)} ${order} LIMIT ${limit})`;
 }
 
-/** MySQL keeps no column statistics by default, so the server aggregates a fixed number of rows at the ends of indexes. */
+/**
+ * Estimates the column widths, time span and insert rate of a table, and writes the column statistics into `table`.
+ * MySQL keeps none by default, so the server aggregates a bounded number of rows at the start and end of indexes. The
+ * returned `rows` is the size of the sample.
+ * @param estimate the estimated number of rows in the table
+ */
 export async function sampleTable(
   query: Query,
   table: TableDefinition,
@@ -43,7 +52,8 @@ export async function sampleTable(
   const unique = indexes.filter(({ kind }) => kind !== 'index');
   const arrival = findArrival(table);
   const timeIndex = indexes.find(({ parts }) => parts[0]?.column === arrival?.column);
-  // Without an index on the time, the ends of a key are either the oldest and newest rows or a random sample.
+  // Without an index on the arrival time, use a unique key. Its first and last rows are the oldest and newest ones if
+  // the key ascends, and otherwise a random sample.
   const byTime = timeIndex ?? unique[0];
   const lengths = table.columns.map(
     ({ name, type }, at) => `${type === 'json' ? 'json_storage_size' : 'length'}(${quote(name)}) AS length_${at}`,
@@ -53,7 +63,7 @@ export async function sampleTable(
       'count(*) AS total',
       ...lengths.map((_sql, at) => `avg(length_${at}) AS width_${at}, count(length_${at}) AS filled_${at}`),
     ].join(', '),
-    // New rows show what the table will hold.
+    // Sample the newest rows, because future rows will look like them.
     [selectEnd(table, lengths.join(', '), byTime, 'DESC')],
   );
   const rows = sumField(widths, 'total');
@@ -84,8 +94,9 @@ export async function sampleTable(
   }
   const timing = { span, bulkSpan: span, newestAge: newest, meanRate: estimate / span, recentRate: undefined };
   const isChronological = timeIndex !== undefined || /sequence|ascending/.test(byTime.parts[0]?.column.values ?? '');
-  // The newest row of a random sample is not the newest row.
+  // The newest row of the table is probably not in a random sample, so lower the age by 1% of the span.
   if (!isChronological) return { rows, timing: { ...timing, newestAge: newest - span * stragglerFraction } };
+  // Measure the span again without the oldest rows (stragglers), which may be left over from before the cleanup job.
   const skipped = Math.min(sampleRows, Math.floor(estimate * stragglerFraction));
   const bulk = await readAges(selectEnd(table, age, byTime, 'ASC', `${skipped}, 1`));
   const bulkSpan = (bulk.oldest - newest) / (1 - skipped / Math.max(1, estimate));
@@ -94,7 +105,8 @@ export async function sampleTable(
   const recent = await readAges(
     `(SELECT age FROM ${selectEnd(table, age, byTime, 'DESC', String(mostRecentRows))} AS newest WHERE age < ${newest + day})`,
   );
-  // Less than a day of rows may be a quiet night, so it can only raise the rate.
+  // If the scan stopped at its row limit, it covered less than a day, which may be a quiet night. The rate of such a
+  // scan is used only if it exceeds the mean rate.
   const recentRate =
     recent.count < mostRecentRows
       ? recent.count / day
