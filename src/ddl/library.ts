@@ -116,7 +116,7 @@ function buildIndex(subject: Subject): readonly DdlPart[] {
 }
 
 /** The SQL condition that selects the rows to delete: those older than `seconds`. */
-function printOld(subject: Subject, seconds: number, sql: Dialect): string {
+function printExpiredCondition(subject: Subject, seconds: number, sql: Dialect): string {
   const { age } = subject.table;
   const cutoff = age.isEpochMillis
     ? `(${sql.health.epoch(sql.now)} - ${seconds}) * 1000`
@@ -143,7 +143,7 @@ function buildCleanup(subject: Subject): DdlPart {
   ].flat();
   const statement = sql?.deleteBatch(
     nameTable(subject),
-    printOld(subject, seconds, sql),
+    printExpiredCondition(subject, seconds, sql),
     nameAgeColumn(subject),
     batch,
   );

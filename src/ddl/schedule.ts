@@ -96,10 +96,10 @@ export function scheduleDedupTable(plan: Plan, table: SqlTable): readonly KeyTab
   const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
   const share = quantity(profile, 'producer.upstreamShare') ?? 1;
   const [window = Number.NaN, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
-  const open = isStated(profile, 'inbox.shortWindow.length') ? [] : (shortWindow?.assumed ?? []);
+  const assumedInputs = isStated(profile, 'inbox.shortWindow.length') ? [] : (shortWindow?.assumed ?? []);
   const retain = (seconds: number, rate: number): KeyTable => ({
     ...schedule(plan, table, seconds, rate),
-    ...(open.length > 0 && { missingInput: open.join(' and ') }),
+    ...(assumedInputs.length > 0 && { missingInput: assumedInputs.join(' and ') }),
   });
   if (other === undefined || other >= window || share === 1) {
     return [{ ...retain(window, perSecond), resendableOnly: (figure('narrowCheck.share') ?? 1) < 1 }];

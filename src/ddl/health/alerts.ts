@@ -94,11 +94,11 @@ function watchCleanup({ plan, sql, side }: Context, table: GrowingTable): Alert 
   // every message has been processed. It correctly deletes nothing while consumers are down, so allow for an outage.
   const outage = follows === 'passed-progress' ? (limitOutage(plan) ?? 0) : 0;
   // A running backup can delay dropping a partition, so allow for that too.
-  const backup =
+  const backupDelay =
     follows === 'passed-progress' && cleanup.kind === 'partitions'
       ? limitDropDelay(plan, windowSeconds, cleanup.lengthSeconds)
       : 0;
-  const slack = Math.ceil(Math.max(300, missedRuns * cleanup.intervalSeconds, outage, backup));
+  const slack = Math.ceil(Math.max(300, missedRuns * cleanup.intervalSeconds, outage, backupDelay));
   return {
     name: 'DedupCleanupStalled',
     severity: 'warning',

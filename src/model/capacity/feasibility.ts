@@ -44,9 +44,9 @@ function findRealRemedies(context: DesignContext, check: Check): Remedies {
     return { changes: cure.options.flatMap((option) => toChange(option, check.rule)), choices: [] };
   const corrected = evaluateWith(context.profile, toValues(best));
   if (runCheck(corrected, check)?.needed === runCheck(context, check)?.needed) return findRemedies(context, check);
-  const [own] = toChange(best, check.rule);
+  const [timeoutChange] = toChange(best, check.rule);
   const { changes, choices } = findRemedies(corrected, check);
-  const after = own && { [own.input]: own.value, ...own.with };
+  const after = timeoutChange && { [timeoutChange.input]: timeoutChange.value, ...timeoutChange.with };
   return { changes: changes.map((change) => ({ ...change, with: { ...after, ...change.with } })), choices };
 }
 

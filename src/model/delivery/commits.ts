@@ -56,8 +56,8 @@ export function commitRule(profile: Profile): CommitRule | undefined {
   if (by !== undefined && isStated(profile, 'consumer.commitBy')) return by;
   // Some clients, such as KafkaJS, commit after each fetch and also on a timer. If the fetch size is unknown, a stated
   // commit interval is used as the upper bound on uncommitted work.
-  const isBounded = by === 'fetch' && !profile.inputs.has('consumer.fetch');
-  if (isTimed && (by === undefined || isBounded || hasRule(profile, 'timer'))) return 'timer';
+  const isFetchSizeUnknown = by === 'fetch' && !profile.inputs.has('consumer.fetch');
+  if (isTimed && (by === undefined || isFetchSizeUnknown || hasRule(profile, 'timer'))) return 'timer';
   if (isCounted && (by === undefined || hasRule(profile, 'count'))) return 'count';
   return by ?? 'timer';
 }

@@ -62,7 +62,7 @@ export const layOutMysql = perLayout((layout) => {
   const table = findSizedShape(layout);
   // Added to the index totals below. It is NaN ("does not apply") if a table that the planner lays out has no secondary
   // index, and otherwise 0.
-  const none = sumOverIndexes(layout, () => 0);
+  const zeroOrAbsent = sumOverIndexes(layout, () => 0);
   const clustered = findClusteredIndex(table);
   const key = clustered?.columns ?? [];
   const rowId = clustered === undefined ? rowIdBytes : 0;
@@ -83,9 +83,9 @@ export const layOutMysql = perLayout((layout) => {
     furtherData: isOffPage ? pointerBytes : further,
     offPageData: isOffPage ? further : 0,
     cleanupIndexData: sizeRecord(findCleanupIndex(layout)?.columns ?? []),
-    otherIndexes: none + random.length,
+    otherIndexes: zeroOrAbsent + random.length,
     otherIndexData: sumOf(random, (columns) => rowId + sizeRecord(columns) - keyData),
     orderedIndexRecords:
-      none + sumOf(ordered, (columns) => storeConstants.innodbRecordBytes.value + rowId + sizeRecord(columns)),
+      zeroOrAbsent + sumOf(ordered, (columns) => storeConstants.innodbRecordBytes.value + rowId + sizeRecord(columns)),
   };
 });

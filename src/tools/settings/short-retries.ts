@@ -7,7 +7,7 @@ import { normalizeSettingName } from './tree.ts';
  * The defaults of Spring Cloud Stream's ConsumerProperties and Spring Boot's RabbitProperties: the number of attempts,
  * and the first and the longest delay in seconds.
  */
-const usual = { attempts: 3, first: 1, cap: 10 };
+const springDefaults = { attempts: 3, first: 1, cap: 10 };
 const schedules: Readonly<Partial<Record<string, { readonly prefix: RegExp; readonly multiplier: number }>>> = {
   'spring-cloud-stream': { prefix: /^(?:springcloudstreamdefaultconsumer)?(?:backoff|(?=maxattempts))/, multiplier: 2 },
   'spring-rabbitmq': { prefix: /^(?:simple|direct)retry/, multiplier: 1 },
@@ -44,9 +44,12 @@ export function findShortRetry(
       .map(({ node }) => Number(parseSettingValue(node, unit)));
     return values.length === 0 ? fallback : Math.max(...values);
   };
-  const attempts = Math.max(read('maxattempts', 'share', usual.attempts), read('maxretries', 'share', -1) + 1);
+  const attempts = Math.max(read('maxattempts', 'share', springDefaults.attempts), read('maxretries', 'share', -1) + 1);
   if (!(attempts >= 1 && attempts <= mostAttempts)) return undefined;
-  const [first, cap] = [read('initialinterval', 'ms', usual.first), read('maxinterval', 'ms', usual.cap)];
+  const [first, cap] = [
+    read('initialinterval', 'ms', springDefaults.first),
+    read('maxinterval', 'ms', springDefaults.cap),
+  ];
   const multiplier = read('multiplier', 'share', schedule.multiplier);
   const delays = Array.from({ length: attempts - 1 }, (_, retry) =>
     Math.max(first, Math.min(first * multiplier ** retry, cap)),

@@ -68,7 +68,7 @@ export async function openBaseline(
     const renames = findRenames(directories, profiles, operands, io);
     const cwd = resolve(directories.base, relative(directories.head, io.cwd));
     const configuration = new Configuration(settings, io, sources, cwd);
-    const { from, services } = await readEarlierFlag(operands, settings.from ?? [], { ...io, cwd }, configuration);
+    const { from, services } = await readBaselineServices(operands, settings.from ?? [], { ...io, cwd }, configuration);
     return {
       directories,
       renames,
@@ -96,7 +96,7 @@ export async function openBaseline(
 /**
  * Reads the `--from` paths in the baseline directory. Returns no paths and no services if they cannot be read there.
  */
-async function readEarlierFlag(
+async function readBaselineServices(
   operands: readonly string[],
   from: readonly string[],
   io: Io,
