@@ -54,7 +54,7 @@ const toFinding = (rule: RuleId, level: Finding['level'], message: string, advic
  */
 function acceptGrowth(plan: Plan, gate: Gate, base: PlanSnapshot): Pick<GateResult, 'plan' | 'gate'> {
   const entries = listAcceptEntries(plan.profile).filter(({ rule }) => rule === growthRule);
-  const fresh = entries.find((entry) => !isListed(entry, base.profile));
+  const addedEntry = entries.find((entry) => !isListed(entry, base.profile));
   const exceeded = gate.budgets.filter(exceedsBaseline);
   const advice =
     entries.length > 0
@@ -62,13 +62,15 @@ function acceptGrowth(plan: Plan, gate: Gate, base: PlanSnapshot): Pick<GateResu
       : `If this is intended, add ${growthRule} and a reason under accept in the profile`;
   const budgets = gate.budgets.map((verdict): BudgetVerdict => {
     if (!exceedsBaseline(verdict)) return verdict;
-    const note = [verdict.note ?? [], fresh === undefined ? advice : `Accepted: ${fresh.reason}`].flat().join('. ');
-    return { ...verdict, note, ...(fresh && { outcome: 'met' }) };
+    const note = [verdict.note ?? [], addedEntry === undefined ? advice : `Accepted: ${addedEntry.reason}`]
+      .flat()
+      .join('. ');
+    return { ...verdict, note, ...(addedEntry && { outcome: 'met' }) };
   });
   const message = `The change exceeds ${exceeded.map(({ expression }) => expression).join(' and ')}.`;
   const accepted = entries.map((entry) => ({
     ...entry,
-    ...(entry === fresh && exceeded.length > 0 && { finding: toFinding(growthRule, 'failure', message, '') }),
+    ...(entry === addedEntry && exceeded.length > 0 && { finding: toFinding(growthRule, 'failure', message, '') }),
   }));
   return {
     plan: accepted.length === 0 ? plan : { ...plan, accepted: [...accepted, ...(plan.accepted ?? [])] },

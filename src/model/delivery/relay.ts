@@ -22,12 +22,12 @@ export const isRelayOutageUnknown = (profile: Profile): boolean =>
   usesOutbox(profile) && !profile.inputs.has('outbox.outage');
 
 /** Whether a connector reads the outbox from the WAL (change data capture), instead of a relay that polls it. */
-const isRead = (profile: Profile): boolean =>
+const isReadFromWal = (profile: Profile): boolean =>
   hasTrait(profile, 'producer', 'reads-wal') || quantity(profile, 'outbox.flushInterval') !== undefined;
 
 /** How a published row is marked. By default, a connector marks nothing. */
 export const markedBy = (profile: Profile): 'update' | 'delete' | undefined =>
-  readOptionalChoice(profile, 'outbox.mark') ?? (isRead(profile) ? undefined : 'update');
+  readOptionalChoice(profile, 'outbox.mark') ?? (isReadFromWal(profile) ? undefined : 'update');
 
 /**
  * How relays in the generated SQL claim outbox rows, so that only one relay publishes each row. The stated methods
@@ -151,7 +151,7 @@ export const outboxInputs = {
     note: '1 if a connector reads the WAL or the profile has slot settings, otherwise absent.',
     from: ['producer.system', 'outbox.flushInterval', 'outbox.slotCap', 'outbox.databaseWal', 'outbox.snapshot'],
     value: (profile) =>
-      isRead(profile) ||
+      isReadFromWal(profile) ||
       (['outbox.slotCap', 'outbox.databaseWal', 'outbox.snapshot'] as const).some((path) => isGiven(profile, path))
         ? 1
         : Number.NaN,

@@ -33,7 +33,7 @@ interface Assumption {
 /**
  * The harmless value of a resend delay, in seconds. 0 would mean that there are no resends, and so change the design.
  */
-const instant = 1e-6;
+const negligibleDelay = 1e-6;
 
 /**
  * The harmless partition count. Removing the input instead would leave a log with no stored offsets and no dedup table,
@@ -64,7 +64,11 @@ function listAssumptions(context: RuleContext): readonly Assumption[] {
   if (isOpen(profile, 'source.partitions') && applies(profile, 'source.partitions'))
     assumptions.push({ input: 'source.partitions', harmless: manyPartitions, words: '{source.partitions}' });
   for (const input of value('narrowCheck.window') === undefined ? [] : listAssumedDelays(context))
-    assumptions.push({ input, harmless: input === 'horizons.outage' ? 0 : instant, words: `a value for ${input}` });
+    assumptions.push({
+      input,
+      harmless: input === 'horizons.outage' ? 0 : negligibleDelay,
+      words: `a value for ${input}`,
+    });
   for (const input of isUnread ? resourceSettings : []) {
     const words = `the default of ${input}, because the queue or topic was not read`;
     // A failure that remains with the longest possible lock does not depend on the queue.
@@ -94,7 +98,7 @@ function listGuesses(profile: Profile): readonly Assumption[] {
  * The context with each of these assumptions set to its harmless value. The design is not selected again, so that only
  * the assumptions differ.
  */
-function suspend({ profile, choice }: RuleContext, assumptions: readonly Assumption[]): RuleContext {
+function neutralize({ profile, choice }: RuleContext, assumptions: readonly Assumption[]): RuleContext {
   const values: Values = Object.fromEntries(
     assumptions.flatMap(({ input, harmless, with: others = [] }) => [
       [input, harmless],
@@ -113,7 +117,7 @@ const fails = (rule: Rule, context: RuleContext): boolean => applyRule(rule, con
 function restsOnAssumptions(rule: Rule, context: RuleContext): boolean {
   const assumptions = listAssumptions(context);
   if (assumptions.length === 0) return false;
-  const other = withoutAssumptions.get(context) ?? suspend(context, assumptions);
+  const other = withoutAssumptions.get(context) ?? neutralize(context, assumptions);
   withoutAssumptions.set(context, other);
   return !fails(rule, other);
 }
@@ -146,15 +150,15 @@ export function judgeRule(rule: Rule, context: RuleContext): Judged | undefined 
   const finding = applyRule(rule, context);
   if (finding?.level !== 'failure' || !restsOnAssumptions(rule, context)) return finding;
   const all = listAssumptions(context);
-  const alone = all.filter((assumption) => !fails(rule, suspend(context, [assumption])));
-  const without = (kept: Assumption): RuleContext =>
-    suspend(
+  const necessary = all.filter((assumption) => !fails(rule, neutralize(context, [assumption])));
+  const keepOnly = (kept: Assumption): RuleContext =>
+    neutralize(
       context,
       all.filter((other) => other !== kept),
     );
   // If no single removal clears the failure, name each assumption that causes the failure by itself.
-  const needed = all.filter((assumption) => fails(rule, without(assumption)));
-  const deciding = [alone, needed].find(({ length }) => length > 0) ?? all;
+  const sufficient = all.filter((assumption) => fails(rule, keepOnly(assumption)));
+  const deciding = [necessary, sufficient].find(({ length }) => length > 0) ?? all;
   const paths = deciding.map(({ input }) => input);
   const orFile = resourceSettings.some((input) => paths.includes(input) && !isGuessed(context.profile, input))
     ? ', or add the file that declares it'

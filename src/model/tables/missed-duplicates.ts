@@ -32,7 +32,7 @@ const missed = {
   evicted: (age: string): string => `${age} - memory.evictsAfter * (1 - exp(-${age} / memory.evictsAfter))`,
 };
 
-const reached = 'memory.replayWithin';
+const replayWithinTtl = 'memory.replayWithin';
 
 /** Metrics for the duplicates that arrive after the inbox's dedup window, and are applied twice or rejected. */
 const escapes = cite(sections.missed, {
@@ -84,7 +84,7 @@ const escapes = cite(sections.missed, {
   'escape.replayMean': {
     label: 'applied twice after a manual replay, mean',
     unit: 'msg',
-    expression: `${applied} * workload.throughput * ((memory.leastKept <= 0 ? ${missed.evicted(reached)} : ${missed.cleared(reached)}) + horizon.replay - ${reached})`,
+    expression: `${applied} * workload.throughput * ((memory.leastKept <= 0 ? ${missed.evicted(replayWithinTtl)} : ${missed.cleared(replayWithinTtl)}) + horizon.replay - ${replayWithinTtl})`,
     note: 'For a store that clears or evicts keys, weighted by the probability that each key is gone.',
   },
   'escape.deadLetter': {

@@ -22,7 +22,7 @@ export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: ReportLi
  */
 export function reviewComparison(
   fleet: Fleet,
-  extent: ReportLimits,
+  limits: ReportLimits,
 ): { readonly main: readonly Section[]; readonly rest: readonly Section[] } {
   const { rows, budgetChanges = [] } = fleet;
   const changed = listChanged(fleet);
@@ -31,7 +31,7 @@ export function reviewComparison(
     changed.flatMap(({ problems, warnings }) => [...problems.flatMap(({ findings }) => findings), ...warnings]),
   );
   const list = (title: string, read: (row: FleetRow) => readonly ProfileRemark[]): Section | undefined =>
-    remarksSection(title, mergeRemarks(rows.flatMap(read)), extent.remarks);
+    remarksSection(title, mergeRemarks(rows.flatMap(read)), limits.remarks);
   // The findings and broken budgets that are not reported as changes. `refused` is true for those that fail the run.
   const listOthers = (row: FleetRow, refused: boolean): readonly ProfileRemark[] => [
     ...row.findings
@@ -56,19 +56,19 @@ export function reviewComparison(
   const failsNewBudget = rows.some(
     (row) => !changes.has(row) && row.budgets.some(({ refused, expression }) => refused && edited.has(expression)),
   );
-  const news = omitUndefined([
+  const changeSections = omitUndefined([
     remarksSection(
       'Invalid profiles',
       rows.flatMap(({ faults }) => faults.map(describeFault)),
-      extent.remarks,
+      limits.remarks,
     ),
-    reviewBudgets(budgetChanges, extent.remarks),
-    ...reviewEdits(changed, extent),
+    reviewBudgets(budgetChanges, limits.remarks),
+    ...reviewEdits(changed, limits),
   ]);
   return {
     main: omitUndefined([
-      ...(news.length === 0 ? [noChanges] : news),
-      noteUnselected(fleet, extent),
+      ...(changeSections.length === 0 ? [noChanges] : changeSections),
+      noteUnselected(fleet, limits),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
       list('Replaced budgets', (row) => (changes.has(row) ? listReplaced(row) : [])),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),

@@ -101,13 +101,13 @@ export function reviewHeadlines(sweep: HeadlineSweep): readonly Block[] {
   const problems = listProblems(sweep);
   const isConstant = headlines.every((headline) => JSON.stringify(headline) === JSON.stringify(headlines[0]));
   const isWindow = axes.some(({ path }) => path === 'inbox.window');
-  const isIdle = isWindow && !headlines[0]?.window?.metrics.includes('window.effective');
-  const hint = isIdle
+  const isWindowUnused = isWindow && !headlines[0]?.window?.metrics.includes('window.effective');
+  const hint = isWindowUnused
     ? (describeRunningWindow(headlines[0], headlines.at(-1)) ??
       'This is the window of an inbox table (--design inbox).')
     : 'Use --show for other metrics.';
   const notes = [
-    ...(isWindow && !isIdle && thresholds.length === 0 ? describeRecommended(sweep) : []),
+    ...(isWindow && !isWindowUnused && thresholds.length === 0 ? describeRecommended(sweep) : []),
     ...(axes.length === 1 &&
     headlines.some((one) => [headlines[0], headlines.at(-1)].some((end) => hidesGrowth(one, end)))
       ? [hiddenGrowthNote]
