@@ -15,7 +15,7 @@ import { keysOwnRow, listSpecs } from './design.ts';
 import type { DdlOptions } from './schema.ts';
 import { chooseTarget, type DdlTarget } from './targets.ts';
 
-/** The plan to print, and the one whose findings apply to it. */
+/** The plan from which `ddl` generates a script (`printed`), and the plan whose problems it reports (`judged`). */
 export interface AdaptedPlan {
   readonly printed: Plan;
   readonly judged: Plan;
@@ -26,8 +26,9 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
 }
 
 /**
- * Earlier releases gave an insert the tables of an update, and those are what an upgrade finds. Redis has no rows, so it
- * needs dedup keys of its own.
+ * Adapts a plan whose dedup key is in the row that the handler inserts. If the planner chose a unique key, two cases
+ * are planned as a non-idempotent update instead, which gives them a dedup store. One is `--upgrade`, because earlier
+ * releases printed the same tables for an insert as for an update. The other is Redis, which has no such row.
  */
 function adaptRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const isOpen =
@@ -37,7 +38,7 @@ function adaptRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOpti
   return { printed: { ...printed, recommendation: plan.recommendation }, judged };
 }
 
-/** Says which tables the upgrade of an insert is for. */
+/** For `--upgrade` with a handler that inserts rows: a note that says which design's tables the script upgrades. */
 export function explainUpgrade(plan: Plan, printed: Plan, { upgrade }: DdlOptions): readonly string[] {
   if (upgrade !== true || !keysOwnRow(plan)) return [];
   return [
@@ -47,7 +48,10 @@ export function explainUpgrade(plan: Plan, printed: Plan, { upgrade }: DdlOption
   ];
 }
 
-/** Printed code always has a cleanup, whose window is not the year for which an uncleaned table is sized. */
+/**
+ * Plans again with cleanup enabled if the profile has a table without it, because a script always includes a cleanup
+ * job. Such a table is sized for one year of rows, and the job must not use that year as its window.
+ */
 function addCleanup(plan: Plan): Plan {
   const { profile, selected } = plan;
   if (!keepsKeysForever(profile) && !isUncleaned(profile, 'outbox')) return plan;
@@ -60,7 +64,7 @@ function addCleanup(plan: Plan): Plan {
   });
 }
 
-/** Plans again where the output retains keys in another way than the plan does. */
+/** Plans again if the script will retain keys differently from the plan, as when it is for another dedup store. */
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const cleaned = addCleanup(plan);
   if (cleaned !== plan) return { ...adaptPlan(cleaned, requested, options), judged: plan };
@@ -70,7 +74,8 @@ export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options:
   const { id, choices = [] } = design;
   const stated = readOptionalChoice(profile, 'design');
   const specs = listSpecs(plan, 'consumer');
-  // A short script has no partitions. If the user asked for them, that is an error instead.
+  // A `--short` script has no time partitions, so it gets a plain inbox. If the user stated the partitioned design, the
+  // plan is not changed, and the combination is reported as an error.
   if (options.short === true && specs.includes(partitionedTable) && !choices.includes(stated ?? '')) {
     const plain = planAgain(plan, { design: 'inbox-table' });
     return { printed: plain, judged: plain };

@@ -13,11 +13,11 @@ import {
 
 export const sequence = 'bigint NOT NULL AUTO_INCREMENT';
 
-// With these clauses, the server rejects a change that it could make only by blocking writes.
+// With either clause, the server rejects a change that it could make only by blocking writes.
 const instant = 'ALGORITHM=INSTANT';
 const online = 'LOCK=NONE';
 
-/** A copy of this many keys takes a fraction of the lock timeout. */
+/** The largest table that an upgrade copies by default. Copying it takes a fraction of the lock timeout. */
 const mostCopiedRows = 10_000;
 
 const addIndex: MigrationSql['addIndex'] = ({ table, columns, kind, name, key }) => [
@@ -27,7 +27,10 @@ const addIndex: MigrationSql['addIndex'] = ({ table, columns, kind, name, key })
   'SET SESSION lock_wait_timeout = DEFAULT',
 ];
 
-/** MySQL can neither exempt existing rows from a constraint, nor add one without copying the table. */
+/**
+ * Adds or replaces a CHECK constraint on the keys. MySQL cannot exempt existing rows, so invalid ones are first moved
+ * to another table. Adding the constraint copies the table, so a large table is skipped with a warning.
+ */
 function setCheck(qualify: Dialect['qualify'], schemaName: string, name: string, check: KeyCheck): TableChange {
   const [table, aside] = [qualify(name), qualify(`${name}_empty_keys`)];
   const invalid = `FROM ${table} WHERE NOT (${check.condition})`;
@@ -56,7 +59,8 @@ export function createMigrationSql(qualify: Dialect['qualify'], schemaName: stri
   const outbox = qualify('outbox');
   const hasIndex = (table: string, name: string): string =>
     printExists(schemaName, 'statistics', table, `index_name = '${name}'`);
-  // Each statement commits on its own, so a lock timeout can leave a change half done.
+  // Each DDL statement commits on its own, so a lock timeout can leave an upgrade half done. To make a rerun safe, skip
+  // the statements if their column already exists.
   const resumeColumn: MigrationSql['resumeColumn'] = (table, column, statements) => [
     printUnless(printExists(schemaName, 'columns', table, `column_name = '${column}'`), statements),
   ];
@@ -67,6 +71,8 @@ export function createMigrationSql(qualify: Dialect['qualify'], schemaName: stri
     ],
     resumeColumn,
     resumeIndex: (table, name, create) => printUnless(hasIndex(table, name), [`${create} ${online}`]),
+    // `keys` is the primary key's column list. `marksRows` means that the relay sets `published_at` on a published row
+    // instead of deleting the row.
     addSequence: (keys, marksRows) => [
       ...resumeColumn('outbox', 'sequence_number', [
         `ALTER TABLE ${outbox} DROP INDEX outbox_${marksRows ? 'published_at' : 'created_at'}, ADD sequence_number bigint, ${online}`,

@@ -1,3 +1,6 @@
+// Generates the `consumer_source` table, which records the consumer groups and topics ("sources") that may use the
+// dedup state. A second group or topic that shared the keys by mistake would have its messages discarded as duplicates.
+// In this file, `keys` is the design's table of dedup keys, and is undefined if the design has only stored offsets.
 import { readsKafka } from '../model/index.ts';
 import { choice, flag } from '../model/inputs.ts';
 import { callRoutine, type Dialect, type Routine, type RoutineSql } from './dialect.ts';
@@ -7,14 +10,21 @@ import { addColumn } from './upgrade.ts';
 
 const hasHandlers = (keys: KeyTable | undefined): boolean => keys?.keyColumns[0]?.name === 'handler';
 
-/** The types of the columns that identify a source. Without keys, groups share nothing, so only the topic counts. */
+/**
+ * The columns that identify a source, with their types. Without dedup keys, consumer groups share no state, so the
+ * topic alone identifies it.
+ */
 export const listSourceColumns = ({ types }: Dialect, keys: KeyTable | undefined): Routine['parameters'] => ({
   ...(hasHandlers(keys) && { handler: types.name(255) }),
   ...(keys && { consumer_group: types.name(200) }),
   topic: types.name(249),
 });
 
-/** Routine statements that accept the first source of a scope and every declared one, and reject any other. */
+/**
+ * Statements for a stored routine that registers the first source to call it, and rejects any other source that an
+ * operator has not declared. The unique constraint on `is_first` admits one first source, or one per handler if keys
+ * include a handler name. Declared sources have NULL in that column.
+ */
 export function claimSource(
   sql: Dialect,
   keys: KeyTable | undefined,
@@ -64,12 +74,15 @@ function describeScope(keys: KeyTable | undefined): readonly string[] {
   ];
 }
 
-/** The scope of the dedup keys. It is checked when a consumer starts, so it adds nothing to a key or a transaction. */
+/**
+ * The part of the script with `consumer_source` and its statements. A source is checked when its consumer starts, so
+ * the check adds nothing to a key or a transaction.
+ */
 export function buildSources(sql: Dialect, keys: KeyTable | undefined): DdlPart {
   const columns = listSourceColumns(sql, keys);
   const names = Object.keys(columns);
   const table = sql.qualify('consumer_source');
-  // With stored offsets, add_partition makes the check.
+  // With stored offsets, the `add_partition` routine checks the source, so `register_consumer` is not needed.
   const routines: readonly Routine[] =
     keys?.followsOffsets === false
       ? [{ name: 'register_consumer', parameters: columns, body: (inside) => claimSource(sql, keys, inside) }]

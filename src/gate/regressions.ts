@@ -28,14 +28,17 @@ import {
   describeUnread,
 } from './setting-regressions.ts';
 
-/** Measured rates drift, which must not fail every change that updates them. */
+/**
+ * The factor by which a risk or a window's shortfall may grow before that is a regression. Measured rates drift, and
+ * updating them must not fail every time.
+ */
 const tolerance = 1.1;
 
 /** How a changed service compares with its baseline. */
 interface Comparison {
   /** The changed service, assessed with the baseline's impact and delays, so that editing those excuses nothing. */
   readonly protection: Protection;
-  /** The ways in which it protects messages less well. Their texts are final, not templates. */
+  /** The ways in which the changed service protects messages less well. Their texts are final, not templates. */
   readonly regressions: readonly Finding[];
   /** Sentences that say what was taken from the baseline. The advice of the regressions repeats them. */
   readonly notes: readonly string[];
@@ -84,8 +87,10 @@ function findRegressions(
   deleted: readonly string[],
 ): readonly Finding[] {
   if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
+  // A risk has grown only if it exceeds the baseline's under both the old and the new traffic.
   const earlier = [base, ...scaleToTraffic(base, head)];
-  // Reconciling the duplicates that already came too late takes nothing away.
+  // If the baseline already missed late duplicates, adding reconciliation to the same design is no regression, although
+  // `reconciled` ranks as a weaker guarantee.
   const isMitigated =
     head.guarantee === 'reconciled' &&
     base.uncovered.length > 0 &&
@@ -100,7 +105,7 @@ function findRegressions(
   // has expired its idempotency key. Delays within that window are therefore no regression.
   const replacesClaims = hasTable(designOf(base), 'claims') && hasTable(designOf(head), 'call-results');
   const keptFor = replacesClaims ? evaluateProfile(head.profile).read('window.effective') : 0;
-  // An assumed delay makes a regression only of a window that shrank.
+  // A delay that is only assumed counts as a regression only if the window is shorter than the baseline's.
   const uncovered = head.uncovered.filter(({ isAssumed, window }) => !isAssumed || window < (base.keptFor ?? Infinity));
   const late = uncovered.filter(
     ({ id, cause, delay, isAssumed }) =>
@@ -108,7 +113,8 @@ function findRegressions(
       !base.ignored.includes(cause) &&
       !base.uncovered.some((other) => other.id === id && (isAssumed || !other.isAssumed)),
   );
-  // A stronger guarantee trades one risk for a smaller one, such as every redelivery for those that a crash interrupts.
+  // Risks that come with a stronger guarantee are ignored, because they replace a larger risk. For example, only the
+  // redeliveries after a crash are applied twice, instead of all redeliveries.
   const isStronger = head.weakness < base.weakness;
   const widened = longestFirst(uncovered)
     .flatMap((delay) => compareDelay(delay, base, earlier))
@@ -130,7 +136,8 @@ function findRegressions(
     const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;
     return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
   };
-  // The new risks of a weaker guarantee are part of it, so that one decision needs one entry under accept.
+  // If the guarantee is weaker, the new risks are listed in that finding and get none of their own. Accepting the
+  // change then takes one entry under `accept` in the profile.
   const effects = [...waivers, ...(risks.length > 0 || !isLower ? risks : [guaranteeWords[head.guarantee]])];
   return [
     ...(isWeaker ? report('baseline.weaker-guarantee', 'The guarantee is weaker', effects, widened.length > 0) : []),
@@ -144,7 +151,10 @@ function findRegressions(
   ];
 }
 
-/** The baseline's design under the new traffic, if that differs. More traffic alone is no regression. */
+/**
+ * The baseline's design assessed with the new traffic, or nothing if the traffic is unchanged. More traffic alone is no
+ * regression.
+ */
 function scaleToTraffic(base: Protection, head: Protection): readonly Protection[] {
   const paths = listInputChanges(base.profile, head.profile)
     .map(({ path }) => path)
@@ -164,7 +174,7 @@ function compareRisk({ id, text, messages, unit, partOf }: Risk, earlier: readon
   return hasGrown ? [`${text} (up to ${print(messages)}, was ${print(before.messages)})`] : [];
 }
 
-/** A delay that the baseline did not cover either, and that now exceeds the window by more. */
+/** Describes a delay that the baseline did not cover either, if it now exceeds the window by more. */
 function compareDelay(now: UncoveredDelay, base: Protection, earlier: readonly Protection[]): readonly string[] {
   const before = base.uncovered.find(({ id }) => id === now.id);
   const known = earlier.flatMap(({ uncovered }) => uncovered.filter(({ id }) => id === now.id));
@@ -198,7 +208,10 @@ function describeFix(late: readonly UncoveredDelay[]): string {
 
 const decisive = /^(?:design|inbox\.(?:store|window|shortWindow)|effect\.|horizons\.)/;
 
-/** The edited inputs, which give a finding its line. Those that usually decide the guarantee come first. */
+/**
+ * The paths of the edited inputs, from which a finding gets the line of the profile that it points to. Those that
+ * usually decide the guarantee come first.
+ */
 const listSuspects = (base: Protection, head: Protection): readonly string[] =>
   listInputChanges(base.profile, head.profile)
     .filter((change) => change.isEdit)

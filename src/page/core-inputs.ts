@@ -2,7 +2,7 @@ import { designOf, findKeyTable, measureDesign, publishesOnly, usesWindow } from
 import { applies, inputAt, type InputPath } from '../model/inputs.ts';
 import type { FullAnswer } from '../report/answer/index.ts';
 
-/** The input that sets each window other than that of an inbox. */
+/** Maps the metric of each window, other than an inbox's, to the input that sets it. */
 const windowInputs: Readonly<Record<string, InputPath>> = {
   'narrowCheck.window': 'inbox.shortWindow.length',
   'keys.window': 'effect.idempotencyKeyWindow',
@@ -10,7 +10,10 @@ const windowInputs: Readonly<Record<string, InputPath>> = {
   'outbox.rowRetention': 'outbox.rowRetention',
 };
 
-/** The fields that are open. Each place keeps its meaning, and is empty if no input has that meaning for this answer. */
+/**
+ * The inputs that the web page's form always shows. Each position in the list has a fixed purpose, such as the window,
+ * and is undefined if no such input applies to this plan.
+ */
 export function listCoreInputs({ plan, key, comparison }: FullAnswer): readonly (InputPath | undefined)[] {
   const design = designOf({ key });
   const shown = [design, ...comparison.rows.map((row) => row.design)];
@@ -30,7 +33,7 @@ export function listCoreInputs({ plan, key, comparison }: FullAnswer): readonly 
   ];
 }
 
-/** The notes of these inputs are too long for the open form, or speak of commands. */
+/** Help texts for inputs whose regular note is too long for the form, or refers to CLI commands. */
 const hints: ReadonlyMap<string, string> = new Map<InputPath, string>([
   ['source.system', 'Where the messages come from.'],
   ['effect.system', 'What your consumer writes to or calls.'],
@@ -48,5 +51,5 @@ const hints: ReadonlyMap<string, string> = new Map<InputPath, string>([
   ['design', 'A design that you run or propose.'],
 ]);
 
-/** What an input means, to stand under its field. */
+/** The help text that is shown under an input's field. */
 export const defineInput = (path: string): string => hints.get(path) ?? inputAt(path)?.note ?? '';

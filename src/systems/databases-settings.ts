@@ -1,3 +1,5 @@
+// Maps PostgreSQL and Redis server settings in configuration files to planner inputs. A default with the grade `memory`
+// is unverified: it has not been checked against the source that it names.
 import { disabledWhen, directSetting, type SettingDefault, type SettingsKind, mapWords } from './setting.ts';
 import { sources } from '../generated/sources.ts';
 

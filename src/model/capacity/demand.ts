@@ -11,8 +11,9 @@ export const listStoredTables = (profile: Profile, design: Design): readonly Tab
   design.tables.length === 0 ? design.tables : selectStored(design, keysAreSeparate(profile));
 
 /**
- * Evaluates the `provision.*` metrics for one design.
- * @param place of keys outside any table. Capacity checks leave them out, because the user's own rows decide there.
+ * Evaluates the `provision.*` metrics, which are the storage and load that one design needs from its dedup store.
+ * @param place where a design without tables keeps its keys, such as a unique index on the user's own table. Capacity
+ * checks omit it, because the user's own rows then determine the capacity.
  */
 export function sizeDemand(context: DesignContext, design: Design, place?: KeyPlace): Worksheet {
   const { profile } = context;

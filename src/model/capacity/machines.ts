@@ -26,10 +26,13 @@ const defineNode = (vcpus: number, iops: number, megabytes: number): Machine => 
 /** The most vCPUs on RDS, with the limits of its fastest volume. */
 const largestNode: Machine = { ...defineNode(192, 256_000, 4194), name: 'the largest single node' };
 
-/** The largest size for which a write benchmark was found. */
+/** The largest node size for which a write benchmark was found. */
 export const provenNode = defineNode(96, 120_000, 3750);
 
-/** For a plan without prices: the baselines of memory-optimized instances on RDS, the smallest first. */
+/**
+ * The nodes of a plan without prices, the smallest first. Their I/O limits are the baseline (sustained) limits of
+ * memory-optimized RDS instances.
+ */
 export const typicalNodes: readonly Machine[] = [
   defineNode(2, 3600, 78.8),
   defineNode(4, 6000, 148.5),
@@ -65,7 +68,10 @@ export function toMachine(service: Service, instance: Instance): Machine {
 
 const largestMachines = new WeakMap<Service, Machine>();
 
-/** The limit of a single node. A service can raise it, but a short price list does not lower it. */
+/**
+ * The upper limits of a single node: for each resource, the maximum over `largestNode` and the instances of the priced
+ * cloud service. A price file that lists only small instances therefore does not lower the limits.
+ */
 export function findLargestMachine({ pricing }: Profile): Machine {
   const service = pricing?.service;
   if (service === undefined || !isDatabaseServer(service)) return largestNode;
@@ -85,7 +91,10 @@ export function findLargestMachine({ pricing }: Profile): Machine {
   return largest;
 }
 
-/** The machine that a remedy plans for: the largest that can be bought from the service, or else a proven size. */
+/**
+ * The machine on which a fix for an overload, such as batching or sharding, must bring the load down to the target
+ * utilization: the largest instance of the priced cloud service, or else `provenNode`.
+ */
 export function findPlannedMachine({ pricing }: Profile): Machine {
   const service = pricing?.service;
   const largest = service && isDatabaseServer(service) ? service.instances.at(-1) : undefined;

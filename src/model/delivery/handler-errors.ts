@@ -1,3 +1,5 @@
+// Models the duplicates that retries cause when a handler fails. A "function" is a serverless consumer such as AWS
+// Lambda, and a "run" is the processing of one batch or poll.
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
@@ -15,7 +17,10 @@ import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
 import { findBatchInput } from './runs.ts';
 
-/** Whether one failure returns the whole batch. A function or stream consumer does so unless it reports single items. */
+/**
+ * Whether one failed message causes its whole batch to be retried. That is the default for functions and for consumers
+ * of a log, unless `consumer.retryScope` says that only the failed message is retried.
+ */
 export function retriesBatch(profile: Profile): boolean {
   const [scope, acknowledge] = [
     readOptionalChoice(profile, 'consumer.retryScope'),
@@ -28,7 +33,10 @@ export function retriesBatch(profile: Profile): boolean {
   return (size ?? 1) > 1 && (acknowledge === undefined ? isInvoked : acknowledge === 'batch');
 }
 
-/** A failure rolls a transaction back. Any other effect is assumed to have happened before the error. */
+/**
+ * Whether the effect of a failed message remains. A transaction is rolled back, but any other effect is assumed to have
+ * happened before the error.
+ */
 const keepsFailedEffect = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'external-call' || flag(profile, 'effect.transactional') === false;
 
@@ -38,7 +46,10 @@ export const repeatsOnError = (profile: Profile): boolean =>
   (keepsFailedEffect(profile) &&
     (profile.inputs.has('consumer.retryLimit') || profile.inputs.has('consumer.retryScope')));
 
-/** Whether a named queue has no delivery limit, and nothing in the profile takes a failing message out of it. */
+/**
+ * Whether a failing message is redelivered forever: the profile names a queue broker, the queue has no delivery limit,
+ * and nothing in the profile removes the message.
+ */
 export const requeuesForever = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'queue' &&
   profile.systems?.source !== undefined &&
@@ -50,15 +61,22 @@ export const requeuesForever = (profile: Profile): boolean =>
   !keepsDeadLetters(profile) &&
   !acknowledgesFirst(profile);
 
-/** A stated limit ends the retries, even if a file or a default says that they last until the records expire. */
+/**
+ * Whether a failing batch is retried until its records expire. A stated retry limit takes precedence over a
+ * configuration file or a default that says so.
+ */
 export const retriesUntilExpiry = (profile: Profile): boolean =>
   readOptionalChoice(profile, 'consumer.poisonBatch') === 'until-expiry' && !isStated(profile, 'consumer.retryLimit');
 
-/** Whether retries are said to be limited, but not to how many. */
+/** Whether the profile says that retries are limited, but does not give the limit. */
 export const lacksRetryLimit = (profile: Profile): boolean =>
   readOptionalChoice(profile, 'consumer.poisonBatch') === 'bounded' && !profile.inputs.has('consumer.retryLimit');
 
-/** The retries of a schedule that start before a message expires. A constant timeout is left to `retry.count`. */
+/**
+ * Counts the retries that start before a message expires, if there is a retry schedule: a list of retry delays or of
+ * successive visibility timeouts, whose last entry repeats. Otherwise returns Infinity; the `retry.count` formula
+ * handles a constant timeout.
+ */
 function countScheduledRetries(profile: Profile): number {
   const [timeouts, delays] = [listUnrenewedTimeouts(profile), readList(profile, 'source.retryDelays')];
   let left = quantity(profile, 'source.retention');
@@ -136,14 +154,17 @@ export const errorInputs = {
 
 const perRetry = 'error.failuresPerDay * error.repeated';
 
-/** If one retry repeats nothing, so does an unknown or unbounded number of them. */
+/**
+ * A formula for the duplicates per day: `repeats` times the number of retries, up to what the consumers can process. If
+ * one retry repeats nothing (`noneLost` is 0 msg/day), the result is 0 even if that number is unknown or unbounded.
+ */
 const countRepeats = (repeats: string): string =>
   `${perRetry} > noneLost ? atMost(${repeats} * retry.count, retry.ceiling) : ${perRetry}`;
 
 const timeAttempts = (retries: string, attempt: string): string =>
   `(${retries} >= retry.unlimited ? retention.effective : atMost((${retries} + 1) * ${attempt}, retention.effective))`;
 
-/** Retries of a run that failed or was stopped. */
+/** The metrics of retries after a handler fails or is stopped at a deadline. */
 export const errorFigures = cite(sections.errors, {
   'retry.count': {
     label: 'retries of a failing message',

@@ -9,7 +9,8 @@ import { dedupTableForResends } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
-  // A consumer library says nothing about what its broker supports.
+  // A source system without a producer side (`hop1`) is a consumer library. The library does not tell whether its
+  // broker supports transactions, so it does not rule the design out.
   const isClient = context.profile.systems?.source?.hops.hop1 === 'not-applicable';
   return {
     id: 'source-has-transactions',
@@ -25,11 +26,15 @@ function readersSkipAborted(context: DesignContext): Condition {
     brief: 'isolation.level=read_committed on every reader',
     setting: 'isolation.level=read_committed',
   });
-  // The default of this client says nothing about the others.
+  // If the value is only the default of this service's client, it does not tell how other readers of the output are
+  // configured, so the condition stays unverified.
   return isFromSystem(context.profile, 'practices.readers') ? { ...condition, holds: undefined } : condition;
 }
 
-/** A stream processor runs the transactions itself. */
+/**
+ * The instruction for committing offsets with the output. A stream processor manages the transactions itself, so its
+ * users get other wording.
+ */
 function describeCommit({ profile }: DesignContext): string {
   if (hasTrait(profile, 'effect', 'commits-on-recovery'))
     return 'Let the sink commit its output in a broker transaction with each checkpoint, which holds the offsets. Each job needs a transactional id prefix of its own';

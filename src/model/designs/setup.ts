@@ -13,22 +13,25 @@ import { findKeyHolder } from '../stores/product.ts';
 import { type Design, findKeyTable, sharesTransaction } from './design.ts';
 import { isReadByEngine } from './log-conditions.ts';
 
-/** What a named system or library requires of this service. */
+/** A requirement that a broker, client, database or library in the profile places on this service. */
 export interface Setup extends Pick<
   SystemRequirement,
   'id' | 'role' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn'
 > {
   /** What must hold, without the reason. */
   readonly condition?: string;
-  /** Undefined where only a code review can tell. */
+  /** Whether the requirement is met. Undefined if only a code review can tell. */
   readonly holds: boolean | undefined;
   /** How the system drops messages, if the stated error rate shows that it does. */
   readonly skipping?: string | undefined;
-  /** Present if it concerns every database application. A short script has these words. */
+  /** A short wording for `ddl --short`. Present only if the requirement applies to every database application. */
   readonly brief?: string;
 }
 
-/** A claim or a call is made for each message, whatever the profile says. */
+/**
+ * The messages per transaction. A design that makes a claim or an external call for each message cannot batch, so it
+ * has 1 whatever the profile says.
+ */
 export const countBatch = (profile: Profile, design: Design): number =>
   sharesTransaction(profile, design) || design.hasUniqueRow || design.hasIdempotentEffect
     ? (quantity(profile, 'inbox.messagesPerTransaction') ?? 1)
@@ -37,7 +40,10 @@ export const countBatch = (profile: Profile, design: Design): number =>
 /** The names by which a requirement can refer to a design. */
 export const listDesignNames = ({ id, parts, choices = [] }: Design): readonly string[] => [id, ...parts, ...choices];
 
-/** Whoever redrives dead letters has replaced the default handling of errors, if dead letters can replace it. */
+/**
+ * Whether a system that by default drops failed messages does so here: handlers fail, and the requirement is not one
+ * that the service meets by keeping dead letters.
+ */
 const dropsFailures = (profile: Profile, { metBy }: SystemRequirement): boolean =>
   (quantity(profile, 'consumer.errorRate') ?? 0) > 0 &&
   !(metBy?.path === 'source.deadLetters' && keepsDeadLetters(profile));
@@ -47,6 +53,10 @@ const hasValue = (profile: Profile, { path, is }: Applicability): boolean => {
   return typeof value !== 'object' && is.includes(String(value));
 };
 
+/**
+ * Whether requirements about acknowledgements are unnecessary: a library, framework or stream engine sends them, or the
+ * profile states when they are sent (`practices.progress`) and has a dead-letter queue.
+ */
 const settlesAcks = (profile: Profile): boolean =>
   profile.library?.acknowledges === true ||
   profile.framework !== undefined ||
@@ -66,7 +76,9 @@ function concerns(profile: Profile, design: Design, requirement: SystemRequireme
   );
 }
 
-/** Scripts print these sentences as they are, so the values are filled in here. */
+/**
+ * Replaces placeholders such as `{consumer.batch}` with their values, because generated scripts do not fill them in.
+ */
 const fillInputs = (profile: Profile, template: string): string =>
   template.replaceAll(placeholder, (written, path: string) => {
     const [value, input] = [profile.inputs.get(path)?.value, inputAt(path)];
@@ -78,13 +90,14 @@ function judgeSetup(profile: Profile, system: SystemTerms, requirement: SystemRe
   const stated = Object.entries(ifStated).find(([path]) => isStated(profile, path))?.[1];
   const text = fillInputs(profile, stated ?? requirement.text);
   const usual = fillInputs(profile, requirement.condition ?? text);
-  // A stated input can change the condition too, and not only its reason.
+  // The `ifStated` text for a stated input can change what must hold, and not only the reason. If it no longer starts
+  // with the usual condition, the whole text is the condition.
   const condition = stated === undefined || text.startsWith(usual) ? usual : text;
   const entry = { ...requirement, id: `${system.id}.${requirement.id}`, text, condition };
   if (isBuiltIn) return { ...entry, holds: true };
   if (metBy !== undefined && isStated(profile, metBy.path)) return { ...entry, holds: hasValue(profile, metBy) };
   if (skipsFailures !== true || !dropsFailures(profile, requirement)) return { ...entry, holds: undefined };
-  // The fact names the default too.
+  // The fact in the system catalogue quotes the system's default, so it is not used if a stated input replaces that.
   const cause = stated === undefined ? system.facts.find(({ id }) => id === fact)?.text : undefined;
   return { ...entry, holds: false, skipping: cause ?? `This condition is not met: ${text}.` };
 }
@@ -92,10 +105,13 @@ function judgeSetup(profile: Profile, system: SystemTerms, requirement: SystemRe
 const findHolder = (profile: Profile, design: Design): SystemTerms | undefined =>
   findKeyTable(design) && findKeyHolder(profile);
 
-/** The systems of a service with their roles. An effect without transactions decides the design, so it comes first. */
+/**
+ * The systems of a service with their roles, in the order in which their requirements are listed. The source comes
+ * first, unless the effect has no transactions: the effect then decides the design, so the source comes after it.
+ */
 function listRoles(profile: Profile, design: Design): readonly (readonly [Role | 'store', SystemTerms | undefined])[] {
   const { producer, source, effect } = profile.systems ?? {};
-  // A relay publishes through the client of the broker.
+  // An outbox relay publishes with the broker's client, so the source system's producer requirements apply too.
   const publishing = [
     ['producer', producer],
     ['producer', usesOutbox(profile) && !findOwningLibrary(profile, 'outbox') ? source : undefined],
@@ -112,7 +128,10 @@ function listRoles(profile: Profile, design: Design): readonly (readonly [Role |
   return [...(flag(profile, 'effect.transactional') === true ? consuming : consuming.toReversed()), ...publishing];
 }
 
-/** A stored offset is lost together with its effect, so a consumer that seeks reads those records again. */
+/**
+ * Requires that database commits survive a failover. A consumer that seeks to its stored offsets is exempt: a lost
+ * commit loses the offset together with the effect, so the records are read again.
+ */
 function requireDurableCommits(profile: Profile, design: Design): readonly Setup[] {
   const { effect } = profile.systems ?? {};
   const writesToDatabase =
@@ -134,7 +153,10 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
   ];
 }
 
-/** A consumer holds no more messages than its prefetch. A system with other limits has them in its record. */
+/**
+ * Requires a prefetch of at least one batch, because a consumer holds no more messages than its prefetch. Other limits
+ * on a batch are in the requirements of each system's catalogue entry.
+ */
 function requirePrefetch(profile: Profile, design: Design): readonly Setup[] {
   const [batch, prefetch] = [countBatch(profile, design), quantity(profile, 'consumer.prefetch') ?? 0];
   if (!isQueue(profile) || publishesOnly(profile) || prefetch === 0 || prefetch >= batch) return [];

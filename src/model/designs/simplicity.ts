@@ -2,8 +2,9 @@ import { type Design, haveSameTables } from './design.ts';
 import { allDesigns, designs } from './index.ts';
 
 /**
- * The designs by the code that they need, the least first. Within a level, the order is one of preference, and a variant
- * with an outbox precedes the same design without one: it is a candidate only if the producer has an outbox.
+ * The designs, grouped by how much code they need, the least first. Within a level, preferred designs come first. A
+ * variant with an outbox precedes the same design without one, since it is a candidate only if the producer has an
+ * outbox.
  */
 const levels: readonly (readonly Design[])[] = [
   // No table.
@@ -34,10 +35,13 @@ const levels: readonly (readonly Design[])[] = [
   ],
 ];
 
-/** Every design, the simplest first. Of two designs that pass the same steps, the earlier one wins. */
+/** Every design, the simplest first. If two designs tie on all recommendation criteria, the earlier one wins. */
 export const simplestFirst: readonly Design[] = [...new Set([...levels.flat(), ...allDesigns])];
 
-/** What the producer adds does not change the consumer's code, so a design has the level of the first with its tables. */
+/**
+ * The index of the first level that has a design with the same consumer tables. Producer-side additions, such as an
+ * outbox, do not change the consumer's code, so they do not affect the level.
+ */
 function findLevel(design: Design): number {
   const level = levels.findIndex((listed) => listed.some((each) => haveSameTables(each, design)));
   return level < 0 ? levels.length : level;

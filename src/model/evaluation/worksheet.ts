@@ -9,17 +9,22 @@ export interface FixedValue {
   readonly unit: Unit;
   readonly value: number;
   readonly source: string;
-  /** It is a metric of the plan even if no formula reads it. */
+  /** List the value among the plan's metrics even if no formula reads it. */
   readonly isListed?: boolean;
 }
 
 export type FixedValues = Readonly<Record<string, FixedValue>>;
 
-/** A small sheet evaluated for one design, on top of the metrics of the workload. */
+/**
+ * The results of a small set of formulas (a `Sheet`) for one design. The formulas can also read the workload's metrics
+ * and inputs.
+ */
 export interface Worksheet {
-  /** Reads its own metrics and everything below them; NaN if unknown. */
+  /** Reads a metric of this worksheet, a fixed value, or a metric or input of the workload. NaN if unknown. */
   readonly read: (id: string) => number;
-  /** Its own metrics, including unknown ones. */
+  /**
+   * The metrics of this worksheet, including those with unknown values, and the fixed values that are read or listed.
+   */
   readonly listFigures: () => readonly Figure[];
 }
 
@@ -32,6 +37,7 @@ export function compileOnce(key: string, declare: () => Readonly<Record<string, 
   return sheet;
 }
 
+/** Evaluates the formulas. A name that they do not declare is read from `lookups`, or else with `below`. */
 export function evaluateWorksheet(sheet: Sheet, lookups: FixedValues, below: Worksheet['read']): Worksheet {
   const readInput = (id: string): number => lookups[id]?.value ?? below(id);
   const results = new Float64Array(sheet.figures.length);

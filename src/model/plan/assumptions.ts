@@ -26,23 +26,32 @@ import { withUsedDefaults } from './used-inputs.ts';
 export interface Assumption {
   /** The input that states it. */
   readonly input: string;
-  /** A template: a sentence without its period. */
+  /** A sentence without its period. A placeholder such as `{source.retention}` stands for that input or metric. */
   readonly text: string;
   /** How much another value changes the answer: 1 if it doubles a result. */
   readonly weight: number;
   /** A default that few services change, or that changes little. The summary leaves it out. */
   readonly isDetail?: boolean;
-  /** It says how the name of a system was read, which the user has no need to state again. */
+  /**
+   * The assumption says how the planner interpreted a product name. The user has already set that input, so reports do
+   * not suggest setting it.
+   */
   readonly isReading?: true;
 }
 
-/** The weights of assumptions that cannot be weighed by doubling a value. The summary prints all that have one of them. */
+/**
+ * Fixed weights for assumptions that cannot be weighed by doubling a value. The summary prints every assumption that
+ * has one of these weights.
+ */
 const ranks = { problem: 6, source: 5, partitions: 4, effect: 3, decisive: 2 } as const;
 
 /** Whether another value could change the design or the worst problem, or remove a cause of duplicates. */
 export const isDecisive = ({ weight }: Pick<Assumption, 'weight'>): boolean => weight >= ranks.decisive;
 
-/** Sentences for the usual assumptions, in the order in which equal ones are listed. Any other gets one from its name. */
+/**
+ * Sentences for the common assumptions. Assumptions of equal weight are listed in this order. Any other input gets a
+ * sentence built from its setting name or label.
+ */
 const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
   ...inputDelays.map(({ input, words }) => [input, `${words.assumption} {${input}}`] as const),
   ['source.retention', 'The source retains messages for {source.retention}'],
@@ -59,9 +68,13 @@ const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
   ['producer.upstreamRetryRate', 'Callers resend {producer.upstreamRetryRate} of messages'],
 ]);
 
-/** Of the values that a system supplies, only its settings and its limit for a replay depend on the user. */
+/**
+ * Whether the user should confirm a value: a built-in default, a preset's value, or a system's default that can differ
+ * between users. Those are the replay delay and the consumer and source settings, except values that the sender of a
+ * push source fixes.
+ */
 function needsConfirmation({ profile }: Plan, path: QuantityPath): boolean {
-  // A declared table has a key length of its own.
+  // If the profile declares the table's columns, those give the key length.
   if (path === 'inbox.key.length' && findDeclaredTable(profile) !== undefined) return false;
   const kind = profile.inputs.get(path)?.origin.kind;
   if (kind !== 'system') return kind === 'default' || kind === 'preset';
@@ -69,10 +82,10 @@ function needsConfirmation({ profile }: Plan, path: QuantityPath): boolean {
   return path === 'horizons.replay' || path.startsWith('consumer.') || (path.startsWith('source.') && !isOfSender);
 }
 
-/** Below this, a database does not notice the load. */
+/** A load of fewer vCPUs is negligible, so the peak rate is then not counted as a result. */
 const noticeableVcpus = 0.1;
 
-/** The results that an answer gives, each with the importance of its doubling. */
+/** The metrics by which assumptions are weighed, each with the weight of an assumption that doubles it. */
 function listResults({ figures }: Plan, design: Design): readonly (readonly [id: string, importance: number])[] {
   const hasLoad = (figures.get('provision.vcpusHigh')?.value ?? 0) >= noticeableVcpus;
   return [
@@ -111,7 +124,7 @@ function listRead({ profile, decisions }: Plan, metrics: readonly string[]): rea
     .filter((path) => !isChosen(path) && (usesOutbox(profile) || !path.startsWith('outbox.')));
 }
 
-/** Sentences for a factor of 1. */
+/** Sentences for inputs whose value is 1 (or 100%). */
 const neutralPhrases: Readonly<Partial<Record<QuantityPath, string>>> = {
   'consumer.concurrency': 'Each instance handles one message at a time',
   'workload.handlers': 'Each message has one handler',
@@ -128,14 +141,17 @@ function phrase({ profile }: Plan, input: QuantityPath): string {
   return neutral ?? phrases.get(input) ?? `${name === undefined ? `${label}:` : `${name} is`} {${input}}`;
 }
 
-/** A fraction of 100% has no double. */
+/** The value with which an input is tried: twice its own, or half for a fraction whose double would exceed 100%. */
 const vary = (input: QuantityPath, value: number): number =>
   inputs[input].unit === 'share' && value > 0.5 ? value / 2 : 2 * value;
 
 const isDetail = ({ profile }: Plan, input: QuantityPath): boolean =>
   input === 'inbox.key.length' || (!phrases.has(input) && !isFromSystem(profile, input));
 
-/** The assumed values that decide the numbers of the worst finding. They outweigh all others, because it leads the answer. */
+/**
+ * The assumed values that change the numbers in the most severe finding. They get the highest weight, because the
+ * report starts with that finding.
+ */
 export function weighProblem(plan: Plan): readonly Assumption[] {
   const { profile, figures, findings } = plan;
   const [worst] = findings;
@@ -154,7 +170,7 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
 
 function listQuantities(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const used = withUsedDefaults(plan);
-  // A row is sized either from its key or as a whole.
+  // The row size is either modelled from the key length or given as a whole, so one of these two inputs is unused.
   const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
   const results = [...listResults(plan, design).map(([id]) => id), 'window.required'];
   const read = listRead(plan, results);
@@ -167,14 +183,17 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
     const value = decision?.value ?? (needsConfirmation(plan, input) ? quantity(used, input) : undefined);
     if (typeof value !== 'number' || value === 0) return [];
     const text = decision?.text.slice(0, -1) ?? phrase(plan, input);
-    // The retention of a log is already named as the replay that it allows.
+    // The assumed replay delay already conveys a log's retention, so do not list the retention as well.
     const isRepeated = input === 'source.retention' && plan.decisions.some((each) => each.input === 'horizons.replay');
     const weight = isRepeated ? 0 : weigh(plan, design, evaluateWith(plan.profile, { [input]: vary(input, value) }));
     return { input, text, weight, isDetail: isMinor };
   });
 }
 
-/** These decide between designs, so they outweigh any quantity. */
+/**
+ * Assumptions about the source, the effect, retries and partitions. Most can change the recommended design, so they
+ * have a fixed, high weight.
+ */
 function listChoices({ profile, decisions, findings, figures }: Plan, design: Design): readonly Assumption[] {
   const [isKindOpen, isHarmOpen] = [isOpen(profile, 'effect.kind'), isOpen(profile, 'effect.harm')];
   if (publishesOnly(profile)) return [];
@@ -184,7 +203,7 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
     ? { input: 'effect.kind', text: 'The handler updates your database and calls no service', weight: ranks.effect }
     : { input: 'effect.harm', text: 'A duplicate costs money', weight: 0.25 };
   const hasState = design.tables.length > 0;
-  // One partition decides only where it limits the consumers.
+  // The assumption of a single partition is listed only if that partition limits the consumers.
   const isLimit =
     findings.some((finding) => finding.inputs?.includes('source.partitions')) ||
     (profile.systems?.effect?.designs.includes('stored-position') !== false &&
@@ -216,7 +235,10 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
   ];
 }
 
-/** How each product without a record of its own is planned. The record of an engine also covers its variants. */
+/**
+ * Assumptions that say how a product without its own catalogue entry is modelled. There is none if a system's name is
+ * an alias of a built-in dedup store, because the entry of a database engine also covers its variants.
+ */
 function listReadings({ profile }: Plan, design: Design): readonly Assumption[] {
   const systems = { ...(!publishesOnly(profile) && { source: profile.unnamedQueue }), ...profile.systems };
   const product = findStoreProduct(profile);
@@ -242,7 +264,10 @@ function listReadings({ profile }: Plan, design: Design): readonly Assumption[] 
   return [...ofSystems, ...ofStore];
 }
 
-/** A graceful stop repeats nothing, so the count depends on which rebalances are crashes. */
+/**
+ * The assumption about how many rebalances are graceful. A graceful stop repeats no messages, so the number of
+ * duplicates depends on it.
+ */
 function listStops({ profile, figures }: Plan): readonly Assumption[] {
   const isCounted = (figures.get('duplicates.rebalanceWorst')?.value ?? 0) > 0;
   if (!isCounted || (quantity(profile, 'consumer.gracefulShare') ?? 0) > 0) return [];
@@ -264,7 +289,10 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
   ];
 }
 
-/** The mean and the worst case of such a client can differ a hundredfold, which needs a reason. */
+/**
+ * For a client that commits after each fetch, the assumption that polls are full only during a backlog. It explains why
+ * the mean and the worst-case number of duplicates can differ a hundredfold.
+ */
 const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
   findings.some((finding) => isOfRule(finding, 'commit.taken-as-backlog')) &&
   figures.get('commit.ofFetch')?.value !== figures.get('commit.ofBacklog')?.value
@@ -277,7 +305,10 @@ const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
       ]
     : [];
 
-/** What the planner guesses, other than a quantity that can be doubled. */
+/**
+ * Guesses that are not a single number, and so cannot be weighed by doubling: the size of a stored response, a sender's
+ * retry schedule and the format of outbox event ids.
+ */
 function listGuesses({ profile, figures }: Plan, design: Design): readonly Assumption[] {
   const hasSchedule =
     isGuessed(profile, 'source.retryDelays') &&
@@ -317,7 +348,7 @@ function listGuesses({ profile, figures }: Plan, design: Design): readonly Assum
   ];
 }
 
-/** Sentences for the values that only a preset makes worth naming. */
+/** Sentences for inputs whose value comes from a preset and strongly affects the plan. */
 const presetPhrases: ReadonlyMap<string, string> = new Map<InputPath, string>([
   ['workload.handlers', 'Each message has {workload.handlers} handlers'],
   ['producer.upstreamShare', 'Only {producer.upstreamShare} of messages can be resent'],
@@ -343,12 +374,11 @@ function listPresetValues(plan: Plan, design: Design): readonly Assumption[] {
   }));
 }
 
-/** Smaller changes are within the accuracy of the model. */
+/** An assumption that changes the results by less than this fraction is omitted, as within the model's accuracy. */
 const leastWeight = 0.1;
 
 /**
- * What the answer for a design rests on. A quantity is weighed by evaluating the plan with
- * twice its value.
+ * Lists the assumptions behind a design's results. A quantity is weighed by evaluating the plan with twice its value.
  */
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const ofPreset = listPresetValues(plan, design);

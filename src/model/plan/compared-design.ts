@@ -14,17 +14,19 @@ import type { Expenses } from './expense.ts';
 import { findExpiry, listMisses, measureReach, type Reach } from './misses.ts';
 import { plan as planProfile, unprinted } from './plan.ts';
 
-/** One row of the comparison. */
+/** A design with its headline figures: one row of the summary's table of designs. */
 export interface ComparedDesign extends Expenses {
   readonly design: Design;
-  /** The plan that sizes it: as stated, or with the fixes. */
+  /** The plan from which the figures come: that of the profile as stated, or with its fixes applied. */
   readonly plan: Plan;
   /** Short enough for a table, and without the window. */
   readonly name: string;
   readonly figures: Headline;
+  /** The duplicates that the design lets through, and its other flaws. */
   readonly misses: readonly Miss[];
-  /** What it lets through after its window, even if no such delay is known. */
+  /** The duplicates that would be missed after the window, even if no known delay is that long. */
   readonly expiry: Miss | undefined;
+  /** How late a replay and a resend can arrive and still be detected. */
   readonly reach: Reach;
   /** Whether its figures include a fix. */
   readonly isFixed: boolean;
@@ -42,7 +44,10 @@ export interface ComparedDesign extends Expenses {
 export const isPartitioned = ({ design }: Pick<ComparedDesign, 'design'>): boolean =>
   design.tables.includes(partitionedTable);
 
-/** Whether a row catches a resend only in the partition of its event time, and nobody has said that it keeps that time. */
+/**
+ * Whether the design detects a resend only in the time partition of its event time, and the profile does not say that a
+ * resend keeps the original's event time.
+ */
 export const needsEventTime = ({ design, plan: { profile } }: ComparedDesign): boolean =>
   dropsKeyPartitions(profile, design) && flag(profile, 'producer.stableEventTime') !== true;
 
@@ -53,14 +58,17 @@ function nameRow(design: Design, figures: Headline): string {
   return hasDedupTable(design) ? 'state store' : (design.briefName ?? design.name);
 }
 
-/** A design without tables leaves the bill of the effect alone. */
+/**
+ * The whole monthly bill of the database with this design. For a design that stores no keys, that is the plan's bill
+ * minus the cost of dedup. Undefined if the bill is unknown, or if keys are stored outside the design's tables.
+ */
 function findBill(plan: Plan, design: Design): number | undefined {
   if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
   const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
   return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
 }
 
-/** A plan as stated, or with its fixes. */
+/** One version of a plan: for the profile as stated, or with its fixes applied (`isFixed`). */
 export interface Side {
   readonly plan: Plan;
   readonly context: RuleContext;
@@ -92,12 +100,13 @@ export function measureRow({ plan, context, isFixed }: Side, design: Design): Co
   };
 }
 
-/** The same design as a plan with these values has it. */
+/** Plans again with these input values, and returns the row of the same design with its new figures. */
 export function measureWith(row: ComparedDesign, values: NonNullable<ComparedDesign['values']>): ComparedDesign {
   const { design, plan, isFixed, isOwn, isRecommended } = row;
   const planned = planProfile(restate(plan.profile, { design: nameChoice(design), ...values }), unprinted);
   const measured = measureRow(createSide(planned, isFixed), design);
-  // The metrics of that plan have other values in the one that is reported.
+  // Remove the metric ids from the figures. A report would look them up in the original plan, where their values
+  // differ.
   const figures = { ...measured.figures };
   for (const id of headlineIds) if (figures[id] !== undefined) figures[id] = { ...figures[id], metrics: [] };
   return { ...row, ...measured, figures, isOwn, isRecommended, values: { ...row.values, ...values } };

@@ -1,3 +1,6 @@
+// Chooses the one question that a summary asks the user, such as "How late can a resend come?". Each `askFor` function
+// plans again with a possible answer, so that the summary can say what would change. It returns undefined if its
+// question does not apply. A "row" is a design in the summary's comparison table.
 import { SECONDS } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
@@ -24,7 +27,15 @@ import { isCheaper, isClearlyCheaper, type LoadMeasure, readExpense } from './ex
 import { listRivals } from './rival.ts';
 import { type Trial, tryValues } from './trial.ts';
 
-/** What a plan does not know, and its user does. */
+/**
+ * Something that the user knows and the profile does not say:
+ * - provider-key: how long an external service retains an idempotency key.
+ * - unique-key: whether the inserted rows already have a unique key on the event's id.
+ * - cheaper-row: whether the service can use a cheaper design.
+ * - spare-space: whether there is disk space for a plain inbox, which is simpler.
+ * - new-event-time: whether a resend can have a new event time.
+ * - resend-delay, replay, redrive: how late such a duplicate can arrive.
+ */
 export type OpenFact =
   | 'provider-key'
   | 'unique-key'
@@ -35,7 +46,7 @@ export type OpenFact =
   | 'replay'
   | 'redrive';
 
-/** An open fact, an answer to it, and the plan with that answer. */
+/** A fact to ask about, the input values of one possible answer, and the outcome of planning with them. */
 export interface Question extends Trial {
   readonly fact: OpenFact;
   /** The row of the comparison that it offers, if it offers one. */
@@ -43,13 +54,17 @@ export interface Question extends Trial {
 }
 
 interface Subject {
+  /** The plan of the profile as stated, without fixes. */
   readonly stated: Plan;
+  /** The design to build: the user's own (`isOwn`) if it is correct, and otherwise the recommended one. */
   readonly advised: ComparedDesign;
+  /** The designs that could replace `advised`, the cheapest first. */
   readonly rivals: readonly ComparedDesign[];
+  /** What designs are compared by, besides their size: the bill, the dedup cost, IOPS or writes. */
   readonly load: LoadMeasure;
 }
 
-/** @param isAsPromised whether the outcome is the one that the question is about */
+/** Plans again with `values`. Undefined if that adds a problem, or if `isAsPromised` rejects the resulting design. */
 function ask(
   { stated }: Subject,
   fact: OpenFact,
@@ -64,7 +79,7 @@ function askForProviderKey(subject: Subject): Question | undefined {
   const { profile } = subject.stated;
   const input = 'effect.idempotencyKeyWindow';
   if (choice(profile, 'effect.kind') !== 'external-call' || profile.inputs.has(input)) return undefined;
-  // A delay of minutes is only a timeout, and says nothing about redrives.
+  // Suggest the required window only if it is at least a day. A shorter one covers only timeouts, and not redrives.
   const required = subject.stated.figures.get('window.required')?.value ?? 0;
   const values = { [input]: required >= SECONDS.day ? roundDuration(required) : constants.usualWindow.value };
   return ask(subject, 'provider-key', values, ({ design }) => design.id === 'external-idempotency-key');
@@ -78,7 +93,8 @@ function askForUniqueKey(subject: Subject): Question | undefined {
 
 function offerRow(subject: Subject, fact: OpenFact, row: ComparedDesign): Question | undefined {
   const { design, figures, misses } = row;
-  // A replay that is only assumed must not rule out the window that the user asked for.
+  // If the design misses a replay whose delay is only assumed, the answer also limits replays to the design's window.
+  // Otherwise the assumption would rule that window out.
   const limitsReplay = isOpen(subject.stated.profile, 'horizons.replay') && misses.some(({ id }) => id === 'replay');
   const values = {
     design: nameChoice(design),
@@ -103,10 +119,14 @@ function askForSimplerRow(subject: Subject): Question | undefined {
   return row && offerRow(subject, 'spare-space', row);
 }
 
-/** The user's design yields only to a clearly cheaper one, so two designs never send the user to each other. */
+/**
+ * Offers a cheaper design. To replace the user's own design or an inbox, it must be clearly cheaper, so that the plans
+ * of two designs never suggest each other.
+ */
 function askForCheaperRow(subject: Subject): Question | undefined {
   const { advised, rivals, load } = subject;
-  // The inbox would be asked about the shorter window that "Saving" offers for these offsets, which leads back.
+  // If the stated window of the dedup table is longer than needed, the summary's "Saving" line suggests a shorter one.
+  // Do not offer an inbox as well: its plan would only suggest stored offsets again, with that shorter window.
   if (hasDedupTable(advised.design) && findLeastDedupTableWindow(subject.stated.profile) !== undefined)
     return undefined;
   const isWorthAsking = (row: ComparedDesign): boolean =>
@@ -118,7 +138,10 @@ function askForCheaperRow(subject: Subject): Question | undefined {
   return row && offerRow(subject, 'cheaper-row', row);
 }
 
-/** A dedup table is tried with the delay that an inbox would catch, and a MERGE with a short one. */
+/**
+ * Asks how late a resend can arrive. For a dedup table, it tries the longer delay that a rival inbox covers, or else
+ * the default window. For a data warehouse that deduplicates with MERGE, it tries one hour.
+ */
 function askForResendDelay(subject: Subject): Question | undefined {
   const { stated, advised, rivals } = subject;
   const { profile } = stated;
@@ -126,7 +149,7 @@ function askForResendDelay(subject: Subject): Question | undefined {
   if (hasDedupTable(advised.design)) {
     const inbox = rivals.find(({ reach }) => reach.resends > advised.reach.resends && reach.resends < Infinity);
     const delay = inbox?.reach.resends ?? constants.usualWindow.value;
-    // With stated offsets, that flag would set their window too.
+    // If the user stated stored offsets, omit the inbox window: `--window` would set the dedup table's window too.
     const window = advised.isOwn ? undefined : inbox?.values?.['inbox.window'];
     const values = { 'producer.upstreamHorizon': delay, ...(window && { 'inbox.window': window }) };
     const isGuess = isOpen(profile, dedupTableWindowPath) && delay > advised.reach.resends;
@@ -138,13 +161,16 @@ function askForResendDelay(subject: Subject): Question | undefined {
   return ask(subject, 'resend-delay', { 'producer.upstreamHorizon': SECONDS.hour, 'inbox.window': window });
 }
 
-/** The answer states the fact and no design, so the next plan rules the partitions out. */
+/**
+ * Asks whether a resend can have a new event time. The answer sets only that input and no design, so the planner itself
+ * rules out time partitions.
+ */
 const askForNewEventTime = (subject: Subject): Question | undefined =>
   isPartitioned(subject.advised) && needsEventTime(subject.advised) && !subject.advised.isOwn
     ? ask(subject, 'new-event-time', { 'producer.stableEventTime': false }, ({ design }) => hasTable(design, 'keys'))
     : undefined;
 
-/** Whether the window of an inbox is our usual one, which no stated delay requires. */
+/** Whether the inbox has the default window, and no stated delay exceeds a day. */
 export const hasGuessedWindow = ({ profile, figures, horizons }: Plan): boolean =>
   isOpen(profile, 'inbox.window') &&
   figures.get('window.effective')?.value === constants.usualWindow.value &&
@@ -152,14 +178,23 @@ export const hasGuessedWindow = ({ profile, figures, horizons }: Plan): boolean 
     ({ id, seconds }) => seconds <= SECONDS.day || isOpen(profile, findDelay(id)?.input ?? 'horizons.outage'),
   );
 
+/**
+ * Whether the advised design has an inbox window, and the summary says that it is safe only within a limit on `input`.
+ */
 const isLimitedBy = ({ advised: { plan, design } }: Subject, input: string): boolean =>
   usesWindow(design) && listMainLimits(plan, design.key).some(({ inputs }) => inputs.includes(input));
 
-/** Another design would be asked whether the present one is enough, which leads back. */
+/**
+ * Like `ask`, but only if the design keeps its tables. If the answer selected another design, that design's plan would
+ * suggest the present one again.
+ */
 const askAboutWindow = (subject: Subject, fact: OpenFact, values: Trial['values']): Question | undefined =>
   ask(subject, fact, values, ({ design }) => haveSameTables(design, subject.advised.design));
 
-/** The retention of a log stands in for its replays, and few go back that far. Without any, resends decide. */
+/**
+ * Asks whether a window of one day is enough on a log. Replays are assumed to go back as far as the log's retention,
+ * but few do. If no long replay limits the design, asks about the resend delay instead.
+ */
 function askForReplay(subject: Subject): Question | undefined {
   const { stated } = subject;
   if (isQueue(stated.profile) || !hasGuessedWindow(stated)) return undefined;
@@ -169,7 +204,10 @@ function askForReplay(subject: Subject): Question | undefined {
   return isLimitedBy(subject, 'producer.upstreamHorizon') ? askAboutWindow(subject, 'resend-delay', values) : undefined;
 }
 
-/** A guess is tried with a day if that saves much, and otherwise with twice its length. A window of hours allows no redrive. */
+/**
+ * Asks how late a dead letter can be redriven. A window below a day leaves no time for a redrive, so three days are
+ * tried. For the default window, one day is tried if that is clearly cheaper, and otherwise twice the window.
+ */
 function askForRedrive(subject: Subject): Question | undefined {
   const { stated, advised, load } = subject;
   const input = 'horizons.deadLetter';
@@ -181,7 +219,7 @@ function askForRedrive(subject: Subject): Question | undefined {
   return askAboutWindow(subject, 'redrive', { [input]: 2 * constants.usualWindow.value }) ?? shorter;
 }
 
-/** A stronger guarantee comes first, then another design, and then another window. */
+/** In order of priority: questions that lead to a stronger guarantee, to another design, and to another window. */
 const rankedQuestions = [
   askForProviderKey,
   askForUniqueKey,
@@ -193,7 +231,10 @@ const rankedQuestions = [
   askForRedrive,
 ];
 
-/** The open fact that changes the plan most. With a library or a fix, only the window is still open. */
+/**
+ * The first question that applies. If a library owns the dedup table or the plan has a fix, only the window can still
+ * change, so only the redrive question is tried.
+ */
 export function findQuestion(stated: Plan, comparison: DesignComparison): Question | undefined {
   const { advised, load } = comparison;
   if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.assessment.key) return undefined;

@@ -14,14 +14,18 @@ import { dropConsumer } from './producer.ts';
 import { batchInput, type Scale, shardInput } from './scale.ts';
 import { followsWindow, shareWindow, dedupTableWindowPath, unshareWindow } from '../tables/shared-window.ts';
 
-/** A profile with the planner's choices in it, evaluated. Everything that follows reads this one configuration. */
+/**
+ * An evaluated profile that includes the planner's choices. All later steps of planning read this one configuration.
+ */
 export interface Configuration {
   readonly evaluation: Evaluation;
   readonly context: DesignContext;
   readonly choice: DesignChoice;
+  /** The batch size, shard count or shorter window that the planner chose so that the store sustains the load. */
   readonly scale?: Scale | undefined;
 }
 
+/** The inputs that the planner may choose, with the values that they have before it does. */
 const unchosen: Values = {
   [batchInput]: 1,
   [shardInput]: undefined,
@@ -30,7 +34,10 @@ const unchosen: Values = {
   'inbox.window': constants.usualWindow.value,
 };
 
-/** The profile of a plan holds its choices as defaults. They are made anew, because other inputs may have changed. */
+/**
+ * Resets the values that an earlier plan chose, which its profile stores as defaults. They must be chosen again,
+ * because other inputs may have changed.
+ */
 export function reopen(profile: Profile): Profile {
   if (publishesOnly(profile)) return narrowToProducer(profile);
   const earlier = Object.entries(unchosen).filter(
@@ -49,8 +56,8 @@ function evaluate(profile: Profile, choose: Choose): Configuration {
 }
 
 /**
- * The windows and the claim expiry are formulas, and the cleanup method is part of the design, so only the batch, the
- * shards and the fit to a stated server need a search.
+ * Adds the chosen batch size, shard count and inbox window to the profile. Only fitting the load to a server needs a
+ * search: the windows and the claim expiry come from formulas, and the cleanup method is part of the design.
  */
 function complete(open: Configuration, choose: Choose): Configuration {
   const { profile } = open.context;
@@ -62,7 +69,7 @@ function complete(open: Configuration, choose: Choose): Configuration {
   return { ...evaluate(withValues(profile, values, 'default'), choose), scale };
 }
 
-/** Chooses or assumes what the profile leaves open. */
+/** Chooses or assumes the design and the values that the profile does not set. */
 export function configure(stated: Profile): Configuration {
   const open = reopen(stated);
   if (!followsWindow(open)) return configureOpen(open);
@@ -73,16 +80,20 @@ export function configure(stated: Profile): Configuration {
 function configureOpen(stated: Profile): Configuration {
   const own = configureBy(stated, chooseDesigns);
   if (own.choice.stated === undefined) return own;
-  // A batch or shards can decide between designs, so those of the user's design must not.
+  // Compute the recommendation separately. Batch size and shard count can decide between designs, so the values that
+  // were chosen for the user's design must not influence it.
   const { recommended } = configureBy(stated, (context) => selectOnly(recommendDesign(context))).choice;
   return { ...own, choice: { ...own.choice, recommended } };
 }
 
-/** The same for one design, whether or not the planner would select it. */
+/** Like `configure`, but for the given design, whether or not the planner would select it. */
 export const configureFor = (profile: Profile, design: Design): Configuration =>
   configureBy(reopen(profile), () => selectOnly(design));
 
-/** A batch comes before more partitions than a preset has, so its counts grow last. */
+/**
+ * Chooses the values, and then raises a preset's counts (such as its partitions) if the load still requires that. In
+ * this order, batching is preferred to more partitions.
+ */
 function configureBy(stated: Profile, choose: Choose): Configuration {
   const configured = chooseValues(stated, choose);
   const grown = growCounts(configured.context, configured.choice.selected);
@@ -98,7 +109,7 @@ function chooseValues(stated: Profile, choose: Choose): Configuration {
   if (most === 1) return complete(open, choose);
   const completed = complete(withPartitions(open, most), choose);
   if (completed.scale === undefined) return completed;
-  // A batch that the load needs anyway also saves partitions.
+  // Count the partitions again, because batching reduces how many are needed.
   const single = withPartitions(completed, 1);
   return {
     ...withPartitions(single, countPartitions(single.context, completed.choice.selected)),
@@ -106,7 +117,10 @@ function chooseValues(stated: Profile, choose: Choose): Configuration {
   };
 }
 
-/** A value can select another variant of a system, as exactly-once in Kafka Streams brings a shorter commit interval. */
+/**
+ * Applies the system defaults that depend on the new `values`, except to stated inputs. For example, enabling
+ * exactly-once in Kafka Streams shortens its default commit interval.
+ */
 function selectDefaults(profile: Profile, values: Values): Profile {
   const selected = (profile.variants ?? [])
     .filter(({ when, input }) => when.is.some((word) => word === values[when.path]) && !isStated(profile, input.path))
@@ -116,7 +130,7 @@ function selectDefaults(profile: Profile, values: Values): Profile {
 
 const estimateRow = (profile: Profile): number => evaluateProfile(profile).read('inbox.leanBytesPerRow');
 
-/** The profile with these values, and with the index of a cleanup job that they add. */
+/** The profile with these values stated. If they add a cleanup job, the index that the job needs is added too. */
 export function restate(stated: Profile, values: Values): Profile {
   const changed = applyValues(stated, values);
   const indexed = addJobIndexes(stated, changed);
@@ -125,7 +139,10 @@ export function restate(stated: Profile, values: Values): Profile {
   return added > 0 ? { ...indexed, addedBytesPerRow: added } : indexed;
 }
 
-/** Keys in another store have a price only if a named service or provider runs it. */
+/**
+ * Sets the values. If they change the dedup store, prices switch to a cloud service that runs the new store, or are
+ * removed if the profile names no such service or provider.
+ */
 function applyValues(stated: Profile, values: Values): Profile {
   const profile = selectDefaults(stated, values);
   const { pricing, ...unpriced } = profile;
@@ -137,7 +154,10 @@ function applyValues(stated: Profile, values: Values): Profile {
     : withValues({ ...profile, pricing: { ...pricing, service } }, values);
 }
 
-/** The producer alone. Its database has a price only if a named service or provider runs it. */
+/**
+ * The profile without its consumer. Prices are kept only if the named cloud service or provider runs the outbox's
+ * database.
+ */
 export function narrowToProducer(stated: Profile): Profile {
   const profile = dropConsumer(stated);
   const [store, service] = [text(profile, 'outbox.store'), profile.pricing?.service];

@@ -10,7 +10,10 @@ type Judged = Pick<Plan, 'findings' | 'accepted'>;
 const listAccepted = ({ accepted = [] }: Judged): readonly Finding[] =>
   accepted.flatMap(({ finding }) => finding ?? []);
 
-/** An accepted finding passes the gate, but its requirement stays broken. */
+/**
+ * Adds the findings to a verdict's requirements. A finding that the profile lists under `accept` does not fail a CI
+ * job, but its requirement stays broken, so the design is not safe.
+ */
 function conclude({ key, safe, requirements: known }: Verdict, judged: Judged): Verdict {
   const accepted = listAccepted(judged);
   const requirements = addFindings(known, [...judged.findings, ...accepted]).map((each): Requirement =>
@@ -24,12 +27,13 @@ function conclude({ key, safe, requirements: known }: Verdict, judged: Judged): 
 export function reachVerdict(context: RuleContext, judged: Judged): Verdict {
   const { selected } = context.choice();
   const requirements = listRequirements(context, selected, [...judged.findings, ...listAccepted(judged)]);
-  // The best design that these systems allow can still leave a whole cause of duplicates.
+  // Even without findings, a design is not safe if it leaves a whole cause of duplicates, which the best design for the
+  // profile's systems may do. `separate-store` covers every cause, with keys outside the effect's database.
   const safe = ['full', 'separate-store'].includes(guaranteeOf(context, selected));
   return conclude({ key: selected.key, safe, requirements }, judged);
 }
 
-/** A plan with the findings of a comparison with its baseline. */
+/** Replaces the findings of a plan, as after a comparison with its baseline, and updates the verdict to match. */
 export const withFindings = (plan: Plan, judged: Judged): Plan => ({
   ...plan,
   ...judged,

@@ -16,7 +16,7 @@ import { splitLabel } from './calculation.ts';
 import { findConstant, findDerivedInput } from './origins.ts';
 import { findDecision, isPlain, type Trace, tracePlan } from './trace.ts';
 
-/** More numbers do not read as one line. */
+/** The most numbers that are readable in one line. */
 const mostOperands = 7;
 
 function substitute(term: Term, name: string, by: Term): Term {
@@ -38,7 +38,10 @@ function factor(term: Term): Term {
   return { ...term, operator: '*', terms: [a, { operator: '+', terms: [b, c], value: b.value + c.value }] };
 }
 
-/** Replaces metrics with their formulas while the line has room. A row size is a result that a reader can measure. */
+/**
+ * Replaces metrics with their formulas while the line has room. A row size is not expanded, because readers can measure
+ * it themselves.
+ */
 function expand(term: Term, findTerm: Trace['findTerm']): Term {
   const next = listOperands(term)
     .flatMap(({ name = '', unit }) => {
@@ -52,14 +55,20 @@ function expand(term: Term, findTerm: Trace['findTerm']): Term {
   return next === undefined ? term : expand(next, findTerm);
 }
 
-/** The times and fractions by which expired rows enlarge these tables. Each ends the formula of the peak rows. */
+/**
+ * For each table, the operand that accounts for expired rows that are not yet removed, such as the cleanup interval. It
+ * is the last operand in the formula of the table's peak rows.
+ */
 const listExpired = ({ findTerm }: Trace, tables: readonly TableSpec[]): readonly (Operand | undefined)[] =>
   tables.map((table) => {
     const term = findTerm(metricOf(table, 'peakRows'));
     return term && 'terms' in term && term.operator === '+' ? listOperands(term).at(-1) : undefined;
   });
 
-/** What a number is, unless the reader finds it among the stated inputs or in the design. */
+/**
+ * The label that is printed with a number, such as "measured" or "default window". Undefined if the number is trivial,
+ * stated by the user or chosen by the planner. `trace` looks up the plan's metrics and formulas.
+ */
 function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined {
   const { unit } = operand;
   const name = operand.name === 'usualWindow' ? 'inbox.window' : (operand.name ?? '');
@@ -80,8 +89,8 @@ function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined 
 }
 
 /**
- * The sum of some metrics as one line of arithmetic. Undefined if it is an input or a fixed value.
- * @param tables those whose expired rows the line may include
+ * Prints the sum of some metrics as one line of arithmetic. Undefined if the sum is just an input or a fixed value.
+ * @param tables the tables whose expired rows are labelled as such in the line
  */
 export function calculateInLine(
   plan: Plan,
@@ -90,7 +99,7 @@ export function calculateInLine(
 ): readonly Inline[] | undefined {
   const trace = tracePlan(plan);
   const total = metrics.reduce((sum, name) => sum + trace.resolve(name).value, 0);
-  // A few rows of offsets do not show in the size of a table.
+  // Omit terms of at most 0.1% of the total, such as a few offset rows added to the size of a table.
   const visible = metrics.filter((name) => trace.resolve(name).value > total / 1000);
   const sum = simplify({ operator: '+', operands: ['0', ...visible] }, trace.resolve);
   const term = expand(sum, (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name)));

@@ -52,7 +52,7 @@ function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
   return input === undefined ? ['unknown', ''] : askFor(input);
 }
 
-/** @param bill the one in the comparison, if that shows bills */
+/** @param bill the whole monthly database bill, if the table of designs compares bills */
 function showCost({ cost: estimate }: Plan, { cost, size }: Headline, bill: number | undefined): Tile {
   if (size === undefined) return ['–', 'nothing to price'];
   if (estimate === undefined) return ['–', html`select a ${linkField('cost.service', 'cloud')}`];
@@ -61,7 +61,9 @@ function showCost({ cost: estimate }: Plan, { cost, size }: Headline, bill: numb
   return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}${whole}`];
 }
 
-/** The name of the answer's design, and its window, size, duplicates and price, all with the fixes. */
+/**
+ * Renders the name of the advised design and tiles for its window, size, duplicates and cost, with any fixes applied.
+ */
 export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAnswer): Html {
   const design = designOf({ key });
   const headline = measureDesign(plan, design);
@@ -81,7 +83,8 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
     duplicates: showDuplicates(plan, headline),
     cost: unsized ?? showCost(plan, headline, comparison.load === 'bill' ? comparison.advised?.bill : undefined),
   };
-  // A sum of tables and a price are no single metric, but the assessed design has a calculation for them.
+  // The tiles that get a button to show their calculation. Size and cost are sums, so they have no single metric to
+  // link to, and their calculation is available only for the design that the plan assesses.
   const sums =
     key === plan.assessment.key
       ? omitUndefined([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
@@ -106,7 +109,10 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
     </dl>`;
 }
 
-/** The answer in one line, for a screen on which the form hides the card. The name is cut first if there is no room. */
+/**
+ * Renders the result in one line, for narrow screens, where the input form pushes the full result out of view. If the
+ * line does not fit, the design's name is truncated first.
+ */
 export function renderBrief(stated: Plan, { plan, key }: FullAnswer): Html {
   const { design, window, size } = measureDesign(plan, designOf({ key }));
   const level = findProblem(stated)?.level;

@@ -1,15 +1,17 @@
+// Prints the requirements of a design that are open (not verified) or broken. The `limit` of an open requirement is the
+// sentence that a report prints under "Safe if". `key` identifies a design.
 import { findRequirements, listOpenLimits, type Plan, type Requirement } from '../../model/index.ts';
 import { endSentence, withInputs } from '../answer/input-hints.ts';
 import type { Text } from '../content.ts';
 import { templateText } from '../template.ts';
 
-/** The inputs of all requirements that share a sentence. */
+/** The inputs of all open requirements whose sentence is `limit`. */
 export const listLimitInputs = (open: readonly Requirement[], limit: string): readonly string[] =>
   open.flatMap((each) => (each.limit === limit ? each.inputs : []));
 
 /**
- * Every open limit with its inputs. The minor ones come last.
- * @param quoted the ids of those that the report already has in the same words
+ * The sentence of every open requirement, with the inputs that would verify it. Minor requirements come last.
+ * @param quoted the ids of requirements to omit, because the report already prints them in the same words
  */
 export function listOtherLimits(plan: Plan, key: string, quoted: readonly string[]): readonly Text[] {
   const open = listOpenLimits(plan, key).toSorted(

@@ -3,21 +3,26 @@ import { fractionLaterThan } from './delay-curve.ts';
 import { type ActiveSpan, findActiveSpan } from './span.ts';
 import { DelayCells, countEvents, type RepeatGroup, type RepeatKind, type Summary } from './summary.ts';
 
-/** Every occurrence of a key after its first, as either a duplicate or set aside. */
+/** The repeats of an event log (every occurrence of a key after its first), split into duplicates and others. */
 export interface Repeats {
-  /** Its `late` rows are the duplicates. */
+  /** The period that rates are computed from. Its `late` field holds the repeats that count as duplicates. */
   readonly span: ActiveSpan;
+  /**
+   * The repeats that do not count as duplicates: those of keys that a scheduled job reuses (kind `reused`, and a
+   * fraction of kind `day`), and those whose time is far from the rest of the log (`isStray`).
+   */
   readonly setAside: readonly RepeatGroup[];
 }
 
-/** @param countsAll makes every repeat a duplicate. It requires `summary.hasScheduleDetail`. */
+/** @param countsAll counts every repeat as a duplicate. It requires `summary.hasScheduleDetail`. */
 export function splitRepeats(summary: Summary, countsAll: boolean): Repeats {
   if (countsAll) {
     const reused = new Map(summary.reused.map(({ minute, events }) => [minute, events]));
     const minutes = summary.minutes.map((row) => ({ ...row, messages: row.messages - (reused.get(row.minute) ?? 0) }));
     return { span: findActiveSpan({ ...summary, minutes }), setAside: [] };
   }
-  // Each run of a scheduled job is a new message, so the first run is not the original of a later duplicate.
+  // Each run of a scheduled job is a new message, so measure a duplicate's delay from the key's previous event (`gap`),
+  // and not from its first (`age`).
   const late = summary.late.map((row) => (row.isScheduled ? { ...row, age: row.gap } : row));
   const span = findActiveSpan({ ...summary, late });
   const jobs = estimateJobFraction(span.late.filter(({ isStray }) => !isStray));
@@ -29,8 +34,9 @@ export function splitRepeats(summary: Summary, countsAll: boolean): Repeats {
 }
 
 /**
- * Of the keys that recur once after a whole number of days, the fraction that chance does not explain. Chance puts twice
- * as many repeats 5 to 15 minutes from a whole day as within 5 minutes of it.
+ * Estimates the fraction of `day` repeats that come from a scheduled job. A `day` key recurs once, within 5 minutes of
+ * a whole number of days. The control group `beside` is 5 to 15 minutes off, so chance alone makes it twice as large.
+ * Returns 0 unless the excess over chance is statistically significant.
  */
 function estimateJobFraction(late: readonly RepeatGroup[]): number {
   const count = (kind: RepeatKind): number => countEvents(late.filter((row) => row.kind === kind));

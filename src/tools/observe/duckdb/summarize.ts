@@ -1,3 +1,7 @@
+// Aggregates an event log that was staged in Parquet files. Its columns are `k` (hash of the key), `t` (epoch
+// milliseconds), `b` (key length in bytes), `o` (offset) and `status` (whether the record is usable). `k` and `b` are
+// NULL for keys outside the sample. In the `summary` table, `part` is the type of a row, and `slot` is the value that
+// the type is grouped by, such as the minute.
 import { dialects } from '../dialects.ts';
 import { printCount } from '../notes.ts';
 import {
@@ -15,16 +19,19 @@ import { listLiteral, type Session } from './session.ts';
 import { isSampled, type StagedGroup } from './stage.ts';
 
 export interface SummaryOptions extends QueryOptions {
+  /** Whether the log has partition and offset columns. */
   readonly hasPosition: boolean;
   readonly zone: string | undefined;
+  /** The memory budget in bytes. */
   readonly memory: number;
   readonly fileCount: number;
   readonly onProgress: (fraction: number) => void;
 }
 
 /**
- * Produces the same summary as the printed query, but runs its window functions only over keys that repeat. Every event is
- * first counted as unique, and the counts of repeated keys are then replaced.
+ * Produces the same summary as the SQL that `observe` prints for other query engines, but runs the window functions
+ * only over keys that repeat. Every event is first counted as unique, and the counts of repeated keys are then
+ * replaced.
  */
 export async function summarize(
   session: Session,
@@ -101,7 +108,10 @@ async function countRepeatedKeys(
   }
 }
 
-/** Key order needs the keys as text, so this reads the files again, but only until the earliest minutes are complete. */
+/**
+ * Adds the rows that show whether keys ascend with time. That needs the keys as text, not hashed, so this reads the
+ * original files again, but only as far as the earliest minutes that fill the sample.
+ */
 async function rankEarliestKeys(
   session: Session,
   groups: readonly StagedGroup[],
