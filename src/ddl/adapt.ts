@@ -30,10 +30,10 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
  * are planned as a non-idempotent update instead, which gives them a dedup store. One is `--upgrade`, because earlier
  * releases printed the same tables for an insert as for an update. The other is Redis, which has no such row.
  */
-function adaptRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
-  const isOpen =
+function adaptKeyInRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
+  const isChosenUniqueKey =
     designOf(plan.selected).hasUniqueRow === true && readOptionalChoice(plan.profile, 'design') === undefined;
-  if (!isOpen || (options.upgrade !== true && requested !== 'redis')) return { printed: plan, judged: plan };
+  if (!isChosenUniqueKey || (options.upgrade !== true && requested !== 'redis')) return { printed: plan, judged: plan };
   const { printed, judged } = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
   return { printed: { ...printed, recommendation: plan.recommendation }, judged };
 }
@@ -68,7 +68,7 @@ function addCleanup(plan: Plan): Plan {
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const cleaned = addCleanup(plan);
   if (cleaned !== plan) return { ...adaptPlan(cleaned, requested, options), judged: plan };
-  if (keysOwnRow(plan)) return adaptRow(plan, requested, options);
+  if (keysOwnRow(plan)) return adaptKeyInRow(plan, requested, options);
   const { profile, selected } = plan;
   const design = designOf(selected);
   const { id, choices = [] } = design;

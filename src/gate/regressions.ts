@@ -50,9 +50,9 @@ interface Comparison {
  * The change is then compared twice: with the parts that it would now get, and with those that the baseline has.
  */
 export function compareProtection(base: Protection, stated: Protection): Comparison {
-  const [asPlanned, held] = [compareAsGiven(base, stated), assessWithBaselineDesign(base, stated)];
-  if (held === undefined) return asPlanned;
-  const asBuilt = compareAsGiven(base, held);
+  const [asPlanned, withBaselineDesign] = [compareAsGiven(base, stated), assessWithBaselineDesign(base, stated)];
+  if (withBaselineDesign === undefined) return asPlanned;
+  const asBuilt = compareAsGiven(base, withBaselineDesign);
   // If the change needs fewer parts than the baseline has, the spare ones keep running, so they still count.
   const [before, after] = [designOf(base), designOf(stated)];
   if (before.components?.includes(after) === true) return asBuilt;
@@ -88,7 +88,7 @@ function findRegressions(
 ): readonly Finding[] {
   if (head.profile.inputs.get('effect.harm')?.value === 'none') return [];
   // A risk has grown only if it exceeds the baseline's under both the old and the new traffic.
-  const earlier = [base, ...scaleToTraffic(base, head)];
+  const baselines = [base, ...scaleToTraffic(base, head)];
   // If the baseline already missed late duplicates, adding reconciliation to the same design is no regression, although
   // `reconciled` ranks as a weaker guarantee.
   const isMitigated =
@@ -117,10 +117,10 @@ function findRegressions(
   // redeliveries after a crash are applied twice, instead of all redeliveries.
   const isStronger = head.weakness < base.weakness;
   const widened = longestFirst(uncovered)
-    .flatMap((delay) => compareDelay(delay, base, earlier))
+    .flatMap((delay) => compareDelay(delay, base, baselines))
     .slice(0, 1);
   const added = [
-    ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, earlier))),
+    ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, baselines))),
     ...widened,
     ...compareRetention(base, head),
     ...compareHidden(base, stated),
@@ -134,7 +134,7 @@ function findRegressions(
     const accept = `If this is intended, add ${rule} and a reason under accept in the profile.`;
     const advice = fix + restate + [...state, accept].join(' ');
     const message = `${lead}: ${[...new Set(clauses)].join('; ')}.`;
-    return [{ rule, level: 'failure', message, advice, figures: [], inputs: listSuspects(base, stated) }];
+    return [{ rule, level: 'failure', message, advice, figures: [], inputs: listEditedInputs(base, stated) }];
   };
   // If the guarantee is weaker, the new risks are listed in that finding and get none of their own. Accepting the
   // change then takes one entry under `accept` in the profile.
@@ -162,10 +162,10 @@ function scaleToTraffic(base: Protection, head: Protection): readonly Protection
   return paths.length === 0 ? [] : [assessDesignIn(copyInputs(base.profile, head.profile, paths), base.key)];
 }
 
-function compareRisk({ id, text, messages, unit, partOf }: Risk, earlier: readonly Protection[]): readonly string[] {
-  if (earlier.some(({ risks }) => risks.some((risk) => partOf?.includes(risk.id)))) return [];
+function compareRisk({ id, text, messages, unit, partOf }: Risk, baselines: readonly Protection[]): readonly string[] {
+  if (baselines.some(({ risks }) => risks.some((risk) => partOf?.includes(risk.id)))) return [];
   const print = (value: number): string => printEstimate(value, unit);
-  const known = earlier.flatMap(({ risks }) => risks.filter((risk) => risk.id === id));
+  const known = baselines.flatMap(({ risks }) => risks.filter((risk) => risk.id === id));
   const [before] = known;
   if (before === undefined) return [messages === undefined ? text : `${text} (up to ${print(messages)})`];
   // Stating a rate for the first time does not add a risk.
@@ -175,9 +175,9 @@ function compareRisk({ id, text, messages, unit, partOf }: Risk, earlier: readon
 }
 
 /** Describes a delay that the baseline did not cover either, if it now exceeds the window by more. */
-function compareDelay(now: UncoveredDelay, base: Protection, earlier: readonly Protection[]): readonly string[] {
+function compareDelay(now: UncoveredDelay, base: Protection, baselines: readonly Protection[]): readonly string[] {
   const before = base.uncovered.find(({ id }) => id === now.id);
-  const known = earlier.flatMap(({ uncovered }) => uncovered.filter(({ id }) => id === now.id));
+  const known = baselines.flatMap(({ uncovered }) => uncovered.filter(({ id }) => id === now.id));
   const hasGrown = known.every(({ delay, window }) => now.delay - now.window > tolerance * (delay - window));
   if (before === undefined || !hasGrown) return [];
   const gap = printTime(before.delay - before.window);
@@ -212,7 +212,7 @@ const decisive = /^(?:design|inbox\.(?:store|window|shortWindow)|effect\.|horizo
  * The paths of the edited inputs, from which a finding gets the line of the profile that it points to. Those that
  * usually decide the guarantee come first.
  */
-const listSuspects = (base: Protection, head: Protection): readonly string[] =>
+const listEditedInputs = (base: Protection, head: Protection): readonly string[] =>
   listInputChanges(base.profile, head.profile)
     .filter((change) => change.isEdit)
     .map(({ path }) => path)

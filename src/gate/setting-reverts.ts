@@ -88,7 +88,7 @@ function listConfiguredPaths(base: Profile, head: Profile): readonly string[] {
 /** The number of pieces of text in the configuration files from which an input was computed. */
 const countExcerpts = (profile: Profile, path: string): number => findConfigured(profile, path)?.excerpts?.length ?? 0;
 
-function describeKey(paths: readonly string[]): FixStep {
+function describeFromRevert(paths: readonly string[]): FixStep {
   const text = paths.length === 0 ? 'remove "from"' : `set "from" back to ${paths.join(', ')}`;
   return toStep(`${text} in the profile`);
 }
@@ -112,7 +112,7 @@ export function listSettingReverts(base: Profile, head: Profile): Reverts {
   // If the baseline read no configuration files, offer no steps: there is no edit to undo, and to stop reading the
   // files would be no fix.
   const wasRead = base.evidence !== undefined || paths.some((path) => findConfigured(base, path));
-  const steps = wasRead ? (isRedirected ? [describeKey(before)] : describeUndo(edits)) : [];
+  const steps = wasRead ? (isRedirected ? [describeFromRevert(before)] : describeUndo(edits)) : [];
   // Also restore the inputs that changed only as a consequence, such as the defaults of a system that a setting names.
   const implied = listInputChanges(base, head).flatMap(({ path, isEdit }) => (isEdit ? [] : path));
   const all = [...paths, ...implied, 'practices.unread'];

@@ -57,7 +57,7 @@ const hasValue = (profile: Profile, { path, is }: Applicability): boolean => {
  * Whether requirements about acknowledgements are unnecessary: a library, framework or stream engine sends them, or the
  * profile states when they are sent (`practices.progress`) and has a dead-letter queue.
  */
-const settlesAcks = (profile: Profile): boolean =>
+const handlesAcks = (profile: Profile): boolean =>
   profile.library?.acknowledges === true ||
   profile.framework !== undefined ||
   isReadByEngine(profile) ||
@@ -66,7 +66,7 @@ const settlesAcks = (profile: Profile): boolean =>
 function concerns(profile: Profile, design: Design, requirement: SystemRequirement): boolean {
   const { designs, unless = [], onlyWith, onlyWhen, exceptWhen, aboveBatch = 0, isAboutAcks } = requirement;
   return (
-    !(isAboutAcks && settlesAcks(profile)) &&
+    !(isAboutAcks && handlesAcks(profile)) &&
     (designs?.some((name) => listDesignNames(design).includes(name)) ?? true) &&
     (onlyWith?.some((path) => isStated(profile, path)) ?? true) &&
     (onlyWhen === undefined || hasValue(profile, onlyWhen)) &&

@@ -115,7 +115,7 @@ function weigh(plan: Plan, design: Design, { value }: DesignContext): number {
 const isQuantity = (path: string): path is QuantityPath => inputAt(path)?.kind === 'quantity';
 
 /** The quantities that these metrics read, other than those that the planner chooses. */
-function listRead({ profile, decisions }: Plan, metrics: readonly string[]): readonly QuantityPath[] {
+function listInputsRead({ profile, decisions }: Plan, metrics: readonly string[]): readonly QuantityPath[] {
   const isChosen = (path: string): boolean =>
     [batchInput, shardInput, partitionInput, 'inbox.window'].includes(path) ||
     decisions.some(({ input, kind }) => input === path && kind === 'chosen');
@@ -157,7 +157,7 @@ export function weighProblem(plan: Plan): readonly Assumption[] {
   const [worst] = findings;
   if (worst === undefined || worst.level === 'info') return [];
   const used = withUsedDefaults(plan);
-  return listRead(plan, worst.figures).flatMap((input) => {
+  return listInputsRead(plan, worst.figures).flatMap((input) => {
     const value = needsConfirmation(plan, input) ? quantity(used, input) : undefined;
     if (value === undefined || isDetail(plan, input)) return [];
     const other = evaluateWith(profile, { [input]: vary(input, value) });
@@ -173,7 +173,7 @@ function listQuantities(plan: Plan, design: Design, withDetails: boolean): reado
   // The row size is either modelled from the key length or given as a whole, so one of these two inputs is unused.
   const unread = rowSizeBasis(plan.profile) === 'modelled' ? 'inbox.rowSize' : 'inbox.key.length';
   const results = [...listResults(plan, design).map(([id]) => id), 'window.required'];
-  const read = listRead(plan, results);
+  const read = listInputsRead(plan, results);
   const usual = [...phrases.keys()].filter(isQuantity).filter((input) => read.includes(input));
   return [...new Set([...usual, ...read])].flatMap((input) => {
     // With claims, a crash repeats the effect of every message that the instance was handling.
@@ -239,7 +239,7 @@ function listChoices({ profile, decisions, findings, figures }: Plan, design: De
  * Assumptions that say how a product without its own catalogue entry is modelled. There is none if a system's name is
  * an alias of a built-in dedup store, because the entry of a database engine also covers its variants.
  */
-function listReadings({ profile }: Plan, design: Design): readonly Assumption[] {
+function listProductAssumptions({ profile }: Plan, design: Design): readonly Assumption[] {
   const systems = { ...(!publishesOnly(profile) && { source: profile.unnamedQueue }), ...profile.systems };
   const product = findStoreProduct(profile);
   const note = product?.note === undefined ? '' : `. ${product.note.slice(0, -1)}`;
@@ -268,7 +268,7 @@ function listReadings({ profile }: Plan, design: Design): readonly Assumption[] 
  * The assumption about how many rebalances are graceful. A graceful stop repeats no messages, so the number of
  * duplicates depends on it.
  */
-function listStops({ profile, figures }: Plan): readonly Assumption[] {
+function listRebalanceAssumptions({ profile, figures }: Plan): readonly Assumption[] {
   const isCounted = (figures.get('duplicates.rebalanceWorst')?.value ?? 0) > 0;
   if (!isCounted || (quantity(profile, 'consumer.gracefulShare') ?? 0) > 0) return [];
   const hasCrashRate = profile.inputs.has('consumer.crashRate');
@@ -293,7 +293,7 @@ function listStops({ profile, figures }: Plan): readonly Assumption[] {
  * For a client that commits after each fetch, the assumption that polls are full only during a backlog. It explains why
  * the mean and the worst-case number of duplicates can differ a hundredfold.
  */
-const listPolls = ({ findings, figures }: Plan): readonly Assumption[] =>
+const listPollAssumptions = ({ findings, figures }: Plan): readonly Assumption[] =>
   findings.some((finding) => isOfRule(finding, 'commit.taken-as-backlog')) &&
   figures.get('commit.ofFetch')?.value !== figures.get('commit.ofBacklog')?.value
     ? [
@@ -383,10 +383,10 @@ const leastWeight = 0.1;
 export function weighAssumptions(plan: Plan, design: Design, withDetails: boolean): readonly Assumption[] {
   const ofPreset = listPresetValues(plan, design);
   return [
-    ...listReadings(plan, design),
+    ...listProductAssumptions(plan, design),
     ...listChoices(plan, design),
-    ...listStops(plan),
-    ...listPolls(plan),
+    ...listRebalanceAssumptions(plan),
+    ...listPollAssumptions(plan),
     ...listGuesses(plan, design),
     ...ofPreset,
     ...listQuantities(plan, design, withDetails).filter(({ input }) => ofPreset.every((each) => each.input !== input)),

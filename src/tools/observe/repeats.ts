@@ -25,9 +25,9 @@ export function splitRepeats(summary: Summary, countsAll: boolean): Repeats {
   // and not from its first (`age`).
   const late = summary.late.map((row) => (row.isScheduled ? { ...row, age: row.gap } : row));
   const span = findActiveSpan({ ...summary, late });
-  const jobs = estimateJobFraction(span.late.filter(({ isStray }) => !isStray));
+  const jobFraction = estimateJobFraction(span.late.filter(({ isStray }) => !isStray));
   const fractionSetAside = ({ kind, isStray }: RepeatGroup): number =>
-    isStray || kind === 'reused' ? 1 : kind === 'day' ? jobs : 0;
+    isStray || kind === 'reused' ? 1 : kind === 'day' ? jobFraction : 0;
   const select = (fraction: (row: RepeatGroup) => number): readonly RepeatGroup[] =>
     span.late.map((row) => ({ ...row, events: row.events * fraction(row) })).filter(({ events }) => events > 0);
   return { span: { ...span, late: select((row) => 1 - fractionSetAside(row)) }, setAside: select(fractionSetAside) };

@@ -15,11 +15,14 @@ export function selectVariant({ questions, variants }: SettingsReading, key?: Va
   // The user need not choose if all variants but one are secondary: their consumers have no settings of their own.
   const isClear = choices.length === 0 || (rival === undefined && variants.length > 1);
   const selected = isClear ? variant : findSharedVariant(variants);
-  if (selected === undefined) throw new InputError(choices.map((choice) => unchosen(choice, key)));
+  if (selected === undefined) throw new InputError(choices.map((choice) => describeMissingChoice(choice, key)));
   return selected;
 }
 
-const unchosen = ({ place, among = [], example }: ShownQuestion, key: ValueLocation | undefined): Fault => ({
+const describeMissingChoice = (
+  { place, among = [], example }: ShownQuestion,
+  key: ValueLocation | undefined,
+): Fault => ({
   ...(key ? locationOf(key) : { place: `--from ${place.file}` }),
   message: `describes several queues or clients: ${among.join(', ')}`,
   expected: 'one of these names, appended to the path as #NAME',
