@@ -52,7 +52,7 @@ export {
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, hasDedupTable } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
-export { objectToOffsets, readsKafka } from './designs/log-conditions.ts';
+export { findOffsetsObjection, readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { inputNumber } from './evaluation/input-values.ts';

@@ -19,7 +19,7 @@ import {
   unless,
   windowCoversDelays,
 } from './condition.ts';
-import { coversWithin, leftFigures } from './coverage.ts';
+import { coversWithin, expressRemainingDuplicates } from './coverage.ts';
 import { type Design, type DesignContext, type Rationale, describeRowsAndBytes, when } from './design.ts';
 import { windowCrossings } from './inbox.ts';
 import { listClientSettings } from './log-conditions.ts';
@@ -94,7 +94,7 @@ export const claim: Design = {
     'A worker claims the key, applies the effect and marks the key complete. Another worker takes over an expired claim.',
   passes,
   figures: {
-    hop2Left: `longest(${leftFigures(passes).hop2Left}, given(claim.repeatedPerDay) * shortest(claim.repeatedPerDay, duplicates.hop2))`,
+    hop2Left: `longest(${expressRemainingDuplicates(passes).hop2Left}, given(claim.repeatedPerDay) * shortest(claim.repeatedPerDay, duplicates.hop2))`,
   },
   tables: [claimsTable],
   guarantee: () => 'separate-store',

@@ -1,5 +1,5 @@
 import type { Condition } from '../results/design.ts';
-import { both, letsThrough } from './coverage.ts';
+import { combineCoverage, letsThrough } from './coverage.ts';
 import { designFigure } from './design-figures.ts';
 import { type Design, type DesignContext, isPossible, type Mechanism, describeRowsAndBytes } from './design.ts';
 
@@ -27,7 +27,7 @@ export function compose(
     name: [...first, design, ...beside].map(({ name }) => name).join(' + '),
     summary: [...first, design, ...beside].map(({ summary }) => summary).join(' '),
     passes: mechanisms.reduce(
-      (sofar, { passes }) => both(sofar, passes ?? letsThrough({})),
+      (sofar, { passes }) => combineCoverage(sofar, passes ?? letsThrough({})),
       design.passes ?? letsThrough({}),
     ),
     tables: [design, ...beside, ...first].flatMap(({ tables }) => tables),

@@ -33,7 +33,7 @@ export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCaus
 export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));
 
 /** Combines two parts of a design. A duplicate is removed if either part removes it. */
-export const both = (one: Coverage, other: Coverage): Coverage =>
+export const combineCoverage = (one: Coverage, other: Coverage): Coverage =>
   forEachCause((cause) => narrower(one[cause], other[cause]));
 
 function narrower(one: Passage, other: Passage): Passage {
@@ -46,7 +46,10 @@ function narrower(one: Passage, other: Passage): Passage {
 /**
  * Builds the formulas for the duplicates per day that reach the effect: producer-side (hop1) and consumer-side (hop2).
  */
-export function leftFigures(passing: Coverage): { readonly hop1Left: string; readonly hop2Left: string } {
+export function expressRemainingDuplicates(passing: Coverage): {
+  readonly hop1Left: string;
+  readonly hop2Left: string;
+} {
   const { producerRetry, upstreamResend, outboxRelay } = passing;
   const publish = [producerRetry, upstreamResend, outboxRelay];
   return {

@@ -5,7 +5,7 @@ import { loadMetrics } from '../stores/load.ts';
 import { expiringTable } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import type { TableSpec } from '../tables/table.ts';
-import { leftFigures } from './coverage.ts';
+import { expressRemainingDuplicates } from './coverage.ts';
 import type { Design, Expressions } from './design.ts';
 
 export const designMetrics = {
@@ -86,7 +86,11 @@ export function declareDesign(design: Design): readonly (readonly [string, Figur
     ...design.tables.map((table) => listTerms(table, design.tables.length === 1)),
     ...(design.otherState ?? []),
   ];
-  const own: Expressions = { ...(design.passes && leftFigures(design.passes)), lost: '0', ...design.figures };
+  const own: Expressions = {
+    ...(design.passes && expressRemainingDuplicates(design.passes)),
+    lost: '0',
+    ...design.figures,
+  };
   return designParts.flatMap((part) => {
     const { label, unit, note } = designMetrics[part];
     const all = terms.flatMap((term) => term[part] ?? []);

@@ -169,7 +169,7 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
  * The reason not to recommend stored offsets for a serverless function on a log; otherwise undefined. The function's
  * trigger decides where it reads, so the function cannot seek. It can only skip records up to a stored offset.
  */
-export const objectToOffsets = (profile: Profile): string | undefined =>
+export const findOffsetsObjection = (profile: Profile): string | undefined =>
   isFunction(profile) && choice(profile, 'source.kind') === 'log'
     ? 'A function cannot seek to a stored offset or report its progress.'
     : undefined;
@@ -188,7 +188,7 @@ export function listSeeking({ profile }: DesignContext): readonly Condition[] {
   const isBuilt = offsetNames.has(
     readOptionalChoice(profile, 'design') ?? readOptionalChoice(profile, 'practices.reliesOn'),
   );
-  if (isBuilt || objectToOffsets(profile) === undefined) return [];
+  if (isBuilt || findOffsetsObjection(profile) === undefined) return [];
   const text = 'The consumer can seek to a stored offset and report its progress.';
   return [{ id: 'consumer-can-seek', text, ...unless('a function cannot seek') }];
 }

@@ -13,7 +13,7 @@ import { partitionedTable } from '../tables/inbox.ts';
 import { keepsOwnDesign } from './advised.ts';
 import { improveInbox } from './best-inbox.ts';
 import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
-import { changeBill, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
+import { affectsBill, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
 import { measureFilter } from './headline.ts';
 import { losesMessages } from './misses.ts';
 import { planCorrected } from './plan.ts';
@@ -176,6 +176,6 @@ export function compareDesigns(stated: Plan): DesignComparison {
     rows: [...filters, ...rows],
     allRows: [...filters, ...untuned, ...added],
     advised: advised && improved[untuned.indexOf(advised)]?.[0],
-    load: chooseLoad(fixed, rows, changeBill),
+    load: chooseLoad(fixed, rows, affectsBill),
   };
 }

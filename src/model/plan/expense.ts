@@ -67,7 +67,7 @@ export const rankBillsDifferently = (rows: readonly Expenses[]): boolean =>
   );
 
 /** Whether the choice between these designs shows in the whole bill. */
-export const changeBill = (rows: readonly Expenses[]): boolean =>
+export const affectsBill = (rows: readonly Expenses[]): boolean =>
   rankBillsDifferently(rows) || rows.some((one) => rows.some((other) => needsLess(one, other, 'bill')));
 
 /**

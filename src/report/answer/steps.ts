@@ -21,7 +21,7 @@ import {
   isUncleaned,
   limitsResends,
   listInstructions,
-  objectToOffsets,
+  findOffsetsObjection,
   type Plan,
   planCorrected,
   dedupTable,
@@ -97,7 +97,7 @@ function describeIdCleanup({ profile, figures }: Plan): string {
 
 function listOffsetSteps(stated: Plan, fixed: Plan, design: Design): readonly Step[] {
   const { profile } = fixed;
-  const resume = objectToOffsets(profile)
+  const resume = findOffsetsObjection(profile)
     ? 'Skip the records up to it.'
     : `Seek to it when a ${namePartition(profile)} is assigned.`;
   const offset = writeStep(fixed, [

@@ -7,7 +7,7 @@ import type { Step } from './calculation.ts';
 import { explainInput, listMetricsUsing } from './input.ts';
 import { collectDependencies, findConstant, findDeclaredFigure, type Dependencies } from './origins.ts';
 import { renderTree } from './tree.ts';
-import { drawWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
+import { buildWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
 import { figureDocuments, inputDocument } from '../plan/json.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
@@ -66,7 +66,7 @@ export function renderExplanation(plan: Plan, name: string, layout: Layout, full
   const id = resolveName(plan, name);
   const figure = findDeclaredFigure(plan, id);
   if (full && figure !== undefined) return joinParts([renderTree(plan, figure, layout)]);
-  const board = drawWhiteboard(plan, id);
+  const board = buildWhiteboard(plan, id);
   if (board === undefined) return renderInput(plan, id, layout, full);
   const head = renderHead(`${board.label}: ${board.value} (${board.subject})`, board.notes, layout);
   if (!full) return renderWithinLimit(head, board, layout, maxLines.metric, mostSteps);

@@ -122,13 +122,13 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
   if (figure === undefined) {
     const result = readResults(plan)[id];
     const [metric] = result?.metrics ?? [];
-    const origin = metric === undefined ? undefined : drawWhiteboard(plan, metric);
+    const origin = metric === undefined ? undefined : buildWhiteboard(plan, metric);
     if (result && origin) {
       const period = result.basis === undefined ? '' : ', which counts one year';
       const note = `This counts only the keys in your own rows. It follows from ${metric}${period}.`;
       return { ...origin, ...head, value: plainText(printHeadline(result)), notes: [note, ...fix] };
     }
-    const total = id === 'duplicates' ? drawWhiteboard(plan, 'duplicates.total') : undefined;
+    const total = id === 'duplicates' ? buildWhiteboard(plan, 'duplicates.total') : undefined;
     return {
       ...head,
       notes: [explainAbsence(plan, id), ...fix],
@@ -141,7 +141,7 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
 }
 
 /** Undefined for an id that is neither a metric nor a headline figure. */
-export function drawWhiteboard(plan: Plan, id: string): Whiteboard | undefined {
+export function buildWhiteboard(plan: Plan, id: string): Whiteboard | undefined {
   const headline = isHeadlineId(id) ? id : undefined;
   if (headline !== undefined) return explainHeadline(plan, headline);
   const figure = findDeclaredFigure(plan, id);

@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 import type { Step } from '../explain/calculation.ts';
 import { explainInput } from '../explain/input.ts';
-import { drawWhiteboard, mostSteps } from '../explain/whiteboard.ts';
+import { buildWhiteboard, mostSteps } from '../explain/whiteboard.ts';
 import { blockHtml } from './blocks.ts';
 import { type Html, html, textHtml } from './markup.ts';
 
@@ -16,7 +16,7 @@ export interface Explanation {
  * id.
  */
 export function buildExplanation(plan: Plan, id: string): Explanation | undefined {
-  const explanationData = drawWhiteboard(plan, id) ?? explainInput(plan, id);
+  const explanationData = buildWhiteboard(plan, id) ?? explainInput(plan, id);
   if (explanationData === undefined) return undefined;
   const { steps, blocks } = explanationData.calculate(mostSteps);
   const body = html`<p><span class="value">${explanationData.value}</span> <code>${explanationData.subject}</code></p>

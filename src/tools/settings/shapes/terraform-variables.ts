@@ -1,7 +1,7 @@
 // Decides which `.tfvars` file sets each variable of a Terraform root module. A stage file is one that Terraform does
 // not load automatically, such as `prod.tfvars`. It is taken to describe one environment.
 import { entriesOf, folderOf, type SettingEntry, type TextDocument, traceUnresolved } from '../tree.ts';
-import { markOtherwise } from '../variables/defaults.ts';
+import { markGuessedEnvironment } from '../variables/defaults.ts';
 import { chooseEnvironment, serializeValue, findStage, markEnvironmentDependent } from '../environments.ts';
 import { listRoots, type TerraformModule } from './terraform-modules.ts';
 
@@ -104,7 +104,7 @@ export class VariableFiles {
       // If the environment is only a guess, also record the value that would apply without its file.
       return isSelected || baseEntry === undefined || first === baseEntry
         ? first
-        : { ...first, value: markOtherwise(first.value, baseEntry.value) };
+        : { ...first, value: markGuessedEnvironment(first.value, baseEntry.value) };
     }
     const unresolvedValue = markEnvironmentDependent(candidates[0] ?? '', first.place, first.place);
     return {

@@ -59,7 +59,7 @@ export const addCondition = (node: Node, condition: Node): Node =>
  * For values from a deployment environment that was only guessed: records on each, as `otherwise`, the corresponding
  * value in `usual`, which applies if the guess is wrong.
  */
-export const markOtherwise = (node: Node, usual: Node): Node =>
+export const markGuessedEnvironment = (node: Node, usual: Node): Node =>
   mapScalars(node, (leaf, path) => ({ ...leaf, otherwise: at(usual, ...path) ?? usual }));
 
 /** Lists the `otherwise` values (see `markOtherwise`) of everything that a node was computed from. */
