@@ -58,7 +58,7 @@ export interface SettingsValue extends ResolvedInput {
 export interface ProfileRequest {
   /** Command-line flags. If several set the same input, the last one wins. */
   readonly flags?: readonly FlagValue[];
-  /** The paths of inputs to remove from every source, because a flag has set them to "unlimited". */
+  /** The paths of inputs to remove from every source: a flag set them to "unlimited", or the web page cleared them. */
   readonly unset?: readonly string[];
   /** Values passed to the library: numbers in base units, or text such as `7 d`. */
   readonly values?: ProfileValues;
@@ -81,6 +81,7 @@ export interface ProfileRequest {
 /**
  * Merges the sources of a request into one validated profile. Each source is a layer: a map from input paths to values.
  * The request's layers override the defaults of the named library and systems, which override the built-in defaults.
+ * A maximum delay (`horizons.*`) is recomputed if the inputs that it follows from have a higher precedence.
  *
  * Every value is in base units (seconds, bytes, messages, rows, fractions of 1) and keeps its original text and origin.
  * @throws InputError with the errors of all files and flags.

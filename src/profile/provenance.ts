@@ -84,7 +84,8 @@ export function retypeFlag(origin: Origin, text: string): string | undefined {
 }
 
 /**
- * A default of a broker or database. `fact` is the id of the catalogue fact behind it, and `source` is its citation.
+ * A default of a broker, database or library. `fact` is the id of the catalogue fact behind it, or the version of the
+ * library. `source` is its citation.
  */
 export function systemProvenance(system: string, fact: string, source: string): Provenance {
   return {

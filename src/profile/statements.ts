@@ -33,7 +33,6 @@ export interface MetadataEntry extends ValueLocation {
 export interface Statements {
   /** The input values, by dotted path. */
   readonly byPath: ReadonlyMap<string, Statement>;
-  /** The metadata, by key. */
   readonly metadata: ReadonlyMap<string, readonly MetadataEntry[]>;
   readonly deprecations: readonly Deprecation[];
 }

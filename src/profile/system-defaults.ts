@@ -199,12 +199,12 @@ function countDeliveries(defaultText: string, findInput: (path: string) => State
 
 const retryLimits = ['consumer.retryLimit', 'source.deliveries'];
 
-/** Caps the sum of retry waits. With increasing backoff, this many retries take longer than any service lives. */
+/** The most retries whose waits are summed. With increasing backoff, they take longer than any service lives. */
 const maxRetries = 100;
 
 /**
  * The seconds until the last retry, rounded up to whole minutes, or to whole days if above one day. The wait before
- * retry n is a polynomial in n with these coefficients. Undefined if the profile states no retry limit.
+ * retry n (from 0) is a polynomial in n with these coefficients. Undefined if the profile states no retry limit.
  */
 function sumRetryWaits(
   coefficients: readonly number[],

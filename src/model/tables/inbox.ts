@@ -22,8 +22,8 @@ const minute = 60;
 const usualPartitionLengths = [day, 60 * minute, 10 * minute];
 
 /**
- * Seconds per inbox partition. Keys can outlive the window by one partition length, so the default is the longest of 1
- * d, 1 h and 10 min that fits three times in the window, or else 1 min.
+ * Seconds per inbox partition. Keys can outlive the window by one partition length, so the default is the longest of
+ * 1 d, 1 h and 10 min that fits three times in the window, or else 1 min.
  */
 export function partitionLength(profile: Profile): number {
   const stated = quantity(profile, 'inbox.retention.partition');

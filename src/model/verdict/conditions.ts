@@ -36,7 +36,8 @@ function requireCondition(condition: Condition): Need {
     ...(risk !== undefined && { risk: `the design does not cover ${risk}` }),
     ...(!compares && !isPractice && { unreported: { advice } }),
     // A practice is a condition that a change of code or settings can meet. Without a `risk`, breaking it is only a
-    // warning: a practice that endangers messages either sets `risk` or has a rule that reports it at any rate.
+    // warning. A practice that endangers messages either sets `risk`, or has a rule that reports it however rarely
+    // that happens.
     ...(isPractice && risk === undefined && { unreported: { level: 'warning' } }),
     ...(compares && { reportedBy: lateDuplicateRules }),
   };

@@ -3,7 +3,6 @@ import { describeAcceptEntry } from '../fleet/remarks.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
-/** A JUnit test case. */
 export interface JunitCase {
   readonly name: string;
   readonly outcome: 'passed' | 'failure' | 'error';
@@ -19,7 +18,7 @@ export interface JunitSuite {
   readonly cases: readonly JunitCase[];
 }
 
-/** Renders JUnit XML. It uses no XML library, because XML requires only five characters to be escaped. */
+/** Renders JUnit XML. It uses no XML library, because only a few characters need escaping. */
 export function renderJunit(title: string, suites: readonly JunitSuite[]): string {
   const all = suites.flatMap(({ cases }) => cases);
   return [
