@@ -74,7 +74,10 @@ export function bindValues(
   };
 }
 
-/** A note on the parameters that pass times as epoch seconds, if any statement of these parts has one. */
+/**
+ * A note on the parameters that pass times as epoch seconds, if any statement of these parts has one. A time is passed
+ * as a number so that the driver cannot convert it to another time zone.
+ */
 export const describeEpochs = (parts: readonly DdlPart[]): readonly string[] =>
   parts.some(({ application }) =>
     application.some(({ parameters }) => parameters.some(({ name }) => name.endsWith('_epoch'))),
@@ -89,7 +92,7 @@ export interface DdlPart {
   readonly notes: readonly string[];
   /** The statements that install this part. They run once, in this order. */
   readonly setup: readonly string[];
-  /** The statements to run instead of `setup` if the tables already exist. They add only what is missing. */
+  /** The statements to run instead of `setup` on existing tables. They add what is missing and replace routines. */
   readonly upgrade?: readonly string[];
   /** Statements that the user may run instead of `setup`. They are printed commented out. */
   readonly alternative?: { readonly notes: readonly string[]; readonly statements: readonly string[] };

@@ -9,7 +9,7 @@ export class UnreadableFileError extends Error {
 /**
  * Reads a file or a pipe with a size limit and an idle timeout. Returns at most `maxBytes + 1` bytes, so that the
  * caller can detect input that exceeds the limit.
- * @throws Unreadable for a directory, a device or a pipe that times out. Operating system errors pass through.
+ * @throws UnreadableFileError for a directory, a device or a pipe that times out. Operating system errors pass through.
  */
 export function readBoundedBytes(path: string, maxBytes: number): Buffer {
   // Keep `bigint`: after a non-bigint stat of a pipe, Node.js stops resolving symbolic links in later imports.

@@ -38,7 +38,7 @@ function createReadError(name: string, reason: string, line?: number, suggestion
 /**
  * Reads a file or a pipe as text. `name` is how error messages refer to it.
  * @throws InputError if it is too long, or is neither UTF-8 nor UTF-16.
- * @throws Unreadable for a directory, a device or a pipe that times out.
+ * @throws UnreadableFileError for a directory, a device or a pipe that times out.
  */
 function readText(path: string, name: string): string {
   // Allow twice the limit, because UTF-16 needs two bytes for each ASCII character.

@@ -76,7 +76,6 @@ export interface Budget {
 export type BudgetParseResult =
   { readonly ok: true; readonly budgets: readonly Budget[] } | { readonly ok: false; readonly problem: BudgetProblem };
 
-/** The severities that a budget can have. */
 const budgetLevels: readonly BudgetLevel[] = ['warning', 'failure'];
 
 /**
@@ -212,7 +211,6 @@ function parseLevel(text: string | undefined): BudgetLevel {
   });
 }
 
-/** Compiles one side of a comparison. */
 export function compileSide(
   node: MathNode,
   { unit }: ExpressionType,

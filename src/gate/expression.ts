@@ -82,7 +82,6 @@ export function compileWithFormerUnits<Result>(
 
 const comparisons = new Set(['<', '<=', '>', '>=', '==', '!=']);
 
-/** Whether the node is a comparison operator. */
 export const isComparison = (node: MathNode): boolean => isOperatorNode(node) && comparisons.has(node.op);
 
 const stripParentheses = (node: MathNode): MathNode =>

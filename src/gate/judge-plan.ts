@@ -66,7 +66,8 @@ function describeUnknownCauses(
 
 /**
  * Suggests another metric if a budget cannot be judged because the load of writing keys is not estimated. This applies
- * to designs without a dedup table, which keep keys in business rows or a state store.
+ * to designs that keep their keys in business rows or a stream processor's state store instead of a database table of
+ * their own.
  */
 function describeKeyLoad(plan: Plan, verdict: BudgetVerdict): string | undefined {
   const { profile, assessment } = plan;

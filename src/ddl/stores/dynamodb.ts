@@ -260,7 +260,7 @@ const clientNotes = [
   'Write in one Region: by default, a global table does not check a condition against recent writes elsewhere.',
 ];
 
-/** The code for a design without a dedup table, in which the dedup key is the primary key of the user's own item. */
+/** The code for a design without an inbox, in which the dedup key is the primary key of the user's own item. */
 const buildRow = (row: KeyTable): Module => ({
   notes: [
     `${row.table} stands for your own table. The dedup key can be its partition key or its sort key, but the whole primary key must be the same in every resend. If your table cannot have such a key, use --design inbox-table.`,

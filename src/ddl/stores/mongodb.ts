@@ -236,9 +236,7 @@ function printKeys(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
 
 const driverNotes = ['db is a Db of the Node.js driver, version 5.6 or later.', invalidKeyNote];
 
-/**
- * The code for a design without a dedup table, in which the dedup key is the primary key of the user's own document.
- */
+/** The code for a design without an inbox, in which the dedup key is the primary key of the user's own document. */
 const buildRow = (row: KeyTable): Module => ({
   notes: [
     `${row.table} stands for your own collection. It must have the simple collation, and must not be a time series. If it is sharded, the shard key must be the same in every resend.`,

@@ -54,7 +54,7 @@ export function evaluateBill(
   const isDedicated = isDatabaseServer(service) ? base === undefined : needsCapacity && tables.length > 0;
   const machine = placement && toMachine(service, placement.instance);
   const ioRange = storeOf(profile).load?.ioRange;
-  // The instance that the effect is assumed to need without dedup.
+  // The service's default instance for the effect. `base` can differ, if the user states one or the effect needs more.
   const usual = findInstance(service, service.baseInstance);
   const lookUpRate = (resource: string, units: (machine: Machine) => number): FixedValue =>
     lookUpRule(`hourly price per ${resource}`, placement && findLowestRate(service, placement.instance, units), 'USD');
