@@ -27,7 +27,6 @@ export interface TopUnit extends UnitWord {
   readonly bottom: UnitWord | undefined;
 }
 
-/** Represents an omitted unit. */
 const NO_UNIT: UnitWord = { kinds: ['none'], tens: 0, times: 1 };
 const PER_WORDS = ['per', 'a', 'an', 'each', 'every'];
 

@@ -46,7 +46,7 @@ export interface QuantityProblem {
 export type QuantityResult =
   { readonly ok: true; readonly value: number } | { readonly ok: false; readonly problem: QuantityProblem };
 
-/** An error inside the parser, which later becomes a `QuantityProblem`. */
+/** An error inside the parser, which later becomes a `QuantityProblem`. Its suggestion may still be invalid. */
 export interface QuantityFault {
   /** The rest of a sentence that starts with the quoted input: `has no unit`. */
   readonly fault: string;

@@ -35,8 +35,8 @@ export function listSecondary(among: readonly Alternative[], findUnread: UnreadF
 }
 
 /**
- * Sets `practices.settingsFound` for a secondary consumer, which suppresses the warning that no settings were found.
- * Its lack of settings does not suggest that the user passed the wrong files.
+ * Sets `practices.settingsFound` for a secondary consumer, which suppresses the warning that the files only name the
+ * broker. Its lack of settings does not suggest that the service is configured in other files.
  */
 export function markRead(layer: SettingsLayer): SettingsLayer {
   const [path, origin] = ['practices.settingsFound', layer.get('source.system')?.origin];

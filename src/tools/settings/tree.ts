@@ -99,7 +99,10 @@ export interface Reference {
   readonly isAbsent?: boolean;
   /** The value is the resource itself or an attribute that identifies it, so it is neither null nor empty. */
   readonly isAddress?: boolean;
-  /** The value represents all instances of a Terraform `count` or `for_each` that could not be expanded. */
+  /**
+   * The value represents all instances of a Terraform `count` or `for_each` that was not expanded, for example because
+   * the instances are identical or unknown.
+   */
   readonly isList?: boolean;
   /** The expression that selected the resource, or the block of a Terraform data source. */
   readonly sources?: readonly Node[];

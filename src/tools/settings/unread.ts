@@ -73,7 +73,7 @@ const listMissingTargets = (section: SettingsSection, links: Links): UnreadSetti
 
 /**
  * Inputs, such as sizes and names, that are usually supplied at deployment. If their value cannot be resolved, they
- * count as missing inputs and are not reported as unread.
+ * remain open questions and are not reported as unread.
  */
 const deploymentInputs: ReadonlySet<string> = new Set<SettingInput>([
   'source.partitions',

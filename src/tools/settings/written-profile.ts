@@ -66,7 +66,6 @@ export function updateProfileText({ name, text }: ProfileText, { layer }: Settin
     }, text);
 }
 
-/** The values whose path is a declared profile input. */
 const listDeclaredInputs = (layer: SettingsLayer): readonly SettingsValue[] =>
   [...layer.values()].filter(({ path }) => inputAt(path) !== undefined);
 

@@ -22,7 +22,6 @@ import { findFlatSections } from './flat.ts';
 import { substitutePlaceholders } from './placeholders.ts';
 import { readSpringVariables } from './spring.ts';
 
-/** Whether a document is a Kubernetes resource. */
 export const isKubernetes = (document: Node): boolean =>
   textOf(at(document, 'apiVersion')) !== undefined && textOf(at(document, 'kind')) !== undefined;
 

@@ -130,7 +130,10 @@ const findLastAssignment = (files: readonly TextDocument[], name: string): Setti
 export const isAutoLoaded = (file: string): boolean =>
   /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 
-/** Sorts files in loading order: `terraform.tfvars` before `*.auto.tfvars`, and within each, HCL before JSON. */
+/**
+ * Sorts files by rising precedence: `terraform.tfvars` before `*.auto.tfvars`, and within each, HCL before JSON, then
+ * by name. Terraform itself orders `*.auto.tfvars` and `*.auto.tfvars.json` files by name alone.
+ */
 const byPrecedence = (left: TextDocument, right: TextDocument): number => {
   const rank = ({ file }: TextDocument): string =>
     `${/\.auto\.tfvars/.test(file) ? 2 : 1}${file.endsWith('.json') ? 1 : 0}${file}`;

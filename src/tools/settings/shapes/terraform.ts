@@ -28,7 +28,10 @@ export const isTerraform = ({ file, syntax }: Pick<TextDocument, 'file' | 'synta
 
 export interface TerraformResult {
   readonly variables: VariableFiles;
-  /** One section for each instance of a known resource or registry module, and for each client in their variables. */
+  /**
+   * One section for each instance of a known resource or registry module, and for each client that is configured by
+   * the environment variables in any resource, call or Nomad job.
+   */
   readonly sections: readonly SettingsSection[];
   /** A message for each call that seems to declare messaging resources, but whose source is not among the files. */
   readonly skipped: readonly Fault[];

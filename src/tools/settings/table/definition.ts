@@ -32,7 +32,10 @@ export interface IndexDefinition {
   /** The table's own column objects, so that a rename reaches every index. */
   readonly parts: readonly { readonly column: ColumnDefinition; readonly prefix?: number | undefined }[];
   readonly included?: readonly ColumnDefinition[];
-  /** The fraction of the table's rows that have an index entry, if a database reported it. */
+  /**
+   * The fraction of the table's rows that have an index entry, as a database reports it. In migrations, it is assumed
+   * to be 0 for a partial index of pending rows.
+   */
   readonly rows?: number | undefined;
   readonly predicate?: Predicate | undefined;
   /** The columns in which two NULLs conflict. */

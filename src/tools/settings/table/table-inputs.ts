@@ -13,7 +13,7 @@ import type { ColumnDefinition, IndexDefinition, TableDefinition, TableReading }
 import { findHighestValue } from './sequences.ts';
 import { printMeasuredPercent } from '../../../units/index.ts';
 
-/** Replaces the characters of a column name that would be unsafe to print or would break a comma-separated list. */
+/** Replaces the characters of a SQL identifier that are unsafe to print or would break a comma-separated list. */
 export const sanitizeName = (name: string): string => name.replaceAll(/[\p{C},(){}]|^\s|\s$/gu, '_');
 
 const locate = (place: Place | undefined): Fields =>

@@ -62,7 +62,7 @@ export const addCondition = (node: Node, condition: Node): Node =>
 export const markGuessedEnvironment = (node: Node, usual: Node): Node =>
   mapScalars(node, (leaf, path) => ({ ...leaf, otherwise: at(usual, ...path) ?? usual }));
 
-/** Lists the `otherwise` values (see `markOtherwise`) of everything that a node was computed from. */
+/** Lists the `otherwise` values (see `markGuessedEnvironment`) of everything that a node was computed from. */
 export function listOtherwise(node: Node, seen = new Set<Node>()): readonly Node[] {
   if (node.kind !== 'scalar' || seen.has(node)) return [];
   seen.add(node);
