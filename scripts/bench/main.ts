@@ -156,7 +156,8 @@ function benchmarkRepeatedPlans() {
   for (let index = 0; index < 500; index++) plan(loadProfile({ preset }));
   const times = Array.from({ length: batches }, (_, batch) => {
     const start = readCpuSeconds();
-    // Every batch covers the whole range of throughputs, because a high throughput takes longer to plan.
+    // Every batch covers the whole range of throughputs. A high throughput takes longer to plan, because the planner
+    // must search for the number of messages per transaction.
     for (let index = 1; index <= size; index++)
       plan(loadProfile({ preset, values: { workload: { throughput: index * batches - batch } } }));
     return readCpuSeconds() - start;

@@ -49,7 +49,6 @@ export interface PromptStreams {
   readonly output: NodeJS.WritableStream;
 }
 
-/** Creates the `Io` of the current process. */
 export function createProcessIo(): Io {
   return {
     stdout: createSink('stdout'),

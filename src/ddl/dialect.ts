@@ -193,7 +193,7 @@ export interface Dialect {
     readonly sequence: string;
     readonly integer: string;
     readonly time: string;
-    /** The type of the partition column: a time in whole seconds. */
+    /** The type of a partition column that is not a `date`: a time in whole seconds. */
     readonly slot: string;
     readonly json: string;
     readonly payload: string;

@@ -38,7 +38,7 @@ function readInterval(script: string): number | undefined {
   return reading.ok ? reading.value : undefined;
 }
 
-/** The table of external call results has its window only in the code of its cleanup procedure, not in a comment. */
+/** For the table of external call results, a schema file has the window only in the code of the cleanup procedure. */
 const resultsWindow = /PROCEDURE .*clean_provider_call\([^]*?- interval '?(\d+) second/i;
 
 function readWindows(script: string): readonly number[] {

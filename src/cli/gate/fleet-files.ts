@@ -32,7 +32,8 @@ const maxProfiles = 50_000;
  * Expands the arguments into a list of distinct profiles. An argument is a file, a directory (every YAML and JSON file
  * below it), a glob, `preset:NAME` or `-`; `!GLOB` excludes files. The list is in argument order, and the files of one
  * directory or glob are sorted by name.
- * @param outputs Files that the run writes. They are skipped even if a directory or glob matches them.
+ * @param outputs Files that are not profiles, such as the reports that the run writes and its budget file. They are
+ * skipped even if a directory or glob matches them.
  * @throws InputError if there is no argument other than exclusions.
  */
 export function findMembers(operands: readonly string[], outputs: readonly string[], io: Io): FleetMembers {

@@ -17,7 +17,7 @@ import type { SolveResult } from '../../report/explore/solution.ts';
 import type { DatedComparison } from '../../tools/measure/report.ts';
 import { signMarkdown, signScript, signText } from './signature.ts';
 
-/** The data that each command passes to a renderer (its document), keyed by command name. */
+/** The data that a command passes to a renderer (its document), by kind. Most kinds are named after their command. */
 export interface Documents {
   readonly plan: {
     readonly plan: Plan;
@@ -234,7 +234,6 @@ export function formatOfFile(kind: DocumentKind, file: string): string | undefin
   return listFormatNames(kind).find((name) => formats[name]?.extensions.includes(extension));
 }
 
-/** Loads the renderer for a kind of document in the named format. */
 export async function loadRenderer<Kind extends DocumentKind>(
   kind: Kind,
   name: string,

@@ -231,8 +231,8 @@ function chooseWidth(widthFlag: string | undefined, terminalWidth: number | unde
 }
 
 /**
- * Whether to use colours. The precedence is `--color`, then FORCE_COLOR, then NO_COLOR (the same order as in Node.js).
- * If none is set, colours are used on any terminal except TERM=dumb.
+ * Whether to use colours. `--color` takes precedence over the environment. FORCE_COLOR overrides NO_COLOR, as it does
+ * in Node.js. If none is set, colours are used on any terminal except TERM=dumb.
  */
 export function wantsColor(
   choice: ColorChoice,

@@ -17,7 +17,6 @@ export type Choices = Readonly<Record<string, string>>;
 export interface Question {
   /** The profile input that the answer sets. */
   readonly path: InputPath;
-  /** The text of the prompt. */
   readonly prompt: string;
   /** A question without choices takes a number with a unit as free text. */
   readonly choices?: (profile: Profile | undefined) => Choices;
