@@ -26,8 +26,9 @@ export interface MeasuredColumn extends Column {
 export interface MeasuredIndex extends Pick<TableIndex, 'kind' | 'rows'> {
   readonly name: string;
   /**
-   * `key` is the index on the dedup key: a unique index in PostgreSQL, and the clustered index in MySQL and SQLite.
-   * `cleanup` is the index that finds expired rows.
+   * `key` is the main unique index in PostgreSQL, and the clustered index in MySQL and SQLite. It is on the dedup key,
+   * except that in the user's own table it can be on another column, such as an auto-increment id. `cleanup` is the
+   * index that finds expired rows.
    */
   readonly use: 'key' | 'cleanup' | 'secondary';
   /** With `prefix`, only that many leading characters or bytes of the column are indexed. */

@@ -6,8 +6,8 @@ import { countRepeatsSetAside } from './set-aside.ts';
 import type { Summary } from './summary.ts';
 
 /**
- * The reasons for skipping input that can hide a duplicate. Header lines, copies of files and records that `--where`
- * excludes cannot, so they are not listed.
+ * The reasons for skipping input that can hide a duplicate. Text above a CSV header, copies of files and records that
+ * `--where` excludes cannot, so they are not listed.
  */
 const uncheckedReasons: readonly SetAsideReason[] = [
   'malformed',

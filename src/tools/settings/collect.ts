@@ -81,7 +81,6 @@ export interface Collection {
   readonly disabled: readonly string[];
 }
 
-/** A decoded file with its detected syntax. */
 interface SourceFile {
   readonly bytes: Uint8Array;
   readonly name: string;

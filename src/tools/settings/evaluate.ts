@@ -49,7 +49,6 @@ export interface DeadSetting {
   readonly isSetting: boolean;
 }
 
-/** The result of evaluating one section. */
 export interface SectionEvaluation {
   readonly section: SettingsSection;
   readonly values: readonly ReadValue[];

@@ -75,8 +75,8 @@ export function indexLinks(sections: readonly SettingsSection[]): Links {
 }
 
 /**
- * Returns the resource id, name or address that a setting's value refers to. For an unresolved value, that is the first
- * variable that looks like `type.name`, other than Terraform's `var.*` and `local.*`.
+ * Returns the resource id, name or address that a setting's value refers to. For an unresolved value whose resource is
+ * not known, that is the first variable that looks like `type.name`, other than Terraform's `var.*` and `local.*`.
  */
 function readTarget(node: Node): string | undefined {
   if (node.kind === 'resource') return node.id;

@@ -33,7 +33,10 @@ export interface Counters {
   received: number;
   inProgress: number;
   processed: number;
-  /** The total time of the processed messages, from the start of the handler until the acknowledgement. */
+  /**
+   * The total time of the processed messages, from the start of the handler until the message is acknowledged or added
+   * to a batch of pending acknowledgements.
+   */
   workSeconds: number;
   /** The part of `workSeconds` after the effect was applied. */
   afterEffectSeconds: number;

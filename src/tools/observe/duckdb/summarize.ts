@@ -1,7 +1,7 @@
 // Aggregates an event log that was staged in Parquet files. Its columns are `k` (hash of the key), `t` (epoch
-// milliseconds), `b` (key length in bytes), `o` (offset) and `status` (whether the record is usable). `k` and `b` are
-// NULL for keys outside the sample. In the `summary` table, `part` is the type of a row, and `slot` is the value that
-// the type is grouped by, such as the minute.
+// milliseconds), `b` (key length in bytes) and `status` (a `recordStatus` code), with `p` (hash of the partition) and
+// `o` (offset) if the log has them. `k` and `b` are NULL for keys outside the sample. In the `summary` table, `part` is
+// the type of a row, and `slot` is the value that the type is grouped by, such as the minute.
 import { dialects } from '../dialects.ts';
 import { printCount } from '../notes.ts';
 import {

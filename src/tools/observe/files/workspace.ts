@@ -61,7 +61,6 @@ export function openWorkspace(parent: string, signal: AbortSignal): Workspace {
   return { folder, createPath, write, remove: () => removeFolder(folder) };
 }
 
-/** The error for a disk that has no room for the temporary files. */
 export const createDiskFullError = (): StoreError =>
   new StoreError(
     'full',
