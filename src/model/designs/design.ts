@@ -82,7 +82,7 @@ export interface Design extends DesignComponent {
   readonly briefName?: string;
   /** The family of the design, as JSON documents name it. */
   readonly id: DesignId;
-  /** The ids of the mechanisms that are added to the design. */
+  /** The ids of its added mechanisms and its variant, such as `outbox` and `drop-partitions`, as JSON names them. */
   readonly parts: readonly string[];
   /** The values of `--design` that can select it, in addition to its family. */
   readonly choices?: readonly string[];

@@ -73,8 +73,8 @@ const replaysUnknownRetention = (context: DesignContext): boolean =>
   readOptionalChoice(context.profile, 'consumer.offsetReset') === 'earliest' && findReplayDepth(context) === undefined;
 
 /**
- * The condition that an offset reset neither skips the backlog nor replays messages whose keys have expired. `keptFor`
- * is how many seconds the design retains keys, which decides whether a replay of the whole topic is safe.
+ * The condition that an offset reset does not skip the backlog. `keptFor` is how many seconds the design retains keys,
+ * which decides whether a replay of the whole topic is safe.
  */
 export function listOffsetReset(context: DesignContext, storesOffsets: boolean, keptFor: number): readonly Condition[] {
   const { profile, value } = context;

@@ -17,8 +17,8 @@ export const chooseDefaultScale = (low: number, high: number): SweepScale =>
   low > 0 && high / low >= logScaleRatio ? 'log' : 'linear';
 
 /**
- * Returns `count` values from `low` to `high`, including both. For an integer input, repeats are removed after
- * rounding, so there may be fewer.
+ * Returns `count` values (at least two) from `low` to `high`, including both. For an integer input, repeats are removed
+ * after rounding, so there may be fewer.
  */
 export function listSweepSteps(
   low: number,

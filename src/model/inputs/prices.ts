@@ -41,7 +41,7 @@ export interface Instance {
   readonly name: string;
   /** In bytes. */
   readonly memory: number;
-  /** This and the next two fields are sustained rates, without bursting. NaN if the price file omits them. */
+  /** This and the next two fields are what it sustains without bursting. NaN if the price file omits them. */
   readonly vcpus: number;
   readonly iops: number;
   /** In B/s. */

@@ -114,8 +114,8 @@ export interface Growth {
 }
 
 /**
- * The drain rate is the only capacity that always scales with the throughput. Counts, such as the number of consumer
- * instances, grow only when a capacity check needs more.
+ * The drain rate is the only capacity that always scales with the throughput. A preset's counts, such as its partitions
+ * and cleanup workers, grow only when a capacity check needs more.
  */
 export const drainInput = 'consumer.drainRate';
 

@@ -277,8 +277,8 @@ export interface NamedSystem {
   /** For a store in which the application chooses row ids: a sentence that says how to insert under the dedup key. */
   readonly rowId?: string;
   /**
-   * For a generic entry that covers several products: what differs between them and is therefore not checked, such as
-   * `commit and poll settings`.
+   * For a generic entry that covers several products: what differs between them and is therefore not checked, as a
+   * plural noun phrase such as `commit and poll settings`.
    */
   readonly unchecked?: string;
   /**

@@ -6,7 +6,6 @@ export const listPlaceholders = (template: string): readonly string[] => [
   ...new Set(Array.from(template.matchAll(placeholder), ([, id = '']) => id)),
 ];
 
-/** Capitalizes the first letter. */
 export const sentenceCase = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
 /** Joins words as "a, b and c". Intl.ListFormat is avoided because loading its locale data adds 4% to a plan's time. */

@@ -56,7 +56,8 @@ export const losesMessages = toFlaw('loss', 'loses messages');
 
 /**
  * The miss of a design whose key does not commit with the effect. A crash between the two writes loses the message if
- * the key is written first, and otherwise repeats the effect.
+ * the key is written first. It repeats the effect if the key is written last, or is a claim that expires. A source that
+ * never redelivers turns the repeat into a loss.
  */
 function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[] {
   const hasClaims = hasTable(design, 'claims');

@@ -70,8 +70,9 @@ export function assessDesignIn(profile: Profile, key: string): Protection {
 }
 
 /**
- * The longest consumer outage, in seconds, in which no message is lost to retention. Undefined if the retention is
- * unknown, or if the profile states an outage, which a rule then checks.
+ * The longest consumer outage, in seconds, in which no message is lost to retention; Infinity without a known limit.
+ * Undefined if the profile states an outage, which a rule then checks, or if the retention in the configuration files
+ * could not be resolved.
  */
 function findSurvivedOutage({ profile, value }: DesignContext): number | undefined {
   if (isStated(profile, 'horizons.outage')) return undefined;
