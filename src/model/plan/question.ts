@@ -58,7 +58,7 @@ interface Subject {
   readonly stated: Plan;
   /** The design to build: the user's own (`isOwn`) if it is correct, and otherwise the recommended one. */
   readonly advised: ComparedDesign;
-  /** The designs that could replace `advised`, the cheapest first. */
+  /** The designs that could replace `advised`: first those that miss the fewest kinds of duplicates, then by cost. */
   readonly rivals: readonly ComparedDesign[];
   /** What designs are compared by, besides their size: the bill, the dedup cost, IOPS or writes. */
   readonly load: LoadMeasure;
@@ -232,8 +232,8 @@ const rankedQuestions = [
 ];
 
 /**
- * The first question that applies. If a library owns the dedup table or the plan has a fix, only the window can still
- * change, so only the redrive question is tried.
+ * The first question that applies. If a library owns the inbox or the plan has a fix, only the window can still change,
+ * so only the redrive question is tried.
  */
 export function findQuestion(stated: Plan, comparison: DesignComparison): Question | undefined {
   const { advised, load } = comparison;

@@ -57,7 +57,7 @@ export function findLeastDedupTableWindow(profile: Profile): number | undefined 
   const usual =
     contextOf(withValues(profile, { [dedupTableWindowPath]: undefined })).value('narrowCheck.window') ?? Infinity;
   // The window must cover the redrive delay, because a dead letter that is redriven after its key has expired could be
-  // applied twice.
+  // applied twice. A delete job is the exception, because it can retain the keys of dead letters.
   const redrive =
     cleanupOf(profile, dedupTable) === 'delete' ? 0 : (contextOf(profile).value('horizon.deadLetter') ?? 0);
   return usual >= redrive && usual < (quantity(profile, dedupTableWindowPath) ?? 0) ? usual : undefined;

@@ -44,7 +44,8 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
   const named = all.includes(designs.sinkPosition)
     ? all.filter((design) => (design === designs.sinkPosition) === isSink)
     : all;
-  // If the effect is an insert, `name` means the unique key of the inserted row, even if rows are deleted too early.
+  // If the effect is an insert and `name` can mean the unique key of the inserted row, it means only that, even if rows
+  // are deleted too early.
   if (named.includes(designs.uniqueRow) && isCandidate(context, designs.uniqueRow)) return [designs.uniqueRow];
   // Reconciliation is also stated as `at-least-once`. It applies only if it is recommended, which happens where no
   // design can remove a duplicate.

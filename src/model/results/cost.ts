@@ -61,7 +61,7 @@ export interface CostLine {
   readonly monthly: number | null;
 }
 
-/** A change that lowers the cost: set `input` to `value`. `text` describes the change. */
+/** The single change that lowers the reported cost most: set `input` to `value`. `text` describes the change. */
 export interface Saving {
   readonly input: string;
   readonly value: string;

@@ -33,9 +33,8 @@ export interface UncoveredDelay {
 
 /** How well the selected design protects the effect. */
 export interface Protection {
-  /** The profile that was assessed. */
   readonly profile: Profile;
-  /** The identifier of the design that was assessed, as `designOf` takes it. */
+  /** The key of the design that was assessed, such as `keyedInboxPartitioned`. */
   readonly key: string;
   readonly guarantee: Guarantee;
   /**

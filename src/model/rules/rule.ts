@@ -199,6 +199,5 @@ function appendSettings(found: RuleResult, profile: Profile): RuleResult {
 /** Whether a repeated or lost effect has any impact. If it has none, missing safeguards are a valid choice. */
 export const isHarmful = (profile: Profile): boolean => choice(profile, 'effect.harm') !== 'none';
 
-/** Returns `text` if the metric has a value, or else an empty string. */
 export const includeIfKnown = ({ value }: DesignContext, figure: FigureId, text: string): string =>
   value(figure) === undefined ? '' : text;

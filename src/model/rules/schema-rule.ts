@@ -2,7 +2,6 @@ import type { Profile, TableSection } from '../inputs/profile.ts';
 import type { DeclaredTable, TableColumn } from '../schema/shape.ts';
 import type { RuleResult, RuleHeading } from './rule.ts';
 
-/** The table that a rule inspects, with its profile. */
 export interface Subject {
   readonly profile: Profile;
   readonly table: DeclaredTable;

@@ -14,7 +14,7 @@ export interface LayoutColumn extends TableColumn {
    * - `time`: the time of the insert.
    * - `extra`: a column that the profile adds.
    * - `name`: an identifier, which is compared byte by byte.
-   * - `label`: text that is only read, such as the topic in an outbox.
+   * - `label`: text that is read as characters and not as bytes, such as the topic in an outbox.
    * - `progress`: the time up to which a partition has been consumed.
    * - `value`: any other column.
    */

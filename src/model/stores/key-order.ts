@@ -144,9 +144,9 @@ export function declarePageReads({
 export const integerPair: readonly Column[] = [{ type: 'int' }, { type: 'bigint' }];
 
 /**
- * Whether a key consists of two fixed-size columns of up to 16 bytes in all. Only then does PostgreSQL split a page at
- * the new entry, which keeps pages full when ascending sequences (streams) interleave. With a single bigint and 24
- * streams, the measured fill was 51%.
+ * Whether a key consists of two int, bigint or timestamp columns. PostgreSQL splits a page at the new entry only for
+ * two fixed-size columns of up to 16 bytes in all, which keeps pages full when ascending sequences (streams)
+ * interleave. With a single bigint and 24 streams, the measured fill was 51%.
  */
 export const isIntegerPair = (key: readonly Column[]): boolean =>
   key.length === 2 && key.every(({ type }) => type === 'int' || type === 'bigint' || type === 'timestamp');

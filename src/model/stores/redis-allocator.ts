@@ -28,11 +28,9 @@ export const expressAllocatedSize = (size: string): string =>
 export const expressStringSize = (length: string): string =>
   `${length} + (${length} < 32 * oneByte ? 2 : ${length} < 256 * oneByte ? 4 : 6) * oneByte`;
 
-/** The `source` that formulas about size classes cite. */
 export const sizeClassSource =
   'jemalloc has four size classes per doubling; measured on Redis 7.0 with both allocators and keys of 8 to 100 characters';
 
-/** The `source` that formulas about measured memory use cite. */
 export const memorySource = 'measured on Redis 7.0 and 7.4 with both allocators, within 1%';
 
 export const allocatorFormulas = {
