@@ -230,7 +230,6 @@ export const labelColumns: readonly TableColumn[] = [
   { head: '', align: 'left' },
 ];
 
-/** Removes the undefined values from a list. */
 export function omitUndefined<Value>(values: readonly (Value | undefined)[]): Value[] {
   return values.filter((value) => value !== undefined);
 }

@@ -84,7 +84,6 @@ export const nServiceBusKind: SettingsKind = {
   ],
 };
 
-/** Each name, and the same name with the prefix `CELERY_`. */
 const withCeleryPrefix = (...names: readonly string[]): readonly string[] =>
   names.flatMap((name) => [name, `CELERY_${name}`]);
 

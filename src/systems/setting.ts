@@ -40,7 +40,7 @@ export interface SectionView {
   readonly value: (name: string) => SettingValue | undefined;
   /** Whether the setting is set in this section, even to a value that cannot be resolved. */
   readonly has: (name: string) => boolean;
-  /** Whether any non-empty key matches, including unknown keys such as those in a Terraform `dynamic` block. */
+  /** Whether any key that has a value matches, including unknown keys such as those in a Terraform `dynamic` block. */
   readonly hasKey: (pattern: RegExp) => boolean;
   /**
    * The section that this one refers to, by a relation such as `queue`, `function` or `dead letter`. The suffix ` of`
@@ -132,7 +132,8 @@ export interface Setting {
 
 /**
  * The role of a section in a plan. A `worker` is a Kafka Connect worker, and a `function` is a Lambda function. A
- * `link` is a supporting resource that is connected to others by references, such as an event source mapping.
+ * `link` is a supporting resource that is connected to others by references, such as an event source mapping. If the
+ * files have several candidates for a role, a plan uses one of them.
  */
 export type SectionRole =
   'producer' | 'source' | 'consumer' | 'outbox' | 'store' | 'broker' | 'worker' | 'function' | 'link';

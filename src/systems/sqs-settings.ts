@@ -1,7 +1,7 @@
 // Maps the settings of SQS, Lambda, Kinesis and SNS to profile inputs. The fields of these tables are documented in
-// `setting.ts`.
-// `view.linked(relation)` follows a reference to another resource, and the suffix ` of` follows it backwards. So `dead
-// letter of` exists for a dead-letter queue, and `queue of` for a queue that an event source mapping reads.
+// `setting.ts`. `view.linked(relation)` follows a reference to another resource, and the suffix ` of` follows it
+// backwards. So `dead letter of` exists for a dead-letter queue, and `queue of` for a queue that an event source
+// mapping reads.
 import {
   citeDefaults,
   findUnlimitedDeliveries,

@@ -90,7 +90,6 @@ function annotationsOf(
   ];
 }
 
-/** Formats an annotation as a workflow command. */
 export function printWorkflowCommand({ command, title, place: { file, line, column }, text }: Annotation): string {
   const properties = [
     `file=${escapeProperty(file)}`,

@@ -14,8 +14,8 @@ const writeLine = (label: string, line: Text | undefined, basis?: string): Text 
   line && [`${sentenceCase(label)}: `, line, basis === undefined ? '' : ` ${basis}`].flat();
 
 /**
- * Turns input values into plain text. The HTML page links each value to its explanation in the main plan, but a line
- * here can come from the plan of another design in the comparison.
+ * Turns the numbers of a line into plain text. The HTML page would link each to its explanation in the main plan, but
+ * the line can come from the plan of another design in the comparison.
  */
 const unlink = (line: Text): Text =>
   [line].flat().map((inline) => (typeof inline === 'object' && 'stated' in inline ? inline.stated : inline));

@@ -177,8 +177,8 @@ export function figureDocuments(
   for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
     const range = plan.uncertainty?.figures.get(id);
     const rangeField = range && { range: percentilesDocument(range) };
-    // If the value is only a bound, `without` lists the causes of duplicates that it excludes. `grows` means that a
-    // table is never cleaned up, and that the value is the one after a year.
+    // If the value is only a bound, `without` lists the unknown metrics that it leaves out. `grows` means that a table
+    // is never cleaned up, and that the value is the one after a year.
     const boundFields = bound && without && { bound, without, ...(grows && { grows }) };
     if (Number.isFinite(value))
       documents[id] = { value, unit, label, expression, reads, source, note, ...boundFields, ...rangeField };

@@ -9,7 +9,6 @@ import { renderSection } from '../text/blocks.ts';
 import { type Layout, toSingleLine, type ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
-/** Renders a table of all presets with their descriptions. */
 export function renderPresets(
   presets: readonly (readonly [name: string, description: string])[],
   layout: Layout,
@@ -50,7 +49,6 @@ function renderRule({ id, level, when, why }: RuleDescription, layout: Layout): 
   return `${renderSection({ title: id, blocks }, layout).join('\n')}\n`;
 }
 
-/** Renders one rule or a list of rules as JSON. */
 export function renderRulesJson(
   subject: RuleDescription | readonly RuleDescription[],
   { version }: ReportLayout,

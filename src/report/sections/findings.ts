@@ -19,7 +19,6 @@ export function findingBlock(plan: Plan, { level, rule, message, advice }: Findi
   return { kind: 'finding', level, rule, message: templateText(message, plan), advice: action };
 }
 
-/** The symbol for each level of finding. */
 export const levelMarks: Readonly<Record<Level, string>> = { failure: '✗', warning: '!', info: 'i' };
 
 /**

@@ -36,7 +36,7 @@ export class StoreError extends EnvironmentError {
   }
 }
 
-/** Thrown when the user cancels a run, after its test data has been removed. */
+/** Thrown when the user cancels a run. The run removes its temporary data as this error propagates. */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }

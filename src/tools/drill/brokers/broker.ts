@@ -19,7 +19,7 @@ export interface QueueSettings {
 
 /**
  * The names of the consumer groups. `main` is the group under test, whose backlog is measured. `second` reads the same
- * messages independently in the `two-owners` fault, where two consumers process each message at once.
+ * log independently for the cause `two-owners`, in which two consumers process each message at once.
  */
 export const consumerGroups = { main: 'drill', second: 'other' } as const;
 
