@@ -120,8 +120,8 @@ function inputSchema(path: string, declaration: InputDeclaration): Schema {
 
 /** The values that an editor offers as completions: all known values of the input, or else one example. */
 function examplesOf(path: string, declaration: InputDeclaration): readonly unknown[] {
-  const annotations = listKnownValues(path);
-  return annotations.length > 0 ? annotations : [exampleOf(declaration)];
+  const knownValues = listKnownValues(path);
+  return knownValues.length > 0 ? knownValues : [exampleOf(declaration)];
 }
 
 const isListKind = ({ kind }: InputDeclaration): boolean =>

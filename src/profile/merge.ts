@@ -74,8 +74,8 @@ export function findContradictions(layers: readonly Layer[]): Fault[] {
   return alternativeInputs
     .filter(({ canCombine }) => canCombine !== true)
     .flatMap(({ alternatives, why }) => {
-      const winner = layers.find((layer) => alternatives.some((paths) => hasAnyPath(paths, layer)));
-      const [first, ...others] = alternatives.flatMap((paths) => findStatement(winner, paths) ?? []);
+      const winningLayer = layers.find((layer) => alternatives.some((paths) => hasAnyPath(paths, layer)));
+      const [first, ...others] = alternatives.flatMap((paths) => findStatement(winningLayer, paths) ?? []);
       if (first === undefined) return [];
       return others.map((other) => ({
         ...locationOf(other),

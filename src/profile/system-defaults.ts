@@ -104,9 +104,9 @@ export function collectSystemDefaults(findStated: (path: string) => Statement | 
 }
 
 /** The defaults that apply only if another input has a certain value, so that a fix to that input can swap them. */
-export function listVariants(findInput: NamedSystems): Pick<Profile, 'variants'> {
+export function listVariants(namedSystems: NamedSystems): Pick<Profile, 'variants'> {
   const variants = systemRoles.flatMap((role) => {
-    const system = findSystem(findInput[role]?.id ?? '');
+    const system = findSystem(namedSystems[role]?.id ?? '');
     return (
       system?.defaults[role]?.flatMap((each) =>
         each.onlyWhen === undefined ? [] : { when: each.onlyWhen, input: toDefaultStatement(system, each) },

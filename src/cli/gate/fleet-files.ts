@@ -32,19 +32,19 @@ const maxProfiles = 50_000;
  * Expands the arguments into a list of distinct profiles. An argument is a file, a directory (every YAML and JSON file
  * below it), a glob, `preset:NAME` or `-`; `!GLOB` excludes files. The list is in argument order, and the files of one
  * directory or glob are sorted by name.
- * @param outputs Files that are not profiles, such as the reports that the run writes and its budget file. They are
- * skipped even if a directory or glob matches them.
+ * @param skippedFiles Files that are not profiles, such as the reports that the run writes and its budget file. They
+ * are skipped even if a directory or glob matches them.
  * @throws InputError if there is no argument other than exclusions.
  */
-export function findMembers(operands: readonly string[], outputs: readonly string[], io: Io): FleetMembers {
+export function findMembers(operands: readonly string[], skippedFiles: readonly string[], io: Io): FleetMembers {
   const exclusions = operands.filter(isExclusion).map((operand) => operand.slice(1));
   const inclusions = operands.filter((operand) => !isExclusion(operand));
   if (inclusions.length === 0) throw new InputError([missingProfileError]);
-  const outputPaths = new Set(outputs.map((file) => resolve(io.cwd, file)));
+  const skippedPaths = new Set(skippedFiles.map((file) => resolve(io.cwd, file)));
   const members = new Map<string, FleetMember>();
   const faults: Fault[] = [];
   for (const operand of inclusions) {
-    const found = expandToMembers(operand, exclusions, outputPaths, io.cwd);
+    const found = expandToMembers(operand, exclusions, skippedPaths, io.cwd);
     if (found.length === 0) faults.push(describeNoMatch(operand));
     for (const member of found) if (!members.has(member.name)) members.set(member.name, member);
   }
@@ -56,10 +56,10 @@ const isExclusion = (operand: string): boolean => operand.startsWith('!');
 function expandToMembers(
   operand: string,
   exclusions: readonly string[],
-  outputPaths: ReadonlySet<string>,
+  skippedPaths: ReadonlySet<string>,
   cwd: string,
 ): FleetMember[] {
-  const isNotOutput = ({ name }: FleetMember): boolean => !outputPaths.has(resolve(cwd, name));
+  const isNotOutput = ({ name }: FleetMember): boolean => !skippedPaths.has(resolve(cwd, name));
   if (operand === '-') return [{ name: 'standard input', kind: 'standard input' }];
   if (operand.startsWith(presetPrefix)) return [{ name: operand, kind: 'preset' }];
   const found = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });

@@ -183,9 +183,9 @@ function mergeUnnamed(all: readonly Alternative[]): readonly Alternative[] {
   const isNamed = ({ evaluations }: Alternative): boolean =>
     evaluations.some(({ section }) => (section.identity ?? section.name) !== undefined || section.ids.length > 0);
   const kindOf = ({ evaluations }: Alternative): string => evaluations[0]?.section.kind.id ?? '';
-  const sectionsToName = countOccurrences(all.filter(isNamed).map(kindOf));
+  const namedCounts = countOccurrences(all.filter(isNamed).map(kindOf));
   const staysSeparate = (alternative: Alternative): boolean =>
-    isNamed(alternative) || sectionsToName.get(kindOf(alternative)) !== 1;
+    isNamed(alternative) || namedCounts.get(kindOf(alternative)) !== 1;
   const toMerge = all.filter((alternative) => !staysSeparate(alternative));
   // A named consumer without settings of its own, such as a SmallRye channel, inherits the unnamed settings in its
   // file.

@@ -255,9 +255,7 @@ function selectLine(setting: Setting, lines: readonly Line[]): LineValue | undef
   if (candidates.some((each) => each === undefined)) return undefined;
   const numbers = candidates.flatMap((each) => each ?? []);
   const limits = numbers.filter(({ value }) => Number(value) >= 0);
-  return (limits.length > 0 ? limits : numbers).toSorted(
-    (absenceQuestion, right) => Number(absenceQuestion.value) - Number(right.value),
-  )[0];
+  return (limits.length > 0 ? limits : numbers).toSorted((left, right) => Number(left.value) - Number(right.value))[0];
 }
 
 /** The value of a line in base units, or undefined if it is unresolved or invalid. */
