@@ -16,16 +16,16 @@ export interface BudgetArguments {
 }
 
 /**
- * Reads `--budget` and `--budgets`. `book` parses and caches budget expressions.
+ * Reads `--budget` and `--budgets`.
  * @throws InputError listing every invalid budget.
  */
 export function readBudgetArguments(
-  book: BudgetParser,
+  budgetParser: BudgetParser,
   { budget = [], budgets: file }: BudgetArguments,
   io: Io,
 ): readonly Budget[] {
   const origin = { kind: 'flag', flag: '--budget' } as const;
-  return book.parseStatements([
+  return budgetParser.parseStatements([
     ...budget.map((expression) => ({ expression, origin, place: '--budget' })),
     ...(file === undefined ? [] : extractBudgetStatements(readBudgetFile(file, io))),
   ]);
@@ -54,10 +54,13 @@ export async function prepareBudgetCheck(
 ): Promise<(plan: Plan) => { readonly plan: Plan; readonly gate: Gate }> {
   const { PROFILE: file, baseline: operand } = args;
   const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
-  const book = new BudgetParser();
-  const budgets = [...readBudgetArguments(book, args, io), ...book.parseProfileWithLines(profile, text)];
+  const budgetParser = new BudgetParser();
+  const budgets = [
+    ...readBudgetArguments(budgetParser, args, io),
+    ...budgetParser.parseProfileWithLines(profile, text),
+  ];
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const { find } = await openBaseline(request, io, profileSources(io.cwd, io.filesRead));
   const baseline = renewCounterpart(await find(text?.name), profile);
-  return (plan) => judgeWithFixes(plan, budgets, baseline, book.listReplaced(profile));
+  return (plan) => judgeWithFixes(plan, budgets, baseline, budgetParser.listReplaced(profile));
 }

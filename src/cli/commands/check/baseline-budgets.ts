@@ -38,7 +38,11 @@ function findEarlierFile(path: string, { base, head }: DirectoryPair, cwd: strin
 export function compareBudgetFile(
   file: string | undefined,
   directories: DirectoryPair | undefined,
-  { book, budgets, io }: { readonly book: BudgetParser; readonly budgets: readonly Budget[]; readonly io: Io },
+  {
+    budgetParser,
+    budgets,
+    io,
+  }: { readonly budgetParser: BudgetParser; readonly budgets: readonly Budget[]; readonly io: Io },
 ): readonly BudgetChange[] {
   if (file === undefined || directories === undefined) return [];
   const path = resolve(io.cwd, file);
@@ -46,7 +50,7 @@ export function compareBudgetFile(
   if (earlier === undefined) return [];
   return compareBudgets(
     displayName(path, io.cwd),
-    readEarlierBudgets(() => readBudgetArguments(book, { budgets: earlier }, io)) ?? [],
+    readEarlierBudgets(() => readBudgetArguments(budgetParser, { budgets: earlier }, io)) ?? [],
     budgets.filter(({ origin }) => origin.kind === 'file'),
   );
 }

@@ -45,7 +45,7 @@ export interface Checker {
   readonly io: Io;
   readonly sources: ProfileSources;
   /** Parses and caches the budgets that profiles declare. */
-  readonly book: BudgetParser;
+  readonly budgetParser: BudgetParser;
   readonly budgets: readonly Budget[];
   readonly flags: readonly FlagValue[];
   /** Notes on how broker and client settings were interpreted. A set, because most profiles repeat the same notes. */
@@ -124,14 +124,14 @@ async function checkVariant(
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
-      how(planned, [...checker.budgets, ...own], baseline, checker.book.listReplaced(planned.profile));
-    const budgets = checker.book.parseProfile(planned.profile, text);
+      how(planned, [...checker.budgets, ...own], baseline, checker.budgetParser.listReplaced(planned.profile));
+    const budgets = checker.budgetParser.parseProfile(planned.profile, text);
     const first = judge(budgets);
     // Finding the source line and the fix of a budget is extra work, so it is done only if a budget is exceeded.
     const judged =
       first.gate.worst === undefined
         ? first
-        : judge(checker.book.parseProfileWithLines(planned.profile, text), judgeWithFixes);
+        : judge(checker.budgetParser.parseProfileWithLines(planned.profile, text), judgeWithFixes);
     const row = {
       ...buildFleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
       ...(text && name !== member?.name && { subject: name }),
@@ -154,8 +154,8 @@ async function checkVariant(
   }
 }
 
-const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { book }: Checker): readonly Budget[] | undefined =>
-  readEarlierBudgets(() => book.parseProfile(profile, undefined));
+const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { budgetParser }: Checker): readonly Budget[] | undefined =>
+  readEarlierBudgets(() => budgetParser.parseProfile(profile, undefined));
 
 /** Whether the baseline has this subject too, and it is invalid there. */
 export async function wasInvalid({ name, member, variant }: Subject, checker: Checker): Promise<boolean> {

@@ -80,8 +80,8 @@ export const check = command({
             nonProfileFiles,
             io,
           );
-          const book = new BudgetParser();
-          const budgets = readBudgetArguments(book, args, io);
+          const budgetParser = new BudgetParser();
+          const budgets = readBudgetArguments(budgetParser, args, io);
           const baseline = await openBaseline(
             {
               operand: args.baseline,
@@ -97,7 +97,7 @@ export const check = command({
           const checker: Checker = {
             io,
             sources,
-            book,
+            budgetParser,
             notes: new Set(describeSkipped(args.PROFILE ?? [], io.cwd)),
             budgets,
             flags,
