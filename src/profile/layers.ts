@@ -178,8 +178,8 @@ function readLink(link: Link): ParsedLink {
  * design's text to `none`.
  *
  * Version 0.4.0 had no short names, so a profile is newer if it has `window` instead of `inbox.window`, or has no
- * window but another short name. `readLink` skips files saved by `plan`, since 0.5.0 saved copies of old profiles with
- * short names.
+ * window but another short name. `readLink` does not apply this to files saved by `plan`, because version 0.5.0 saved
+ * copies of old profiles with short names.
  */
 function disambiguateAtLeastOnce(statements: Statements): Statements {
   const { byPath } = statements;

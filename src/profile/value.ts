@@ -174,7 +174,10 @@ export function exampleOf(declaration: InputDeclaration): string {
 
 const DATE_INPUTS: ReadonlySet<string> = new Set(['inbox.measured.at']);
 
-/** Durations that do not accept `forever`, each with the assignment that expresses "no limit" instead. */
+/**
+ * Input paths that do not accept `forever`, each with the assignment that expresses "no limit" instead. For example,
+ * only the short name `window` accepts it, and the path `inbox.window` does not.
+ */
 const UNLIMITED_ALTERNATIVES: ReadonlyMap<string, ValueProblem['instead']> = new Map([
   ['inbox.window', { path: 'window', text: 'forever' }],
   ['inbox.shortWindow.length', { path: 'window', text: 'forever' }],

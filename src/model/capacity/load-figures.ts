@@ -43,7 +43,7 @@ function declareDatabase(
   model: LoadModel,
   section: TableSection,
 ): ScopedDeclarations {
-  // The effect of a producer is its business transaction.
+  // In the `outbox` section, the effect is the producer's business transaction.
   const [batch, effects] = [`${section}.messagesPerTransaction`, `provision.hasEffect * ${section}.insertsPerSecond`];
   const keys = tables.find(({ role }) => role !== 'offsets');
   const idOf = (table: TableSpec, name: string): string =>

@@ -54,7 +54,7 @@ export class Scenario extends Variation {
   }
 
   #createContext(): DesignContext {
-    // Assumptions change the wording of a condition, never the recommendation.
+    // `assumed` can stay empty: it changes only the wording of a design's requirements, never the recommendation.
     return { profile: this.profile, value: (id) => this.value(id), assumed: [] };
   }
 

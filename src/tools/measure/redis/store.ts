@@ -91,7 +91,7 @@ async function drop(client: RedisConnection, name: SpaceName): Promise<void> {
   await client.command('DEL', name);
 }
 
-/** Whether no other connection has the run's name, which would mean that the run is still active. */
+/** Whether the run has ended. An active run has a connection with the run's name. */
 async function isFree(client: RedisConnection, name: SpaceName): Promise<boolean> {
   const ownId = replyText(await client.command('CLIENT', 'ID'));
   const list = replyText(await client.command('CLIENT', 'LIST'));
