@@ -114,7 +114,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
 /** The open question, what follows from an answer, and the flags that give it. */
 export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
   const { fact, outcome } = question;
-  // `unique-key` is a synonym of the design `natural-idempotence`, and describes this outcome more clearly.
+  // `unique-key` is a synonym of this design name, and describes the outcome more clearly.
   const values = {
     ...question.values,
     ...('design' in question.values && outcome.design.hasUniqueRow && { design: 'unique-key' }),
