@@ -89,7 +89,7 @@ export const renderTelegram = ({ recommendation }: Plan) => \`\${recommendation.
       [
         'src/cli/output/formats.ts',
         '  chart: {',
-        "  telegram: { purpose: 'for a wire', endings: ['wire'], of: { plan: async () => { const { renderTelegram } = await import('../../report/telegram.ts'); return ({ plan }) => renderTelegram(plan); } } },",
+        "  telegram: { purpose: 'for a wire', extensions: ['wire'], renderers: { plan: async () => { const { renderTelegram } = await import('../../report/telegram.ts'); return ({ plan }) => renderTelegram(plan); } } },",
       ],
     ],
   },
