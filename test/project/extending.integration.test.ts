@@ -101,7 +101,7 @@ export const readTape = (text: string, file: string) => readProperties(text.repl
       [
         'src/tools/settings/syntax.ts',
         "  redis: {\n    title: 'redis.conf'",
-        "  tape: { title: 'punched tape', endings: ['tape'], read: async (text, file) => (await import('./readers/tape.ts')).readTape(text, file) },",
+        "  tape: { title: 'punched tape', extensions: ['tape'], read: async (text, file) => (await import('./readers/tape.ts')).readTape(text, file) },",
       ],
     ],
   },
