@@ -77,7 +77,10 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
   const timely = { id: 'event-is-within-the-window', text: `${alone}.`, limit: alone, holds: undefined };
   if (stable.holds !== undefined) return [stable, timely];
   const limit = `${stable.limit}, and each event ${comes} that time. A later one can become a dead letter`;
-  return [stable, timely].map((condition) => ({ ...condition, limit }));
+  return [
+    { ...stable, limit },
+    { ...timely, text: `${limit}.`, limit },
+  ];
 }
 
 const conditions = (context: DesignContext): readonly Condition[] => [

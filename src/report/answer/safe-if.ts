@@ -20,7 +20,7 @@ import { listLimitInputs } from '../sections/limits.ts';
 import { omitUndefined, templateText } from '../template.ts';
 import { describeDelays } from './delay-limit.ts';
 import { type Depth, form } from './form.ts';
-import { endSentence, hasFlag, withFlags } from './input-hints.ts';
+import { endSentence, hasFlag, withFlags, withInputs } from './input-hints.ts';
 import { describeResidual } from './residual.ts';
 import { boundsMerge } from './sizes.ts';
 
@@ -171,7 +171,7 @@ export function listConditions(
     const subject = inputs.includes('producer.stableEventTime') ? 'duplicates' : 'source';
     return {
       subject: setup ? (setup.role ?? 'producer') : subject,
-      text: endSentence(withFlags(plan, words, listLimitInputs(open, limit))),
+      text: endSentence((isSummary ? withFlags : withInputs)(plan, words, listLimitInputs(open, limit))),
     };
   };
   // The summary omits the limit on processing time for consumers to keep up, because falling behind loses no messages.
@@ -189,9 +189,11 @@ export function listConditions(
     ...toConditions('effect', ...assumed),
   ].toSorted((one, other) => subjects.indexOf(one.subject) - subjects.indexOf(other.subject));
   const most = usesOutbox(plan.profile) ? form['safe-if'].withOutbox : form['safe-if'].conditions;
+  const hasOnlyFlags = (limit: string): boolean => listLimitInputs(open, limit).every((input) => hasFlag(plan, input));
   const isQuoted = ({ id, limit = '', seconds }: Requirement): boolean =>
-    (seconds === undefined ? printed.some((each) => each.limit === limit) : delay?.quoted.includes(id) === true) &&
-    (setups.has(id) ? !isSummary : listLimitInputs(open, limit).every((input) => hasFlag(plan, input)));
+    seconds === undefined
+      ? printed.some((each) => each.limit === limit) && (!isSummary || (!setups.has(id) && hasOnlyFlags(limit)))
+      : delay?.quoted.includes(id) === true && hasOnlyFlags(limit);
   return {
     sentences: joinConditions(conditions, most).map(({ text }) => text),
     items: conditions.map(({ text }) => text),

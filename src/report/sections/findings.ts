@@ -13,9 +13,11 @@ export function findingsSection(plan: Plan): Section {
   return { title: 'Findings', blocks: blocks.length === 0 ? [none] : blocks };
 }
 
-export function findingBlock(plan: Plan, { level, rule, message, advice }: Finding): FindingBlock {
-  // A note about a setting that does no harm in this plan needs no action, so its advice is omitted.
-  const action = isHarmlessNote({ rule, level }, plan.profile) ? '' : templateText(advice, plan);
+export function findingBlock(plan: Plan, { level, rule, message, advice, concerns }: Finding): FindingBlock {
+  // A note needs no action if its setting does no harm in this plan, or if nobody chose the design that it is about.
+  const needsNoAction =
+    isHarmlessNote({ rule, level }, plan.profile) || (level === 'info' && concerns?.role === 'alternative');
+  const action = needsNoAction ? '' : templateText(advice, plan);
   return { kind: 'finding', level, rule, message: templateText(message, plan), advice: action };
 }
 

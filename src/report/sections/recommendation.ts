@@ -36,7 +36,10 @@ export function reasonsSection(plan: Plan): Section | undefined {
   const chosen = plan.decisions
     .filter(({ kind }) => kind === 'chosen')
     .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);
-  const reasons = [...plan.recommendation.reasons, ...chosen].map((text) => templateText(text, plan));
+  // "Alternatives" follows this section, and gives the reason against each other design.
+  const rejections = listRejected(plan).flatMap(({ rejected }) => rejected ?? []);
+  const own = plan.recommendation.reasons.filter((reason) => !rejections.some((text) => reason.endsWith(text)));
+  const reasons = [...own, ...chosen].map((text) => templateText(text, plan));
   return sectionOf(
     isOwn ? 'Reasons for the recommendation' : 'Reasons',
     listOf(undefined, [...reasons, ...(plan.onQueue ? [describeOnQueue(plan.onQueue)] : [])].map(toItem)),
