@@ -10,6 +10,7 @@ import {
 } from '../../model/index.ts';
 import { inputAt, isExplicit } from '../../model/inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
+import { isNegligible, printEstimate } from '../../units/index.ts';
 import { type Inline, plainText, type Text } from '../content.ts';
 import { printOperand, printTerm } from './arithmetic.ts';
 import { splitLabel } from './calculation.ts';
@@ -111,6 +112,11 @@ export function calculateInLine(
     const isFirst = operands.find((each) => each.name === operand.name && !expired.includes(each)) === operand;
     return isFirst ? identify(plan, trace, operand) : undefined;
   });
-  const result = printOperand({ value: total, unit: first.unit });
+  const quantity = { value: total, unit: first.unit };
+  // An operand needs its digits however small it is, but the result is printed as in the summary, such as "<1 B".
+  const result = {
+    ...printOperand(quantity),
+    ...(isNegligible(quantity) && { stated: printEstimate(total, first.unit) }),
+  };
   return plainText(annotated) === result.stated ? undefined : [...annotated, ' = ', result];
 }
