@@ -683,6 +683,10 @@ systems:
             enable.auto.offset.store=true stores an offset when the record is delivered to the application, before it is
             processed.
           isolation-default: isolation.level=read_committed, unlike the Java client.
+      - measured librdkafkaMeasured:
+          killed: >-
+            32 kills caused 57 duplicates each, against a planned 50. With the client's defaults and consume(100), 12
+            kills lost 202 records.
       - official confluentJavascript:
           javascript-client: >-
             confluent-kafka-javascript defaults to idempotent=false, commits every 5000 ms, and has no
@@ -862,7 +866,12 @@ systems:
           batch-replay: A crash replays up to one poll batch, max.poll.records = 500.
       - measured springMeasured:
           poll-after-seek: >-
-            After a listener seeks, the container still delivers the remaining records of that poll.
+            After a listener seeks, the container still delivers the remaining records of that poll. With stored offsets
+            and a database that was read-only for 30 s, two runs lost 77 and 413 messages, and none if the listener
+            ignored the rest of the poll.
+          skipped-records: >-
+            With an inbox, a backlog of 2,000 messages and a database that was read-only for 10 s or 60 s, the default
+            error handler lost 35 to 1,704 messages, and unlimited retries none.
 
   # A class: only the defaults of the broker apply.
   - id: kafka-client

@@ -74,6 +74,10 @@ systems:
           kafka-only: The sink commits records to a Kafka topic.
           loss-after-timeout: >-
             An aborted transaction cannot be recovered, so the output of a completed checkpoint is lost.
+      - measured flinkMeasured:
+          halted: >-
+            A halt of 2 min between a checkpoint and its commit lost 210 records with a transaction timeout of 1 min,
+            and none with 15 min.
 
   - id: spark
     name: Apache Spark Structured Streaming

@@ -153,6 +153,8 @@ systems:
       - quoted icebergMerges:
           concurrent-merges: >-
             Concurrent MERGEs without matches both append, even with serializable isolation.
+      - measured icebergMeasured:
+          merged-twice: Two concurrent MERGEs of the same 1,000 keys left 2,000 rows.
 
   - id: delta
     name: Delta Lake writes
@@ -344,7 +346,8 @@ systems:
         measured clickhouseMeasured:
           replaced-rows: >-
             FINAL returns one row for each sorting key on a shard. A materialized view sees every inserted row, and a
-            missing key gets a default value.
+            missing key gets a default value. On two random shards of ClickHouse 18.16, 1,500 messages with resends left
+            1,750 rows.
 
   - id: clickhouse-replacing
     name: ClickHouse ReplacingMergeTree

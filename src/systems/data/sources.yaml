@@ -91,6 +91,8 @@ failoverSlots:
   url: https://enterprisedb.com/docs/pg_extensions/pg_failover_slots
 flink:
   title: Apache Flink generated configuration reference (1.x)
+flinkMeasured:
+  title: one run of a halted job on Flink 2.2
 flinkKafka:
   title: Apache Flink Kafka connector (2026-06-29)
   url: https://github.com/apache/flink-connector-kafka/blob/HEAD/docs/content/docs/connectors/datastream/kafka.md
@@ -106,6 +108,8 @@ hudiKeys:
 iceberg:
   title: Apache Iceberg documentation and source (2026-08-21)
   url: https://github.com/apache/iceberg/blob/HEAD/docs/docs/configuration.md
+icebergMeasured:
+  title: one run on Iceberg 1.10
 icebergMerges:
   title: Apache Iceberg, a report on concurrent MERGE statements
   url: https://github.com/apache/iceberg/issues/12653
@@ -163,6 +167,8 @@ lambdaStreams:
 librdkafka:
   title: librdkafka, CONFIGURATION.md (2026-07-02)
   url: https://github.com/confluentinc/librdkafka/blob/HEAD/CONFIGURATION.md
+librdkafkaMeasured:
+  title: consumers killed, through confluent-kafka 2.14
 librdkafkaSource:
   title: librdkafka source, consumer assignment
   url: https://github.com/confluentinc/librdkafka
@@ -187,7 +193,7 @@ mysqlCase:
   title: MySQL 8.0 Reference Manual, case sensitivity in string searches
   url: https://dev.mysql.com/doc/refman/8.0/en/case-sensitivity.html
 mysqlPartitions:
-  title: MySQL 9.6, a table partitioned by insertion time (docs/accuracy.md)
+  title: MySQL 9.6, a table partitioned by insertion time
 mysqlTransactions:
   title: MySQL reference manual, InnoDB transactions
   url: https://dev.mysql.com/doc/en/innodb-autocommit-commit-rollback.html
@@ -342,7 +348,7 @@ springKafka:
   title: Spring for Apache Kafka documentation (2026-08-22)
   url: https://github.com/spring-projects/spring-kafka/tree/HEAD/spring-kafka-docs
 springMeasured:
-  title: Spring Boot 4.1 with Kafka 4.2 and PostgreSQL 15 (docs/accuracy.md)
+  title: Spring Boot 4.1 with Kafka 4.2 and PostgreSQL 15
 springRebalance:
   title: Spring for Apache Kafka documentation, rebalancing listeners
   url: https://github.com/spring-projects/spring-kafka/blob/HEAD/spring-kafka-docs/src/main/antora/modules/ROOT/pages/kafka/receiving-messages/rebalance-listeners.adoc
