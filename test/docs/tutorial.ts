@@ -6,7 +6,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { startPrometheus, startSqlExporter } from '../../scripts/integration/monitoring.mjs';
 import { ServerGroup } from '../../scripts/integration/server-group.mjs';
-import { readPage } from '../ddl/health/files.ts';
+import { fillExporterSetup, readManualBlocks, readPage } from '../ddl/health/files.ts';
 import { postgres } from '../ddl/servers.ts';
 import { programPath, services } from '../services.ts';
 
@@ -54,13 +54,17 @@ export async function createDatabase(): Promise<string> {
   return Object.assign(new URL(services.postgres), { pathname: name, search: 'sslmode=disable' }).href;
 }
 
-/** Starts the exporter and Prometheus on free ports, and waits for every series that the rules read. */
-async function expectMetrics(project: string, read: (name: string) => string): Promise<void> {
+/** Follows the link to docs/monitoring.md on free ports, and waits for every series that the rules read. */
+async function expectMetrics(project: string, database: string, read: (name: string) => string): Promise<void> {
   const group = new ServerGroup();
   onTestFinished(() => group.stop());
-  const exporter = await startSqlExporter(group, read('exporter.yml'));
+  const exporter = await startSqlExporter(group, fillExporterSetup(database, read('dedup/consumer.queries.sql')));
   const rules = 'dedup/alerts.yaml';
-  const setup = read('prometheus.yml').replace('localhost:9237', exporter).replace(rules, join(project, rules));
+  const [, prometheusSetup = ''] = readManualBlocks('yaml');
+  const setup = prometheusSetup
+    .replace('localhost:9237', exporter)
+    .replace('alerts.yaml', join(project, rules))
+    .replace('payments-ledger', 'sqs-to-postgres');
   const prometheus = await startPrometheus(group, { 'prometheus.yml': `global: { scrape_interval: 1s }\n${setup}` });
   const selectors = new Set(read(rules).match(/dedup_\w+\{.+?\}/g));
   expect(selectors.size).toBe(4);
@@ -78,9 +82,9 @@ export function installAsInTutorial(project: string, source: string, env: NodeJS
 
 /** Runs or saves every other block in order, and then checks what the text says about the files. */
 export async function expectWorkingTutorial(project: string, env: NodeJS.ProcessEnv): Promise<void> {
-  const tools = ['psql', 'promtool'].map((name) => dirname(programPath(name)));
-  const PATH = [...tools, env['PATH']].join(delimiter);
-  const shell = openShell(project, { ...env, PATH, COLUMNS: '80', DATABASE_URL: await createDatabase() });
+  const PATH = [dirname(programPath('psql')), env['PATH']].join(delimiter);
+  const database = await createDatabase();
+  const shell = openShell(project, { ...env, PATH, COLUMNS: '80', DATABASE_URL: database });
   for (const { language, text } of steps) {
     if (language === 'sh') shell(`set -e\n${text}`);
     else if (language === 'console') expectTranscript(shell, text);
@@ -90,12 +94,12 @@ export async function expectWorkingTutorial(project: string, env: NodeJS.Process
   const read = (name: string): string => readFileSync(join(project, name), 'utf8');
   const named = readPage('tutorial.md').match(/(?<=\bdedup\/)[\w.]+\w/g);
   expect(new Set(named)).toEqual(new Set(readdirSync(join(project, 'dedup'))));
-  expect(read('design.md')).toMatch(/```mermaid.+review checklist/s);
-  expect(read('dedup/consumer.queries.sql')).toMatch(/Run every 1 min.+lag stays below 3 d/s);
+  expect(read('design.md')).toMatch(/Arithmetic.+Alternatives.+review checklist/s);
+  expect(read('dedup/consumer.queries.sql')).toMatch(/Run every 1 min.+ApproximateAgeOfOldestMessage/s);
   // The cleanup has run, and must have kept the key.
   expect(shell('node handler.mjs')).toBe('duplicate\nduplicate\n');
   const workflow = '.github/workflows/dedup.yml';
   expect(read(workflow)).toContain('uses: OWNER/dedup-planner@COMMIT\n');
   shell(`'${programPath('actionlint')}' ${workflow}`);
-  await expectMetrics(project, read);
+  await expectMetrics(project, database, read);
 }

@@ -7,7 +7,7 @@ import { services } from '../../services.ts';
 import { createSchema } from '../database.ts';
 import { mariadb, postgres } from '../servers.ts';
 import { writeFiles } from '../write-files.ts';
-import { parseRuleFile, readHealthQuery, readManualBlocks } from './files.ts';
+import { fillExporterSetup, parseRuleFile, readManualBlocks } from './files.ts';
 
 const response = v.object({
   data: v.object({ alerts: v.array(v.object({ labels: v.object({ alertname: v.string() }), state: v.string() })) }),
@@ -33,16 +33,8 @@ test.each([
 
   const group = new ServerGroup();
   onTestFinished(() => group.stop());
-  const [exporterSetup = '', prometheusSetup = ''] = readManualBlocks('yaml');
-  const { sql, columns } = readHealthQuery(read('consumer.queries.sql'));
-  const exporter = await startSqlExporter(
-    group,
-    exporterSetup
-      .replace('1m', '1s')
-      .replace(/postgres:[^']+/, () => address)
-      .replace('COLUMNS', columns.join(', '))
-      .replace(/( +)QUERY/, (_, indent: string) => sql.replaceAll(/^/gm, indent)),
-  );
+  const [, prometheusSetup = ''] = readManualBlocks('yaml');
+  const exporter = await startSqlExporter(group, fillExporterSetup(address, read('consumer.queries.sql')));
   // The delays take minutes, and promtool tests them.
   const [{ name, rules }] = parseRuleFile(read('alerts.yaml')).groups;
   const prometheus = await startPrometheus(group, {

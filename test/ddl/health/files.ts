@@ -30,3 +30,14 @@ export const readManualBlocks = (language: string): string[] =>
   [...readPage('monitoring.md').matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map(
     ([, text = '']) => text,
   );
+
+/** The manual's configuration of sql_exporter, with a database and the health query in `queries`, run every second. */
+export function fillExporterSetup(address: string, queries: string): string {
+  const [setup = ''] = readManualBlocks('yaml');
+  const { sql, columns } = readHealthQuery(queries);
+  return setup
+    .replace('1m', '1s')
+    .replace(/postgres:[^']+/, () => address)
+    .replace('COLUMNS', columns.join(', '))
+    .replace(/( +)QUERY/, (_, indent: string) => sql.replaceAll(/^/gm, indent));
+}
