@@ -17,10 +17,10 @@ const pages = [
   'docs/cost.md',
   'docs/designs.md',
   'docs/duplicates.md',
-  'docs/existing-tables.md',
   'docs/model.md',
   'docs/profiles.md',
   'docs/settings.md',
+  'docs/tables.md',
   'docs/observe.md',
 ];
 const everyPage = pages.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
@@ -133,6 +133,14 @@ describe('every command in the documentation works as written', () => {
 });
 
 const firstExample = `${commands[0]?.replace(installing, '')}\n${blocks('text stdout')[0]}`;
+
+test('"Reading a plan" shows one whole plan', async () => {
+  const [first = ''] = blocks('console').filter((block) => block.includes('✓ Recommended'));
+  const [command = '', ...start] = first.split('\n');
+  const { stdout } = await runExample(command.replace(/^\$ /, ''));
+  const shown = [...start, ...blocks('text continued').join('').split('\n')];
+  expect(shown.filter(Boolean)).toEqual(stdout.split('\n').filter(Boolean));
+});
 
 test.each([firstExample, ...blocks('console')])(
   'the documented output of each command matches its real output, in order',
