@@ -79,6 +79,7 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
   const limit = `${stable.limit}, and each event ${comes} that time. A later one can become a dead letter`;
   return [
     { ...stable, limit },
+    // A report does not list a condition again if its text is its limit.
     { ...timely, text: `${limit}.`, limit },
   ];
 }
