@@ -13,10 +13,10 @@ shared:
         failed-task: A task that raises an error or is terminated is acknowledged, even with task_acks_late.
         prefetch: A worker reserves worker_prefetch_multiplier = 4 tasks for each of its processes.
     - measured celeryMeasured:
-        hard-time-limit: >-
-          task_time_limit kills the process, so autoretry_for does not apply and the task is acknowledged. With a limit
-          of 4 s and a table locked for 18 s, 8 of 20 tasks were lost. None of 200 was lost with a soft limit that
-          triggers a retry, or with task_acks_on_failure_or_timeout off, which did not help on Celery 5.4.
+        hard-time-limit: task_time_limit kills the process, so autoretry_for does not apply and the task is acknowledged.
+        timed-out-tasks: >-
+          With a time limit of 4 s and a table locked for 18 s, 8 of 20 tasks were lost. None of 200 was lost with a
+          soft limit and a retry, or with task_acks_on_failure_or_timeout off, which did not help on Celery 5.4.
         database-errors: >-
           On RabbitMQ with late acknowledgement, 12 s of database errors lost 20 of 20 tasks, and none with retries in
           the task.
