@@ -30,14 +30,17 @@ const describeOnQueue = ({ name, bytes }: QueueAlternative): Text => [
   '.',
 ];
 
+const listBuildable = (plan: Plan): readonly DesignVerdict[] =>
+  listRejected(plan).filter((verdict) => findObstacle(verdict) === undefined);
+
 /** Why the planner recommends this design, and the values that it chose. */
 export function reasonsSection(plan: Plan): Section | undefined {
   const isOwn = plan.selected.key !== plan.recommendation.key;
   const chosen = plan.decisions
     .filter(({ kind }) => kind === 'chosen')
     .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);
-  // "Alternatives" follows this section, and gives the reason against each other design.
-  const rejections = listRejected(plan).flatMap(({ rejected }) => rejected ?? []);
+  // "Alternatives" follows this section, and gives the reason against each other design that could be built.
+  const rejections = listBuildable(plan).flatMap(({ rejected }) => rejected ?? []);
   const own = plan.recommendation.reasons.filter((reason) => !rejections.some((text) => reason.endsWith(text)));
   const reasons = [...own, ...chosen].map((text) => templateText(text, plan));
   return sectionOf(
@@ -94,12 +97,10 @@ function describeAlternative(plan: Plan, comparison: DesignComparison, verdict: 
 
 /** Each other design that could be built, with the reason against it. Designs with the same reason share it. */
 export function listAlternatives(plan: Plan, comparison: DesignComparison): readonly ListItem[] {
-  const items = listRejected(plan)
-    .filter((verdict) => findObstacle(verdict) === undefined)
-    .map((verdict) => ({
-      ...describeAlternative(plan, comparison, verdict),
-      name: nameAlternative(plan.recommendation, verdict),
-    }));
+  const items = listBuildable(plan).map((verdict) => ({
+    ...describeAlternative(plan, comparison, verdict),
+    name: nameAlternative(plan.recommendation, verdict),
+  }));
   return groupBy(items, ({ text }) => plainText(text)).map((same) => ({
     mark: same[0].mark,
     text: [{ strong: `${same.map(({ name }) => name).join('; ')}: ` }, same[0].text].flat(),
