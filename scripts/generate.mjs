@@ -10,7 +10,7 @@ await runStep('data', [...data, 'src/generated', `!${pageFiles}`], async () => {
   // The model imports the modules that are generated from it. A copy from an older checkout may no longer load.
   writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
   writeFileSync('src/generated/formula-trees.ts', 'export const formulaTrees = {};\n');
-  writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [];\n');
+  writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [], designNames = [];\n');
   writeFileSync('src/generated/prices.ts', 'export const listPriceFiles = () => [];\n');
   // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
   writeFileSync('src/generated/systems.ts', 'export const systemRecords = new Map();\n');

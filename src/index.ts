@@ -12,7 +12,7 @@ import {
   type ProfileValues,
   readStatedInputs,
 } from './profile/index.ts';
-import { InputsWithFormerPaths } from './profile/migration.ts';
+import { rejectFormerPath } from './profile/migration.ts';
 import { renderFullText } from './report/plan/full-text.ts';
 import { renderExplanation } from './report/explain/explain.ts';
 import { renderPage } from './report/html/page.ts';
@@ -25,19 +25,14 @@ import { version } from './version.ts';
 import type { CheckedValues } from './profile/input-tree.ts';
 
 export {
-  type Assessment,
-  type Change,
-  type CheckOutcome,
-  type Choice,
   type ComparisonRow,
   type DelayCheck,
-  type DesignCost,
+  type DesignName,
   type DesignReview,
   type DesignVerdict,
   type CorrectedPlan,
   type Cure,
   type Decision,
-  type Feasibility,
   type Figure,
   type Acceptance,
   type Finding,
@@ -49,19 +44,16 @@ export {
   type Level,
   type MissingInput,
   type NamedDesign,
-  type Outcome,
   plan,
   type Plan,
-  type PlannedTable,
   type PlanSummary,
   type QueueAlternative,
   type Recommendation,
   type Rejection,
   type Requirement,
   type SelectedDesign,
-  type ShortWindow,
+  type DedupTableWindow,
   summarize,
-  type SystemVerdict,
   type UnknownCause,
   type UnknownDelay,
   type UnusedInput,
@@ -136,8 +128,7 @@ export function loadProfile<const Values extends ProfileValues>({
     sources,
   );
   if (variant !== undefined) rejectConflicts(variant, loaded);
-  // Programs can still look up a renamed input by its old path.
-  return { ...loaded, inputs: new InputsWithFormerPaths(loaded.inputs) };
+  return loaded;
 }
 
 /** The plan as text: a one-screen summary, or the complete report with `full`. */
@@ -145,12 +136,12 @@ export function renderText(plan: Plan, options: TextOptions & { readonly full?: 
   return (options.full ? renderFullText : renderTextOn)(plan, terminalLayoutOf(options));
 }
 
-/** The plan as the JSON document `dedup-planner/plan/v1`, of which `planJsonSchema` is the schema. */
+/** The plan as the JSON document `dedup-planner/plan/v2`, of which `planJsonSchema` is the schema. */
 export function renderJson(plan: Plan): string {
   return renderJsonAs(plan, version);
 }
 
-/** The JSON Schema of the document `dedup-planner/plan/v1`. */
+/** The JSON Schema of the document `dedup-planner/plan/v2`. */
 export const planJsonSchema = (): JsonSchema => jsonSchemaOf(planSchema);
 
 /** The plan as a self-contained HTML page with sliders for the inputs. */
@@ -162,12 +153,14 @@ export function renderHtml(plan: Plan): string {
  * Shows the arithmetic behind a metric, given by its id or by its name in the summary, such as `size`. With `full`,
  * shows every formula.
  * @returns undefined if the id is neither a metric nor an input.
+ * @throws InputError for the former path of a renamed input.
  */
 export function explain(
   plan: Plan,
   id: string,
   options: TextOptions & { readonly full?: boolean } = {},
 ): string | undefined {
+  rejectFormerPath('id', id);
   return renderExplanation(plan, id, terminalLayoutOf(options), options.full);
 }
 

@@ -55,5 +55,7 @@ export function generateTrees(): string {
 /** The values of the `design` input. Inputs are below designs in the import order, so they cannot read the registry. */
 export function generateDesignChoices(): string {
   const choices = new Set(allDesigns.flatMap(({ id, choices: own = [] }) => [id, ...own]));
-  return `export const designChoices = ${JSON.stringify([...choices].toSorted())} as const;`;
+  const names = new Set(allDesigns.flatMap(({ id, choices: own = [id] }) => own));
+  return `export const designChoices = ${JSON.stringify([...choices].toSorted())} as const;
+export const designNames = ${JSON.stringify([...names].toSorted())} as const;`;
 }

@@ -8,6 +8,7 @@ import {
   partitionedTable,
   type Plan,
   plan as planProfile,
+  planToBuild,
   storeOf,
 } from '../model/index.ts';
 import { readOptionalChoice, withValues } from '../model/inputs.ts';
@@ -22,41 +23,34 @@ export interface AdaptedPlan {
 }
 
 function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values: Record<string, string>): Plan {
-  return planProfile(withValues(profile, values));
+  return planToBuild(planProfile(withValues(profile, values)));
 }
 
-/**
- * Adapts a plan whose dedup key is in the row that the handler inserts. If the planner chose a unique key, two cases
- * are planned as a non-idempotent update instead, which gives them a dedup store. One is `--upgrade`, because earlier
- * releases printed the same tables for an insert as for an update. The other is Redis, which has no such row.
- */
+/** Redis has no row that could hold the key, so a unique key that the planner chose gives way to dedup keys. */
 function adaptKeyInRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const isChosenUniqueKey =
     designOf(plan.selected).hasUniqueRow === true && readOptionalChoice(plan.profile, 'design') === undefined;
-  if (!isChosenUniqueKey || (options.upgrade !== true && requested !== 'redis')) return { printed: plan, judged: plan };
+  if (!isChosenUniqueKey || requested !== 'redis') return { printed: plan, judged: plan };
   const { printed, judged } = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
   return { printed: { ...printed, recommendation: plan.recommendation }, judged };
 }
 
-/** For `--upgrade` with a handler that inserts rows: a note that says which design's tables the script upgrades. */
-export function explainUpgrade(plan: Plan, printed: Plan, { upgrade }: DdlOptions): readonly string[] {
-  if (upgrade !== true || !keysOwnRow(plan)) return [];
-  return [
-    keysOwnRow(printed)
-      ? 'This design has no dedup table to upgrade. If you have one, name it: --design inbox-table, time-partitioned-inbox or stored-offsets.'
-      : `This upgrades the tables that an earlier release printed for an insert: ${printed.selected.name}. If you have none, use --design natural-idempotence.`,
-  ];
-}
+/** A note for `--upgrade` if the key is in the row that the handler inserts, because the user may run a table too. */
+export const explainUpgrade = (printed: Plan, { upgrade }: DdlOptions): readonly string[] =>
+  upgrade === true && keysOwnRow(printed)
+    ? [
+        'This design has no dedup table to upgrade. If you have one, name it: --design inbox-table, time-partitioned-inbox or stored-offsets.',
+      ]
+    : [];
 
 /**
  * Plans again with cleanup enabled if the profile has a table without it, because a script always includes a cleanup
  * job. Such a table is sized for one year of rows, and the job must not use that year as its window.
  */
 function addCleanup(plan: Plan): Plan {
-  const { profile, selected } = plan;
+  const { profile, selected, review } = plan;
   if (!keepsKeysForever(profile) && !isUncleaned(profile, 'outbox')) return plan;
-  const [design] =
-    selected.chosenBy === 'user' && !profile.inputs.has('design') ? (designOf(selected).choices ?? []) : [];
+  const [design] = review !== undefined && !profile.inputs.has('design') ? (designOf(selected).choices ?? []) : [];
   return planAgain(plan, {
     'practices.expiry': 'each-key',
     ...(readOptionalChoice(profile, 'outbox.retention.kind') === 'none' && { 'outbox.retention.kind': 'delete' }),
@@ -67,11 +61,9 @@ function addCleanup(plan: Plan): Plan {
 /** Plans again if the script will retain keys differently from the plan, as when it is for another dedup store. */
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const { printed, judged } = adaptRetention(plan, requested, options);
-  const { chosenBy } = plan.selected;
   // Planning again can set a design, which is then still the planner's choice.
-  return printed.selected.chosenBy === chosenBy
-    ? { printed, judged }
-    : { printed: { ...printed, selected: { ...printed.selected, chosenBy } }, judged };
+  const { review: _review, ...chosen } = printed;
+  return { printed: { ...chosen, ...(plan.review && { review: plan.review }) }, judged };
 }
 
 function adaptRetention(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
@@ -101,7 +93,10 @@ function adaptRetention(plan: Plan, requested: DdlTarget | undefined, options: D
     ...(specs.some((spec) => commitsWithEffect(plan.profile, spec)) && { 'effect.system': store.id }),
     design: hasTable(design, 'keys') ? 'inbox-table' : (stated ?? choices[0] ?? id),
   });
-  const { figures, shortWindow } = moved;
+  const { figures, dedupTableWindow } = moved;
   const required = { ...selected, conditions: moved.selected.conditions };
-  return { printed: { ...plan, figures, ...(shortWindow && { shortWindow }), selected: required }, judged: moved };
+  return {
+    printed: { ...plan, figures, ...(dedupTableWindow && { dedupTableWindow }), selected: required },
+    judged: moved,
+  };
 }

@@ -56,7 +56,7 @@ export function describeChoice(plan: Plan, options: DdlOptions): readonly string
   const design = designOf(selected);
   const hasOnlyOffsets = design.id === 'stored-position' && !hasDedupTable(design);
   const name = nameChoice(design, hasOnlyOffsets ? 'stored-offsets-only' : undefined);
-  if (selected.chosenBy === 'user' || name === undefined || !listSides(plan).includes('consumer')) return [];
+  if (plan.review !== undefined || name === undefined || !listSides(plan).includes('consumer')) return [];
   return [
     'The planner chose this design. Other inputs or another release can change it.',
     `To keep it, add ${writeChoices(profile, { design: name, ...listTableChoices(plan, options) })}.`,

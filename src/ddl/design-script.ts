@@ -28,7 +28,7 @@ const upgradeNotes = [
 /** The design that the profile names, or else the recommended one, in the SQL of one database. */
 export function buildScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlScript {
   const { selected } = plan;
-  if (!selected.possible) {
+  if (plan.review?.verdict === 'impossible') {
     throw new InputError([{ place: 'design', message: `${selected.name} is not possible with this profile` }]);
   }
   const isShort = options.short === true && options.side !== 'producer';
@@ -78,7 +78,6 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     );
   }
   return {
-    design: selected.design,
     title: printTitle(plan, `SQL for ${sql.name}`),
     notes,
     tables,

@@ -165,7 +165,6 @@ export function buildLibraryScript(plan: Plan, library: Library, sql: Dialect | 
   const subject = table && { plan, library, table, sql };
   const work = subject ? [...buildIndex(subject), ...(lacksCleanup(library) ? [buildCleanup(subject)] : [])] : [];
   return {
-    design: plan.selected.design,
     title: printTitle(plan, `Changes for ${name}`),
     notes: [
       library.summary,

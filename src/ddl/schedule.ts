@@ -91,12 +91,12 @@ export function scheduleKeys(plan: Plan, table: SqlTable): KeyTable {
 
 /** Keys that upstream cannot resend may expire sooner. They then get a second table of the same layout. */
 export function scheduleDedupTable(plan: Plan, table: SqlTable): readonly KeyTable[] {
-  const { profile, figures, shortWindow } = plan;
+  const { profile, figures, dedupTableWindow } = plan;
   const figure = (id: FigureId): number | undefined => figures.get(id)?.value;
   const perSecond = readMetric(plan, table.spec, 'insertsPerSecond') ?? 0;
   const share = quantity(profile, 'producer.upstreamShare') ?? 1;
   const [window = Number.NaN, other] = [readMetric(plan, table.spec, 'window'), figure('narrowCheck.otherWindow')];
-  const assumedInputs = isStated(profile, 'inbox.shortWindow.length') ? [] : (shortWindow?.assumed ?? []);
+  const assumedInputs = isStated(profile, 'inbox.shortWindow.length') ? [] : (dedupTableWindow?.assumed ?? []);
   const retain = (seconds: number, rate: number): KeyTable => ({
     ...schedule(plan, table, seconds, rate),
     ...(assumedInputs.length > 0 && { missingInput: assumedInputs.join(' and ') }),

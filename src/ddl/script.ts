@@ -1,4 +1,3 @@
-import type { DesignId } from '../model/inputs.ts';
 import { comment, commentWidth, wrap } from './comments.ts';
 import type { SqlTable } from './schedule.ts';
 
@@ -102,7 +101,6 @@ export interface DdlPart {
 
 /** The SQL of a design. */
 export interface DdlScript {
-  readonly design: DesignId;
   readonly title: string;
   readonly notes: readonly string[];
   readonly tables: readonly SqlTable[];

@@ -81,7 +81,7 @@ const systemDetails = {
 
 /** The JSON output of the `systems` command: the brokers, clients and databases that a profile can name. */
 export const systemsSchema = documentSchema(
-  'systems/v1',
+  'systems/v2',
   {
     title: 'Systems',
     description: 'How each system handles duplicates. A single requested system includes all its facts.',

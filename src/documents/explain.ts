@@ -2,6 +2,15 @@ import * as v from 'valibot';
 import { described, type DocumentOf, documentSchema, number, text, texts, unit } from './document.ts';
 import { figure, input } from './plan.ts';
 
+const explainedFigure = v.object({
+  ...figure.entries,
+  label: text,
+  expression: described(text, 'mathjs syntax over the ids in reads and the constants of the model.'),
+  reads: described(texts, 'The inputs and metrics that the expression names.'),
+  source: text,
+  note: text,
+});
+
 /** The JSON output of the `explain` command: how one metric is computed, or all metrics if none is named. */
 export const explainSchema = documentSchema(
   'explanation/v1',
@@ -13,7 +22,7 @@ export const explainSchema = documentSchema(
     asked: v.exactOptional(described(text, 'The id of the metric, or the path of the input.')),
     meaning: v.exactOptional(text),
     figures: described(
-      v.record(text, figure),
+      v.record(text, explainedFigure),
       'The metric and the metrics that it depends on. Those without a value are absent.',
     ),
     inputs: described(v.record(text, input), 'The inputs that these metrics depend on.'),

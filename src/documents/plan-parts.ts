@@ -4,5 +4,4 @@ export type InputDocument = PlanDocument['profile']['inputs'][string];
 export type FigureDocument = PlanDocument['figures'][string];
 export type DesignDocument = PlanDocument['designs'][number];
 export type RecommendationDocument = PlanDocument['recommendation'];
-export type ConditionDocument = RecommendationDocument['conditions'][number];
 export type FindingDocument = PlanDocument['findings'][number];

@@ -12,13 +12,17 @@ export type SavedSchema<Document> = v.GenericSchema<unknown, Document> & {
 
 /**
  * Parses and validates a JSON document that this tool has saved.
+ * @param schemas one for each version of the format that can be read, the current one first
  * @returns undefined if the text is not such a document, so that the caller can try to read it as a profile
  */
-export function readSaved<Document>(text: string, schema: SavedSchema<Document>): SavedResult<Document> | undefined {
+export function readSaved<Document>(
+  text: string,
+  ...schemas: readonly [SavedSchema<Document>, ...SavedSchema<Document>[]]
+): SavedResult<Document> | undefined {
   // trimStart also removes a byte order mark, which JSON.parse would reject.
   const json = text.trimStart();
   if (!json.startsWith('{')) return undefined;
-  const expectedFormat = parseFormatId(schema.entries.schema.literal);
+  const expectedFormat = parseFormatId(schemas[0].entries.schema.literal);
   let document: unknown;
   try {
     document = JSON.parse(json);
@@ -30,8 +34,9 @@ export function readSaved<Document>(text: string, schema: SavedSchema<Document>)
   }
   const header = v.safeParse(v.object({ schema: v.pipe(v.string(), v.startsWith('dedup-planner/')) }), document);
   if (!header.success) return undefined;
-  const mismatch = checkFormat(header.output.schema, expectedFormat, readToolVersion(document));
-  if (mismatch !== undefined) return { ok: false, ...mismatch };
+  const schema = schemas.find(({ entries }) => entries.schema.literal === header.output.schema);
+  if (schema === undefined)
+    return { ok: false, ...describeMismatch(header.output.schema, expectedFormat, readToolVersion(document)) };
   const result = v.safeParse(schema, document);
   if (result.success) return { ok: true, document: result.output };
   const [issue] = result.issues;
@@ -64,17 +69,16 @@ function readToolVersion(document: unknown): string {
   return result.success ? result.output.version.slice(0, 40) : 'unknown';
 }
 
-function checkFormat(
+function describeMismatch(
   formatId: string,
   { name, formatVersion: supportedVersion, expected }: Format,
   version: string,
-): { readonly message: string; readonly expected: string } | undefined {
+): { readonly message: string; readonly expected: string } {
   const [, document, foundVersion] = /^dedup-planner\/([\w-]+)\/v(\d{1,9})$/.exec(formatId) ?? [];
   if (document === undefined || foundVersion === undefined) {
     return { message: `unknown document schema "${formatId.slice(0, 60)}"`, expected };
   }
   if (document !== name) return { message: `has document type "${document}", not "${name}"`, expected };
-  if (Number(foundVersion) === supportedVersion) return undefined;
   const [age, remedy] =
     Number(foundVersion) > supportedVersion ? ['newer', 'update dedup-planner'] : ['older', `regenerate the ${name}`];
   return {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { designIdentity, designName } from '../model/shapes.ts';
 import {
   count,
   described,
@@ -6,7 +7,6 @@ import {
   documentSchema,
   flag,
   level,
-  namedDesign,
   number,
   text,
   texts,
@@ -14,18 +14,17 @@ import {
 } from './document.ts';
 
 const profile = v.object({ name: v.exactOptional(text) });
-const recommendation = v.object(namedDesign);
 const finding = v.object({ rule: text, level });
 
 /** A new recommended design, or a finding that appears or disappears. */
 const change = v.variant('kind', [
-  v.object({ kind: v.literal('recommendation'), from: recommendation, to: recommendation }),
+  v.object({ kind: v.literal('recommendation'), from: designIdentity, to: designIdentity }),
   v.object({ kind: v.literal('finding'), finding, appears: flag }),
 ]);
 
 /** The JSON output of the `sweep` command: metrics and recommendations while one or two inputs vary. */
 export const sweepSchema = documentSchema(
-  'sweep/v1',
+  'sweep/v2',
   {
     title: 'A sweep over one or two inputs',
     description: 'Inputs and metrics are in the units given with their ids.',
@@ -37,12 +36,12 @@ export const sweepSchema = documentSchema(
     ),
     figures: v.record(text, v.object({ unit, label: text })),
     // Each distinct combination of a recommended design and findings.
-    verdicts: v.array(v.object({ ...namedDesign, findings: v.array(finding) })),
+    verdicts: v.array(v.object({ ...designIdentity.entries, findings: v.array(finding) })),
     // One entry per combination of input values.
     cells: v.array(
       v.object({
         inputs: v.record(text, number),
-        design: described(v.nullable(text), 'The design that the figures describe, as --design names it.'),
+        design: described(designName, 'The design that the figures describe.'),
         figures: described(v.record(text, number), 'Metric values by id. Undefined and unbounded values are absent.'),
         verdict: described(count, 'An index into verdicts.'),
         changes: described(v.array(change), 'Changes since the previous step.'),

@@ -1,6 +1,4 @@
-// Keeps a change from passing the baseline comparison merely by weakening the assumptions in its profile. `base` is the
-// service before the change and `head` the service after it. A `Protection` is the assessment of a profile with one
-// design, which `key` identifies: its guarantee and its remaining risks.
+// Keeps a change from passing the baseline comparison merely by weakening the assumptions in its profile.
 import {
   assessDesignIn,
   designOf,
@@ -44,13 +42,6 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     : []),
   ...(wronglyAssumesIdempotence(head) && designOf(base).tables.length > 0
     ? ['the design relies on an upsert, but effect.kind is still relative']
-    : []),
-  // In a profile saved by version 0.4.0, `at-least-once` can mean a design that sends an idempotency key, so the
-  // planner may still assess that design. But a user who edits the design to this name is removing the key.
-  ...(readDesignName(head) === 'at-least-once' &&
-  (readDesignName(base) ?? 'at-least-once') !== 'at-least-once' &&
-  designOf(head).tables.length > 0
-    ? ['design is now at-least-once, which sends no idempotency key']
     : []),
 ];
 

@@ -1,23 +1,20 @@
 import { type Constraint, solve } from '../model/explore.ts';
 import {
-  assessProtection,
   type BudgetVerdict,
   designOf,
-  type FigureReader,
   hasDedupTable,
-  plan,
+  listTables,
   type Plan,
-  restate,
   roundCapacity,
-  unprinted,
   usesWindow,
 } from '../model/index.ts';
 import { isDuration, type QuantityPath } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate, SECONDS } from '../units/index.ts';
 import type { Budget } from './budget.ts';
-import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
-import { isPassingOutcome, judgeBudgets } from './judge.ts';
+import { toConstraint } from './constraint.ts';
+import { judgeGate } from './judge-gate.ts';
+import { tryGated } from './try-gated.ts';
 
 /** An input that a fix may change. Traffic and delays are facts about the service, so they are never levers. */
 interface Lever {
@@ -31,36 +28,20 @@ interface Lever {
 const levers: readonly Lever[] = [
   {
     path: 'inbox.messagesPerTransaction',
-    applies: ({ assessment }) => assessment.tables.length > 0,
+    applies: ({ profile, selected }) => listTables(profile, designOf(selected)).length > 0,
   },
   { path: 'outbox.rowRetention', applies: ({ figures }) => figures.has('outbox.bytes') },
   {
     path: 'inbox.shortWindow.length',
-    applies: ({ assessment }) => hasDedupTable(designOf(assessment)),
+    applies: ({ selected }) => hasDedupTable(designOf(selected)),
     price: 'A later resend is then applied twice',
   },
   {
     path: 'inbox.window',
-    applies: ({ assessment }) => usesWindow(designOf(assessment)),
+    applies: ({ selected }) => usesWindow(designOf(selected)),
     price: 'A later duplicate is then applied twice',
   },
 ];
-
-/** Converts a budget to a constraint for `solve`. The baseline is constant, so a budget relative to it works too. */
-function toConstraint(budget: Budget, baseline: Counterpart): Constraint {
-  const reads = [...budget.figures.values()].map(({ id }) => id);
-  const judge = (read: FigureReader): BudgetVerdict | undefined => {
-    const known = reads.filter((id) => Number.isFinite(read(id)));
-    return judgeBudgets([budget], new Map(known.map((id) => [id, { value: read(id) }])), baseline).budgets[0];
-  };
-  return {
-    text: budget.expression,
-    figure: budget.measured.text,
-    reads,
-    measure: (read) => judge(read)?.measured?.value ?? Number.NaN,
-    holds: (read) => judge(read)?.outcome === 'met',
-  };
-}
 
 /**
  * Search steps per factor of 10. The search is coarse because it may run for many failing profiles in one CI job. A
@@ -90,26 +71,16 @@ function nameInput({ profile }: Plan, path: QuantityPath): string {
   return origin?.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : nameKey(path, profile);
 }
 
-/** Identifies each warning, failure and failed budget, so that two results can be compared. */
-const listObjections = ({ plan: { findings }, gate }: GateResult): readonly string[] => [
-  ...findings.flatMap(({ rule, level }) => (level === 'info' ? [] : `${level} ${rule}`)),
-  ...gate.budgets.flatMap(({ expression, outcome }) => (isPassingOutcome(outcome) ? [] : expression)),
-];
-
 /**
  * Judges a plan, and adds a fix to the note of each exceeded budget: the least change of one input that meets it. A fix
  * is offered only if planning with it adds no warning, regression or failed budget.
  */
 export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inherited) => {
   const judged = judgeGate(stated, budgets, baseline, inherited);
-  const before = listObjections(judged);
-  const tryValue = ({ path, price }: Lever, value: number, budget: Budget): string | undefined => {
-    const tried = judgeGate(plan(restate(stated.profile, { [path]: value }), unprinted), budgets, baseline);
+  const describeFix = ({ path, price }: Lever, value: number, budget: Budget): string | undefined => {
+    const { result: tried, added } = tryGated(judged, { [path]: value }, { budgets, baseline });
     const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};
-    const addsNoObjection = listObjections(tried).every((id) => before.includes(id));
-    // A window that is already too short gets no new finding when it shrinks, so check its coverage directly.
-    const isCovered = price === undefined || assessProtection(tried.plan).uncovered.length === 0;
-    if (!addsNoObjection || !isCovered || outcome !== 'met' || measured === undefined) return undefined;
+    if (added.length > 0 || outcome !== 'met' || measured === undefined) return undefined;
     const change = `${nameInput(stated, path)} to ${printEstimate(value, isDuration(path) ? 's' : '1')}`;
     const result = printEstimate(measured.value, measured.unit ?? '1');
     return [`Fix: set ${change}, which gives ${result}`, price ?? []].flat().join('. ');
@@ -118,8 +89,8 @@ export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inhe
     const budget = budgets[at];
     if (verdict.outcome !== 'broken' || budget === undefined) return verdict;
     for (const lever of levers.filter(({ applies }) => applies(stated))) {
-      for (const value of listValues(stated, lever.path, toConstraint(budget, baseline))) {
-        const fix = tryValue(lever, value, budget);
+      for (const value of listValues(stated, lever.path, toConstraint(budget, undefined, baseline))) {
+        const fix = describeFix(lever, value, budget);
         if (fix !== undefined) return { ...verdict, note: [fix, verdict.note ?? []].flat().join('. ') };
       }
     }

@@ -1,12 +1,13 @@
-// Parses budgets such as `inbox.bytes <= 50 GB`. Before mathjs parses one, each metric ("figure") and each literal
-// quantity in it is replaced with a generated symbol, such as `operand0`. Values are computed in base units: the
-// metric's own unit, except that rates per day are converted to rates per second.
+// Parses budgets such as `inbox.bytes <= 50 GB`. Before mathjs parses one, each metric and each literal quantity in it
+// is replaced with a generated symbol, such as `operand0`. Values are computed in base units: the metric's own unit,
+// except that rates per day are converted to rates per second.
 import { isOperatorNode, type MathNode } from 'mathjs/number';
 import type { BudgetLevel } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
 import { findClosestMatch, type Unit } from '../units/index.ts';
 import {
   compileWithFormerUnits,
+  type InputResolver,
   isComparison,
   type Operand,
   type ParsedExpression,
@@ -64,7 +65,10 @@ export interface Budget {
   readonly rule:
     | {
         readonly kind: 'comparison';
+        readonly operator: string;
         readonly limit: ComparisonSide;
+        /** Whether the left side is a constant, as in `50 GB >= size`. */
+        readonly isLimitFirst: boolean;
         /** Evaluates the whole comparison to a boolean. */
         readonly holds: ComparisonSide['evaluate'];
         readonly bound: FixedBound | undefined;
@@ -83,10 +87,10 @@ const budgetLevels: readonly BudgetLevel[] = ['warning', 'failure'];
  * dimensions are checked here, before any plan is computed. A statement with both a comparison and a `baseline` limit
  * yields two budgets. Never throws, and takes bounded time on any input.
  */
-export function readBudget(statement: BudgetStatement): BudgetParseResult {
+export function readBudget(statement: BudgetStatement, resolveInput?: InputResolver): BudgetParseResult {
   try {
     const expression = statement.expression.trim().replaceAll(/\s+/gu, ' ');
-    const budgets = compileWithFormerUnits(parseExpression(expression), (parsed) =>
+    const budgets = compileWithFormerUnits(parseExpression(expression, resolveInput), (parsed) =>
       compileBudgets({ ...statement, expression }, parsed),
     );
     return { ok: true, budgets };
@@ -142,7 +146,9 @@ function compileBudgets(
     const bound = findBound(tree, operands, checker.quantities);
     const rule = {
       kind: 'comparison',
+      operator: tree.op,
       limit: compileSide(right, type, operands),
+      isLimitFirst: collectMetrics(left, operands).size === 0,
       holds: compileEvaluator(tree),
       bound,
     } as const;
@@ -211,11 +217,7 @@ function parseLevel(text: string | undefined): BudgetLevel {
   });
 }
 
-export function compileSide(
-  node: MathNode,
-  { unit }: ExpressionType,
-  operands: ParsedExpression['operands'],
-): ComparisonSide {
+function compileSide(node: MathNode, { unit }: ExpressionType, operands: ParsedExpression['operands']): ComparisonSide {
   return { text: printSubexpression(node, operands), unit, evaluate: compileEvaluator(node) };
 }
 
@@ -229,7 +231,7 @@ function compileEvaluator(node: MathNode): ComparisonSide['evaluate'] {
 }
 
 /** Collects the metrics in a subexpression, by symbol. */
-export function collectMetrics(node: MathNode, operands: ParsedExpression['operands']): Budget['figures'] {
+function collectMetrics(node: MathNode, operands: ParsedExpression['operands']): Budget['figures'] {
   const figures = new Map<string, { id: string; unit: Unit }>();
   node.traverse((part) => {
     if (!('name' in part) || typeof part.name !== 'string') return;

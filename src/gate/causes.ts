@@ -4,24 +4,20 @@ import {
   type Cause,
   type FixStep,
   isRegression,
-  plan,
+  type Level,
   type Plan,
-  unprinted,
+  type Problem,
 } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
-import type { Budget } from './budget.ts';
 import type { FleetRowOptions } from './fleet.ts';
 import { listCandidates, listReverts } from './fix-candidates.ts';
-import { type Counterpart, type GateResult, judgeGate } from './judge-gate.ts';
+import type { GateResult } from './judge-gate.ts';
 import { isPassingOutcome } from './judge.ts';
 import { compareProtection } from './regressions.ts';
 import type { Candidate } from './setting-reverts.ts';
+import { type Terms as GateTerms, tryGated } from './try-gated.ts';
 
-/** What a profile is checked against. */
-interface Terms extends FleetRowOptions {
-  readonly budgets: readonly Budget[];
-  readonly baseline: Counterpart;
-}
+type Terms = GateTerms & FleetRowOptions;
 
 /** A candidate fix and the result of planning and checking the profile with it. */
 interface Trial {
@@ -31,47 +27,42 @@ interface Trial {
   readonly rules: readonly string[];
 }
 
-/**
- * The ids of the rules and the expressions of the budgets that fail. The level `failure` always counts, even under a
- * lenient `--fail-on`, and warnings count if the policy includes them.
- */
-const listFailures = ({ plan: { findings }, gate }: GateResult, { policy }: Terms): readonly string[] => [
-  ...findings.filter(({ level }) => level === 'failure' || policy.findings.includes(level)).map(({ rule }) => rule),
+/** The level `failure` always counts, even under a lenient `--fail-on`, and warnings count if the policy includes them. */
+const fails = ({ kind, level }: Pick<Problem, 'kind' | 'level'>, { policy }: Terms): boolean =>
+  level === 'failure' || (kind === 'budget' ? policy.budgets : policy.findings).some((each) => each === level);
+
+const isInBaseline = (id: string, level: Level, { baseline }: Terms): boolean =>
+  baseline.kind === 'plan' && baseline.findings.some((each) => each.rule === id && each.level === level);
+
+/** The ids of the rules and the expressions of the budgets that fail. */
+const listFailures = ({ plan, gate }: GateResult, terms: Terms): readonly string[] => [
+  ...plan.findings.filter(({ level }) => fails({ kind: 'finding', level }, terms)).map(({ rule }) => rule),
   ...gate.budgets
-    .filter(
-      ({ outcome, level }) => !isPassingOutcome(outcome) && (level === 'failure' || policy.budgets.includes(level)),
-    )
+    .filter(({ outcome, level }) => !isPassingOutcome(outcome) && fails({ kind: 'budget', level }, terms))
     .map(({ expression }) => expression),
 ];
 
 /** The rules that fail, and that the baseline does not report at the same level. */
-function listNewRules(result: GateResult, terms: Terms): readonly string[] {
-  const failures = listFailures(result, terms);
-  const old = terms.baseline.kind === 'plan' ? terms.baseline.findings : [];
-  return result.plan.findings
-    .filter(
-      ({ rule, level }) => failures.includes(rule) && !old.some((each) => each.rule === rule && each.level === level),
-    )
+const listNewRules = ({ plan }: GateResult, terms: Terms): readonly string[] =>
+  plan.findings
+    .filter(({ rule, level }) => fails({ kind: 'finding', level }, terms) && !isInBaseline(rule, level, terms))
     .map(({ rule }) => rule);
-}
 
 /**
- * Plans the profile with a candidate applied. Returns undefined if that causes a new failure. A candidate that only
- * undoes edits may bring back a finding that the baseline already had.
+ * Undefined if the candidate causes a new failure. One that only undoes edits may bring back what the baseline had. A
+ * loss of protection against the baseline is a regression, and so a failure.
  */
-function tryCandidate(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
-  const planned = plan(candidate.apply(from.plan.profile), unprinted);
-  const result = judgeGate(planned, terms.budgets, terms.baseline);
-  const [before, after] = [listFailures(from, terms), listFailures(result, terms)];
+function attempt(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
+  const { result, added, removed } = tryGated(from, candidate.apply, terms);
   const isRevert = candidate.steps.every(({ kind }) => kind !== 'set');
-  const fresh = listNewRules(result, terms);
-  const isOld = (id: string): boolean =>
-    isRevert && !fresh.includes(id) && result.plan.findings.some(({ rule }) => rule === id);
-  if (after.some((id) => !before.includes(id) && !isOld(id))) return undefined;
+  const isExcused = ({ kind, id, level }: Problem): boolean =>
+    kind === 'protection' ? isRevert || terms.baseline.kind === 'plan' : isRevert && isInBaseline(id, level, terms);
+  if (added.some((problem) => (problem.kind === 'protection' || fails(problem, terms)) && !isExcused(problem)))
+    return undefined;
+  const failures = listFailures(result, terms);
   const rules = from.plan.findings
-    .filter(({ rule, level }) => level !== 'info' && !after.includes(rule))
-    .filter(({ rule, level }) => !result.plan.findings.some((each) => each.rule === rule && each.level === level))
-    .map(({ rule }) => rule);
+    .map(({ rule }) => rule)
+    .filter((rule) => removed.some(({ id }) => id === rule) && !failures.includes(rule));
   return { candidate, result, rules };
 }
 
@@ -83,7 +74,7 @@ function findFix(from: GateResult, terms: Terms): Trial | undefined {
   // `protection` is absent if the baseline is a saved plan whose inputs this version cannot plan. No reverts to such a
   // baseline are tried.
   for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
-    const trial = tryCandidate(candidate, from, terms);
+    const trial = attempt(candidate, from, terms);
     if (newRules.some((rule) => trial?.rules.includes(rule))) return trial;
   }
   return undefined;
@@ -100,7 +91,7 @@ function findUndo({ candidate, rules }: Trial, from: GateResult, base: Profile, 
   );
   const failures = listNewRules(from, terms).filter((rule) => rules.includes(rule));
   const works = (revert: Candidate): boolean => {
-    const trial = tryCandidate(revert, from, terms);
+    const trial = attempt(revert, from, terms);
     return failures.every((id) => trial?.rules.includes(id));
   };
   const steps = reverts.find(works)?.steps ?? [];
@@ -116,7 +107,7 @@ export function findCauses(stated: Plan, judged: GateResult, terms: Terms): read
   let trials: readonly Trial[] = [];
   for (let next = findFix(judged, terms); next !== undefined; next = findFix(next.result, terms)) {
     // A fix that also does the work of the earlier ones replaces them.
-    const alone = trials.length === 0 ? undefined : tryCandidate(next.candidate, judged, terms);
+    const alone = trials.length === 0 ? undefined : attempt(next.candidate, judged, terms);
     const left = listFailures(next.result, terms);
     if (alone !== undefined && listFailures(alone.result, terms).every((id) => left.includes(id)))
       [trials, next] = [[], alone];

@@ -1,13 +1,12 @@
-// Compares two plans. `base` is the plan before a change, `head` is the plan after it, and "figures" are metrics.
 import {
   assessProtection,
+  type DesignIdentity,
   type FigureChange,
   type InputChange,
   type PlanDiff,
   type PlanSnapshot,
   type RecommendationCause,
   type SnapshotFinding,
-  type SnapshotRecommendation,
 } from '../model/index.ts';
 import { applies, type Profile } from '../model/inputs.ts';
 import { listInputChanges, copyInputs } from './input-changes.ts';
@@ -96,8 +95,7 @@ function listApplicablePaths(changes: readonly InputChange[], head: Profile): st
 }
 
 /** A string that identifies a recommended design and its components, for equality tests. */
-export const designKey = ({ name, design, parts }: SnapshotRecommendation): string =>
-  JSON.stringify([name, design, ...parts]);
+export const designKey = ({ name, design, parts }: DesignIdentity): string => JSON.stringify([name, design, ...parts]);
 
 /** A relative difference up to this size is a rounding error, not a change. */
 const relativeTolerance = 1e-12;

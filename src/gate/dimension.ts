@@ -1,13 +1,11 @@
 // Dimensional analysis for budget expressions. The unit `share` is a fraction of 1, and `1` is a plain factor.
 import { EXPECTATIONS } from '../units/expectation.ts';
-import type { Unit } from '../units/index.ts';
+import { isUnit, type Unit } from '../units/index.ts';
 
 /** The non-zero exponent of each base unit: `msg/s` is `{ msg: 1, s: -1 }`. Empty for a fraction or a factor. */
 export type Dimension = ReadonlyMap<string, number>;
 
 const secondsPerDay = 86_400;
-
-export const isUnit = (text: string): text is Unit => Object.hasOwn(EXPECTATIONS, text);
 
 /** The units to try first for a quantity without context, so that `2` is a factor and `5 min` a duration. */
 const likeliestUnits: readonly Unit[] = ['1', 'share', 's', 'B', 'msg', 'row', 'msg/s', 'row/s', 'B/s', '1/day'];

@@ -2,7 +2,7 @@ import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type
 import { inputAt } from '../model/inputs.ts';
 import { headlineDeclarations, isHeadlineId, listKnownFigures, listPublicIds } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
-import { formerUnits } from '../profile/migration.ts';
+import { formerUnits, migratePath } from '../profile/migration.ts';
 import { BudgetParseError, rejectExpression } from './problem.ts';
 import { type ExpressionToken, tokenizeExpression } from './tokens.ts';
 import { expectedMetric, suggestMetric } from '../profile/metric-suggestions.ts';
@@ -115,9 +115,9 @@ function resolveOperand(
     });
   }
   if (next?.text === '(') rejectExpression(`function calls are not supported ("${text}")`);
-  // A headline id is the short name of a metric in the plan's summary, such as `size` or `cost`.
   if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
   const declaration = listKnownFigures().get(text);
+  if (resolve && migratePath(text) !== text) rejectExpression(`${text} is now ${migratePath(text)}`);
   const path = resolve?.(text) ?? '';
   const input = inputAt(path);
   if (input?.kind === 'quantity') return { kind: 'figure', text: path, unit: input.unit };

@@ -24,8 +24,8 @@ const isPrice = (id: string): boolean => /^cost(?:\.(?:storage|monthly|total|usa
  * Whether a metric is the size or the cost of dedup keys that are stored in the application's own rows instead of a
  * separate table. The cost is estimated only if the design uses a unique index, and not if it uses an upsert.
  */
-export function measuresOwnKeys({ profile, assessment }: Plan, id: string): boolean {
-  const design = designOf(assessment);
+export function measuresOwnKeys({ profile, selected }: Plan, id: string): boolean {
+  const design = designOf(selected);
   return keepsKeysInOwnRows(profile, design) && (isSize(id) || (isPrice(id) && design.hasUniqueRow === true));
 }
 
@@ -56,7 +56,7 @@ function describeOutbox(plan: Plan, id: string, counted: readonly string[]): str
   const counterpart = findCounterpart(id);
   if (counterpart === undefined) return `${name} is not counted in the load or the price`;
   const omission = `${name} is not counted in ${id}`;
-  const figure = measureTables(plan, designOf(plan.assessment), [outboxTable])[counterpart];
+  const figure = measureTables(plan, designOf(plan.selected), [outboxTable])[counterpart];
   if (figure === undefined) return omission;
   const isLimited = counted.some((each) => each.startsWith('outbox.') && plan.figures.get(each)?.unit === figure.unit);
   const value = `${printEstimate(figure.value, figure.unit)}${figure.grows ? ' after one year' : ''}`;

@@ -1,23 +1,19 @@
-// Builds the results of the `check` command. A "fleet" is the set of profiles that one run checks, and a "row" is the
-// result for one profile. "Figures" are metrics. A finding or budget is `refused` if it fails the run.
 import {
   type Acceptance,
   assessProtection,
   type BudgetOutcome,
   countShards,
+  designOf,
   type FilePlace,
   type Fleet,
   type FleetAcceptance,
   type FleetBudget,
   type FleetFault,
-  type FleetFigure,
   type FleetFinding,
-  type FleetRecommendation,
   type FleetRow,
   type FleetStatus,
   type FleetTotals,
   type Gate,
-  headlineMetric,
   type Level,
   listObjections,
   type Plan,
@@ -27,8 +23,9 @@ import {
   summarizeDesign,
   summarizeFindings,
   summarizeProtection,
+  usesWindow,
 } from '../model/index.ts';
-import { fleetFigures, isDefault, levels, summedFigures } from '../model/inputs.ts';
+import { isDefault, levels } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
 import { isPassingOutcome } from './judge.ts';
 import { listRefusals } from './refusals.ts';
@@ -77,28 +74,15 @@ export function buildFleetRow(
     0,
   );
   const { name, ignoredQueues } = plan.profile;
-  const { assessment } = plan;
   const plannerChoices = listPlannerChoices(plan);
-  // The monthly cost that reports show first.
-  const headlineCost = plan.figures.get(headlineMetric(plan))?.value;
   const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
-  // The metrics whose value is only a lower bound.
-  const lowerBoundIds = reportedMetricIds.filter((id) => plan.figures.get(id)?.bound === 'at-least');
   return {
     profile,
     ...(name === undefined ? {} : { name }),
     summary: summarizeDesign(plan),
     status: statusOf(highestSeverity),
     passes: blockingFindings.length === 0 && !budgets.some(({ refused }) => refused),
-    safe: plan.verdict.safe,
-    figures: figuresOf(plan),
-    headline: readHeadline(plan),
-    results: readResults(plan),
     ...(shards > 1 && { shards }),
-    ...(headlineCost !== undefined && { headlineCost }),
-    ...(lowerBoundIds.length > 0 && { atLeast: lowerBoundIds }),
-    recommendation: recommendationOf(plan),
-    selected: { design: assessment.design, parts: assessment.parts, name: assessment.name },
     protection: summarizeProtection(protection),
     ...(plannerChoices.length > 0 && { unpinned: plannerChoices }),
     findings,
@@ -107,19 +91,21 @@ export function buildFleetRow(
     ...(gate.replaced && { replacedBudgets: gate.replaced }),
     ...(ignoredQueues && { ignoredQueues }),
     faults: [],
+    printed: {
+      name: plan.selected.name,
+      headline: readHeadline(plan),
+      results: readResults(plan),
+      addedCost: plan.figures.get('cost.monthly'),
+    },
   };
 }
 
-/**
- * Lists which of the design, dedup window, batch size and shard count the planner chose because the profile does not
- * state them. `review` exists only for a stated design. `windowDesign` is the design that `window` describes, and
- * `assessment` is the selected design.
- */
-function listPlannerChoices({ profile, decisions, review, assessment, windowDesign, window }: Plan): readonly string[] {
-  const usesWindow = windowDesign.key === assessment.key && window?.limitedBy === 'inbox.window';
+/** Which of the design, dedup window, batch size and shard count the planner chose. */
+function listPlannerChoices({ profile, decisions, review, selected, window }: Plan): readonly string[] {
+  const hasWindow = usesWindow(designOf(selected)) && window?.limitedBy === 'inbox.window';
   return [
     ...(review === undefined ? ['design'] : []),
-    ...(usesWindow && isDefault(profile, 'inbox.window') ? ['inbox.window'] : []),
+    ...(hasWindow && isDefault(profile, 'inbox.window') ? ['inbox.window'] : []),
     ...decisions
       .map(({ input }) => input)
       .filter((input) => input === 'inbox.messagesPerTransaction' || input === 'provision.shards'),
@@ -146,7 +132,6 @@ export function buildFindingsRow(profile: string, findings: readonly FleetFindin
     summary: summarizeFindings(findings),
     status: statusOf(Math.max(...findings.map(({ level }) => levels.indexOf(level)), 0)),
     passes: !findings.some(({ refused }) => refused),
-    figures: {},
     findings,
     budgets: [],
     faults: [],
@@ -156,34 +141,6 @@ export function buildFindingsRow(profile: string, findings: readonly FleetFindin
 function statusOf(highestSeverity: number): FleetStatus {
   const level = levels[highestSeverity];
   return level === undefined || level === 'info' ? 'ok' : level;
-}
-
-const reportedMetricIds = Object.keys(fleetFigures).filter((id): id is FleetFigure => Object.hasOwn(fleetFigures, id));
-
-function figuresOf(plan: Plan): FleetRow['figures'] {
-  const figures: Partial<Record<FleetFigure, number>> = {};
-  for (const id of reportedMetricIds) {
-    const value = plan.figures.get(id)?.value;
-    if (value !== undefined) figures[id] = value;
-  }
-  return figures;
-}
-
-function recommendationOf({ recommendation, designs, figures }: Plan): FleetRecommendation {
-  const { design, parts, name } = recommendation;
-  // The recommended design is the one that was not rejected. Its `figures` hold the ids of its metrics.
-  const recommendedDesign = designs.find(({ rejected }) => rejected === undefined);
-  const readValue = (part: 'rows' | 'bytes' | 'writesPerSecond'): number | undefined =>
-    figures.get(recommendedDesign?.figures[part] ?? '')?.value;
-  const [rows, bytes, writesPerSecond] = [readValue('rows'), readValue('bytes'), readValue('writesPerSecond')];
-  return {
-    design,
-    parts,
-    name,
-    ...(rows === undefined ? {} : { rows }),
-    ...(bytes === undefined ? {} : { bytes }),
-    ...(writesPerSecond === undefined ? {} : { writesPerSecond }),
-  };
 }
 
 /** An error in a profile, as the profile loader reports it. */
@@ -202,7 +159,6 @@ export function buildErrorRow(profile: string, faults: readonly ProfileFault[]):
     summary: summarizeFindings([]),
     status: 'error',
     passes: false,
-    figures: {},
     findings: [],
     budgets: [],
     faults: faults.map((fault) => toFleetFault(profile, fault)),
@@ -221,12 +177,6 @@ function toFleetFault(
 
 /** Combines the rows and computes their totals. */
 export function summarizeFleet(rows: readonly FleetRow[]): Fleet {
-  const figures: Partial<Record<FleetFigure, number>> = {};
-  for (const id of summedFigures) figures[id] = sum(rows, (row) => row.figures[id]);
-  const rowsWithCost = rows.filter((row) => row.figures['cost.monthly'] !== undefined);
-  if (rowsWithCost.length > 0) figures['cost.monthly'] = sum(rowsWithCost, (row) => row.figures['cost.monthly']);
-  // If no profile has a known duplicate rate, omit the total instead of reporting zero.
-  if (rows.every((row) => row.figures['duplicates.total'] === undefined)) delete figures['duplicates.total'];
   const statuses = countValues(rows, (row): FleetStatus[] => [row.status]);
   const findings = countValues(rows, (row): Level[] => row.findings.map(({ level }) => level));
   const budgets = countValues(rows, (row): BudgetOutcome[] => row.budgets.map(({ outcome }) => outcome));
@@ -238,12 +188,6 @@ export function summarizeFleet(rows: readonly FleetRow[]): Fleet {
       warning: statuses('warning'),
       failure: statuses('failure'),
       error: statuses('error'),
-    },
-    figures,
-    ...(rowsWithCost.length > 0 && { headlineCost: sum(rowsWithCost, ({ headlineCost }) => headlineCost) }),
-    recommended: {
-      bytes: sum(rows, ({ recommendation }) => recommendation?.bytes),
-      writesPerSecond: sum(rows, ({ recommendation }) => recommendation?.writesPerSecond),
     },
     findings: { info: findings('info'), warning: findings('warning'), failure: findings('failure') },
     budgets: {
@@ -264,8 +208,4 @@ function countValues<Value extends string>(
   const counts = new Map<Value, number>();
   for (const row of rows) for (const value of listValues(row)) counts.set(value, (counts.get(value) ?? 0) + 1);
   return (value) => counts.get(value) ?? 0;
-}
-
-function sum(rows: readonly FleetRow[], readValue: (row: FleetRow) => number | undefined): number {
-  return rows.reduce((total, row) => total + (readValue(row) ?? 0), 0);
 }

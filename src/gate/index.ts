@@ -1,4 +1,4 @@
-export { readConstraint } from './constraint.ts';
+export { readCondition } from './constraint.ts';
 export { designKey, diffPlans, judgeSnapshot } from './diff.ts';
 export { type Budget, createBudgetReader, type BudgetStatement, readBudget } from './budget.ts';
 export { buildErrorRow, summarizeFleet } from './fleet.ts';

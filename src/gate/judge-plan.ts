@@ -48,7 +48,7 @@ function describeUnselected(plan: Plan, { figures }: BudgetVerdict): string | un
     const table = findUnselectedTable(plan, id);
     if (table === undefined) continue;
     const instead = plan.figures.get(id)?.unit === 'B' ? 'size' : 'a figure of the summary, such as rows or writes,';
-    return `${id} describes the ${table.label}, but the selected design is ${plan.assessment.name}; use ${instead} for that`;
+    return `${id} describes the ${table.label}, but the selected design is ${plan.selected.name}; use ${instead} for that`;
   }
   return undefined;
 }
@@ -70,8 +70,8 @@ function describeUnknownCauses(
  * their own.
  */
 function describeKeyLoad(plan: Plan, verdict: BudgetVerdict): string | undefined {
-  const { profile, assessment } = plan;
-  const design = designOf(assessment);
+  const { profile, selected } = plan;
+  const design = designOf(selected);
   if (verdict.outcome !== 'unknown' || verdict.limit === undefined) return undefined;
   const isPartial = verdict.figures.filter(dependsOnDesign).some((id) => readFigures(plan).get(id)?.bound);
   return isPartial && findKeyPlace(profile, design)

@@ -1,6 +1,4 @@
-// Evaluates budgets against the metrics ("figures") of a plan. Headline figures are those of the plan's summary, such
-// as `size` and `cost`. A scope maps each symbol of a budget's expression to its value in base units, in which rates
-// are per second.
+// A scope maps each symbol of a budget's expression to its value in base units, in which rates are per second.
 import {
   type BudgetOutcome,
   type BudgetVerdict,
@@ -51,7 +49,7 @@ export const isPassingOutcome = (outcome: BudgetOutcome): boolean => outcome ===
 /** In USD. A cost change below one cent passes any percentage limit, because it would not show on a bill. */
 const cent = 0.01;
 
-function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
+export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
   const { expression, level, message, origin, measured } = budget;
   const buildVerdict = (outcome: BudgetOutcome, parts: Partial<BudgetVerdict>): BudgetVerdict => ({
     expression,

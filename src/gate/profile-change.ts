@@ -80,21 +80,21 @@ export const affectsPlan = ({ status, renamedFrom, findings, inputs, unseen, bas
   renamedFrom !== undefined ||
   [...findings.came, ...findings.went].some((finding) => !isOfRule(finding, 'inputs.unknown')) ||
   inputs.some(isPlanInput) ||
-  JSON.stringify({ ...base, headline: null }) !== JSON.stringify({ ...head, headline: null });
+  describeOutcome(base) !== describeOutcome(head);
+
+const describeOutcome = ({ selected, results, headlineCost, protection }: DesignSummary = {}): string =>
+  JSON.stringify([selected?.name, results?.size?.value, headlineCost, protection]);
 
 function summarizeDesign(
-  { selected, recommendation, figures, protection, headline }: PlanSnapshot,
+  { selected, figures, protection, headline, results }: PlanSnapshot,
   comparedCostMetric: string,
 ): DesignSummary {
-  const [bytes, monthlyCost, headlineCost] = ['provision.dataBytes', 'cost.monthly', comparedCostMetric].map(
-    (id) => figures.get(id)?.value,
-  );
+  const headlineCost = figures.get(comparedCostMetric)?.value;
   return {
-    design: selected ?? recommendation.name,
-    ...(bytes !== undefined && { bytes }),
-    ...(monthlyCost !== undefined && { monthlyCost }),
+    selected,
+    ...(headline && { headline }),
+    ...(results && { results }),
     ...(headlineCost !== undefined && { headlineCost }),
     ...(protection && { protection: summarizeProtection(protection) }),
-    ...(headline && { headline }),
   };
 }

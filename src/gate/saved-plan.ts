@@ -1,16 +1,23 @@
-// Loads a plan that was saved as JSON, possibly by an earlier version, as the baseline for a comparison. "Figures" are
-// metrics, `assessment` is the selected design, and `head` is the changed profile that is compared with it.
-import { type SavedPlanDocument, savedPlanSchema } from '../documents/plan.ts';
+import {
+  type SavedPlanDocument,
+  type SavedPlanDocumentV1,
+  savedPlanSchema,
+  savedPlanSchemaV1,
+} from '../documents/saved-plan.ts';
 import { readSaved, type SavedResult } from '../documents/saved.ts';
 import { InputError } from '../errors/input-error.ts';
 import {
   allDesigns,
   assessProtection,
   type Design,
+  type DesignIdentity,
   growingCounts,
   isBaselineRule,
+  listDesignsNamed,
+  listKnownFigures,
   measureHeadline,
   measureResults,
+  nameDesign,
   type Plan,
   plan,
   type PlanSnapshot,
@@ -20,22 +27,20 @@ import {
 import {
   drainInput,
   type Growth,
-  type InputValue,
   type NamedSystem,
   type NamedSystems,
   type Profile,
   type ResolvedInput,
   type Role,
   roles,
-  systemNames,
 } from '../model/inputs.ts';
 import { loadPreset, presetSources } from '../profile/embedded-presets.ts';
 import { loadProfile, noSources } from '../profile/index.ts';
-import { migratePath, migrateTie, migrateValue } from '../profile/migration.ts';
 import { readMultiple } from '../profile/preset-capacities.ts';
 import { findSystem } from '../systems/index.ts';
+import { isUnit } from '../units/index.ts';
 import { version as currentVersion } from '../version.ts';
-import { isUnit } from './dimension.ts';
+import { migratePlan } from './saved-plan-v1.ts';
 import { renewPresets } from './saved-presets.ts';
 import { findInvalidValue } from './saved-values.ts';
 
@@ -49,14 +54,15 @@ export interface SavedPlan extends Omit<PlanSnapshot, 'name' | 'savedBy'> {
  * Parses a saved plan. Returns undefined if the text is not one of this tool's JSON documents, and so may be a profile.
  */
 export function readSavedPlan(text: string): SavedResult<SavedPlan> | undefined {
-  const result = readSaved(text, savedPlanSchema);
+  const result = readSaved<SavedPlanDocument | SavedPlanDocumentV1>(text, savedPlanSchema, savedPlanSchemaV1);
   if (result === undefined) return undefined;
   if (!result.ok) return { ...result, expected: `a profile, or ${result.expected}` };
-  const problem = findInvalidValue(result.document);
+  const document = result.document.schema === 'dedup-planner/plan/v1' ? migratePlan(result.document) : result.document;
+  const problem = findInvalidValue(document);
   if (problem !== undefined)
     return { ok: false, message: `invalid saved plan: ${problem}`, expected: 'an unmodified JSON plan' };
-  const { version, figures, recommendation, assessment, findings, accepted } = result.document;
-  const profile = restoreProfile(result.document);
+  const { version, figures, recommendation, assessment, findings, accepted } = document;
+  const profile = restoreProfile(document);
   const currentPlan = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
   // Keep the cloud service's pricing, because its instance types decide which saved cost metric is reported as `cost`.
   const pricing = currentPlan?.profile.pricing;
@@ -65,17 +71,17 @@ export function readSavedPlan(text: string): SavedResult<SavedPlan> | undefined 
       currentPlan === undefined
         ? profile
         : { ...withDeclaredDefaults(profile, currentPlan.profile), ...(pricing && { pricing }) },
-    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, toSnapshotFigure(figure)])),
+    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, toSnapshotFigure(id, figure)])),
   };
   // Use the current names of the designs, so that a design that a release renamed does not appear as a change.
-  const selected = findDesign(assessment ?? recommendation);
+  const selected = findDesign(profile, assessment);
   return {
     ok: true,
     document: {
       version,
       ...saved,
-      recommendation: { ...recommendation, name: (findDesign(recommendation) ?? recommendation).name },
-      selected: (selected ?? assessment ?? recommendation).name,
+      recommendation: { ...recommendation, name: (findDesign(profile, recommendation) ?? recommendation).name },
+      selected: { ...assessment, name: (selected ?? assessment).name },
       ...(selected && { headline: measureHeadline(saved, selected), results: measureResults(saved, selected) }),
       // Drop the findings from the saved plan's comparison with its own baseline. They do not apply to this comparison.
       findings: findings.filter(({ rule }) => !isBaselineRule(rule)),
@@ -85,17 +91,12 @@ export function readSavedPlan(text: string): SavedResult<SavedPlan> | undefined 
   };
 }
 
-/**
- * Finds a saved design among the current ones. Plans from the first release have no `key`, so match their id and parts.
- */
-const findDesign = ({
-  key,
-  design,
-  parts,
-}: Pick<SavedPlanDocument['recommendation'], 'key' | 'design' | 'parts'>): Design | undefined =>
-  allDesigns.find((each) =>
-    key === undefined ? each.id === design && each.parts.join() === parts.join() : each.key === key,
-  );
+/** The current declaration of a saved design. Its name decides only among variants with the same parts. */
+function findDesign(profile: Profile, { design, parts, name }: DesignIdentity): Design | undefined {
+  const named = design === null ? allDesigns : listDesignsNamed(design);
+  const alike = named.filter((each) => nameDesign(profile, each).parts.join() === parts.join());
+  return named.find((each) => each.name === name) ?? alike[0];
+}
 
 /** The inputs to unset if a saved plan cannot be planned without its price file, which may also define its service. */
 const priceInputs = ['cost.prices', 'cost.service'];
@@ -130,17 +131,12 @@ export function planSavedAgain({ profile, savedBy }: PlanSnapshot, head: Profile
   return planAgain(borrowsPrices ? { priceFile, ...renewed } : renewed, [], true);
 }
 
-function toSnapshotFigure({ value, unit, label, bound, grows }: SavedPlanDocument['figures'][string]): SnapshotFigure {
+function toSnapshotFigure(
+  id: string,
+  { value, unit, bound, grows }: SavedPlanDocument['figures'][string],
+): SnapshotFigure {
+  const label = listKnownFigures().get(id)?.label ?? id;
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
-}
-
-/**
- * Recovers the alias under which the user named the effect's database, because the product can decide the price. The
- * saved input has only the system's id, so the product is looked up by the display name in `systems`.
- */
-function findProduct({ systems = [] }: SavedPlanDocument): string | undefined {
-  const saved = systems.find(({ role }) => role === 'effect');
-  return saved && systemNames.find(({ name, system }) => name === saved.name && system === saved.id)?.words[0];
 }
 
 /**
@@ -154,25 +150,12 @@ function findGrowth(path: string, { written, origin }: Pick<ResolvedInput, 'writ
   return factor === undefined ? undefined : { factor, least: 0 };
 }
 
-/** Rebuilds the profile from the saved inputs, and migrates old input names and values to the current ones. */
 function restoreProfile(document: SavedPlanDocument): Profile {
   const { name, description, inputs } = document.profile;
   const resolvedInputs = new Map<string, ResolvedInput>();
-  for (const [savedPath, { value, range, written, origin }] of Object.entries(inputs)) {
-    const path = migratePath(savedPath);
-    const alias = path === 'effect.system' ? findProduct(document) : undefined;
-    const growth = [drainInput, ...growingCounts.flat()].includes(path)
-      ? findGrowth(path, { written, origin })
-      : undefined;
-    resolvedInputs.set(path, {
-      path,
-      value: migrateSavedValue(path, value),
-      written: migrateValue(path, written),
-      origin,
-      ...(range && { range }),
-      ...(alias !== undefined && { alias }),
-      ...(growth && { growth }),
-    });
+  for (const [path, { unit: _unit, ...input }] of Object.entries(inputs)) {
+    const growth = [drainInput, ...growingCounts.flat()].includes(path) ? findGrowth(path, input) : undefined;
+    resolvedInputs.set(path, { path, ...input, ...(growth && { growth }) });
   }
   return {
     ...(name === undefined ? {} : { name }),
@@ -180,13 +163,6 @@ function restoreProfile(document: SavedPlanDocument): Profile {
     inputs: resolvedInputs,
     systems: findNamedSystems(resolvedInputs),
   };
-}
-
-function migrateSavedValue(path: string, value: InputValue): InputValue {
-  if (typeof value === 'string') return migrateValue(path, value);
-  // `ties` holds groups of input names (ranges that vary together), and those names need migrating too.
-  if (path !== 'ties' || typeof value !== 'object') return value;
-  return value.map((tie) => (Array.isArray(tie) ? tie.map(String).map(migrateTie) : []));
 }
 
 /** Looks up the broker and the databases that the profile names. Omits a system that this version does not know. */

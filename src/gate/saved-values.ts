@@ -1,10 +1,10 @@
-import type { SavedPlanDocument } from '../documents/plan.ts';
+import type { SavedPlanDocument } from '../documents/saved-plan.ts';
 import { inputAt } from '../model/inputs.ts';
 import { listKnownFigures } from '../model/index.ts';
 import { valuesToTree } from '../profile/input-tree.ts';
-import { formerUnits, migratePath } from '../profile/migration.ts';
+import { formerUnits } from '../profile/migration.ts';
 import { readValue } from '../profile/value.ts';
-import { isUnit } from './dimension.ts';
+import { isUnit } from '../units/index.ts';
 import { canBeNegative } from './signed-figures.ts';
 
 /** The tolerance for negative values. Rounding can leave the difference of two equal numbers slightly below zero. */
@@ -14,15 +14,10 @@ const roundingError = 1e-6;
  * Finds the first value that has the right JSON type but that no release can have written, as `path: problem`.
  * Unknown ids are accepted, because a later release may add them.
  */
-export function findInvalidValue({ figures, profile, designs }: SavedPlanDocument): string | undefined {
+export function findInvalidValue({ figures, profile }: SavedPlanDocument): string | undefined {
   return [
     ...Object.entries(figures).map(([id, figure]) => locate(`figures.${id}`, checkFigure(id, figure))),
-    ...Object.entries(profile.inputs).map(([path, input]) =>
-      locate(`profile.inputs.${path}`, checkInput(migratePath(path), input)),
-    ),
-    ...designs.map(({ stores, writes }, index) =>
-      locate(`designs.${index}`, checkSigns(stores.rows, stores.bytes, writes)),
-    ),
+    ...Object.entries(profile.inputs).map(([path, input]) => locate(`profile.inputs.${path}`, checkInput(path, input))),
   ].find((problem) => problem !== undefined);
 }
 

@@ -49,7 +49,7 @@ export function checkPlan(planned: Plan, run: ReferenceRun, tolerance: number): 
     ...(recommends === undefined
       ? []
       : [
-          checkField('recommendation.design', recommends.design, planned.recommendation.design),
+          checkField('recommendation.design', recommends.design, planned.recommendation.design ?? undefined),
           checkField('recommendation.parts', joinSorted(recommends.parts), joinSorted(planned.recommendation.parts)),
         ]),
   ];

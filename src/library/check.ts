@@ -1,5 +1,6 @@
+import type { CheckDocument } from '../documents/check.ts';
 import { checkLevel, choosePolicy, type FailOn, failOnLevels } from '../gate/fail-on.ts';
-import type { BudgetLevel, FleetRow, Plan } from '../model/index.ts';
+import type { BudgetLevel, Plan } from '../model/index.ts';
 import { renewBaseline } from '../report/plan/snapshot.ts';
 import { fillRounded } from '../report/template.ts';
 import { requireOneOf } from './arguments.ts';
@@ -28,7 +29,8 @@ export interface CheckOptions {
   readonly failOn?: FailOn;
 }
 
-export type CheckResult = FleetRow;
+/** An entry of `profiles` in the JSON of `check`. */
+export type CheckResult = CheckDocument['profiles'][number];
 
 /**
  * Checks a plan for failures, and against budgets and a baseline. Asynchronous because the expression parser loads on first use.
@@ -57,5 +59,8 @@ export async function check(
     parser.listReplaced(plan.profile),
   );
   const options = { policy: choosePolicy(failOn), fill: fillRounded };
-  return buildFleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection);
+  const { profileDocument } = await import('../report/fleet/csv-json.ts');
+  return profileDocument(
+    buildFleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection),
+  );
 }

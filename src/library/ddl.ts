@@ -3,17 +3,14 @@ import { listSides } from '../ddl/design.ts';
 import * as ddl from '../ddl/index.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
 import { chooseTarget, type DdlTarget, ddlTargets } from '../ddl/targets.ts';
-import { InputError } from '../errors/input-error.ts';
-import type { Plan } from '../model/index.ts';
+import { type Plan, planToBuild } from '../model/index.ts';
 import { findOwningLibrary } from '../model/inputs.ts';
-import { listDesignProblems } from '../report/plan/design-problems.ts';
-import { fillRounded } from '../report/template.ts';
+import { listDesignProblems, requirePossible } from '../report/plan/design-problems.ts';
 import { requireOneOf } from './arguments.ts';
 
 function checkArguments(plan: Plan, target: DdlTarget | undefined): void {
   if (target !== undefined) requireOneOf('target', target, ddlTargets);
-  const { possible, headline } = plan.selected;
-  if (!possible) throw new InputError([{ place: 'design', message: fillRounded(headline, plan) }]);
+  requirePossible(plan, 'design');
 }
 
 /**
@@ -27,7 +24,7 @@ function prepare(
 ): { printed: Plan; problems: readonly string[] } {
   checkArguments(plan, target);
   const { printed, judged } = adaptPlan(plan, target, options);
-  const problems = [...listDesignProblems(judged), ...explainUpgrade(plan, printed, options)];
+  const problems = [...listDesignProblems(judged), ...explainUpgrade(printed, options)];
   const [first] = problems;
   if (options.short !== true || first === undefined) return { printed, problems };
   const others = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
@@ -38,7 +35,8 @@ function prepare(
  * Returns the plan's design as one script for a store, by default the one in the profile.
  * @throws InputError for an unknown target, an invalid schema name or a design that this workload cannot use.
  */
-export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
+export function renderDdl(stated: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
+  const plan = planToBuild(stated);
   const { printed, problems } = prepare(plan, target, options);
   const sides = listSides(printed);
   if (findOwningLibrary(plan.profile) !== undefined || sides.length === 0) {
@@ -59,7 +57,8 @@ export function renderDdl(plan: Plan, target?: DdlTarget, options: DdlOptions = 
  * Returns the files of `ddl --directory`: a schema and named queries for each database, and Prometheus alert rules.
  * @throws InputError like `renderDdl`.
  */
-export function renderDdlFiles(plan: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
+export function renderDdlFiles(stated: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
+  const plan = planToBuild(stated);
   const { printed, problems } = prepare(plan, target, options);
   return [
     ...ddl.renderDdlFiles(printed, target, options, problems),

@@ -4,26 +4,22 @@ import type { SettingsDocument } from '../tools/settings/document.ts';
 import type { SettingsReading } from '../tools/settings/index.ts';
 import { version } from '../version.ts';
 
-/** Configuration files that were read. Pass this to `loadProfile` to plan with them. */
+/** Configuration files that were read. Pass this to `loadProfile`, in the same thread, to plan with them. */
 export interface Settings {
   /** The values, findings and open questions, as `settings --format json` prints them. */
   readonly document: SettingsDocument;
-  /** For `loadProfile`. Its structure is not part of the public API. */
-  readonly reading: SettingsReading;
 }
 
-/**
- * For each result of `readSettings`, the function that filters it by the broker that a profile names. It is not a field
- * of `Settings`, because a program may clone that object or send it to a worker, and functions cannot be cloned.
- */
-const selectors = new WeakMap<SettingsReading, (stated: Layer) => SettingsReading>();
+/** What was read depends on the broker that a profile names, so it is a function, which a copy could not carry. */
+const readings = new WeakMap<SettingsDocument, (stated: Layer) => SettingsReading>();
 
-/**
- * The settings that apply to the broker named in `stated`, the inputs that the user set. Settings for other brokers are
- * dropped. A cloned `Settings` is not filtered.
- */
-export const selectReading = ({ reading }: Settings, stated: Layer): SettingsReading =>
-  selectors.get(reading)?.(stated) ?? reading;
+/** The settings that apply to the broker named in `stated`, the inputs that the user set. */
+export function selectReading({ document }: Settings, stated: Layer): SettingsReading {
+  const select = readings.get(document);
+  if (select === undefined)
+    throw new TypeError('settings must be the result of readSettings, not a copy. Call readSettings in this thread');
+  return select(stated);
+}
 
 /**
  * Reads configuration files, SQL migrations, directories, globs or a database URL. `tables` is like `--table`.
@@ -44,6 +40,7 @@ export async function readSettings(
   const reader = new ProfileSettings({ cwd, tables, env: process.env, filesRead: new Set() });
   const request = profile === undefined ? {} : { profile: readProfile(profile, cwd) };
   const { reading, forBroker, unread } = await reader.read([paths].flat(), request, profileSources(cwd));
-  selectors.set(reading, (stated) => forBroker(findStatedBroker(stated)));
-  return { document: buildSettingsDocument(reading, unread, version), reading };
+  const document = buildSettingsDocument(reading, unread, version);
+  readings.set(document, (stated) => forBroker(findStatedBroker(stated)));
+  return { document };
 }

@@ -1,6 +1,7 @@
 import type { SolveDocument } from '../documents/solve.ts';
 import { InputError } from '../errors/input-error.ts';
 import type { Profile, QuantityPath } from '../model/inputs.ts';
+import { rejectFormerPath } from '../profile/migration.ts';
 import { solutionDocument } from '../report/explore/solution.ts';
 import { version } from '../version.ts';
 import { requireQuantityInput } from './arguments.ts';
@@ -16,10 +17,11 @@ export async function solve(
   input: QuantityName | QuantityPath,
   condition: string,
 ): Promise<SolveDocument> {
+  rejectFormerPath('input', input);
   requireQuantityInput('input', resolveKey(input));
-  const { readConstraint, solveKey } = await import('../gate/index.ts');
-  const reading = readConstraint(condition, readSourceKind(profile));
+  const { readCondition, solveKey } = await import('../gate/index.ts');
+  const reading = readCondition(condition, readSourceKind(profile));
   if (!reading.ok) throw new InputError([{ place: 'condition', given: condition, ...reading.problem }]);
-  const { constraint } = reading;
-  return solutionDocument(solveKey(profile, input, constraint), constraint.unit ?? '1', version);
+  const solution = solveKey(profile, input, reading.condition);
+  return solutionDocument(solution, solution.constraint.unit ?? '1', version);
 }

@@ -14,6 +14,7 @@ import {
   chooseDefaultScale,
 } from '../model/explore.ts';
 import { loadProfile } from '../profile/index.ts';
+import { rejectFormerPath } from '../profile/migration.ts';
 import { sweepDocument } from '../report/explore/sweep/index.ts';
 import { version } from '../version.ts';
 import { requireOneOf, requireQuantityInput } from './arguments.ts';
@@ -43,6 +44,7 @@ export interface SweepOptions {
  * @throws InputError for an invalid input, range, step count or metric.
  */
 export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocument {
+  for (const { input } of vary) rejectFormerPath('vary', input);
   const [first, second] = vary.map(({ input }) => listPathsSet(input, base)[0]);
   if (vary.length > 2 || first === undefined || first === second)
     reject('vary', 'must list one or two different inputs');

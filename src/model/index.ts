@@ -27,7 +27,7 @@ export {
   replaysWithoutEnd,
 } from './delivery/oldest-messages.ts';
 export { redeliversWithoutEnd } from './delivery/redelivery.ts';
-export { listDesignsNamed, nameChoice, nameWithParts, omitOutbox } from './designs/choices.ts';
+export { isCandidate, listDesignsNamed, nameChoice, nameDesign, nameWithParts, omitOutbox } from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { acknowledgesFirst, isQueue } from './delivery/deliveries.ts';
 export { describeKeyPeriods, lacksKeyRetention } from './designs/provider-key.ts';
@@ -50,7 +50,7 @@ export {
   sharesTransaction,
   usesWindow,
 } from './designs/design.ts';
-export { allDesigns, allTables, designOf, hasDedupTable } from './designs/index.ts';
+export { allDesigns, allTables, designOf, designs, hasDedupTable } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
 export { findOffsetsObjection, readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
@@ -63,9 +63,17 @@ export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/f
 export { evaluateTerm, listOperands, type Operand, simplify, type Term } from './formula/simplify.ts';
 export { readSyntax } from './formula/syntax.ts';
 export type { Constant } from './formula/store-constants.ts';
-export { listAcceptEntries } from './diagnosis/acceptance.ts';
-export { findUnselectedTable } from './plan/assessment.ts';
-export { measureResults, readResults, summarize, summarizeDesign, summarizeFindings } from './plan/summary.ts';
+export { type Problem, type Trial, tryChange } from './diagnosis/change.ts';
+export { listAcceptEntries } from './rules/accept-entries.ts';
+export { findUnselectedTable } from './plan/unselected-table.ts';
+export {
+  measureResults,
+  readResults,
+  summarize,
+  summarizeDesign,
+  summarizeFigures,
+  summarizeFindings,
+} from './plan/summary.ts';
 export { headlineDeclarations, keepsExpired, measureHeadline, measureTables, readHeadline } from './plan/headline.ts';
 export {
   type Headline,
@@ -74,12 +82,9 @@ export {
   type HeadlineId,
   headlineIds,
   isHeadlineId,
-  type Miss,
-  type ComparisonRow,
-  type PlanSummary,
   spellFigure,
 } from './results/headline.ts';
-export { compareDesigns, type DesignComparison, keepsOwnDesign } from './plan/comparison.ts';
+export { compareDesigns, type DesignComparison, keepsOwnDesign, switchesDesign } from './plan/comparison.ts';
 export { type ComparedDesign, isPartitioned, measureWith, needsEventTime } from './plan/compared-design.ts';
 export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
 export {
@@ -97,14 +102,14 @@ export { listRivals } from './plan/rival.ts';
 export { findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';
 export { describeCleanup } from './plan/table-rationale.ts';
-export { tryValues } from './plan/trial.ts';
+export { suggestValues } from './plan/suggestion.ts';
 export { isSimpler } from './designs/simplicity.ts';
 export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
 export { type Assumption, isDecisive, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
 export { listKnownFigures, listPublicIds } from './plan/known-figures.ts';
-export { plan, planCorrected, type PlanOptions, unprinted } from './plan/plan.ts';
+export { plan, planBriefly, planCorrected, type PlanOptions, planToBuild, unprinted } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';
 export { toValues } from './capacity/cure.ts';
@@ -118,8 +123,12 @@ export { listUnitScale } from './recommend/scale.ts';
 export { chooseInterval } from './recommend/time-partitions.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { configure, restate } from './recommend/configuration.ts';
+export { findWindowDesign } from './rules/scope.ts';
 export { guarantees } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';
+export type * from './results/bill.ts';
+export type * from './results/named-design.ts';
+export type * from './results/summary.ts';
 export type * from './results/check.ts';
 export type * from './results/cost.ts';
 export { resourceNames } from './results/cost.ts';
@@ -140,7 +149,6 @@ export {
   type RuleDescription,
   summarizeRule,
 } from './rules/catalogue.ts';
-export { spellDesign } from './recommend/stated-parts.ts';
 export { rules, settingsRules } from './rules/index.ts';
 export { createRuleContext, type RuleResult, runRule, type SettingsRule } from './rules/rule.ts';
 export { schemaRules } from './rules/table-schema.ts';

@@ -99,8 +99,6 @@ export {
   type SystemRequirement,
   type Trait,
 } from './inputs/system.ts';
-export { fleetFigures, fleetStatuses, summedFigures } from './results/check.ts';
-export { qualifiers } from './results/headline.ts';
 export { levels } from './results/finding.ts';
 export { isNamedLike, toSnakeCase } from './schema/column-names.ts';
 export { listRecords, parseField, parseIndexParts, resolveTable } from './schema/declared-table.ts';

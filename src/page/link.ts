@@ -33,15 +33,8 @@ export function fromFragment(fragment: string, base: Profile): LinkEdits | undef
   if (preset === undefined && settings.length === 0) return undefined;
   const baseFingerprint = parameters.get('of');
   const samePage = baseFingerprint === null || baseFingerprint === fingerprint(base);
-  const changes = new Map(baseFingerprint === unpricedSite ? [['cost.service', ''], ...settings] : settings);
-  return { preset, changes, samePage };
+  return { preset, changes: new Map(settings), samePage };
 }
-
-/**
- * The fingerprint in links from the hosted calculator of version 0.3.0, which had no prices. Such a link unsets
- * `cost.service`, because it can name a database that has no list price.
- */
-const unpricedSite = '145ma1s';
 
 /** A short hash of a profile's inputs (32-bit FNV-1a). */
 function fingerprint({ inputs }: Profile): string {

@@ -100,8 +100,15 @@ export interface ProfileValues {
 export type ProfileValue =
   string | number | boolean | null | undefined | readonly ProfileValue[] | { readonly [key: string]: ProfileValue };
 
-/** Short names whose values are not type-checked, because existing callers may pass a value of any type for them. */
+/** These names can also be sections, or take a name from a catalogue. */
 type UncheckedKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
+
+/** A design is checked if it is a literal. Any other string is checked at run time. */
+type CheckedDesign<Values> = Values extends { readonly design: infer Name extends string }
+  ? string extends Name
+    ? unknown
+    : Pick<ShortValues, 'design'>
+  : unknown;
 
 /**
  * Type-checks the values of short names such as `window`. An object with an index signature has no known keys, so it is
@@ -109,7 +116,7 @@ type UncheckedKey = 'source' | 'effect' | 'cost' | 'design' | 'library';
  */
 export type CheckedValues<Values> = string extends keyof Values
   ? unknown
-  : ProfileValues & Omit<ShortValues, UncheckedKey>;
+  : ProfileValues & Omit<ShortValues, UncheckedKey> & CheckedDesign<Values>;
 
 /** The nesting limit, well above the depth of any valid profile. */
 const MAX_DEPTH = 32;

@@ -2,6 +2,7 @@ import { findClosestMatch } from '../units/index.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
+import { hasSavedSpelling } from './saved-provider-key.ts';
 import type { Tree } from './tree.ts';
 import { fileProvenance, presetProvenance, type Provenance, type ValueLocation, locationOf } from './provenance.ts';
 import { readStatements, type MetadataEntry, type Statements } from './statements.ts';
@@ -165,30 +166,9 @@ function readLink(link: Link): ParsedLink {
   const faultList = new FaultList();
   const tree = typeof link.text === 'string' ? readYaml(link.text, provenance, faultList) : link.text;
   const statements = tree && readStatements(tree, '', provenance, faultList);
-  const isSaved = typeof link.text === 'string' && link.text.trimStart().startsWith('# Written by dedup-planner plan.');
-  return {
-    statements: statements && !isSaved ? disambiguateAtLeastOnce(statements) : statements,
-    faults: faultList.inOrder(),
-  };
-}
-
-/**
- * Resolves the two meanings of `design: at-least-once`. In profiles saved by version 0.4.0, it means that calls to an
- * external service carry an idempotency key. Otherwise it means no dedup, which this function marks by changing the
- * design's text to `none`.
- *
- * Version 0.4.0 had no short names, so a profile is newer if it has `window` instead of `inbox.window`, or has no
- * window but another short name. `readLink` does not apply this to files saved by `plan`, because version 0.5.0 saved
- * copies of old profiles with short names.
- */
-function disambiguateAtLeastOnce(statements: Statements): Statements {
-  const { byPath } = statements;
-  const design = byPath.get('design');
-  const hasShortKeys = [...byPath.values()].some(({ path, short }) => short !== undefined && short.name !== path);
-  const window = byPath.get('inbox.window');
-  return design?.written === 'at-least-once' && (window === undefined ? hasShortKeys : window.short !== undefined)
-    ? { ...statements, byPath: new Map(byPath).set('design', { ...design, written: 'none' }) }
-    : statements;
+  const isSavedSpelling =
+    tree && statements && typeof link.text === 'string' && hasSavedSpelling(link.text, tree, statements);
+  return { statements: isSavedSpelling ? { ...statements, isSavedSpelling } : statements, faults: faultList.inOrder() };
 }
 
 /** The size limit of the cache of bases. Further bases are parsed each time. */

@@ -41,6 +41,7 @@ import { type MetadataEntry, readStatements, type Statements } from './statement
 import { readValue } from './value.ts';
 import { readYaml } from './yaml-tree.ts';
 import type { Deprecation } from './migration.ts';
+import { migrateProviderKey } from './saved-provider-key.ts';
 import { resolvePricing } from './prices/resolve.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { outranksWindow, settleShortNames } from './short-values.ts';
@@ -123,7 +124,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const namedSystems = withTypedNames(systems.named, request.flags ?? []);
   const [, ...replacedBudgets] = statedLayers.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
-  return shareWindow({
+  const profile = shareWindow({
     ...withMeasuredWindow(
       withoutOutdatedDelays(
         withStatedCapacity(buildProfile(merged, settings, parsedSources, namedSystems, request.base)),
@@ -138,6 +139,9 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...(ignoredQueues.length > 0 && { ignoredQueues }),
     ...(evidence && { evidence }),
   });
+  return parsedSources.find(({ byPath }) => byPath.has('design'))?.isSavedSpelling
+    ? migrateProviderKey(profile)
+    : profile;
 }
 
 /** The inputs that a request states, without defaults. Ignores errors, which `loadProfile` reports. */

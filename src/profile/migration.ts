@@ -1,4 +1,5 @@
-import type { InputPath, ResolvedInput } from '../model/inputs.ts';
+import { InputError } from '../errors/input-error.ts';
+import type { InputPath } from '../model/inputs.ts';
 import type { Unit } from '../units/index.ts';
 
 interface Migration {
@@ -8,7 +9,7 @@ interface Migration {
   readonly values?: ReadonlyMap<string, string>;
 }
 
-/** Keys of earlier releases. Everything that accepts an input path resolves it here. Never remove an entry. */
+/** Keys that stored profiles, plans and links can have. Never remove an entry. */
 export const migrations: readonly Migration[] = [
   { from: 'source.commitInterval', to: 'consumer.commitInterval' },
   { from: 'source.commitEvery', to: 'consumer.commitEvery' },
@@ -44,19 +45,13 @@ export const migrateValue = (path: string, value: string): string =>
 /** Returns the name that an input had in an earlier release, if it moved. */
 export const findFormerPath = (path: string): string | undefined => byCurrentPath.get(path)?.from;
 
-/** Inputs that can also be read under their former paths, with their former values. Iteration lists each input once. */
-export class InputsWithFormerPaths extends Map<string, ResolvedInput> {
-  override get(path: string): ResolvedInput | undefined {
-    const migration = byOldPath.get(path);
-    const input = super.get(migration?.to ?? path);
-    if (migration === undefined || input === undefined) return input;
-    const [value = input.value] = [...(migration.values ?? [])].find(([, current]) => current === input.value) ?? [];
-    return { ...input, path, value };
-  }
-
-  override has(path: string): boolean {
-    return super.has(migratePath(path));
-  }
+/**
+ * For an argument that names an input, as that of `solve` does. Only stored files and `--set` take a former path.
+ * @throws InputError with the current path.
+ */
+export function rejectFormerPath(place: string, path: string): void {
+  const current = migratePath(path);
+  if (current !== path) throw new InputError([{ place, given: path, message: `${path} is now ${current}` }]);
 }
 
 /**

@@ -18,8 +18,8 @@ export interface Pin {
 }
 
 /** What the planner chose for the profile. The cleanup method follows from the design, and is left out. */
-export function listChoices({ assessment, decisions, review }: Plan): readonly Pin[] {
-  const design = nameChoice(designOf(assessment));
+export function listChoices({ selected, decisions, review }: Plan): readonly Pin[] {
+  const design = nameChoice(designOf(selected));
   const chosen = decisions
     .filter(({ kind, input }) => kind === 'chosen' && input !== 'inbox.retention.kind')
     .map(({ input: path, value }): Pin => {
@@ -33,7 +33,7 @@ export function listChoices({ assessment, decisions, review }: Plan): readonly P
 /** The values that make a plan reproducible in a later release: `listChoices`, and a batch size and shard count of 1. */
 export const listPins = (planned: Plan): readonly Pin[] => [
   ...listChoices(planned),
-  ...listUnitScale(planned.profile, designOf(planned.assessment)).map((path) => ({ path, value: 1 })),
+  ...listUnitScale(planned.profile, designOf(planned.selected)).map((path) => ({ path, value: 1 })),
 ];
 
 /** Maps each warning and failure of a plan, named as `LEVEL RULE`, to its level. */
@@ -52,8 +52,7 @@ export interface Difference {
 }
 
 export function listDifferences(before: Plan, after: Plan): readonly Difference[] {
-  if (before.assessment.key !== after.assessment.key)
-    return [{ text: `changes the design to ${after.assessment.name}` }];
+  if (before.selected.key !== after.selected.key) return [{ text: `changes the design to ${after.selected.name}` }];
   const [old, fresh] = [readHeadline(before), readHeadline(after)];
   const [had, has] = [listProblems(before), listProblems(after)];
   const changed = headlineIds.filter((id) => old[id]?.value.toPrecision(9) !== fresh[id]?.value.toPrecision(9));

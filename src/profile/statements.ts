@@ -35,6 +35,8 @@ export interface Statements {
   readonly byPath: ReadonlyMap<string, Statement>;
   readonly metadata: ReadonlyMap<string, readonly MetadataEntry[]>;
   readonly deprecations: readonly Deprecation[];
+  /** See `hasSavedSpelling`. */
+  readonly isSavedSpelling?: true;
 }
 
 /**
@@ -168,11 +170,7 @@ class StatementReader {
     const factor = readMultiple(current, printTree(tree));
     const result = isPeakRate || factor ? acceptValue(1, printTree(tree)) : readValue(current, declaration, tree);
     if (result.ok) {
-      const { value, range } = result;
-      // In profiles saved by version 0.4.0, `at-least-once` can mean that calls carry an idempotency key. Its synonyms
-      // always mean no dedup, so their text is recorded as `none` to keep the two apart.
-      const isNone = current === 'design' && value === 'at-least-once' && printTree(given).trim() !== value;
-      const text = isNone ? 'none' : result.written;
+      const { value, range, written } = result;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(
@@ -183,7 +181,7 @@ class StatementReader {
         path: target,
         value,
         ...(range && { range }),
-        written: text,
+        written,
         origin,
         ...(short && { short }),
         ...(alias !== undefined && { alias }),

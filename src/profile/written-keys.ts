@@ -35,9 +35,6 @@ export function assignKeys<Each extends Line>(
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
-      // Release 0.4.0 saved a design that sends an idempotency key to a provider as `design: at-least-once` with
-      // `inbox.window`. Keep the dotted path: with the short name `window`, that design would be read as no dedup.
-      if (path === 'inbox.window' && valueAt('design') === 'at-least-once') return { ...line, key: path };
       if (path === 'inbox.window' && isShared && dedupTableWindow !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';
         // Without `resend-window` next to it, `window` would set both.

@@ -211,3 +211,7 @@ const maxComparedLength = 1000;
  * replaced letters and swaps of two neighbours, no letter being edited twice.
  */
 export const editDistance = (from: string, to: string): number => damerauLevenshtein(from, to).steps;
+
+export const isUnit = (text: string): text is Unit => Object.hasOwn(EXPECTATIONS, text);
+
+export const units: readonly Unit[] = Object.keys(EXPECTATIONS).filter(isUnit);

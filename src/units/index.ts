@@ -15,3 +15,4 @@ export type { QuantityProblem } from './unit.ts';
 export { isRangeText, suggestRange, parseRange, type QuantityRange } from './range.ts';
 export { isSlowRate, rescaleSlowRates, toDaily } from './slow-rate.ts';
 export { SECONDS, type Unit } from './unit.ts';
+export { isUnit, units } from './expectation.ts';

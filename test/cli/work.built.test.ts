@@ -34,7 +34,7 @@ it("the summary of the README's example takes two plans and few evaluations", as
   // The second plan checks the answer that "Decide" offers.
   expect({ plans: countCalls('plan'), evaluations: countCalls('evaluateProfile') }).toEqual({
     plans: 2,
-    evaluations: 23,
+    evaluations: 25,
   });
 });
 

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { planToBuild } from '../../src/model/index.ts';
 import { runInMemory } from '../cli/program.ts';
 import { planPreset } from './plans.ts';
 
@@ -85,7 +86,7 @@ test.each(presets)('ddl prints the selected design of %s for its own store and f
   const {
     selected: { name },
     profile,
-  } = planPreset(preset);
+  } = planToBuild(planPreset(preset));
   const own = profile.inputs.has('inbox.store') ? [''] : [];
   for (const target of [...own, ...['redis', 'mongodb', 'dynamodb', 'steps'].map((each) => ` --for ${each}`)]) {
     const { code, stdout } = await run(`--preset ${preset}${target}`);

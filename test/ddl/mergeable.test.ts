@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { loadProfile, type Plan, plan, renderDdl, renderDdlFiles } from '../../src/index.ts';
 import { listSystems } from '../../src/systems/index.ts';
 import { libraries } from '../../src/systems/libraries.ts';
+import { canRun } from '../model/inspect.ts';
 import { planPreset } from './plans.ts';
 import { sampleCases } from '../sample-cases.ts';
 import { byEffort } from '../effort.ts';
@@ -84,7 +85,7 @@ describe('the scripts stand alone, suit migration tools and limit their lock wai
     const first = sources.indexOf(source) % variants.length;
     const plans = sampleCases([...variants.slice(first), ...variants.slice(0, first)], 4)
       .map((variant) => planService({ source, ...variant }))
-      .filter(({ selected }) => selected.possible);
+      .filter(canRun);
     expect(plans.length).toBeGreaterThan(byEffort(0, 4));
     for (const planned of plans) checkScripts(planned);
     const queues = plans.filter(({ profile }) => profile.inputs.get('source.kind')?.value === 'queue');

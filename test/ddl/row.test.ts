@@ -49,7 +49,7 @@ test('the producer keeps its outbox', async () => {
 });
 
 test.each([
-  ['--upgrade', 'that an earlier release printed for an insert: inbox table'],
+  ['--upgrade', 'no dedup table to upgrade. If you have one, name it: --design'],
   ['--upgrade --design natural-idempotence', 'no dedup table to upgrade. If you have one, name it: --design'],
 ])('%s says which tables it is for', async (flags, remark) => {
   const { stdout, stderr } = await print('postgres', flags);

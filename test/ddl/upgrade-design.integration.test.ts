@@ -15,19 +15,15 @@ describe.each(servers)('ddl --upgrade on $name, after the recommendation has cha
         `ddl --upgrade --database ${server.dialect} ${flags}`.split(' '),
       );
       if (code !== 0) throw new Error(stderr);
-      expect(stderr.includes('printed for an insert')).toBe(flags.endsWith('--effect insert'));
       await connection.runScript(stdout);
     };
     return { query: connection.query, upgrade };
   }
 
   test.each([
-    ['inbox-table', '--source sqs --throughput 5/s'],
-    [
-      'offsets',
-      '--source kafka --throughput 2000/s --set inbox.rowRetention=1d --set source.retention=12h --set inbox.small.bytes=100GB',
-    ],
-  ])('upgrades the %s of an insert, and keeps its keys', async (name, flags) => {
+    ['inbox-table', '--source sqs --throughput 5/s --design inbox-table'],
+    ['offsets', '--source kafka --throughput 2000/s --design stored-offsets'],
+  ])('upgrades the named %s of an insert, and keeps its keys', async (name, flags) => {
     const { query, upgrade } = await installReleased(name);
     await query("INSERT INTO inbox (message_key) VALUES ('a')");
     await upgrade(`${flags} --effect insert`);

@@ -1,7 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { locateRelease, releases } from '../released/releases.ts';
 
 const root = new URL('../../', import.meta.url);
 const manual = readdirSync(new URL('docs', root))
@@ -28,15 +26,7 @@ test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...manual])('%s has n
   expect(links.filter((link) => !resolves(new URL(link, page)))).toEqual([]);
 });
 
-test('the README lists every page of the manual, except the one that only forwards released links', () => {
+test('the README lists every page of the manual', () => {
   const readme = readFileSync(new URL('README.md', root), 'utf8');
-  expect(manual.filter((path) => !readme.includes(`(${path})`))).toEqual(['docs/row-sizes.md']);
-});
-
-test.each(releases)('the links in the files that release %s wrote still resolve', (release) => {
-  const links = readdirSync(locateRelease(release), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
-    .flatMap((text) => text.match(/(?<![\w/])docs\/[\w-]+\.md(?:#[\w-]+)?/g) ?? []);
-  expect([...new Set(links)].filter((link) => !resolves(new URL(link, root)))).toEqual([]);
+  expect(manual.filter((path) => !readme.includes(`(${path})`))).toEqual([]);
 });

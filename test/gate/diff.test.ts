@@ -91,7 +91,8 @@ describe('the cause of a changed recommendation', () => {
       profile: profile(value),
       figures: new Map(),
       findings: [],
-      recommendation: { design: name, parts: [], name },
+      recommendation: { design: null, parts: [], name },
+      selected: { design: null, parts: [], name },
     });
     expect(diffPlans(side(1, 'this'), side(2, 'other'), either).cause).toEqual({
       kind: 'together',
@@ -104,7 +105,7 @@ describe('the cause of a changed recommendation', () => {
     const saved = {
       ...base,
       savedBy: '0.0.9',
-      recommendation: { design: 'keyed-inbox', parts: [], name: 'keyed inbox' },
+      recommendation: { design: 'inbox-table', parts: [], name: 'keyed inbox' } as const,
     };
     expect(diffPlans(saved, head, recommend).cause).toEqual({ kind: 'tool', inputs: [] });
   });

@@ -28,22 +28,15 @@ export function brokenBudget(given: Partial<FleetBudget> = {}): FleetBudget {
 export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
   return {
     profile,
-    summary: summarizeFindings([]),
+    summary: { ...summarizeFindings([], results), design: 'stored-offsets', recommended: 'stored-offsets' },
     status: 'ok',
     passes: true,
-    figures: {
-      'duplicates.total': 186_400,
-      'inbox.rows': 1_209_600_000,
-      'inbox.bytes': 145_152_000_000,
-      'inbox.insertsPerSecond': 2000,
-      'inbox.deletesPerSecond': 2000,
-      'provision.dataBytes': 2880,
-      'provision.writesPerSecond': 2000,
+    printed: {
+      name: 'stored position',
+      headline: { design: 'stored offsets', ...results },
+      results,
+      addedCost: undefined,
     },
-    headline: { design: 'stored offsets', ...results },
-    results,
-    recommendation: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position', bytes: 2880 },
-    selected: { design: 'stored-position', parts: ['narrow-key-check'], name: 'stored position' },
     protection: { guarantee: 'full', atRisk: 0 },
     findings: [],
     budgets: [],

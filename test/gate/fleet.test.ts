@@ -1,32 +1,36 @@
+import { Chalk } from 'chalk';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
+import { checkSchema } from '../../src/documents/check.ts';
+import type { Fleet } from '../../src/model/index.ts';
 import { type Fault, InputError, loadProfile } from '../../src/profile/index.ts';
 import { buildErrorRow, summarizeFleet } from '../../src/gate/index.ts';
+import { renderFleetJson } from '../../src/report/fleet/csv-json.ts';
 import { fleet, row } from './fleet-fixture.ts';
 
+const layout = { version: '1.2.3', width: 80, color: new Chalk({ level: 0 }) };
+
 describe('the totals over several profiles', () => {
-  it('sum the additive metrics, and count statuses, findings and budget outcomes', () => {
+  it('count statuses, findings and budget outcomes', () => {
     expect(fleet().totals).toEqual({
       profiles: 4,
       passing: 2,
       statuses: { ok: 1, warning: 1, failure: 1, error: 1 },
-      figures: {
-        'duplicates.total': 559_200,
-        'inbox.rows': 3_628_800_000,
-        'inbox.bytes': 435_456_000_000,
-        'inbox.insertsPerSecond': 6000,
-        'inbox.deletesPerSecond': 6000,
-        'provision.dataBytes': 3 * 2880,
-        'provision.writesPerSecond': 3 * 2000,
-      },
-      recommended: { bytes: 8640, writesPerSecond: 0 },
       findings: { info: 1, warning: 1, failure: 0 },
       budgets: { met: 1, broken: 1, unknown: 0, new: 0 },
     });
   });
 
-  it('count a missing size as zero, but omit an unknown duplicate rate', () => {
-    expect(summarizeFleet([row('a', { figures: {} })]).totals.figures['inbox.bytes']).toBe(0);
-    expect(summarizeFleet([row('a', { figures: {} })]).totals.figures).not.toHaveProperty(['duplicates.total']);
+  it('sum the headline figures in JSON, as lower bounds if a profile is invalid', () => {
+    const readTotals = (checked: Fleet) =>
+      v.parse(checkSchema, JSON.parse(renderFleetJson(checked, layout))).totals.summary;
+    const { size } = row('a').printed?.results ?? {};
+    expect(readTotals(summarizeFleet([row('a'), row('b')]))).toMatchObject({
+      size: 2 * (size?.value ?? 0),
+      window: null,
+      qualifiers: {},
+    });
+    expect(readTotals(fleet())).toMatchObject({ size: 3 * (size?.value ?? 0), qualifiers: { size: 'at least' } });
   });
 });
 

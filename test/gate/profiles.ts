@@ -19,5 +19,12 @@ export function snapshotOf(profile: Profile, name = 'service.yaml'): PlanSnapsho
     level,
     message: fillTemplate(message, planned),
   }));
-  return { name, profile, figures: planned.figures, recommendation: planned.recommendation, findings };
+  return {
+    name,
+    profile,
+    figures: planned.figures,
+    recommendation: planned.recommendation,
+    selected: planned.selected,
+    findings,
+  };
 }

@@ -66,7 +66,7 @@ test.each(services)('the summary, budgets and a sweep agree for %j', async (serv
   const planned = plan(profile);
   const saved = renderJson(planned);
   const summary = summarize(planned);
-  expect(saved.indexOf('"profile"')).toBeLessThan(4000);
+  expect(saved.indexOf('"assessment"')).toBeLessThan(4000);
   expect(JSON.parse(saved)).toHaveProperty('summary', { ...summary, comparison: expect.any(Array) });
   expect([...inputs.design.choices, null]).toContain(summary.design);
   const ids = headlineIds.filter((id) => summary[id] !== null);

@@ -61,20 +61,20 @@ describe('a saved plan', () => {
   });
 
   it.each([
-    ['plan/v2', 'the plan uses a newer format (v2, written by version 0.1.0); this version reads v1'],
-    ['plan/v0', 'the plan uses an older format (v0, written by version 0.1.0); this version reads v1'],
+    ['plan/v3', 'the plan uses a newer format (v3, written by version 0.1.0); this version reads v2'],
+    ['plan/v0', 'the plan uses an older format (v0, written by version 0.1.0); this version reads v2'],
     ['check/v1', 'has document type "check", not "plan"'],
     ['diff/v1', 'has document type "diff", not "plan"'],
     ['plan', 'unknown document schema "dedup-planner/plan"'],
   ])('with the schema %s is rejected with the reason', (form, message) => {
-    expect(refusalOf(saved().replace('dedup-planner/plan/v1', `dedup-planner/${form}`))).toBe(message);
+    expect(refusalOf(saved().replace('dedup-planner/plan/v2', `dedup-planner/${form}`))).toBe(message);
   });
 
   it('that is corrupt is rejected, and the error names the field', () => {
     expect(refusalOf(saved().replace(/(?<="value": ?)145152000000/, '"many"'))).toContain(
       'invalid saved plan: figures.inbox.bytes.value',
     );
-    expect(refusalOf('{"schema": "dedup-planner/plan/v1"}')).toContain('invalid saved plan');
+    expect(refusalOf('{"schema": "dedup-planner/plan/v2"}')).toContain('invalid saved plan');
   });
 
   it('is loaded despite a byte order mark', () => {

@@ -1,6 +1,7 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import {
   check,
+  type DesignName,
   diff,
   type FigureId,
   InputError,
@@ -191,9 +192,34 @@ describe('readSettings', () => {
     expect([...inputs.values()].find(({ value }) => value === 45)?.origin).toMatchObject({ file: 'main.tf', line: 5 });
   });
 
+  it('applies only the settings of the stated broker, and rejects a clone, which could not', async () => {
+    const cwd = folderWith({
+      'main.tf': queue('orders', 90),
+      'consumer.properties': 'group.id=a\nmax.poll.records=7\n',
+    });
+    const [settings, kafka] = [await readSettings('.', { cwd }), { ...values, source: 'kafka' }];
+    for (const each of [settings, { ...settings }]) {
+      const { inputs, ignoredQueues } = loadProfile({ settings: each, values: kafka });
+      expect([inputs.get('consumer.fetch')?.value, ignoredQueues?.length]).toEqual([7, 1]);
+    }
+    const clone = structuredClone(settings);
+    expect(clone.document).toEqual(settings.document);
+    expect(() => loadProfile({ settings: clone, values: kafka })).toThrow('not a copy');
+  });
+
   it('rejects a missing file', async () => {
     await expect(readSettings('main.tf', { cwd: folderWith() })).rejects.toThrow(InputError);
   });
+});
+
+it('a misspelled design does not compile', () => {
+  // @ts-expect-error -- stored-offsets
+  expect(() => loadProfile({ values: { throughput: 10, design: 'stored-offset' } })).toThrow(InputError);
+  const design: string = 'stored-offsets';
+  const { selected } = plan(loadProfile({ values: { throughput: 10, design } }));
+  // @ts-expect-error -- stored-offsets
+  expect(selected.design === 'stored-offset').toBe(false);
+  expect(selected.design).toBe('stored-offsets' satisfies DesignName);
 });
 
 // Ids are exported as union types. The compiler checks this; there is nothing to run.

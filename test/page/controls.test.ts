@@ -10,6 +10,7 @@ import { type ShownInput, showInput } from '../../src/report/html/input-value.ts
 import { listOptions } from '../../src/report/html/input-words.ts';
 import { parseQuantity, printExact } from '../../src/units/index.ts';
 import { type Given, log, nothing, planOf, profileOf } from '../model/given.ts';
+import { tablesOf } from '../model/inspect.ts';
 
 const inputs = mainInputs.flatMap((group) => group.inputs);
 const sliders = inputs.flatMap(({ path, stops }) => (stops === undefined ? [] : { path, stops }));
@@ -56,7 +57,7 @@ it.each([
 
 it.each(['postgres', 'mysql', 'redis'])('the row size starts at the modelled size in %s', (store) => {
   const planned = planOf({ 'inbox.store': store });
-  const modelled = planned.figures.get(planned.assessment.tables[0]?.figures['bytesPerRow'] ?? '')?.value ?? Number.NaN;
+  const modelled = planned.figures.get(`${tablesOf(planned)[0]?.key}.bytesPerRow`)?.value ?? Number.NaN;
   const { text, mark } = showInput(planned, 'inbox.rowSize');
   expect(Number.parseFloat(text)).toBeCloseTo(modelled, 0);
   expect(mark).toBe('estimated');

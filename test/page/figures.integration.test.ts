@@ -1,8 +1,7 @@
 import type { Browser } from 'playwright-core';
 import * as v from 'valibot';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isUnit } from '../../src/gate/dimension.ts';
-import { parseQuantity } from '../../src/units/index.ts';
+import { isUnit, parseQuantity } from '../../src/units/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runBuilt } from '../cli/built-program.ts';
 import { runInMemory } from '../cli/program.ts';
@@ -29,7 +28,8 @@ describe('the metrics on the page', () => {
     const steps = design.split(/^ {2}\d\. /m).map((step) => step.replaceAll(/\s+/g, ' ').trim());
     expect(steps.join('')).not.toBe('');
     for (const step of steps) expect(answer).toContain(step);
-    if (plan.review?.verdict === 'acceptable') expect(answer).toContain(`Your design (${plan.review.name}) is correct`);
+    if (plan.review?.verdict === 'acceptable')
+      expect(answer).toContain(`Your design (${plan.assessment.name}) is correct`);
     for (const { rule, message } of plan.findings) {
       const finding = opened.page.locator('.finding', { hasText: rule });
       expect((await finding.textContent())?.replaceAll(/\s+/g, ' ')).toContain(message.slice(0, 20));

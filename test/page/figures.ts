@@ -4,9 +4,9 @@ import { runInMemory } from '../cli/program.ts';
 
 const planForm = v.object({
   figures: v.record(v.string(), v.object({ value: v.number(), unit: v.string() })),
-  review: v.optional(v.object({ name: v.string(), verdict: v.string() })),
+  review: v.optional(v.object({ verdict: v.string() })),
   recommendation: v.object({ name: v.string() }),
-  assessment: v.object({ tables: v.array(v.object({ figures: v.record(v.string(), v.string()) })) }),
+  assessment: v.object({ name: v.string() }),
   findings: v.array(v.object({ rule: v.string(), message: v.string() })),
 });
 

@@ -30,7 +30,7 @@ const summarize = ({ profile, figures, recommendation, findings, decisions, acce
 
 /** What the stated choices of the planner must leave as it is. They add inputs, and take the place of decisions. */
 const readOutcome = (planned: Plan): unknown => ({
-  design: planned.assessment.key,
+  design: planned.selected.key,
   headline: readHeadline(planned),
   problems: planned.findings.flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`)).toSorted(),
 });

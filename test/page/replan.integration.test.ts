@@ -82,8 +82,8 @@ describe('a changed input', () => {
   it('moves the row size with its model, unless the row size is set', async () => {
     const flags = ['--source', 'rabbitmq', '--database', 'postgres', '--throughput', '300/s'];
     const modelled = async (...more: string[]): Promise<string> => {
-      const { figures, assessment } = await commandLinePlan([...flags, ...more]);
-      return `${Math.round(figures[assessment.tables[0]?.figures['bytesPerRow'] ?? '']?.value ?? Number.NaN)} B/row`;
+      const { figures } = await commandLinePlan([...flags, ...more]);
+      return `${Math.round(figures['plainTable.bytesPerRow']?.value ?? Number.NaN)} B/row`;
     };
     const { page, close } = await openForm(browser, flags);
     const rowSize = field(page, 'inbox.rowSize');

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadProfile, plan, type ProfileValues } from '../../src/index.ts';
-import { findStore, readHeadline } from '../../src/model/index.ts';
+import { findStore, planCorrected, readHeadline } from '../../src/model/index.ts';
 import { systemNames } from '../../src/model/inputs.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
@@ -17,7 +17,7 @@ function summarize(values: ProfileValues) {
   const planned = planOf(values);
   const { size, ram, disk, cost, duplicates } = readHeadline(planned);
   const figures = [size, ram, disk, cost, duplicates].map((figure) => figure?.value);
-  return { design: planned.assessment.key, figures, problems: listProblems(planned).map(({ rule }) => rule) };
+  return { design: planned.selected.key, figures, problems: listProblems(planned).map(({ rule }) => rule) };
 }
 
 const run = (line: string, cwd = folderWith()) => runInMemory(line.split(' '), { cwd });
@@ -75,7 +75,7 @@ describe('Aurora', () => {
 
   test('prices the keys that a fix moves into the database', () => {
     const values = { database: 'aurora-postgresql', cost: 'aws' };
-    expect(planOf({ ...values, store: 'redis' }).corrected?.after.monthly).toBe(planOf(values).cost?.monthly);
+    expect(planCorrected(planOf({ ...values, store: 'redis' }))?.cost?.monthly).toBe(planOf(values).cost?.monthly);
   });
 
   test('keeps its prices in a saved plan', async () => {

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { PGlite } from '@electric-sql/pglite';
-import * as v from 'valibot';
-import { planSchema } from '../../src/documents/plan.ts';
+import type { PlanDocument } from '../../src/documents/plan.ts';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { completionRequest } from '../../src/cli/command.ts';
 
@@ -66,7 +65,7 @@ const receipts: TableSpec = {
 };
 export const paperLedger: Design = {
   key: 'paperLedger', id: 'keyed-inbox', parts: ['paper'], choices: ['paper-ledger'], name: 'paper ledger',
-  summary: 'Each message leaves a receipt.', where: 'in a drawer', window: 'two days', covers: 'this database', uncovered: 'late messages',
+  summary: 'Each message leaves a receipt.', uncovered: 'late messages',
   tables: [receipts],
   passes: coversWithin('receiptTable.window'),
   conditions: (context) => [effectIsTransactional(context, 'keyed-inbox')],
@@ -179,8 +178,8 @@ describe('one file and one line in the registry add', () => {
       '--source queue --database postgres --throughput 100/s --set horizons.redelivery=1h --design paper-ledger'.split(
         ' ',
       );
-    const planWith = (...more: string[]) =>
-      v.parse(planSchema, JSON.parse(run('plan', ...flags, ...more, '--format', 'json')));
+    const planWith = (...more: string[]): PlanDocument =>
+      JSON.parse(run('plan', ...flags, ...more, '--format', 'json'));
     // 52 rows of 156 B per page, a random 28-byte key entry and an ascending 20-byte time entry, each with its bloat.
     const bytes = 17_280_000 * ((8192 / 52) * 1.2 + 40.98 * 1.438 + 22.41 * 1.5);
 
@@ -193,10 +192,13 @@ describe('one file and one line in the registry add', () => {
 
     it('is checked', () => {
       const withDisk = (factor: number) => planWith('--set', `inbox.freeDisk=${Math.round(bytes * factor)}B`);
-      expect(withDisk(1.01).review?.limits).toEqual([]);
+      expect(withDisk(1.01).review?.verdict).toBe('acceptable');
       const { review, findings } = withDisk(0.99);
-      expect(review).toMatchObject({ feasible: false, changes: [{ input: 'inbox.freeDisk' }] });
-      expect(findings.find(({ rule }) => rule === 'inbox.disk-fills-first')?.concerns?.name).toBe('paper ledger');
+      expect(review?.verdict).toBe('over-capacity');
+      expect(findings.find(({ rule }) => rule === 'inbox.disk-fills-first')).toMatchObject({
+        concerns: { design: 'paper-ledger' },
+        fix: { options: [[{ input: 'inbox.freeDisk' }]] },
+      });
     });
 
     it('is reported', () => {

@@ -27,22 +27,22 @@ describe.each([
   test('is accepted by files, the library, page links and the JSON Schema', () => {
     expect(loadProfile({ text: toYaml(old, text) }).inputs.get(current)?.value).toBe(value);
     expect(loadProfile({ values: { [section]: { [key]: text } } }).inputs.get(current)?.value).toBe(value);
-    expect(explain(plan(ledger), old)).toContain(current);
+    expect(() => explain(plan(ledger), old)).toThrow(`${old} is now ${current}`);
     const link = fromFragment(`#set=${encodeURIComponent(`${old}=${text}`)}`, ledger);
     expect(link?.changes).toEqual(new Map([[current, typeof value === 'string' ? value : text]]));
     expect(profileJsonSchema()).toHaveProperty(['properties', section, 'properties', key, 'deprecated'], true);
   });
 
-  test('can be read from a plan', () => {
-    const { inputs } = plan(loadProfile({ text: toYaml(current, text) })).profile;
-    expect(inputs.has(old)).toBe(true);
-    expect(inputs.get(old)).toMatchObject({ path: old, value: typeof value === 'string' ? text : value });
-  });
-
   test('overrides a preset through --set, with one warning line', async () => {
-    const { stdout, stderr } = await runInMemory(['explain', old, ...preset, `--set=${old}=${text}`, '--format=json']);
+    const { stdout, stderr } = await runInMemory([
+      'explain',
+      current,
+      ...preset,
+      `--set=${old}=${text}`,
+      '--format=json',
+    ]);
     expect(JSON.parse(stdout)).toMatchObject({ inputs: { [current]: { value } } });
-    expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining(`${old} is now ${current}`)]);
+    expect(stderr.trimEnd().split('\n')).toEqual([expect.stringMatching(`${old}\\S* is now ${current}`)]);
   });
 
   test('may repeat the current key in a file but not contradict it', () => {
@@ -67,18 +67,14 @@ describe.each([
   });
 });
 
-test.each([
-  ['solve', 'KEY', '--such-that=duplicates.hop2 <= 50000/day'],
-  ['solve', 'inbox.window', '--such-that=inbox.window >= 100 * KEY'],
-  ['sweep', '--vary=KEY=1s..10s', '--steps=3'],
-  [
+test('a tie gives the same result for the old and the current key', async () => {
+  const args = [
     'sensitivity',
     '--set=ties=[[-KEY, producer.retryRate]]',
     '--commit-interval=1s..9s',
     '--retry-rate=1%..2%',
     '--samples=100',
-  ],
-])('%s %s gives the same result for the old and the current key', async (...args) => {
+  ];
   const run = (key: string) => runInMemory([...args.map((arg) => arg.replace('KEY', key)), ...preset, '--format=json']);
   const [old, current] = [await run('source.commitInterval'), await run('consumer.commitInterval')];
   expect(current).toMatchObject({ code: 0, stderr: '' });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { checkSchema } from '../../src/documents/check.ts';
-import { check, loadProfile, plan, renderJson } from '../../src/index.ts';
+import { check, loadProfile, plan } from '../../src/index.ts';
 import { listPublicIds } from '../../src/model/plan/known-figures.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
@@ -72,14 +72,5 @@ describe('uses of 0.2.0', () => {
     expect(JSON.parse(outcome.stdout)).toMatchObject({
       figures: { 'horizon.outage': { value: 7200 }, 'window.required': { value: 372 } },
     });
-  });
-
-  test.each([
-    ['sqs-to-postgres', 'inbox.rowSize', { value: 120, unused: true }],
-    ['redis-dedup-set', 'inbox.key.length', { unused: true }],
-  ])('the JSON of %s has the default of %s', (preset, path, entry) => {
-    const json = renderJson(plan(loadProfile({ preset })));
-    expect(JSON.parse(json)).toMatchObject({ profile: { inputs: { [path]: entry } } });
-    expect(JSON.parse(json)).not.toHaveProperty(['profile', 'inputs', 'workload.throughput', 'unused']);
   });
 });

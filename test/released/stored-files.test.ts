@@ -4,6 +4,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import type { PlanDocument } from '../../src/documents/plan.ts';
 import { decodeUnicode } from '../../src/files/unicode.ts';
 import { readSavedPlan } from '../../src/gate/index.ts';
 import * as library from '../../src/index.ts';
@@ -20,7 +21,6 @@ import { rotateCases } from '../sample-cases.ts';
 
 const ajv = new Ajv2020({ strict: false });
 const validateProfile = ajv.compile(profileJsonSchema());
-const validatePlan = ajv.compile(library.planJsonSchema());
 const isHeading = (key: string): boolean => METADATA_KEYS.some((heading) => heading === key);
 
 function listKeys(value: unknown, path = ''): string[] {
@@ -78,7 +78,6 @@ describe.each(releases)('release %s', (release) => {
 
   test.each(plans)('saved plan %s opens under the current keys', async (name) => {
     const text = read(`plans/${name}`);
-    expect(validatePlan(JSON.parse(text)), ajv.errorsText(validatePlan.errors)).toBe(true);
     const reading = readSavedPlan(text);
     if (!reading?.ok) throw new Error(reading?.message);
     expect([...reading.document.profile.inputs.keys()].filter((path) => !inputAt(path))).toEqual([]);
@@ -92,6 +91,26 @@ describe.each(releases)('release %s', (release) => {
   });
 });
 
+test.each([
+  ['extends-kafka', '--design none'],
+  ['hourly', '--window 1h'],
+  ['saved-renewal', '--window 10s'],
+  ['chosen-sqs', '--store redis'],
+])('a plan of %s in either format catches the regressions of %s', async (name, flags) => {
+  const release = locateRelease('0c70d16');
+  const profile = join(release, `profiles/${name}.yaml`);
+  const renewed = folderWith({ 'v2.json': (await runInMemory(['plan', profile, '--json'])).stdout });
+  const [v1, v2] = await Promise.all(
+    [join(release, `plans/${name}.json`), join(renewed, 'v2.json')].map(async (baseline) => {
+      const { stdout } = await runInMemory(['plan', profile, ...flags.split(' '), '--baseline', baseline, '--json']);
+      const { findings }: PlanDocument = JSON.parse(stdout);
+      return findings.flatMap(({ rule, message }) => (rule.startsWith('baseline.') ? `${rule}: ${message}` : []));
+    }),
+  );
+  expect(v1).not.toEqual([]);
+  expect(v2).toEqual(v1);
+});
+
 test('the budget and price files of 0cf7ee7 give their results', async () => {
   const cwd = locateRelease('0cf7ee7');
   const run = (flags: string) =>
@@ -99,7 +118,7 @@ test('the budget and price files of 0cf7ee7 give their results', async () => {
   const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/payments-ledger.json');
   expect(gated.code).toBe(0);
   expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
-  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('your prices');
 });
 
 test('the budget and price files of 7136128 give their results', async () => {
@@ -109,7 +128,7 @@ test('the budget and price files of 7136128 give their results', async () => {
   const gated = await run('--cost aws-rds --budgets budgets.yaml --baseline plans/sqs-to-postgres.json');
   expect(gated.code).toBe(0);
   expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(1);
-  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('your prices');
 });
 
 test.each(['26f382f', '58a444e'])('the budget and price files of %s give their results', async (release) => {
@@ -121,7 +140,7 @@ test.each(['26f382f', '58a444e'])('the budget and price files of %s give their r
   );
   expect(gated.code).toBe(0);
   expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(2);
-  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('example rate card');
+  expect((await run('--prices prices.yaml --cost own-postgres-reserved')).stdout).toContain('your prices');
 });
 
 describe('the files of 35b5c4e', () => {
@@ -133,9 +152,7 @@ describe('the files of 35b5c4e', () => {
     const gated = await run(`${profile} --budgets budgets.yaml --baseline plans/short-queue.json --key-size 60B`);
     expect(gated.code).toBe(0);
     expect(gated.stdout.match(/"outcome": "broken"/g)).toHaveLength(2);
-    expect((await run(`${profile} --prices prices.yaml --cost own-postgres-reserved`)).stdout).toContain(
-      'example rate card',
-    );
+    expect((await run(`${profile} --prices prices.yaml --cost own-postgres-reserved`)).stdout).toContain('your prices');
   });
 });
 

@@ -1,3 +1,4 @@
+import { loadProfile } from '../../src/index.ts';
 import type { Figure } from '../../src/model/formula/figure.ts';
 import type { DesignVerdict, Plan, Recommendation } from '../../src/model/results/plan.ts';
 import type { Origin, ResolvedInput } from '../../src/model/inputs/profile.ts';
@@ -19,22 +20,14 @@ export function input(
   return { path, value, written, origin };
 }
 
-const state = {
-  rank: 2,
-  uncovered: 'calls outside it',
-  costs: [],
-  where: 'in the database of the effect',
-  window: 'the window of the inbox',
-  covers: 'writes in the same database only',
-};
+const state = { uncovered: 'calls outside it' };
 
 const keyedInbox: DesignVerdict = {
   ...state,
   key: 'keyedInbox',
-  id: 'keyed-inbox',
+  design: 'inbox-table',
   parts: [],
   name: 'keyed inbox',
-  summary: 'A row with a unique key for each message.',
   figures: { hop1Left: 'design.keyedInbox.hop1Left', rows: 'design.keyedInbox.rows' },
   conditions: [{ id: 'window', text: 'The window is {window.requested}.', holds: false }],
   possible: false,
@@ -43,15 +36,10 @@ const keyedInbox: DesignVerdict = {
 
 const storedPosition: DesignVerdict = {
   ...state,
-  rank: 1,
-  costs: [
-    { what: 'added latency', low: '1 ms', high: '3 ms', system: 'PostgreSQL', source: 'its manual', grade: 'official' },
-  ],
   key: 'storedPositionNarrow',
-  id: 'stored-position',
-  parts: ['narrow-key-check'],
+  design: 'stored-offsets',
+  parts: ['dedup-table'],
   name: 'stored position + narrow key check',
-  summary: 'A row for each partition.',
   figures: { hop1Left: 'design.storedPosition.hop1Left', rows: 'design.storedPosition.rows' },
   conditions: [],
   possible: true,
@@ -60,31 +48,12 @@ const storedPosition: DesignVerdict = {
 const recommendation: Recommendation = {
   guarantee: 'full',
   feasible: null,
-  limits: [],
-  changes: [],
   key: 'storedPositionNarrow',
-  design: 'stored-position',
-  parts: ['narrow-key-check', 'versions'],
+  design: 'stored-offsets',
+  parts: ['dedup-table', 'versions'],
   name: 'stored position + narrow key check',
-  headline: 'Store the position with the effect.',
-  instruction: 'Store the position with the effect.',
   reasons: ['It removes {duplicates.hop2} with {position.rows}.'],
-  decidedBy: ['position.rows', 'inbox.window'],
-  conditions: [
-    { id: 'log', text: 'The source is a log.', holds: true },
-    { id: 'fence', text: 'The update is conditional.', holds: undefined },
-  ],
   requirements: [],
-  rejected: [
-    {
-      key: 'keyedInbox',
-      design: 'keyed-inbox',
-      parts: [],
-      name: 'keyed inbox',
-      step: 'cost',
-      reason: 'Stores {inbox.rows}.',
-    },
-  ],
   flipPoints: [
     {
       input: 'inbox.window',
@@ -159,11 +128,12 @@ const withoutWindow: Plan = {
     name: 'payments-ledger',
     description: 'Balances of a payments ledger.',
     inputs: new Map(inputs.map((resolved) => [resolved.path, resolved])),
+    systems: loadProfile({ values: { source: 'kafka', throughput: 1 } }).systems ?? {},
   },
   figures: figuresById(figures),
   decisions: [],
   unknownDelays: [],
-  verdict: { key: recommendation.key, safe: false, requirements: [] },
+  verdict: { safe: false, requirements: [] },
   unused: [],
   horizons: [
     {
@@ -186,28 +156,19 @@ const withoutWindow: Plan = {
   unbounded: [],
   unknownCauses: [],
   missing: [],
-  systems: [
-    {
-      role: 'source',
-      id: 'kafka',
-      name: 'Apache Kafka',
-      hops: { hop1: 'removed-within-window', hop2: 'left', hop3: 'not-applicable' },
-      boundary: 'Writes outside the cluster are not in its transactions.',
-    },
-  ],
   designs: [keyedInbox, storedPosition],
   recommendation,
-  windowDesign: { key: 'keyedInbox', design: 'keyed-inbox', parts: [], name: 'inbox table', role: 'alternative' },
-  assessment: {
-    key: 'storedPositionNarrow',
-    design: 'stored-position',
+  selected: {
+    key: recommendation.key,
+    design: 'stored-offsets',
     parts: [],
     name: recommendation.name,
-    tables: [],
-    checks: [],
+    conditions: [
+      { id: 'log', text: 'The source is a log.', holds: true },
+      { id: 'fence', text: 'The update is conditional.', holds: undefined },
+    ],
   },
-  selected: { ...recommendation, chosenBy: 'planner', possible: true },
-  provisioning: { headroom: 0.2, isLoadChecked: false, designs: [] },
+  provisioning: { isLoadChecked: false, designs: [] },
   findings: [
     {
       rule: 'drain.never-ends',
@@ -244,10 +205,7 @@ export function figuresById(list: readonly Figure[]): Plan['figures'] {
 export function emptyPlan(): Plan {
   const nothing = {
     parts: [],
-    decidedBy: [],
     reasons: [],
-    conditions: [],
-    rejected: [],
     flipPoints: [],
     uncovered: [],
   };
@@ -256,7 +214,6 @@ export function emptyPlan(): Plan {
     profile: { inputs: new Map() },
     figures: new Map(),
     horizons: [],
-    systems: [],
     designs: [],
     findings: [],
     recommendation: { ...recommendation, ...nothing },

@@ -98,10 +98,10 @@ describe('retry schedules', () => {
 
 describe('a log that deletes nothing', () => {
   test.each(['rabbitmq-stream', 'kurrentdb'])('%s gets stored offsets, until replays have a limit', (source) => {
-    expect(planOf({ source }).recommendation.design).toBe('stored-position');
+    expect(planOf({ source }).recommendation.design).toBe('stored-offsets');
     const busy = { source, throughput: '3000/s', window: '3 d', 'stable-event-time': 'true' };
-    expect(planOf(busy).recommendation.design).toBe('stored-position');
-    expect(planOf({ source, replay: '7 d' }).recommendation.design).toBe('keyed-inbox');
-    expect(planOf({ source, 'source-retention': '7 d' }).recommendation.design).toBe('keyed-inbox');
+    expect(planOf(busy).recommendation.design).toBe('stored-offsets');
+    expect(planOf({ source, replay: '7 d' }).recommendation.design).toBe('inbox-table');
+    expect(planOf({ source, 'source-retention': '7 d' }).recommendation.design).toBe('inbox-table');
   });
 });

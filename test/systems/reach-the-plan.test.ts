@@ -35,9 +35,9 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
     });
 
   test('is in the plan, with the duplicates that it removes and the limit of its guarantee', () => {
-    expect(planned.systems).toEqual([
-      expect.objectContaining({ role, id, name: system.name, hops: system.hops, boundary: system.boundary }),
-    ]);
+    expect(planned.profile.systems).toEqual({
+      [role]: expect.objectContaining({ id, name: system.name, hops: system.hops, boundary: system.boundary }),
+    });
   });
 
   test('gets a finding if and only if its published defaults disagree', () => {
@@ -57,15 +57,6 @@ describe.each(everyRole)('%s as %s', (id, role, system) => {
         expect(finding?.message.includes(`${path} `) ?? false, path).toBe(isAssumed);
       }
     });
-
-  test('lists its published overheads with the designs, each with its source', () => {
-    const shown = planned.designs.flatMap(({ costs }) => costs);
-    for (const { what, low, high, fact } of system.costs) {
-      const source = system.facts.find((candidate) => candidate.id === fact)?.source;
-      expect(shown, what).toContainEqual(expect.objectContaining({ what, low, high, source }));
-    }
-    if (system.costs.length === 0) expect(shown).toEqual([]);
-  });
 });
 
 function countsIn(path: string, kind: unknown): boolean {

@@ -8,7 +8,7 @@ import { runInMemory } from '../cli/program.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
 import { combine, rotateCases } from '../sample-cases.ts';
-import { once } from '../../src/model/index.ts';
+import { designOf, once } from '../../src/model/index.ts';
 
 const systems = listSystems();
 
@@ -179,7 +179,10 @@ it.each(inRole('effect'))('$id is recommended only designs that it can run', ({ 
   const allowed = new Set([...designs, 'at-least-once', ...(id === 'druid' ? [] : ['claim'])]);
   const recommended = routes
     .filter(([database]) => database.id === id)
-    .map(([, source]) => planQuickly({ source: source.id, database: id, throughput: '2000/s' }).recommendation.design);
+    .map(
+      ([, source]) =>
+        designOf(planQuickly({ source: source.id, database: id, throughput: '2000/s' }).recommendation).id,
+    );
   expect(recommended.filter((design) => !allowed.has(design))).toEqual([]);
 });
 

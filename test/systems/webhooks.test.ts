@@ -58,8 +58,14 @@ test.each(['webhook', 'stripe', 'github', 'shopify', 'slack'])(
 );
 
 test("Stripe's idempotency keys protect calls to it, and not its webhooks", () => {
-  const { systems, findings } = planFor('stripe', { 'effect.system': 'stripe' });
-  expect(systems.map(({ role, name, hops }) => [role, name, hops.hop3])).toEqual([
+  const { profile, findings } = planFor('stripe', { 'effect.system': 'stripe' });
+  expect(
+    (['source', 'effect'] as const).map((role) => [
+      role,
+      profile.systems?.[role]?.name,
+      profile.systems?.[role]?.hops.hop3,
+    ]),
+  ).toEqual([
     ['source', 'Stripe webhooks', 'left'],
     ['effect', 'Stripe API v1', 'removed-within-window'],
   ]);

@@ -9,6 +9,7 @@ import { sections } from '../../profile/keys.ts';
 import { searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
+import { rejectFormerPath } from '../../profile/migration.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
 import { loadProfileFromArguments, defaultProfileFile } from '../profile/profile-arguments.ts';
@@ -45,7 +46,7 @@ export const explain = command({
     ['explain window.not-covered', 'Show the rule behind a finding'],
   ],
   run: (args, io) => {
-    const id = args.FIGURE && io.deprecations.resolvePath(spellFigure(args.FIGURE));
+    const id = args.FIGURE && spellFigure(args.FIGURE);
     const rule = ruleCatalogue.find((candidate) => candidate.id === id);
     if (rule !== undefined)
       return runReport({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
@@ -85,6 +86,7 @@ export const explain = command({
 const costFigure = /^(?:cost|provision|price|billing)\.\w+$/;
 
 function search(query: string): SearchResult {
+  rejectFormerPath('explain', query);
   if (/\.(?:ya?ml|json)$/i.test(query)) {
     const message = `"${query}" looks like a profile. Name the figure first, then the profile`;
     throw new InputError([

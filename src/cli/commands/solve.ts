@@ -1,5 +1,5 @@
 import { inputAt, inputPaths } from '../../model/inputs.ts';
-import { readConstraint, solveKey } from '../../gate/index.ts';
+import { readCondition, solveKey } from '../../gate/index.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { suggestId, suggestPaths } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';
@@ -7,7 +7,7 @@ import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../f
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { runReport } from '../report-steps.ts';
 import { exitCodes } from '../verdict.ts';
-import { tokenizeExpression } from '../../gate/tokens.ts';
+import { rejectFormerPath } from '../../profile/migration.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -44,19 +44,18 @@ export const solve = command({
       {
         document: 'solve',
         read: async () => {
-          const input = requireNumericInput(args.INPUT && io.deprecations.resolvePath(args.INPUT));
+          const input = requireNumericInput(args.INPUT);
           const condition = args['such-that'];
           if (condition === undefined) throw new InputError([missingConditionError]);
           const profile = await loadProfileFromArguments(args, io);
-          const parseResult = readConstraint(condition, readSourceKind(profile));
+          const parseResult = readCondition(condition, readSourceKind(profile));
           if (!parseResult.ok)
             throw new InputError([{ place: '--such-that', given: condition, ...parseResult.problem, example }]);
-          // Called for its side effect, which records a warning for each deprecated name in the condition.
-          for (const { text } of tokenizeExpression(parseResult.constraint.text)) io.deprecations.resolvePath(text);
-          return { profile, input, constraint: parseResult.constraint };
+          return { profile, input, condition: parseResult.condition };
         },
-        compute: ({ profile, input, constraint }) => {
-          return { solution: solveKey(profile, input, constraint), figureUnit: constraint.unit ?? '1', profile };
+        compute: ({ profile, input, condition }) => {
+          const solution = solveKey(profile, input, condition);
+          return { solution, figureUnit: solution.constraint.unit ?? '1', profile };
         },
         verdict: ({ solution }) => ({
           code: solution.intervals.length > 0 ? exitCodes.fine : exitCodes.limitBroken,
@@ -78,6 +77,7 @@ const missingConditionError: Fault = {
  * Returns `path` if it names a numeric input. Otherwise throws InputError, with the closest numeric input as a hint.
  */
 function requireNumericInput(path: string | undefined): string {
+  rejectFormerPath('solve', path ?? '');
   const numericPaths = inputPaths.filter((candidate) => inputAt(candidate)?.kind === 'quantity');
   if (path !== undefined && numericPaths.includes(resolveKey(path))) return path;
   const expected = 'a numeric input, such as window';

@@ -72,7 +72,7 @@ const isCost = ([id]: readonly [string, unknown]): boolean => id.startsWith('cos
  */
 function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): PlanSnapshot {
   if (prices.length === 0) return saved;
-  const { profile, figures, verdict } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
+  const { profile, figures, selected, verdict } = plan(loadProfile({ flags: prices, base: saved.profile }, sources));
   const replaceCosts = <Value>(
     kept: Iterable<[string, Value]>,
     priced: Iterable<[string, Value]>,
@@ -82,6 +82,6 @@ function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): Plan
     profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
     figures: replaceCosts(saved.figures, figures),
     // The cloud service named by `--cost` can change the dedup store, so the guarantee and risks are assessed again.
-    protection: assessProtection({ profile, verdict }),
+    protection: assessProtection({ profile, selected, verdict }),
   };
 }

@@ -1,4 +1,4 @@
-import { type Deprecation, findDeprecations, migratePath } from '../../profile/migration.ts';
+import type { Deprecation } from '../../profile/migration.ts';
 
 /** Collects the deprecated names used in one run, so that any number of profiles produces a single warning line. */
 export class DeprecationLog {
@@ -7,12 +7,6 @@ export class DeprecationLog {
   readonly record = ({ used, replacement }: Deprecation): void => {
     this.#replacements.set(used, replacement);
   };
-
-  /** Returns the current name of a path from the command line, and records it if it is deprecated. */
-  resolvePath(path: string): string {
-    for (const deprecation of findDeprecations(path)) this.record(deprecation);
-    return migratePath(path);
-  }
 
   formatWarning(): string | undefined {
     if (this.#replacements.size === 0) return undefined;

@@ -2,18 +2,42 @@ import type { RuleId } from '../../generated/ids.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
-import type { Change, CheckOutcome, Choice } from '../results/plan.ts';
 import type { TableSpec } from '../tables/table.ts';
 
 /** The ids of one or more metrics or inputs. */
 export type Terms = readonly [string, ...string[]];
+
+/** A new value for a numeric input that is enough to make a check pass. */
+export interface Change {
+  readonly input: string;
+  /** In the base unit of the input. */
+  readonly value: number;
+  /** Other inputs that change as a result, by path. For example, a larger transaction takes longer. */
+  readonly with?: Readonly<Record<string, number>>;
+  /** A phrase such as `150 messages per transaction`. */
+  readonly text: string;
+}
+
+/** Like `Change`, for an input whose value is one of several words, or a boolean. */
+export interface Choice extends Omit<Change, 'value' | 'with'> {
+  readonly value: string | boolean;
+  /** Other inputs that must be set as well, by path. */
+  readonly with?: Readonly<Record<string, string>>;
+}
+
+/** Both numbers have the same base unit. */
+export interface CheckOutcome {
+  readonly rule: string;
+  readonly needed: number;
+  readonly available: number;
+  readonly exceeded: boolean;
+}
 
 type Measure = (context: DesignContext) => number;
 
 /**
  * Compares what a design needs with an available capacity. One check supplies the finding, the plan's `feasible` flag,
  * the reason for rejecting the design, the threshold and the suggested fixes.
- * A template is a text in which `{id}` stands for the value of a metric or input.
  */
 export interface Check {
   /** The rule that reports an exceeded capacity. */
@@ -51,9 +75,9 @@ export interface Check {
   /** Inputs to suggest instead of `raisedBy`, if the profile's inbox or outbox library has settings for them. */
   readonly raisedInLibrary?: readonly QuantityPath[];
   /** Values of choice or boolean inputs that may make the check pass. Each is tested before it is suggested. */
-  readonly switches?: readonly (Omit<Choice, 'limit'> & { readonly input: InputPath })[];
+  readonly switches?: readonly (Choice & { readonly input: InputPath })[];
   /** Computes a fix directly, such as a larger machine. If that fix works, more shards are not suggested. */
-  readonly resize?: (context: DesignContext) => Omit<Change, 'limit'> | undefined;
+  readonly resize?: (context: DesignContext) => Change | undefined;
   /** A further ratio that a fix must bring to 1 or less, such as utilization divided by target utilization. */
   readonly goal?: Measure;
   /** The inputs to find a threshold for, with templates for when the finding appears and for when it clears. */

@@ -5,14 +5,13 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
-import { type Check, makesInfeasible, type Terms } from './check.ts';
+import { type Change, type Check, makesInfeasible, type Terms } from './check.ts';
 import { listDeadlines } from './deadlines.ts';
 import { joinKeys } from './demand-figures.ts';
 import { listStoredTables } from './demand.ts';
@@ -197,7 +196,7 @@ const drainAfterOutage: Check = { ...drainRate, rule: 'drain.never-ends' };
 const relayUtilization = 0.5;
 
 /** A batch shares one round trip, which shortens the time per event. */
-function batchPublishing({ profile, value }: DesignContext): Omit<Change, 'limit'> {
+function batchPublishing({ profile, value }: DesignContext): Change {
   const overload = (value('traffic.peakPerSecond') ?? 0) / (value('outbox.relayCapacity') ?? 1);
   const batch = Math.ceil(overload / relayUtilization);
   const time = (quantity(profile, 'outbox.publishTime') ?? 0) / batch;

@@ -1,9 +1,8 @@
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import type { Correction } from '../results/cure.ts';
-import type { Change, Feasibility } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
-import { type Check, isExceeded, makesInfeasible, runCheck } from './check.ts';
+import { type Change, type Check, isExceeded, makesInfeasible, runCheck } from './check.ts';
 import { listChecks, throughputChecks } from './checks.ts';
 import { describeOption, listCures, toValues } from './cure.ts';
 import { listOverruns } from './deadlines.ts';
@@ -12,9 +11,8 @@ import { findRemedies, type Remedies } from './remedies.ts';
 /**
  * Converts corrections that must be applied together to one `Change`: the first numeric input, with the others under
  * `with`. Returns nothing if no value is numeric.
- * @param limit the rule of the exceeded check
  */
-function toChange(option: readonly Correction[], limit: string): readonly Change[] {
+function toChange(option: readonly Correction[]): readonly Change[] {
   const [first, ...others] = option.flatMap(({ input, value }) =>
     typeof value === 'number' ? [[input, value] as const] : [],
   );
@@ -25,7 +23,6 @@ function toChange(option: readonly Correction[], limit: string): readonly Change
       input,
       value,
       ...(others.length > 0 && { with: Object.fromEntries(others) }),
-      limit,
       text: describeOption(option),
     },
   ];
@@ -41,10 +38,10 @@ function findRealRemedies(context: DesignContext, check: Check): Remedies {
   const [best] = cure?.options ?? [];
   if (cure === undefined || best === undefined) return findRemedies(context, check);
   if (cure.rules.includes(check.rule))
-    return { changes: cure.options.flatMap((option) => toChange(option, check.rule)), choices: [] };
+    return { changes: cure.options.flatMap((option) => toChange(option)), choices: [] };
   const corrected = evaluateWith(context.profile, toValues(best));
   if (runCheck(corrected, check)?.needed === runCheck(context, check)?.needed) return findRemedies(context, check);
-  const [timeoutChange] = toChange(best, check.rule);
+  const [timeoutChange] = toChange(best);
   const { changes, choices } = findRemedies(corrected, check);
   const after = timeoutChange && { [timeoutChange.input]: timeoutChange.value, ...timeoutChange.with };
   return { changes: changes.map((change) => ({ ...change, with: { ...after, ...change.with } })), choices };
@@ -66,8 +63,15 @@ export const listShortfalls = oncePerDesign((context, design): readonly Shortfal
     }),
 );
 
+export interface Feasibility {
+  /** Null if no limit is exceeded but the profile does not say how long a message takes. */
+  readonly feasible: boolean | null;
+  /** A template for each exceeded limit: a clause that describes it. */
+  readonly limits: readonly string[];
+}
+
 /**
- * Whether a design keeps up and fits and, if not, the smallest changes that remove each exceeded limit.
+ * Whether a design keeps up and fits.
  * @param requirements the design's requirements. A limit that only an assumed value exceeds has an open requirement,
  * and does not make the design infeasible.
  */
@@ -83,21 +87,6 @@ export function checkFeasibility(
   );
   // Without a processing time, "keeps up" would be a guess.
   const isTimed = capacities.some(({ id }) => throughputChecks.some(({ rule }) => rule === id));
-  if (exceeded.length === 0)
-    return { feasible: isTimed && shortfalls.length === 0 ? true : null, limits: [], changes: [] };
-  const remedies = exceeded.map((shortfall) => shortfall.findRemedies());
-  const choices = remedies.flatMap((each) => each.choices);
-  return {
-    feasible: false,
-    limits: exceeded.map(({ check }) => ({ rule: check.rule, text: check.problem(context) })),
-    changes: remedies.flatMap(({ changes }) => changes),
-    ...(choices.length > 0 && { choices }),
-  };
+  if (exceeded.length === 0) return { feasible: isTimed && shortfalls.length === 0 ? true : null, limits: [] };
+  return { feasible: false, limits: exceeded.map(({ check }) => check.problem(context)) };
 }
-
-/**
- * Joins the exceeded limits into the rest of a sentence that starts like "does not fit as configured:". The text can
- * contain `{id}` placeholders for metrics.
- */
-export const describeLimits = (limits: Feasibility['limits']): string =>
-  `${limits.map(({ text }) => text).join('; ')}.`;

@@ -3,11 +3,10 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, oncePerDesign } from '../designs/design.ts';
 import { vocabulary } from '../formula/vocabulary.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
-import type { Change } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
 import { countShards } from '../tables/load-settings.ts';
-import type { Check } from './check.ts';
+import type { Change, Check } from './check.ts';
 import { listStoredTables } from './demand.ts';
 import { findSizeLimit } from './largest-size.ts';
 import { findTargetUtilization, holdsEffect, prepareLoad, sizeLoadAtLimit } from './load.ts';
@@ -112,7 +111,7 @@ const statedLimits = [
 ] as const;
 
 /** The size at which the user's database carries its present load and the design, if one node can. */
-function resizeDatabase(context: DesignContext, design: Design): Omit<Change, 'limit'> | undefined {
+function resizeDatabase(context: DesignContext, design: Design): Change | undefined {
   const { profile } = context;
   const { read } = sizeLoadAtLimit(context, design);
   const limits = statedLimits.flatMap((limit) => {

@@ -3,6 +3,7 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
+import { bisect } from '../evaluation/intervals.ts';
 import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
 import {
@@ -17,18 +18,17 @@ import {
   type Values,
 } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
-import type { Change, Choice } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { mayUseClaims } from '../tables/claims.ts';
 import { countShards } from '../tables/load-settings.ts';
-import { type Check, isExceeded, runCheck } from './check.ts';
+import { type Change, type Check, type Choice, isExceeded, runCheck } from './check.ts';
 import { listWorkloadChecks } from './checks.ts';
 import { chooseShorterWindow } from './covering-window.ts';
 import { defaultHeadroom } from './demand-figures.ts';
 import { roundCapacity } from './usual-values.ts';
 import { namePartition } from '../inputs/system.ts';
 
-/** Whether a check passes with these inputs. Every remedy is tested by planning it. */
+/** Whether a check passes with these inputs. This guides the search, and `tryChange` then judges its result. */
 export function clears(profile: Profile, check: Check, values: Values): boolean {
   const context = evaluateWith(profile, values);
   // Capacity for the mean alone would leave the same finding about the peak.
@@ -93,18 +93,6 @@ function outgrowsPartitions(profile: Profile): boolean {
   );
 }
 
-/** The smallest whole number above `from` that is enough. */
-function searchCount(from: number, maximum: number, isEnough: (count: number) => boolean): number | undefined {
-  if (from >= maximum || !isEnough(maximum)) return undefined;
-  let [low, high] = [Math.floor(from), maximum];
-  while (high - low > 1) {
-    const middle = Math.max(low + 1, Math.floor(Math.min(2 * low, (low + high) / 2)));
-    if (isEnough(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
-}
-
 /**
  * Finds the smallest count that passes the check, adds headroom and rounds up to a usual count. A check with a `goal`,
  * such as a target utilization, gets no headroom, because the goal already includes some.
@@ -117,8 +105,9 @@ function chooseCount(
 ): number | undefined {
   const isEnough = (count: number): boolean => clears(profile, check, apply(count));
   const maximum = findMaximum(profile, input);
-  const least = searchCount(quantity(profile, input) ?? 1, maximum, isEnough);
-  if (least === undefined) return undefined;
+  const now = quantity(profile, input) ?? 1;
+  if (now >= maximum || !isEnough(maximum)) return undefined;
+  const least = bisect(isEnough, maximum, Math.floor(now), { whole: true }).holds;
   // A send batch gets no headroom either, because a broker accepts no more than a full batch in one send.
   const needsMargin = check.goal === undefined && input !== 'producer.sendBatch';
   const usual = Math.min(
@@ -175,7 +164,7 @@ function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath
     unit === 'B' || unit === 'msg/s' || unit === 'B/s'
       ? [scaleAmount(context, check, input)].find((amount) => clears(profile, check, apply(amount)))
       : chooseCount(profile, check, input, apply);
-  return value === undefined ? undefined : describeChange(profile, check, input, value);
+  return value === undefined ? undefined : describeChange(profile, input, value);
 }
 
 /** Raises instances and partitions together. Each handler of a log needs a partition, so either alone may not help. */
@@ -188,8 +177,8 @@ function raiseWithPartitions({ profile }: DesignContext, check: Check): readonly
     [partitions]: each * concurrency,
   }));
   if (count === undefined || count * concurrency > findMaximum(profile, partitions)) return [];
-  const change = describeChange(profile, check, instances, count);
-  const { value, text } = describeChange(profile, check, partitions, count * concurrency);
+  const change = describeChange(profile, instances, count);
+  const { value, text } = describeChange(profile, partitions, count * concurrency);
   return [{ ...change, with: { [partitions]: value }, text: `${change.text} and ${text}` }];
 }
 
@@ -198,7 +187,7 @@ function shortenWindow(context: DesignContext, check: Check): readonly Change[] 
   const { profile } = context;
   const window = chooseShorterWindow(context);
   const isEnough = window !== undefined && clears(profile, check, { 'inbox.window': window });
-  return isEnough ? [describeChange(profile, check, 'inbox.window', window)] : [];
+  return isEnough ? [describeChange(profile, 'inbox.window', window)] : [];
 }
 
 const phrases: Readonly<Partial<Record<QuantityPath, (amount: string) => string>>> = {
@@ -222,7 +211,7 @@ const phrases: Readonly<Partial<Record<QuantityPath, (amount: string) => string>
 
 const describeRateLimit = (rate: string): string => `a rate limit of ${rate} at the provider`;
 
-function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, value: number): Change {
+function describeChange(profile: Profile, input: QuantityPath, value: number): Change {
   const amount = printQuantity(value, inputs[input].unit).replace('partition', namePartition(profile));
   const time = input === 'inbox.messagesPerTransaction' ? lengthenTransaction(profile, value) : undefined;
   const duration = time === undefined ? '' : ` (about ${printEstimate(time, 's')} each)`;
@@ -231,7 +220,6 @@ function describeChange(profile: Profile, { rule }: Check, input: QuantityPath, 
     input,
     value,
     ...(time !== undefined && { with: { 'effect.transactionTime': time } }),
-    limit: rule,
     text: describeSetting(profile, input, value, '=') ?? (phrase?.(amount) ?? amount) + duration,
   };
 }
@@ -242,18 +230,18 @@ function proposeBatch(profile: Profile, check: Check): Change | undefined {
   const isFree = isOpen(profile, input) && canRaise(profile, input) && !mayUseClaims(profile);
   const batch = Math.min(findUsualBatch(profile), countDelivered(profile));
   return isFree && check.raisedBy.includes(input) && batch > (quantity(profile, input) ?? 1)
-    ? describeChange(profile, check, input, batch)
+    ? describeChange(profile, input, batch)
     : undefined;
 }
 
-const listValues = (change: Omit<Change, 'limit'>): Record<string, number> => ({
+const listValues = (change: Change): Record<string, number> => ({
   [change.input]: change.value,
   ...change.with,
 });
 
 function testResize(context: DesignContext, check: Check): Change | undefined {
   const resized = check.resize?.(context);
-  return resized && clears(context.profile, check, listValues(resized)) ? { ...resized, limit: check.rule } : undefined;
+  return resized && clears(context.profile, check, listValues(resized)) ? resized : undefined;
 }
 
 /**
@@ -288,9 +276,9 @@ export function findRemedies(context: DesignContext, check: Check): Remedies {
       ...(resized ? [resized] : []),
       ...shortenWindow(context, check),
     ],
-    choices: (check.switches ?? [])
-      .filter(({ input, value }) => applies(profile, input) && clears(profile, check, { [input]: value }))
-      .map((each) => ({ ...each, limit: check.rule })),
+    choices: (check.switches ?? []).filter(
+      ({ input, value }) => applies(profile, input) && clears(profile, check, { [input]: value }),
+    ),
   };
 }
 

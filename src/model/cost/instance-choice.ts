@@ -4,10 +4,10 @@ import { findTargetUtilization, findUtilization, placeLoad, prepareLoad } from '
 import { hasAssumedLimits, toMachine } from '../capacity/machines.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { type Instance, isDatabaseServer, usableFraction } from '../inputs/prices.ts';
+import type { InstanceChoice } from '../results/bill.ts';
 import { storeOf } from '../stores/index.ts';
 import { countCommandShards, findCommandThreads, listUpgrades, type Placement, placeMemory } from './instances.ts';
 import type { Quote } from './quote.ts';
-import type { InstanceChoice } from '../results/resources.ts';
 
 /** The report mentions a neighbouring instance size if this much more or less load or memory would select it. */
 const stepMargin = 0.15;

@@ -54,7 +54,6 @@ function explainTransactions(context: DesignContext, { components = [] }: Design
       'Every reader of the output must use read_committed, and waits for each commit.',
       'An outage longer than {producer.transactionTimeout} aborts open transactions.',
     ],
-    decidedBy: ['duplicates.hop2', 'duplicates.upstreamResend', 'producer.transactionTimeout', 'duplicates.total'],
     uncovered: [...when(!hasKeys, 'Upstream resends.'), 'Writes and calls outside the cluster.'],
   };
 }
@@ -72,9 +71,6 @@ export const brokerTransactions: Design = {
   name: 'broker transactions',
   summary: 'Output records and consumed offsets commit in one broker transaction.',
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),
-  where: 'in the broker',
-  window: 'not needed: offsets and output commit together',
-  covers: 'writes to the same cluster only',
   uncovered: 'database writes and external calls; readers that use read_uncommitted',
   missedResends: 'upstream and outbox relay resends in the input',
   conditions: (context) => [
@@ -107,5 +103,4 @@ export const dedupTableInStateStore: Mechanism = {
   otherState: [
     { rows: 'narrowCheck.rows', bytes: 'narrowCheck.bytes', writesPerSecond: 'narrowCheck.writesPerSecond' },
   ],
-  where: 'a state store with a changelog',
 };

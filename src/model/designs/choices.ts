@@ -1,9 +1,11 @@
+import { designNames } from '../../generated/design-choices.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import type { ChoiceWord } from '../inputs/index.ts';
 import { choice, readOptionalChoice, type Profile } from '../inputs/profile.ts';
-import type { DesignVerdict, NamedDesign, Plan } from '../results/plan.ts';
+import type { DesignName, NamedDesign } from '../results/named-design.ts';
+import type { DesignVerdict, Plan } from '../results/plan.ts';
 import type { Design, DesignContext } from './design.ts';
-import { designs } from './index.ts';
+import { designOf, designs } from './index.ts';
 import { simplestFirst } from './simplicity.ts';
 
 /** The designs that a value of `design` or `practices.reliesOn` can stand for, the simplest first. */
@@ -17,11 +19,24 @@ export function listDesignsNamed(name: string): readonly Design[] {
   return simplestFirst.filter(({ id, choices = [] }) => id === name || choices.includes(name));
 }
 
-/** The value of the `design` input that selects a design. Undefined for the design of a service with no consumer. */
-export function nameChoice(design: Design, stated?: string): string | undefined {
+/**
+ * The value of `--design` that selects a design. Undefined for the design of a service with no consumer.
+ * @param preferred the name to use if several select the design
+ */
+export function nameChoice(design: Design, preferred = ''): DesignName | undefined {
+  if (design === designs.outboxAlone) return undefined;
   const { id, choices = [] } = design;
-  return design === designs.outboxAlone ? undefined : (choices.find((each) => each === stated) ?? choices[0] ?? id);
+  const isPreferred = choices.includes(preferred) && listDesignsNamed(preferred).includes(design);
+  const name = isPreferred ? preferred : (choices[0] ?? id);
+  return designNames.find((each) => each === name);
 }
+
+/** For a design that is neither stated nor recommended, where `stored-offsets` could add a dedup table. */
+export const nameRival = (design: Design): DesignName | undefined => nameChoice(design, 'stored-offsets-only');
+
+/** The value of `--design` for the design that a profile selects. */
+export const nameSelected = (profile: Profile, design: Design): DesignName | undefined =>
+  nameChoice(design, readOptionalChoice(profile, 'design'));
 
 /** The dedup mechanism that the team relies on, from `design` or else from `practices.reliesOn`. */
 export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | undefined {
@@ -37,7 +52,8 @@ export const isCandidate = (context: DesignContext, design: Design): boolean =>
   publishesOnly(context.profile) === (design === designs.outboxAlone) && (design.combinesWhen?.(context) ?? true);
 
 /** A design with the parts that this profile adds to it. */
-export function nameDesign(profile: Profile, { key, id, parts, name }: Design): NamedDesign {
+export function nameDesign(profile: Profile, design: Design, choiceName = nameChoice(design)): NamedDesign {
+  const { key, id, parts, name } = design;
   const needsOutbox = id === 'keyed-inbox' && usesOutbox(profile) && !parts.includes('outbox');
   const needsVersions =
     id === 'natural-idempotence' &&
@@ -45,7 +61,7 @@ export function nameDesign(profile: Profile, { key, id, parts, name }: Design): 
     choice(profile, 'source.order') === 'required';
   return {
     key,
-    design: id,
+    design: choiceName ?? null,
     parts: [...(needsOutbox ? ['outbox'] : []), ...(needsVersions ? ['versions'] : []), ...parts],
     name,
   };
@@ -63,7 +79,8 @@ export const nameWithParts = ({ name, parts }: Pick<NamedDesign, 'name' | 'parts
  * producer has its outbox whichever design the consumer uses.
  */
 export function omitOutbox(plan: Plan, design: DesignVerdict): DesignVerdict {
-  const parts = design.parts.filter((part) => part !== 'outbox');
-  if (parts.length === design.parts.length) return design;
-  return plan.designs.find((other) => other.id === design.id && other.parts.join() === parts.join()) ?? design;
+  const own = designOf(design);
+  const parts = own.parts.filter((part) => part !== 'outbox').join();
+  const isSame = (other: Design): boolean => other.id === own.id && other.parts.join() === parts;
+  return own.parts.includes('outbox') ? (plan.designs.find((other) => isSame(designOf(other))) ?? design) : design;
 }

@@ -1,5 +1,5 @@
 // The claim design, for an effect that cannot commit together with its dedup key. A worker writes the key before the
-// effect and marks it complete afterwards. In the texts, `{id}` is a placeholder for the value of a metric.
+// effect and marks it complete afterwards.
 import { deliversOnce } from '../delivery/loss.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice } from '../inputs/profile.ts';
@@ -76,7 +76,6 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
         `The window is ${isWindowTooShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
       ),
     ],
-    decidedBy: ['duplicates.total', 'claim.repeatedPerDay', 'claim.expiry', 'window.required'],
     uncovered: [
       `A crash or stall between the ${effect} and its completion, and ${isCall ? 'a call' : 'a write'} that succeeds but times out. Both are repeated${isDeliveredOnce ? ' if you ask for a redelivery' : ''}.`,
       'Duplicates that arrive after the window ({window.effective}).',
@@ -98,9 +97,6 @@ export const claim: Design = {
   },
   tables: [claimsTable],
   guarantee: () => 'separate-store',
-  where: "in a store outside the effect's transaction",
-  window: 'the dedup window',
-  covers: 'any effect, unless a crash interrupts it',
   uncovered:
     'a crash before the claim is marked complete, which repeats the effect; duplicates whose key has expired or changed',
   conditions: (context) => [

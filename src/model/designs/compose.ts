@@ -32,8 +32,6 @@ export function compose(
     ),
     tables: [design, ...beside, ...first].flatMap(({ tables }) => tables),
     otherState: [design, ...mechanisms].flatMap(({ otherState = [] }) => otherState),
-    where: joinDescriptions([design, ...mechanisms].map(({ where }) => where)),
-    window: joinDescriptions([design, ...mechanisms].map(({ window }) => window)),
     missedResends: 'none',
     uncovered: joinDescriptions([leaves ?? 'none', design.uncovered]),
     conditions: (context) => mergeConditions([design, ...mechanisms], context),

@@ -5,7 +5,7 @@ import type { InputPath } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
 import type { Condition, DesignPart } from '../results/design.ts';
-import type { Guarantee } from '../results/plan.ts';
+import type { Guarantee } from '../results/protection.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
 import { partitionedTable } from '../tables/inbox.ts';
@@ -54,10 +54,6 @@ interface DesignComponent {
   readonly tables: readonly TableSpec[];
   /** The size and load of state outside the user's databases, such as message ids that a broker retains. */
   readonly otherState?: readonly Expressions[];
-  /** Where the state is kept, in words. */
-  readonly where: string;
-  /** How long the state is kept, in words. */
-  readonly window: string;
   readonly conditions: (context: DesignContext) => readonly Condition[];
   /** Possible thresholds, other than those of the capacity checks. */
   readonly crossings?: (context: DesignContext) => readonly Crossing[];
@@ -75,13 +71,13 @@ export interface Mechanism extends DesignComponent {
 
 /** One design: what it removes, stores and requires. */
 export interface Design extends DesignComponent {
-  /** The unique key of the design. Its metrics are `design.<key>.*`. */
+  /** Identifies this variant of the design. Its metrics are `design.<key>.*`. */
   readonly key: string;
   /**
    * A shorter name for the summary's table of designs. Needed if `name` is long and the design has no table to name.
    */
   readonly briefName?: string;
-  /** The family of the design, as JSON documents name it. */
+  /** The family of the design, by which the records of systems and `practices.reliesOn` refer to it. */
   readonly id: DesignId;
   /** The ids of its added mechanisms and its variant, such as `outbox` and `drop-partitions`, as JSON names them. */
   readonly parts: readonly string[];
@@ -91,8 +87,6 @@ export interface Design extends DesignComponent {
   readonly components?: readonly DesignComponent[];
   /** Formulas for the metrics that cannot be derived from `passes` and `tables`. */
   readonly figures?: Expressions;
-  /** What the design protects, in words. */
-  readonly covers: string;
   /** What the design does not protect, in words. */
   readonly uncovered: string;
   /** The producer-side duplicates that the design misses, in words. */
@@ -169,7 +163,7 @@ export const sharesTransaction = (profile: Profile, { tables }: Design): boolean
 export const describeUncovered = ({ missedResends = 'none', uncovered }: Design): string =>
   missedResends === 'none' ? uncovered : `${missedResends}; ${uncovered}`;
 
-/** Why a design is recommended. The texts are templates, in which `{inbox.bytes}` stands for that metric or input. */
+/** Why a design is recommended. The texts are templates. */
 export interface Rationale {
   /** What to do, in one step or in several. */
   readonly headline: string | readonly string[];
@@ -177,8 +171,6 @@ export interface Rationale {
   readonly reason?: string | undefined;
   /** The full list of reasons. One is omitted if the plan lacks a metric that it quotes. */
   readonly reasons: readonly string[];
-  /** The deciding metrics and inputs, the most important first. */
-  readonly decidedBy: readonly string[];
   readonly uncovered: readonly string[];
 }
 

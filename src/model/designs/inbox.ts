@@ -107,9 +107,6 @@ export const keyedInbox: Design = {
   figures: { lost: 'inbox.separateStore > 0 ? inbox.atRiskPerDay : noneLost' },
   choices: ['inbox-table'],
   tables: [plainTable],
-  where: "in the effect's database",
-  window: 'the dedup window',
-  covers: 'writes in the same database only',
   uncovered: 'duplicates whose key has expired or changed; calls outside the transaction',
   conditions,
   drawback: (context) =>

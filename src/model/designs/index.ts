@@ -1,7 +1,7 @@
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { choice, isExplicit, quantity } from '../inputs/profile.ts';
-import type { NamedDesign } from '../results/plan.ts';
+import type { NamedDesign } from '../results/named-design.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import type { TableSpec } from '../tables/table.ts';
@@ -46,8 +46,8 @@ function needsStateStore({ profile, value }: DesignContext): boolean {
 }
 
 /**
- * Every design and combination, in the order of a comparison. In the keys, `Position` means stored offsets, `Narrow`
- * adds a dedup table, and `Unnumbered` means no idempotent producer, so that the dedup table also removes retries.
+ * Every design and combination, in the order of a comparison. The keys are part of public metric ids. `Unnumbered`
+ * means no idempotent producer, so that the dedup table also removes retries.
  */
 export const designs = {
   atMostOnce,
@@ -55,7 +55,7 @@ export const designs = {
   brokerDedup,
   idempotentProducer,
   brokerTransactions,
-  brokerTransactionsNarrow: compose(
+  transactionsWithDedupTable: compose(
     'brokerTransactionsNarrow',
     brokerTransactions,
     [dedupTableInStateStore],
@@ -78,7 +78,7 @@ export const designs = {
     [idempotentProducer],
     mayNeedNoKeys,
   ),
-  storedPositionNarrow: compose(
+  offsetsWithDedupTable: compose(
     'storedPositionNarrow',
     storedPosition,
     [idempotentProducer, dedupTableForResends],

@@ -30,9 +30,6 @@ export const idempotentProducer: Design = {
   name: 'idempotent producer',
   summary: 'The broker removes client retries by sequence number, within one producer session.',
   passes: letsThrough({ producerRetry: 'none' }),
-  where: 'one sequence number per producer, in the broker',
-  window: 'one producer session',
-  covers: 'client retries only',
   leaves: 'resends by the application or by a restarted producer',
   uncovered: 'resends by a restarted producer, the application or an outbox relay, and every redelivery',
   conditions: (context) => [
@@ -67,9 +64,6 @@ export const brokerDedup: Design = {
   }),
   tables: [],
   otherState: [{ rows: 'broker.ids', bytes: 'broker.bytes * either(source.replicas, 1)' }],
-  where: 'in the broker',
-  window: 'minutes to days, set by the broker',
-  covers: 'the producer side only, within the window and its scope',
   leaves: "resends after the broker's window or in another scope",
   uncovered: 'every redelivery, and resends after the window or in another scope (queue, group, partition key)',
   conditions: (context) => [
@@ -141,13 +135,11 @@ const listRetentionConditions = (context: DesignContext): readonly Condition[] =
 ];
 
 export const dedupTableForResends: Mechanism = {
-  id: 'narrow-key-check',
+  id: 'dedup-table',
   name: 'dedup table',
   summary: 'A small table of recent keys detects resends from upstream or from a restarted relay.',
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
   tables: [dedupTable],
-  where: 'a small table of recent keys',
-  window: 'keys for the longest resend delay, plus a margin',
   leaves: 'resends whose key has expired or changed',
   conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
   crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
@@ -158,7 +150,6 @@ export const dedupTableForRetries: Mechanism = {
   ...dedupTableForResends,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
-  window: 'every key for as long as its client retries, and for as long as upstream can resend it',
   conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
   crossings: (context) => [
     keyTableCrossing('horizons.producerRetry'),
@@ -191,8 +182,6 @@ export const outbox: Mechanism = {
   name: 'outbox',
   summary: 'Each event is written to an outbox in the business transaction and published at least once.',
   tables: [outboxTable],
-  where: 'an outbox in the producing database',
-  window: 'events until they are published',
   comesFirst: true,
   conditions: (context) => [
     {
@@ -248,13 +237,11 @@ export const outboxAlone: Design = {
   key: 'outboxAlone',
   passes: letsThrough({}),
   conditions: (context) => [...outbox.conditions(context), ...listConfirmation(context)],
-  covers: 'events of committed transactions, which are never lost',
   uncovered: 'every duplicate',
   drawback: () => 'Leaves duplicates to the consumers.',
   explain: ({ profile }) => ({
     headline: `Write each event to an outbox in the business transaction. ${publishing[markedBy(profile) ?? 'connector']} Events can be published twice, so consumers must deduplicate by event id.`,
     reasons: ['The profile has no consumer, so only the outbox is sized and checked.'],
-    decidedBy: ['outbox.bytes', 'outbox.writesPerSecond', 'duplicates.total'],
     uncovered: ['Every duplicate reaches the consumers.'],
   }),
 };

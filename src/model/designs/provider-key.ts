@@ -123,9 +123,6 @@ export const externalIdempotencyKey: Design = {
   briefName: 'idempotency key',
   summary: 'Each call carries a stable key, and the provider executes each key once.',
   passes: coversWithin('keys.window'),
-  where: 'at the provider',
-  window: "the provider's retention of keys",
-  covers: 'that API only',
   uncovered: "calls repeated after the key has expired, and the handler's other effects",
   conditions: (context) => [...keyConditions(context), keyWindowCovers(context)],
   drawback: () => 'Protects a call only while the provider retains its key.',
@@ -147,8 +144,6 @@ export const externalKeyStoredResults: Design = {
     redelivery: { within: ['keys.window'] },
   },
   tables: [callsTable],
-  where: 'at the provider, and a stored result for each call',
-  window: "the provider's retention of keys, and the window of the stored results",
   uncovered:
     "a call that is repeated with a new key, or after the provider's key has expired and without a stored result",
   conditions: (context) => [
@@ -177,9 +172,6 @@ export const reconcile: Design = {
   briefName: 'reconciliation',
   summary: 'Every duplicate reaches the effect and is found and undone afterwards.',
   passes: letsThrough({}),
-  where: 'an audit of keys and effects',
-  window: 'the period between two reconciliations',
-  covers: 'nothing immediately; duplicates are undone later',
   uncovered: 'every duplicate until it is found, and effects that cannot be undone',
   conditions: (context) => [reconciliation, ...listClientSettings(context, false, 0)],
   drawback: () => 'Applies {duplicates.total} twice; each must be found and undone.',
@@ -195,14 +187,12 @@ export const reconcile: Design = {
 export const reconcileProviderKey: Design = {
   ...externalKeyStoredResults,
   id: 'at-least-once',
-  parts: ['external-idempotency-key', 'stored-call-results', 'reconcile-or-compensate'],
+  parts: ['provider-key', 'stored-call-results', 'reconcile-or-compensate'],
   key: 'reconcileProviderKey',
   guarantee: () => 'reconciled',
   name: 'idempotency key + reconciliation',
   summary:
     'Each call carries a stable key and its result is stored. Duplicates that arrive after the key has expired are found and undone.',
-  window: "the provider's retention of keys, then none",
-  covers: 'that API, while it retains the key',
   uncovered: 'calls repeated after the key has expired, until they are reconciled',
   conditions: (context) => [
     ...keyConditions(context),

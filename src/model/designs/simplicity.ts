@@ -15,7 +15,7 @@ const levels: readonly (readonly Design[])[] = [
     designs.uniqueRow,
     designs.idempotentUpsert,
     designs.brokerTransactions,
-    designs.brokerTransactionsNarrow,
+    designs.transactionsWithDedupTable,
   ],
   // One plain table.
   [
@@ -27,7 +27,7 @@ const levels: readonly (readonly Design[])[] = [
   // A second table, or a job that creates and drops partitions.
   [
     designs.outboxStoredPosition,
-    designs.storedPositionNarrow,
+    designs.offsetsWithDedupTable,
     designs.outboxStoredPositionUnnumbered,
     designs.storedPositionUnnumbered,
     designs.outboxKeyedInbox,

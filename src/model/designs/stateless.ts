@@ -34,7 +34,6 @@ export const explainNoDedup = (): Rationale => ({
     'Stores and writes nothing; an inbox table would store {inbox.rows}.',
     'Duplicates are {duplicates.shareOfUnique} of unique messages.',
   ],
-  decidedBy: ['duplicates.total', 'loss.atMostOnce', 'traffic.perDay', 'inbox.rows'],
   uncovered: ['Every duplicate is applied.'],
 });
 
@@ -58,7 +57,6 @@ function explainIdempotence({ profile }: DesignContext): Rationale {
         'Order matters here: write by version, so that a late duplicate cannot overwrite a newer value.',
       ),
     ],
-    decidedBy: ['duplicates.total', 'inbox.rows', 'design.keyedInbox.writesPerSecond'],
     uncovered: [
       otherEffects,
       ...when(isAbsolute, 'A late duplicate that overwrites a newer value, unless writes carry a version.'),
@@ -87,7 +85,6 @@ function explainUpsert({ profile }: DesignContext): Rationale {
       inboxOverhead,
       'Until the effect is rewritten, {duplicates.shareOfUnique} of messages are applied twice.',
     ],
-    decidedBy: ['duplicates.total', 'duplicates.shareOfUnique', 'inbox.rows'],
     uncovered: [
       otherEffects,
       'Running totals, which count duplicates unless they are derived from the rows.',
@@ -106,9 +103,6 @@ export const atLeastOnce: Design = {
   passes: letsThrough({}),
   tables: [],
   figures: undisturbed,
-  where: 'none',
-  window: 'none',
-  covers: 'nothing',
   uncovered: 'every duplicate',
   conditions: (context) => [
     {
@@ -138,9 +132,6 @@ export const atMostOnce: Design = {
   handlerSteps: ['Acknowledge the message.', 'Apply the effect. Do not retry it.'],
   acknowledgesFirst: true,
   figures: { ...undisturbed, hop2Left: '0', lost: 'loss.atMostOnce' },
-  where: 'none',
-  window: 'none',
-  covers: 'nothing: messages are lost instead of redelivered',
   uncovered: 'messages acknowledged but not yet applied, and producer-side duplicates',
   conditions: (context) => [
     {
@@ -189,9 +180,6 @@ export const naturalIdempotence: Design = {
   ],
   hasIdempotentEffect: true,
   figures: undisturbed,
-  where: 'none',
-  window: 'no expiry',
-  covers: 'this effect; a version also survives reordering',
   uncovered: "the handler's other calls, messages and counters",
   conditions: (context) => [
     {
@@ -237,9 +225,6 @@ export const idempotentUpsert: Design = {
   briefName: 'upsert by key',
   summary: 'The effect is written as one row per business key, so a duplicate finds its row already there.',
   figures: {},
-  where: 'in the data itself',
-  window: 'as long as the data is retained',
-  covers: 'this effect',
   conditions: (context) => [
     {
       id: 'effect-has-a-key',

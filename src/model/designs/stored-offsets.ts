@@ -50,11 +50,8 @@ export const storedPosition: Design = {
   passes: letsThrough({ redelivery: 'none' }),
   choices: ['stored-offsets', 'stored-offsets-only'],
   tables: [offsetsTable],
-  where: "in the effect's database",
-  window: 'offsets never expire',
   delayNote,
   objection: findOffsetsObjection,
-  covers: 'writes in the same database only',
   uncovered: 'calls outside the transaction',
   missedResends: 'producer-side duplicates, which arrive at new offsets',
   conditions: (context) => [
@@ -93,7 +90,6 @@ const explainSink = (): Rationale => ({
     'The sink removes {duplicates.hop2} without a table of your own.',
     'It cannot write by key, so it keeps producer-side duplicates ({duplicates.hop1}).',
   ],
-  decidedBy: ['duplicates.hop2', 'duplicates.hop1', 'traffic.perDay'],
   uncovered: ['Messages that are in the log twice.', 'A reset of the stored offsets, which repeats or skips records.'],
 });
 
@@ -111,11 +107,8 @@ export const sinkPosition: Design = {
   name: 'offsets stored by the sink',
   summary: 'The sink commits each append together with its offset, and a restarted writer resumes from that offset.',
   passes: letsThrough({ redelivery: 'none' }),
-  where: 'in the sink',
-  window: 'as long as the sink keeps the channel, stream or application id',
   delayNote,
   objection: findOffsetsObjection,
-  covers: 'appends to this sink only',
   uncovered: 'messages that are in the log twice',
   missedResends: 'producer-side duplicates',
   conditions: (context) => [

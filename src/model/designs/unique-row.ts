@@ -113,7 +113,6 @@ function explainUniqueRow({ profile }: DesignContext): Rationale {
       'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.',
       'It rejects {duplicates.total} as duplicates.',
     ],
-    decidedBy: ['uniqueKey.monthBytes', 'inbox.rows', 'duplicates.total', 'traffic.perDay'],
     uncovered: [otherEffects, 'Duplicates that arrive after their row was deleted or archived.'],
   };
 }
@@ -144,9 +143,6 @@ export const uniqueRow: Design = {
     'Acknowledge the message, whether it is new or a duplicate.',
   ],
   hasUniqueRow: true,
-  where: 'in the inserted rows',
-  window: 'as long as the rows are kept',
-  covers: 'this insert',
   uncovered: "the handler's other calls, messages and counters",
   conditions: (context) => [
     {

@@ -1,11 +1,8 @@
 import type { Profile } from '../inputs/profile.ts';
-import type { Acceptance, Finding } from '../results/finding.ts';
+import type { Finding } from '../results/finding.ts';
 import type { Plan } from '../results/plan.ts';
+import { listAcceptEntries } from '../rules/accept-entries.ts';
 import { isBaselineRule } from '../rules/catalogue.ts';
-import { listRecords } from '../schema/declared-table.ts';
-
-export const listAcceptEntries = (profile: Profile): readonly Pick<Acceptance, 'rule' | 'reason'>[] =>
-  listRecords(profile.inputs.get('accept')?.value).map(({ rule = '', reason = '' }) => ({ rule, reason }));
 
 /**
  * Moves the findings that the profile lists under `accept` from `findings` to `accepted`, so that they are not counted

@@ -1,24 +1,11 @@
 import { toValues } from '../capacity/cure.ts';
-import { evaluateDesign } from '../cost/quote.ts';
-import { nameDesign } from '../designs/choices.ts';
 import { type Configuration, reconfigure } from '../recommend/configuration.ts';
 import type { Correction } from '../results/cure.ts';
 import type { Finding } from '../results/finding.ts';
-import type { CorrectedPlan, Outcome } from '../results/plan.ts';
+import type { CorrectedPlan } from '../results/plan.ts';
 import { createRuleContext } from '../rules/rule.ts';
 import { acceptFindings } from './acceptance.ts';
 import { diagnose } from './diagnosis.ts';
-
-function describeOutcome({ context, choice: { selected } }: Configuration): Outcome {
-  const { read } = evaluateDesign(context, selected);
-  const amounts = {
-    bytes: read('provision.dataBytes'),
-    monthly: read('cost.monthly'),
-    usageMonthly: read('cost.usageMonthly'),
-  };
-  const known = Object.entries(amounts).filter(([, amount]) => Number.isFinite(amount));
-  return { ...nameDesign(context.profile, selected), ...Object.fromEntries(known) };
-}
 
 /** One fix can expose the next problem: a longer window needs more disk. */
 const mostFixes = 6;
@@ -45,8 +32,6 @@ export function correctPlan(stated: Configuration, ranked: readonly Finding[]): 
   if (changes.size === 0) return undefined;
   return {
     changes: [...changes.values()],
-    before: describeOutcome(stated),
-    after: describeOutcome(configuration),
     failures: findings.filter(({ level }) => level === 'failure').map(({ rule }) => rule),
   };
 }

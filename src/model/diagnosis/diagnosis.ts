@@ -8,11 +8,11 @@ import { type Judged } from '../rules/scope.ts';
 import { lateDuplicateRules } from '../verdict/delays.ts';
 import { reportRequirements } from '../verdict/requirements.ts';
 import { describeMissingFacts } from './facts.ts';
-import { findFix } from './fixes.ts';
+import { findFix, type FixTest, prepareFixTest } from './fixes.ts';
 import { listTriggers } from './reads.ts';
 
 /** Adds the triggering inputs and the fix to a failure or warning. */
-function complete(judged: Judged, rule: Rule, context: RuleContext): Finding {
+function complete(judged: Judged, rule: Rule, context: RuleContext, test: FixTest): Finding {
   const { proposed = {}, assumed = [], question, ...found } = judged;
   const finding = { ...found, figures: found.figures.filter((id) => context.value(id) !== undefined) };
   if (finding.level === 'info')
@@ -20,7 +20,7 @@ function complete(judged: Judged, rule: Rule, context: RuleContext): Finding {
   const { profile } = context;
   const triggers = listTriggers(finding, Object.keys(proposed), rule, context);
   const hasOnlyUnsetTriggers = finding.level === 'warning' && triggers.every((path) => isOpen<string>(profile, path));
-  const { fix, advice: remedy = finding.advice } = findFix(judged, rule, context) ?? {};
+  const { fix, advice: remedy = finding.advice } = findFix(judged, context, test) ?? {};
   const facts = describeMissingFacts(rule.id, context);
   const advice = facts === undefined ? remedy : `${remedy} ${facts}`;
   const namesAssumedInputs = assumed.every((path) => advice.includes(`(${path})`));
@@ -62,10 +62,15 @@ const computeSortKey = (finding: Finding, context: RuleContext): readonly number
  * @param others findings from outside the rules, to be sorted with the rest
  */
 export function diagnose(context: RuleContext, others: readonly Finding[] = []): readonly Finding[] {
-  const found = rules.flatMap((rule) => {
-    const judged = judgeRule(rule, context);
-    return judged === undefined ? [] : complete(judged, rule, context);
+  const judged = rules.flatMap((rule) => {
+    const finding = judgeRule(rule, context);
+    return finding === undefined ? [] : { rule, finding };
   });
+  const test = prepareFixTest(
+    context,
+    judged.map(({ finding }) => finding),
+  );
+  const found = judged.map(({ rule, finding }) => complete(finding, rule, context, test));
   return [...others, ...found, ...reportRequirements(context, found)]
     .map((finding) => ({ finding, rating: computeSortKey(finding, context) }))
     .toSorted((one, other) => other.rating.map((part, at) => part - (one.rating[at] ?? 0)).find(Boolean) ?? 0)

@@ -1,24 +1,25 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
-import type { Check } from '../capacity/check.ts';
+import type { Change, Check, Choice } from '../capacity/check.ts';
 import { countDuplicates, describeCure, listCures, toValues } from '../capacity/cure.ts';
 import { listShortfalls } from '../capacity/feasibility.ts';
 import { clears, describeSmallerValues } from '../capacity/remedies.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf, hasDedupTable } from '../designs/index.ts';
+import { once } from '../evaluation/once.ts';
 import { inputAt } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import { chooseInterval } from '../recommend/time-partitions.ts';
 import type { Correction, Cure } from '../results/cure.ts';
-import { levels } from '../results/finding.ts';
-import type { Change, Choice } from '../results/plan.ts';
-import { createRuleContext, type Rule, type RuleContext } from '../rules/rule.ts';
-import { applyRule, type Judged } from '../rules/scope.ts';
+import { type Finding } from '../results/finding.ts';
+import { type RuleContext } from '../rules/rule.ts';
+import { type Judged } from '../rules/scope.ts';
 import { proposeCleanup } from '../rules/uncleaned.ts';
 import { followsWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
+import { judgeContext, type Outcome, runRules, type Trial, tryChange } from './change.ts';
 
 type Option = Cure['options'][number];
 
@@ -39,16 +40,36 @@ const toOption = (remedy: Change | Choice): Option =>
     toCorrection(input, value, `use ${remedy.text}`),
   );
 
+/** Whether planning with these values removes the finding of a rule, or lowers its level. */
+export type FixTest = (option: Option, rule: string) => boolean;
+
+/**
+ * Unlike a saving, a fix may expose the next problem, as a longer window needs more disk. `correctPlan` then adds the
+ * fix for that, and lists what still fails.
+ */
+export function prepareFixTest(context: RuleContext, found: readonly Finding[]): FixTest {
+  const judgeToday = once(() => judgeContext(context, found));
+  // Several findings can have the same fix.
+  const trials = new Map<string, Trial<Outcome>>();
+  return (option, rule) => {
+    const values = toValues(option);
+    const key = JSON.stringify(values);
+    const trial = trials.get(key) ?? tryChange(judgeToday(), values, runRules);
+    trials.set(key, trial);
+    return trial.removed.some(({ id }) => id === rule);
+  };
+}
+
 /** Proposes hourly inbox partitions, if the planner would choose them and they alone make the check pass. */
-function tryInterval(context: RuleContext, design: Design, check: Check): readonly Change[] {
+function proposeInterval(context: RuleContext, design: Design, check: Check): readonly Change[] {
   const value = chooseInterval({ context, design });
   return value !== undefined && clears(context.profile, check, { [intervalInput]: value })
-    ? [{ input: intervalInput, value, text: 'hourly partitions', limit: check.rule }]
+    ? [{ input: intervalInput, value, text: 'hourly partitions' }]
     : [];
 }
 
 /** A fix from the exceeded capacity check that causes this finding: the input changes that make the check pass. */
-function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): Fix | undefined {
+function findRemedy({ rule, message, concerns }: Judged, context: RuleContext, test: FixTest): Fix | undefined {
   const design = concerns === undefined ? context.choice().selected : designOf(concerns);
   const shortfall = listShortfalls(context, design).find(
     ({ check }) =>
@@ -56,7 +77,9 @@ function findRemedy({ rule, message, concerns }: Judged, context: RuleContext): 
   );
   if (shortfall === undefined) return undefined;
   const { changes, choices } = shortfall.findRemedies();
-  const remedies = [...tryInterval(context, design, shortfall.check), ...choices, ...changes];
+  const remedies = [...proposeInterval(context, design, shortfall.check), ...choices, ...changes].filter((remedy) =>
+    test(toOption(remedy), rule),
+  );
   if (remedies.length === 0) return undefined;
   const alternative = describeSmallerValues(context, shortfall.check);
   return {
@@ -91,43 +114,43 @@ function keepWindow(finding: Judged, { profile }: RuleContext): Judged {
   };
 }
 
-/** The values that the rule proposes, if a plan with them no longer has the finding. */
-function testProposal(
-  { proposed = {}, level, message, advice }: Judged,
-  rule: Rule,
+/** A fix from the values that the rule proposes. */
+function findProposal(
+  { rule, proposed = {}, message, advice }: Judged,
   { profile }: RuleContext,
+  test: FixTest,
 ): Fix | undefined {
   const option = Object.entries(proposed).map(([input, value]) =>
     toCorrection(input, value, describeValue(profile, input, value)),
   );
   if (option.length === 0 || profile.library?.fixed?.some((input) => input in proposed)) return undefined;
-  const { context, evaluation, choice } = reconfigure(profile, toValues(option));
-  const after = applyRule(
-    rule,
-    createRuleContext(context.profile, evaluation.read, () => choice),
-  );
-  if (levels.indexOf(after?.level ?? 'info') >= levels.indexOf(level)) return undefined;
+  if (!test(option, rule)) return undefined;
   const duplicates = countDuplicates(profile, option);
-  return { fix: { rules: [rule.id], cause: message, options: [option], ...(duplicates && { duplicates }) }, advice };
+  return { fix: { rules: [rule], cause: message, options: [option], ...(duplicates && { duplicates }) }, advice };
 }
 
-/** Proposes cleanup for an inbox or outbox that has none, if that removes the finding. */
-function testCleanup(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
-  const isOfOutbox = rule.id.startsWith('outbox.') || publishesOnly(context.profile);
+/** A fix from a cleanup for an inbox or outbox that has none. */
+function findCleanup(finding: Judged, context: RuleContext, test: FixTest): Fix | undefined {
+  const isOfOutbox = finding.rule.startsWith('outbox.') || publishesOnly(context.profile);
   const cleanup = proposeCleanup(context, isOfOutbox ? 'outbox' : 'inbox');
-  return cleanup && testProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, rule, context);
+  return cleanup && findProposal({ ...finding, proposed: cleanup.fix, advice: cleanup.advice }, context, test);
+}
+
+/** A fix from a correction of the settings that cause the duplicates. */
+function findCure({ rule }: Judged, context: RuleContext, test: FixTest): Fix | undefined {
+  const cure = listCures(context).find(({ rules }) => rules.includes(rule));
+  const options = cure?.options.filter((option) => test(option, rule)) ?? [];
+  if (cure === undefined || options.length === 0) return undefined;
+  const fix = options.length === cure.options.length ? cure : { ...cure, options };
+  return { fix, advice: describeCure(fix) };
 }
 
 /**
- * Finds input values that remove a finding. A correction of the settings that cause the duplicates (`listCures`) is
- * preferred, because more capacity for redeliveries, or a window that covers them, would only hide their cause.
+ * Finds input values that remove a finding. A cure is preferred, because more capacity for redeliveries, or a window
+ * that covers them, would only hide their cause.
  */
-export function findFix(finding: Judged, rule: Rule, context: RuleContext): Fix | undefined {
-  const cure = listCures(context).find(({ rules }) => rules.includes(rule.id));
-  if (cure !== undefined) return { fix: cure, advice: describeCure(cure) };
-  return (
-    testProposal(keepWindow(finding, context), rule, context) ??
-    testCleanup(finding, rule, context) ??
-    findRemedy(finding, context)
-  );
-}
+export const findFix = (finding: Judged, context: RuleContext, test: FixTest): Fix | undefined =>
+  findCure(finding, context, test) ??
+  findProposal(keepWindow(finding, context), context, test) ??
+  findCleanup(finding, context, test) ??
+  findRemedy(finding, context, test);

@@ -6,11 +6,11 @@ import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import { joinWords } from '../inputs/template.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import { type Finding, levels } from '../results/finding.ts';
+import { accepts } from '../rules/accept-entries.ts';
 import { findRisk, hiddenRule, isOfRule, summarizeRule } from '../rules/catalogue.ts';
 import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import { sanitize } from '../rules/unread-settings.ts';
 import { lateDuplicateRules } from '../verdict/delays.ts';
-import { listAcceptEntries } from './acceptance.ts';
 import { diagnose } from './diagnosis.ts';
 
 /**
@@ -48,7 +48,7 @@ export function listHiddenProblems(
   );
   const isKnown = ({ rule, level }: Finding): boolean =>
     known.some((each) => each.rule === rule && levels.indexOf(each.level) >= levels.indexOf(level)) ||
-    listAcceptEntries(stated).some((entry) => entry.rule === rule);
+    accepts(stated, rule);
   return deployed.filter((finding) => isHarm(finding) && !isKnown(finding));
 }
 

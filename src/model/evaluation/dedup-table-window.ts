@@ -5,7 +5,7 @@ import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../d
 import { hasDedupTable } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
-import type { DelayCheck, ShortWindow } from '../results/plan.ts';
+import type { DelayCheck, DedupTableWindow } from '../results/plan.ts';
 import { listAssumedDelays, dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 
@@ -45,7 +45,7 @@ function findRemover(
 const relayOutage = { label: 'a relay outage', figure: 'narrowCheck.relayDelay' };
 
 /** Checks the dedup table of a design against every delay. Undefined if it has no such table. */
-export function checkDedupTableWindow(context: DesignContext, design: Design): ShortWindow | undefined {
+export function checkDedupTableWindow(context: DesignContext, design: Design): DedupTableWindow | undefined {
   if (!hasDedupTable(design)) return undefined;
   const { profile, value } = context;
   const window = value('narrowCheck.window');

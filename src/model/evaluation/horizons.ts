@@ -1,5 +1,4 @@
-// Checks whether the dedup window covers each maximum delay (a "horizon" in the code), and finds what limits the
-// window.
+// Checks whether the dedup window covers each maximum delay, and finds what limits the window.
 import { allDelays } from '../delivery/delays.ts';
 import { applies, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { HorizonVerdict, WindowLimit } from '../results/plan.ts';
@@ -104,20 +103,6 @@ export function inboxWindowLimit(read: FigureReader): WindowLimit | undefined {
     senderKeyLifetime(read),
   ];
   return shortest(limits, 'window.effective');
-}
-
-export function brokerWindowLimit(read: FigureReader): WindowLimit | undefined {
-  if (Number.isNaN(read('broker.window'))) return undefined;
-  const limits: readonly Limit[] = [
-    ['producer.brokerWindow', "the broker's dedup window", read('producer.brokerWindow')],
-    [
-      'producer.brokerCountLimit',
-      "the broker's count limit",
-      read('producer.brokerCountLimit') / read('traffic.peakPerSecond'),
-    ],
-    senderKeyLifetime(read),
-  ];
-  return shortest(limits, 'broker.window');
 }
 
 function shortest(limits: readonly Limit[], figure: string): WindowLimit | undefined {

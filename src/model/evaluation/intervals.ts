@@ -77,10 +77,10 @@ export function intervalsWhere(
   for (const value of values) {
     const holding = holds(value);
     if (holding && !held) {
-      open = previous === undefined ? {} : { from: boundary(holds, value, previous, domain).holds };
+      open = previous === undefined ? {} : { from: bisect(holds, value, previous, domain).holds };
       intervals.push(open);
     } else if (!holding && held && open !== undefined && previous !== undefined) {
-      open.to = boundary(holds, previous, value, domain).holds;
+      open.to = bisect(holds, previous, value, domain).holds;
     }
     held = holding;
     previous = value;
@@ -99,15 +99,23 @@ export function boundariesOf(
   return values.slice(1).flatMap((value, index): readonly Boundary[] => {
     const previous = values[index];
     if (previous === undefined || held[index] === held[index + 1]) return [];
-    return [held[index] === true ? boundary(holds, previous, value, domain) : boundary(holds, value, previous, domain)];
+    return [held[index] === true ? bisect(holds, previous, value, domain) : bisect(holds, value, previous, domain)];
   });
 }
 
-/** Bisects, on a logarithmic scale if the interval spans decades. */
-function boundary(holds: (value: number) => boolean, inside: number, outside: number, { whole }: Domain): Boundary {
+/**
+ * Bisects between a value for which a condition holds and one for which it fails, on a logarithmic scale if they are
+ * far apart. By default, it ends at two adjacent numbers.
+ */
+export function bisect(
+  holds: (value: number) => boolean,
+  inside: number,
+  outside: number,
+  { whole, steps = 200 }: { readonly whole?: boolean | undefined; readonly steps?: number },
+): Boundary {
   let [good, bad] = [inside, outside];
-  for (let step = 0; step < 200; step++) {
-    const middle = between(good, bad, whole);
+  for (let step = 0; step < steps; step++) {
+    const middle = between(good, bad, whole === true);
     if (middle === good || middle === bad) break;
     if (holds(middle)) good = middle;
     else bad = middle;
@@ -118,5 +126,5 @@ function boundary(holds: (value: number) => boolean, inside: number, outside: nu
 function between(one: number, other: number, whole: boolean): number {
   const [low, high] = one < other ? [one, other] : [other, one];
   const middle = low > 0 && high / low > 2 ? Math.sqrt(low) * Math.sqrt(high) : low + (high - low) / 2;
-  return whole ? Math.floor(middle) : middle;
+  return whole ? Math.min(high, Math.max(Math.floor(middle), Math.floor(low) + 1)) : middle;
 }

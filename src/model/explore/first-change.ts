@@ -1,3 +1,5 @@
+import { bisect } from '../evaluation/intervals.ts';
+
 /** Enough for the three digits of a threshold. */
 const halvings = 14;
 
@@ -9,11 +11,5 @@ export function findFirstChange(
   isWhole = false,
 ): number {
   const first = resultAt(from);
-  let [low, high] = [from, to];
-  for (let step = 0; step < halvings; step++) {
-    const middle = low > 0 ? Math.sqrt(low * high) : high / 2;
-    const value = isWhole ? Math.ceil(middle) : middle;
-    [low, high] = resultAt(value) === first ? [value, high] : [low, value];
-  }
-  return high;
+  return bisect((value) => resultAt(value) === first, from, to, { whole: isWhole, steps: halvings }).fails;
 }

@@ -3,7 +3,7 @@ import { headlineDeclarations, readHeadline } from '../plan/headline.ts';
 import type { Headline, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { evaluateCells, type Sweep, type SweepAxis } from './sweep.ts';
-import { readResults, summarizeDesign } from '../plan/summary.ts';
+import { readResults } from '../plan/summary.ts';
 
 /**
  * A sweep plans each combination of input values (a cell). This one reports headline figures instead of fixed metric
@@ -50,7 +50,7 @@ export function sweepHeadlines(
     headlines.push({ ...readHeadline(plan), ...(asked && readResults(plan)) });
     return {
       answer: { design, parts, name },
-      design: summarizeDesign(plan).design ?? undefined,
+      design: plan.selected.design ?? undefined,
       findings: plan.findings.filter(({ level }) => level !== 'info'),
       numbers: [],
     };

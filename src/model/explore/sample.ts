@@ -5,7 +5,8 @@ import { levels } from '../results/finding.ts';
 import type { DesignShare, FindingShare, Uncertainty } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
-import { type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+import type { DesignIdentity } from '../results/named-design.ts';
+import { type ScenarioFinding, Scenario } from './scenario.ts';
 import { chooseSheet } from './selected-sheet.ts';
 
 /**
@@ -36,7 +37,7 @@ export function sampleProfile(
   const positions = Int32Array.from(wanted, ([, position]) => position);
   const columns = wanted.map(() => new Float64Array(samples));
   const record = createRecorder(scenario.numbers, positions, columns, samples);
-  const designs = new Map<string, Counted<ScenarioDesign>>();
+  const designs = new Map<string, Counted<DesignIdentity>>();
   const findings = new Map<string, Counted<ScenarioFinding>>();
   eachSample(scenario, draws, { samples, seed }, (sample) => {
     evaluate();
@@ -147,7 +148,7 @@ function count<Value>(counts: Map<string, Counted<Value>>, key: string, value: V
   else known.count++;
 }
 
-function designShares(counts: ReadonlyMap<string, Counted<ScenarioDesign>>, of: number): DesignShare[] {
+function designShares(counts: ReadonlyMap<string, Counted<DesignIdentity>>, of: number): DesignShare[] {
   return [...counts.values()]
     .toSorted((one, other) => other.count - one.count)
     .map(({ value, count: times }) => ({ ...value, share: times / of }));

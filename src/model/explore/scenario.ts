@@ -1,11 +1,11 @@
-import { nameChoice, nameDesign } from '../designs/choices.ts';
+import { nameDesign, nameSelected } from '../designs/choices.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { sheetFor } from '../evaluation/sheet.ts';
 import { Variation } from '../evaluation/variation.ts';
 import { findDependents } from '../formula/dependencies.ts';
-import { type Profile, readOptionalChoice, type Values, withValues } from '../inputs/profile.ts';
-import type { DesignId } from '../inputs/system.ts';
+import { type Profile, type Values, withValues } from '../inputs/profile.ts';
+import type { DesignIdentity, DesignName } from '../results/named-design.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import { configure, reopen } from '../recommend/configuration.ts';
@@ -17,12 +17,6 @@ import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 import { countPartitions } from '../recommend/partitions.ts';
 import { growCounts } from '../recommend/preset-counts.ts';
-
-export interface ScenarioDesign {
-  readonly design: DesignId;
-  readonly parts: readonly string[];
-  readonly name: string;
-}
 
 export interface ScenarioFinding {
   readonly rule: string;
@@ -74,13 +68,13 @@ export class Scenario extends Variation {
     return chooseScale(this.#context, this.#choose().selected)?.values;
   }
 
-  answer(): ScenarioDesign {
+  answer(): DesignIdentity {
     const { design, parts, name } = nameDesign(this.profile, this.#choose().recommended);
     return { design, parts, name };
   }
 
-  nameSelected(): string | undefined {
-    return nameChoice(this.#choose().selected, readOptionalChoice(this.profile, 'design'));
+  nameSelected(): DesignName | undefined {
+    return nameSelected(this.profile, this.#choose().selected);
   }
 
   /** Failures and warnings only. */

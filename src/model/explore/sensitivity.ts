@@ -137,7 +137,7 @@ export function sensitivityOf(statedProfile: Profile, figureIds: readonly string
 export function analyzeHeadline(plan: Plan, sampling: Sampling): Sensitivity {
   const headline = readHeadline(plan);
   const outputs = headlineIds.flatMap((figure) => (headline[figure] ? { figure, ...headline[figure] } : []));
-  const sheetOf: SheetOf = (profile) => selectedSheetFor(profile, designOf(plan.assessment));
+  const sheetOf: SheetOf = (profile) => selectedSheetFor(profile, designOf(plan.selected));
   // JSON does not print the sampled plan.
   const sample = once(() => withUncertainty(plan, sampling));
   return {

@@ -6,6 +6,7 @@ import { boundariesOf, domainOf, type Interval, intervalsWhere, sampled, usualSt
 import { inputAt } from '../inputs/index.ts';
 import type { QuantityInput } from '../inputs/input.ts';
 import { applies, type Profile, type Values, withValues } from '../inputs/profile.ts';
+import { sentenceCase } from '../inputs/template.ts';
 import { type Configuration, configure } from '../recommend/configuration.ts';
 import { listDecisions } from '../recommend/parameters.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
@@ -64,8 +65,10 @@ export interface Constraint {
   readonly isLess?: (read: FigureReader) => boolean;
   /** The measured side in its unit; NaN where it does not apply. */
   readonly measure: (read: FigureReader) => number;
-  /** Whether the constraint is satisfied; undefined if a metric or input that it reads does not apply. */
+  /** Whether the constraint is satisfied; undefined if that cannot be decided. */
   readonly holds: (read: FigureReader) => boolean | undefined;
+  /** Why the numbers on its two sides do not settle it, as when one is only a lower bound. */
+  readonly explain: (read: FigureReader) => string | undefined;
 }
 
 /** A `value` of the input, and the value of the constraint's measured side (`figure`) that results from it. */
@@ -136,7 +139,7 @@ export function solve(
     return { ...answer, intervals: [], reason: explainInapplicableInput(profile, input) };
   }
   const paths = [input, ...linked];
-  const vary = evaluation.vary(paths, constraint.reads);
+  const vary = evaluation.vary(paths, [...constraint.reads, input]);
   const readerAt = (value: number): FigureReader => vary(...paths.map(() => value));
   const isSatisfied = (value: number): boolean => constraint.holds(readerAt(value)) === true;
   const pointAt = (value: number): SolvedPoint => ({ value, figure: constraint.measure(readerAt(value)) });
@@ -207,6 +210,8 @@ function explainNeverSatisfied(
       reason: `${figure} does not apply here${missingInputs.length === 0 ? '' : `: it reads ${missingInputs.join(', ')}, which the profile does not give`}.`,
     };
   }
+  const doubt = knownPoints.map(({ value }) => constraint.explain(readerAt(value))).find(Boolean);
+  if (doubt !== undefined) return { reason: `${sentenceCase(doubt)}. A budget fails in that case too.` };
   const isConstant = constraint.reads.some(isHeadlineId)
     ? knownPoints.every((each) => each.figure === knownPoints[0]?.figure)
     : !requiredInputs.includes(input);

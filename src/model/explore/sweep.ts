@@ -1,7 +1,8 @@
 import type { Unit } from '../../units/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { headlineIds } from '../results/headline.ts';
-import { prepareScenarios, type ScenarioDesign, type ScenarioFinding, Scenario } from './scenario.ts';
+import type { DesignIdentity, DesignName } from '../results/named-design.ts';
+import { prepareScenarios, type ScenarioFinding, Scenario } from './scenario.ts';
 import { chooseSheet } from './selected-sheet.ts';
 
 /** How the steps of a sweep are spaced: by equal differences or by equal factors. */
@@ -55,15 +56,15 @@ export interface SweepFigure {
 
 /** The recommended design (`answer`) and the findings at one point of a sweep. */
 export interface SweepVerdict {
-  readonly answer: ScenarioDesign;
+  readonly answer: DesignIdentity;
   /** The design that the figures describe, as `--design` names it. Undefined for a service with no consumer. */
-  readonly design: string | undefined;
+  readonly design: DesignName | undefined;
   /** Failures and warnings, in the order of the rules. */
   readonly findings: readonly ScenarioFinding[];
 }
 
 export type SweepChange =
-  | { readonly kind: 'recommendation'; readonly from: ScenarioDesign; readonly to: ScenarioDesign }
+  | { readonly kind: 'recommendation'; readonly from: DesignIdentity; readonly to: DesignIdentity }
   | { readonly kind: 'finding'; readonly finding: ScenarioFinding; readonly appears: boolean };
 
 /** The results at one point of a sweep. */
@@ -148,7 +149,7 @@ function listChanges(before: SweepVerdict, after: SweepVerdict): readonly SweepC
   ];
 }
 
-const identifyDesign = ({ design, parts }: ScenarioDesign): string => [design, ...parts].join(' ');
+const identifyDesign = ({ design, parts }: DesignIdentity): string => [design, ...parts].join(' ');
 
 /** Collects distinct verdicts. `indexOf` adds a verdict that it has not seen yet. */
 class Verdicts {

@@ -383,7 +383,7 @@ export const designIds = [
 export type DesignId = (typeof designIds)[number];
 
 /**
- * The ids of the facts that rules and reports quote. The HTML page embeds only these, and the facts that a default or a cost cites.
+ * The ids of the facts that rules and reports quote. The HTML page embeds only these, and the facts that a default cites.
  */
 export const quotedFacts = [
   'early-acknowledgement',

@@ -6,8 +6,8 @@ import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
 import { batchInput } from '../recommend/scale.ts';
-import type { Miss } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
+import type { Miss } from '../results/summary.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
@@ -26,12 +26,15 @@ export interface DesignComparison {
   readonly load: LoadMeasure;
 }
 
+/** Whether the fixes name a design, so that `fixed`, which they select, is not the user's. */
+export const switchesDesign = ({ corrected, review, selected }: Plan, fixed: Plan['selected']): boolean =>
+  corrected?.changes.some(({ input }) => input === 'design') === true && (!review || selected.key !== fixed.key);
+
 /** Whether the user has a correct design, other than the recommended one. A design that a fix names is not theirs. */
 export function keepsOwnDesign(stated: Plan): boolean {
-  const { review } = planCorrected(stated) ?? stated;
-  const isReplaced =
-    stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review?.key;
-  return review?.verdict === 'acceptable' && isReplaced !== true;
+  const { review, selected } = planCorrected(stated) ?? stated;
+  const isReplaced = switchesDesign(stated, selected);
+  return review?.verdict === 'acceptable' && !isReplaced;
 }
 
 /**
@@ -67,8 +70,8 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
 }
 
 /** Whether the selected design has figures to show. One that cannot run has none, unless it uses a dedup window. */
-const isSized = ({ review, assessment }: Plan): boolean =>
-  review?.verdict !== 'impossible' || usesWindow(designOf(assessment));
+const isSized = ({ review, selected }: Plan): boolean =>
+  review?.verdict !== 'impossible' || usesWindow(designOf(selected));
 
 /**
  * Chooses the load column: IOPS or writes if nothing is priced, otherwise the cost that dedup adds or the whole bill.
@@ -148,7 +151,7 @@ export function compareDesigns(stated: Plan): DesignComparison {
   const fixed = planCorrected(stated) ?? stated;
   const before = createSide(stated, false);
   const after = fixed === stated ? before : createSide(fixed, true);
-  const [own, selected] = [designOf(stated.assessment), designOf(fixed.assessment)];
+  const [own, selected] = [designOf(stated.selected), designOf(fixed.selected)];
   const recommended = { ...measureRow(after, designOf(fixed.recommendation)), isRecommended: true };
   const [asked, used] = [stated, fixed].map(({ profile }) => profile.inputs.get('inbox.window'));
   const isWindowFixed = asked?.origin.kind !== 'default' && asked?.value !== used?.value;

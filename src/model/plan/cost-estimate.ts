@@ -5,22 +5,19 @@ import { billing } from '../cost/billing-figures.ts';
 import { describeMemory, explainInstance } from '../cost/instance-choice.ts';
 import { evaluateDesign, listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
+import { nameSelected } from '../designs/choices.ts';
 import { type Design, type DesignContext, hasSeparateKeys } from '../designs/design.ts';
+import { designOf } from '../designs/index.ts';
 import { lacksRowRetention } from '../designs/key-place.ts';
+import type { Outcome } from '../diagnosis/change.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { configure } from '../recommend/configuration.ts';
-import {
-  components,
-  type CostEstimate,
-  type CostLine,
-  knownOrNull,
-  type PriceSource,
-  type Unpriced,
-} from '../results/cost.ts';
+import type { CostEstimate, CostLine, PriceSource, Unpriced } from '../results/bill.ts';
+import { components, knownOrNull } from '../results/cost.ts';
 import { once } from '../evaluation/once.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { compareServices, findSaving } from './savings.ts';
@@ -37,23 +34,25 @@ export function findCostFigure(profile: Profile, id: string): Figure | undefined
 /** @param comparison whether to search for savings and to price the provider's other services */
 export function estimateCost(
   context: DesignContext,
-  design: Design,
+  outcome: Outcome,
   pricing: Pricing,
   comparison: boolean,
 ): CostEstimate {
+  const design = designOf(outcome.selected);
   const { profile } = context;
   const { service } = pricing;
   const quote = quoteDesign(context, design, service);
   const hasState = listStoredTables(profile, design).length > 0;
   const instance = hasState ? explainInstance(context, design, quote) : undefined;
-  const saving = comparison ? findSaving(context, design, quote) : undefined;
+  const saving = comparison ? findSaving(context, outcome, quote) : undefined;
   const { sources, region } = findBasis(quote);
   const unpriced = Number.isFinite(quote.monthly) ? undefined : explainUnknown(quote, design);
   const listServices = once(() => (comparison ? compareServices(profile, pricing) : []));
   return {
     service: service.id,
     serviceName: service.name,
-    design: design.name,
+    design: nameSelected(profile, design) ?? null,
+    name: design.name,
     currency: 'USD',
     basis: [sources.map(describeSource).join(' and ') || 'no prices', region ?? []].flat().join(', '),
     ...listAmounts(quote),

@@ -18,13 +18,13 @@ export function toFigure(id: HeadlineId, value: number, metrics: readonly string
 }
 
 /**
- * The headline figures of any design. The plan's metrics describe only `plan.assessment`, the stated or recommended
+ * The headline figures of any design. The plan's metrics describe only `plan.selected`, the stated or recommended
  * design. Another design has its own batch size and shard count, so its values come from `findResources`.
  */
 export function measureDesign(plan: Plan, design: Design): Headline {
   const { design: name, ...figures } = measureTables(plan, design);
   const own = findResources(plan, design);
-  if (design.key === plan.assessment.key || own?.selected === true) return { design: name, ...figures };
+  if (design.key === plan.selected.key || own?.selected === true) return { design: name, ...figures };
   const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
   const price = listOwnTables(design).length === 0 ? 0 : own && chooseHeadline(plan, own);
   const values: readonly (readonly [HeadlineId, number | undefined])[] = [

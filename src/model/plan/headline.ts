@@ -188,4 +188,4 @@ export const measureHeadline = (source: Source, design: Design): Headline => ({
 });
 
 /** The headline of the user's design, or else of the recommended one, without any fix. */
-export const readHeadline = (plan: Plan): Headline => measureHeadline(plan, designOf(plan.assessment));
+export const readHeadline = (plan: Plan): Headline => measureHeadline(plan, designOf(plan.selected));

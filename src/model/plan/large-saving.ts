@@ -2,10 +2,11 @@ import { chooseWindow } from '../capacity/covering-window.ts';
 import { evaluateDesign } from '../cost/quote.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { limitsResends } from '../designs/warehouse.ts';
+import { runRules, tryChange } from '../diagnosis/change.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile, quantity, type Values } from '../inputs/profile.ts';
 import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
-import { configureFor, restate } from '../recommend/configuration.ts';
+import { configureFor } from '../recommend/configuration.ts';
 import { batchInput } from '../recommend/scale.ts';
 import { chooseInterval } from '../recommend/time-partitions.ts';
 import type { Correction } from '../results/cure.ts';
@@ -16,8 +17,8 @@ import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
-import { expandChange, isAsSafe, listChanges, proposeMode } from './savings.ts';
-import { type Trial, tryValues } from './trial.ts';
+import { applySaving, listChanges, listModes } from './savings.ts';
+import { type Suggestion, suggestValues } from './suggestion.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** A change within a design that saves enough for the summary. */
@@ -37,17 +38,12 @@ function measureExpenses(context: DesignContext, design: Design): Expenses {
   return { figures, shards: countShards(profile), bill: profile.pricing && read('cost.total') };
 }
 
-/** Applies a change to a compared design. */
-function applyTo({ design, plan: { profile } }: ComparedDesign, change: Correction): DesignContext {
-  const { pricing } = profile;
-  const service = pricing?.otherModes?.find(({ id }) => id === change.value);
-  const priced = pricing && service ? { ...profile, pricing: { ...pricing, service } } : profile;
-  return configureFor(restate(priced, expandChange(profile, change)), design).context;
-}
-
 /** The size, load and cost of a compared design after a change. */
 const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
-  measureExpenses(applyTo(row, change), row.design);
+  measureExpenses(configureFor(applySaving(row.plan.profile, change), row.design).context, row.design);
+
+const addsNoProblem = (plan: Plan, change: Correction): boolean =>
+  tryChange(plan, (profile) => applySaving(profile, change), runRules).added.length === 0;
 
 /**
  * Whether the summary may suggest a change. Partitioning is not suggested, because the comparison table already shows
@@ -84,6 +80,7 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
   const value = chooseInterval({ context: contextOf(row.plan.profile), design: row.design });
   if (value === undefined || value === row.interval) return undefined;
   const change = { input: intervalInput, value, text: 'Use hourly partitions' };
+  if (!addsNoProblem(row.plan, change)) return undefined;
   const result = measureChanged(row, change);
   const isBilled = row.plan.cost?.instance !== undefined && load !== 'iops' && needsLess(result, row, 'bill');
   return { change, result, measure: isBilled ? 'bill' : 'iops' };
@@ -106,32 +103,28 @@ export function findLargeSaving(
   const isWorthSearching = wanted.some((measure) =>
     matters(readExpense(row, measure === 'bill' ? 'cost' : measure), measure),
   );
-  if (design.tables.length === 0 || design.key !== plan.assessment.key || !isWorthSearching) return undefined;
-  const current = { context: contextOf(plan.profile), design };
-  const tried = listChanges(current.context, design)
+  if (design.tables.length === 0 || design.key !== plan.selected.key || !isWorthSearching) return undefined;
+  const tried = listChanges(contextOf(plan.profile), design)
     .filter((change) => isOffered(plan.profile, change) && !(change.input in taken))
     .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
-    .concat(plan.profile.pricing?.otherModes?.map(proposeMode) ?? [])
-    .flatMap((change) => {
-      const context = applyTo(row, change);
-      return isAsSafe({ context, design }, current) ? { change, result: measureExpenses(context, design) } : [];
-    })
+    .concat(listModes(plan.profile))
+    .map((change) => ({ change, result: measureChanged(row, change) }))
     // Require the whole bill to fall. Using less of the same instance saves no money.
     .filter(({ result }) => row.bill === undefined || matters(row.bill - readExpense(result, 'bill'), 'bill'));
-  const [best] = wanted.flatMap((measure) =>
+  const large = wanted.flatMap((measure) =>
     tried
       .filter(({ result }) => needsFarLess(result, row, measure))
       .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
       .map((each) => ({ ...each, measure })),
   );
-  return best;
+  return large.find(({ change }) => addsNoProblem(plan, change));
 }
 
 /**
  * Tries a shorter window for a warehouse MERGE, if that clearly reduces the bytes scanned. The window need only cover
  * resends, because any other duplicate, such as a replayed one, keeps its event time.
  */
-export function findShorterMerge(plan: Plan): Trial | undefined {
+export function findShorterMerge(plan: Plan): Suggestion | undefined {
   const seconds = quantity(plan.profile, 'producer.upstreamHorizon');
   if (!seconds || !plan.figures.has('warehouse.mergeBytes')) return undefined;
   const context = contextOf(plan.profile);
@@ -139,6 +132,6 @@ export function findShorterMerge(plan: Plan): Trial | undefined {
   const window = chooseWindow(context, [{ id: 'upstream', seconds }]);
   const [bytes = 0, longer = 0] = [context.value('warehouse.mergeBytes'), context.value('window.configured')];
   return (bytes * window) / longer <= clearlyBelow(bytes, 'size')
-    ? tryValues(plan, { 'inbox.window': window }, false)
+    ? suggestValues(plan, { 'inbox.window': window }, false)
     : undefined;
 }

@@ -9,8 +9,9 @@ import { findKeyLimit } from '../evaluation/assumed-resend.ts';
 import { readOptionalChoice } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { guaranteeOf, unhandledCauses } from '../recommend/guarantee.ts';
-import type { Headline, Miss } from '../results/headline.ts';
+import type { Headline } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
+import type { Miss } from '../results/summary.ts';
 import { findRisk } from '../rules/catalogue.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { listUncovered } from '../verdict/delays.ts';
@@ -36,7 +37,7 @@ const listLate = (context: RuleContext, design: Design): readonly Miss[] =>
     });
 
 /** Whether the service breaks a condition of a design, other than its window, so that messages are at risk. */
-function isUndermined({ verdict }: Plan, context: RuleContext, design: Design): boolean {
+function isUndermined({ selected, verdict }: Plan, context: RuleContext, design: Design): boolean {
   const risks = verdict.requirements.filter(
     ({ state, risk, rule = '' }) => state === 'broken' && risk !== undefined && !findRisk(rule)?.isIncident,
   );
@@ -46,7 +47,7 @@ function isUndermined({ verdict }: Plan, context: RuleContext, design: Design): 
       isPractice ? risks.some((each) => each.id === id) : holds === false && step !== 'sizing',
     );
   return (
-    isUnmet || (design.key === verdict.key && risks.some(({ kind, level }) => kind === 'rule' && level === 'failure'))
+    isUnmet || (design.key === selected.key && risks.some(({ kind, level }) => kind === 'rule' && level === 'failure'))
   );
 }
 
@@ -69,7 +70,7 @@ function listCrashGap({ profile }: RuleContext, design: Design): readonly Miss[]
 
 /** What a design lets through to the effect, provided that its open requirements hold. */
 export function listMisses(plan: Plan, context: RuleContext, design: Design): readonly Miss[] {
-  if (design.key !== plan.assessment.key && !canRun(context, design)) return [toFlaw('impossible', 'cannot be used')];
+  if (design.key !== plan.selected.key && !canRun(context, design)) return [toFlaw('impossible', 'cannot be used')];
   const misses = [
     ...(design.acknowledgesFirst ? [losesMessages] : []),
     ...listIgnored(context, design),

@@ -11,10 +11,8 @@ export function recommendOnQueue(profile: Profile): QueueAlternative | undefined
   const { context, choice: designs } = reconfigure(profile, { [path]: 'queue' });
   const design = designs.recommended;
   const bytes = context.value(designFigure(design, 'bytes'));
-  const writesPerSecond = context.value(designFigure(design, 'writesPerSecond'));
   return {
     ...nameDesign(context.profile, design),
     ...(bytes !== undefined && { bytes }),
-    ...(writesPerSecond !== undefined && { writesPerSecond }),
   };
 }

@@ -2,7 +2,7 @@ import { toValues } from '../capacity/cure.ts';
 import { evaluateDesign } from '../cost/quote.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { listUnknownDelays } from '../delivery/unknown-delays.ts';
-import { isCandidate } from '../designs/choices.ts';
+import { isCandidate, nameDesign, nameSelected } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { allDesigns, allTables, hasDedupTable } from '../designs/index.ts';
@@ -13,34 +13,24 @@ import { reportHidden } from '../diagnosis/hidden.ts';
 import { listUnusedInputs } from '../diagnosis/unused.ts';
 import { listMissingInputs, findUnknownCauses } from '../evaluation/causes.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import {
-  assumedBy,
-  brokerWindowLimit,
-  inboxWindowLimit,
-  judgeHorizons,
-  unprotectedBy,
-  withAssumptions,
-} from '../evaluation/horizons.ts';
+import { assumedBy, inboxWindowLimit, judgeHorizons, unprotectedBy, withAssumptions } from '../evaluation/horizons.ts';
 import { checkDedupTableWindow, listMissingDelays } from '../evaluation/dedup-table-window.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { roles } from '../inputs/system.ts';
 import { designToBuild } from '../recommend/choice.ts';
-import { configure, restate } from '../recommend/configuration.ts';
+import { type Configuration, configure, restate } from '../recommend/configuration.ts';
 import { decide } from '../recommend/decide.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
 import { listDecisions } from '../recommend/parameters.ts';
+import { reviewDesign } from '../recommend/review.ts';
 import { judgeDesigns } from '../recommend/verdicts.ts';
 import { designParts } from '../results/design.ts';
-import type { CorrectedPlan, Plan, SystemVerdict } from '../results/plan.ts';
-import type { Requirement } from '../results/verdict.ts';
+import type { CorrectedPlan, Plan } from '../results/plan.ts';
 import type { RuleContext } from '../rules/rule.ts';
-import { describeConcern, windowDesignOf } from '../rules/scope.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { listRequirements } from '../verdict/requirements.ts';
 import { reachVerdict } from '../verdict/verdict.ts';
-import { assessDesign } from './assessment.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { markGrowing } from './growing.ts';
 import { recommendOnQueue } from './on-queue.ts';
@@ -48,7 +38,7 @@ import { once } from '../evaluation/once.ts';
 import { markPartialLoad, markPartialSums } from './partial.ts';
 import { listDroppedInputs, selectProducerFigures } from './producer.ts';
 import { planProvisioning } from './provisioning.ts';
-import { recommend, selectDesign } from './recommendation.ts';
+import { recommend } from './recommendation.ts';
 import { findThresholds } from './thresholds.ts';
 
 export interface PlanOptions {
@@ -76,10 +66,31 @@ const mostFlipPoints = 8;
  * Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan.
  * `recommendation.flipPoints`, `cost.services` and the outcomes under `missing` are computed when they are first read.
  */
-export function plan(stated: Profile, options: PlanOptions = {}): Plan {
+export const plan = (stated: Profile, options?: PlanOptions): Plan => describePlan(stated, configure(stated), options);
+
+export const planBriefly = (profile: Profile): Plan => plan(profile, unprinted);
+
+/**
+ * The plan that `ddl` and `drill` build from. `practices.reliesOn` and `practices.marker` say what runs today, so a
+ * design that only they select gives way to the one that the plan would have without them.
+ */
+export function planToBuild(planned: Plan): Plan {
+  const { profile, review } = planned;
+  if (review?.input !== 'practices.reliesOn' && review?.input !== 'practices.marker') return planned;
+  const configuration = configure(profile);
+  const choice = {
+    ...configuration.choice,
+    stated: configuration.choice.requested,
+    selected: designToBuild(configuration.choice),
+  };
+  const built = describePlan(profile, { ...configuration, choice }, { details: false });
+  // The problems to report are still those of the service as stated.
+  return { ...built, findings: planned.findings };
+}
+
+function describePlan(stated: Profile, configuration: Configuration, options: PlanOptions = {}): Plan {
   const { comparison = true, flipPoints = mostFlipPoints } = options;
   const details = comparison && options.details !== false;
-  const configuration = configure(stated);
   const { evaluation, choice } = configuration;
   const { profile } = configuration.context;
   const unknownCauses = findUnknownCauses(profile, evaluation);
@@ -100,7 +111,6 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
     : withAssumptions(judgeHorizons(evaluation.read, unprotectedBy(profile)), profile, evaluation);
   const context: DesignContext = { profile, value: (id) => all.get(id)?.value, assumed: assumedBy(horizons) };
   const window = isProducer ? undefined : inboxWindowLimit(evaluation.read);
-  const brokerWindow = brokerWindowLimit(evaluation.read);
   const { recommended, selected } = choice;
   const missing = listMissingInputs(
     profile,
@@ -126,13 +136,12 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   const outcome = acceptFindings(profile, diagnosis);
   const { findings, accepted } = outcome;
   const verdict = reachVerdict(ruleContext, outcome);
-  const requirementsOf = (design: Design): readonly Requirement[] =>
-    design === selected ? verdict.requirements : listRequirements(ruleContext, design, diagnosis);
+  const requirements =
+    recommended === selected ? verdict.requirements : listRequirements(ruleContext, recommended, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
   const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended, compareDeployed);
   const thresholds = once(() => (details ? findThresholds(context, recommended, evaluation, flipPoints) : []));
-  const recommendation = recommend(context, recommended, verdicts, thresholds, diagnosis, requirementsOf(recommended));
-  const cure = findings.find(({ fix }) => fix !== undefined)?.fix;
+  const recommendation = recommend(context, recommended, thresholds, requirements);
   const corrected = correctPlan(configuration, findings);
   const onQueue = details && !isProducer ? recommendOnQueue(profile) : undefined;
   const load = evaluateDesign(context, selected);
@@ -143,28 +152,30 @@ export function plan(stated: Profile, options: PlanOptions = {}): Plan {
   markGrowing(profile, selected, figures);
   markPartialSums(judged, figures);
   markPartialLoad(profile, selected, figures);
-  const shortWindow = checkDedupTableWindow(context, selected) ?? checkDedupTableWindow(context, designToBuild(choice));
+  const dedupTableWindow =
+    checkDedupTableWindow(context, selected) ?? checkDedupTableWindow(context, designToBuild(choice));
   return {
-    profile: withLookupsOf(stated, profile),
+    profile,
     decisions: listDecisions(configuration),
     figures,
-    assessment: assessDesign(context, selected),
     horizons,
     unknownDelays: isProducer ? [] : listUnknownDelays(profile, context.value),
     ...(window && { window }),
-    ...(brokerWindow && { brokerWindow }),
-    systems: systemsOf(profile),
     designs: verdicts,
-    ...(cure && { cure }),
     ...(corrected && { corrected }),
     recommendation,
-    ...selectDesign(context, choice, recommendation, requirementsOf),
+    selected: {
+      ...nameDesign(profile, selected, nameSelected(profile, selected)),
+      conditions: selected.conditions(context),
+    },
+    ...(choice.stated && { review: reviewDesign(context, choice.stated, recommended, verdict.requirements) }),
     verdict,
-    windowDesign: describeConcern(choice, isProducer ? selected : windowDesignOf(ruleContext)),
-    ...(shortWindow && { shortWindow }),
+    ...(dedupTableWindow && { dedupTableWindow }),
     ...(onQueue && { onQueue }),
     provisioning: planProvisioning(context, evaluation, selected, load, verdicts),
-    ...(profile.pricing && { cost: estimateCost(context, selected, profile.pricing, details) }),
+    ...(profile.pricing && {
+      cost: estimateCost(context, { profile, selected, ...outcome }, profile.pricing, details),
+    }),
     findings,
     ...(accepted && { accepted }),
     unknownCauses: unknownCauses.causes,
@@ -192,17 +203,6 @@ export function planCorrected({ profile, corrected }: Plan, details = false): Pl
   return planned;
 }
 
-/**
- * The inputs of a loaded profile are a Map subclass that also accepts the former paths of renamed inputs. This restores
- * that subclass on `planned`, the copy with the planner's values, which has a plain Map.
- */
-function withLookupsOf(stated: Profile, planned: Profile): Profile {
-  if (planned.inputs === stated.inputs) return planned;
-  const inputs = new Map(planned.inputs);
-  Reflect.setPrototypeOf(inputs, Reflect.getPrototypeOf(stated.inputs));
-  return { ...planned, inputs };
-}
-
 /** Drops the metrics of designs that are not candidates here, and of tables that only those designs have. */
 function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly Design[]): Map<string, Figure> {
   const ofDesigns = new Set(
@@ -217,13 +217,4 @@ function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly 
     if (!ofDesigns.has(id) && !unused.some((prefix) => id.startsWith(prefix))) kept.set(id, figure);
   });
   return kept;
-}
-
-function systemsOf({ systems }: Profile): readonly SystemVerdict[] {
-  return roles.flatMap((role): readonly SystemVerdict[] => {
-    const system = systems?.[role];
-    if (system === undefined) return [];
-    const { id, name, hops, boundary, window } = system;
-    return [{ role, id, name, hops, boundary, ...(window && { window }) }];
-  });
 }

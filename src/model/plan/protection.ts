@@ -11,8 +11,8 @@ import { isStated, isUnknown, isUnlimited, type Profile } from '../inputs/profil
 import { chooseDesigns } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf, weaknessOf } from '../recommend/guarantee.ts';
-import type { Guarantee, Plan } from '../results/plan.ts';
-import type { Protection, ProtectionSummary } from '../results/protection.ts';
+import type { Plan } from '../results/plan.ts';
+import type { Guarantee, Protection, ProtectionSummary } from '../results/protection.ts';
 import type { Verdict } from '../results/verdict.ts';
 import { hiddenRule } from '../rules/catalogue.ts';
 import { createRuleContext } from '../rules/rule.ts';
@@ -29,14 +29,16 @@ export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
   none: 'no protection',
 };
 
+type Assessed = Pick<Plan, 'profile' | 'verdict'> & { readonly selected: Pick<Design, 'key'> };
+
 /** Caches `assessProtection`, which one run of the `check` command calls several times for the same plan. */
 const assessed = new WeakMap<Verdict, Protection>();
 
-/** How well the design of a verdict protects the effect: its guarantee, its risks and the delays that it misses. */
-export function assessProtection({ profile, verdict }: Pick<Plan, 'profile' | 'verdict'>): Protection {
+/** How well the selected design protects the effect: its guarantee, its risks and the delays that it misses. */
+export function assessProtection({ profile, selected: { key }, verdict }: Assessed): Protection {
   const known = assessed.get(verdict);
   if (known !== undefined) return known;
-  const { key, requirements } = verdict;
+  const { requirements } = verdict;
   const { read } = evaluateProfile(profile);
   const context = createRuleContext(profile, read);
   const design = findEffective(context, designOf({ key }));
@@ -66,7 +68,11 @@ export function assessDesignIn(profile: Profile, key: string): Protection {
   const { read } = evaluateProfile(profile);
   const choice = { ...chooseDesigns(contextOf(profile, read)), selected: designOf({ key }) };
   const context = createRuleContext(profile, read, () => choice);
-  return assessProtection({ profile, verdict: reachVerdict(context, { findings: diagnose(context) }) });
+  return assessProtection({
+    profile,
+    selected: { key },
+    verdict: reachVerdict(context, { findings: diagnose(context) }),
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { isExceeded, makesInfeasible, runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
-import { defaultHeadroom, joinKeys } from '../capacity/demand-figures.ts';
+import { joinKeys } from '../capacity/demand-figures.ts';
 import { listStoredTables } from '../capacity/demand.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { findTargetUtilization, findUtilization, type Load, prepareLoad, sizeLoad } from '../capacity/load.ts';
@@ -78,7 +78,6 @@ export function planProvisioning(
   const spare = isDatabase ? findSpareCapacity(context, evaluation, selected) : undefined;
   const outbox = sizeProducer(context);
   return {
-    headroom: quantity(profile, 'provision.headroom') ?? defaultHeadroom,
     isLoadChecked,
     ...(isDatabase && { machine: describeMachine(load.machine) }),
     ...(spare && { spare }),
@@ -142,7 +141,6 @@ function listResources(context: DesignContext, design: Design): Resources {
     ...Object.fromEntries(Object.entries(amounts).filter(([, amount]) => Number.isFinite(amount))),
     ...(quote?.placement && { instance: namePlacement(quote.placement, read('load.shards')) }),
     ...(quote && listAmounts(quote)),
-    isLowerBound: false,
   };
 }
 

@@ -1,6 +1,6 @@
 // Chooses the one question that a summary asks the user, such as "How late can a resend come?". Each `askFor` function
 // plans again with a possible answer, so that the summary can say what would change. It returns undefined if its
-// question does not apply. A "row" is a design in the summary's comparison table.
+// question does not apply.
 import { SECONDS } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
@@ -27,7 +27,7 @@ import type { DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, type LoadMeasure } from './expense.ts';
 import { listRivals } from './rival.ts';
 import { findLeastDedupTableWindow } from './savings.ts';
-import { type Trial, tryValues } from './trial.ts';
+import { type Suggestion, suggestValues } from './suggestion.ts';
 
 /**
  * Something that the user knows and the profile does not say:
@@ -41,7 +41,7 @@ export type OpenFact =
   'provider-key' | 'unique-key' | 'cheaper-row' | 'resend-delay' | 'stable-event-time' | 'replay' | 'redrive';
 
 /** A fact to ask about, the input values of one possible answer, and the outcome of planning with them. */
-export interface Question extends Trial {
+export interface Question extends Suggestion {
   readonly fact: OpenFact;
   /** The row of the comparison that it offers, if it offers one. */
   readonly row?: ComparedDesign;
@@ -62,10 +62,10 @@ interface Subject {
 function ask(
   { stated }: Subject,
   fact: OpenFact,
-  values: Trial['values'],
+  values: Suggestion['values'],
   isAsPromised: (outcome: ComparedDesign) => boolean = () => true,
 ): Question | undefined {
-  const trial = tryValues(stated, values);
+  const trial = suggestValues(stated, values);
   return trial && isAsPromised(trial.outcome) ? { fact, ...trial } : undefined;
 }
 
@@ -89,7 +89,7 @@ function askForUniqueKey(subject: Subject): Question | undefined {
 function listRowValues(
   { profile }: Plan,
   { design, figures, interval, misses, values }: ComparedDesign,
-): Trial['values'] {
+): Suggestion['values'] {
   // If the design misses a replay whose delay is only assumed, the answer also limits replays to the design's window.
   // Otherwise the assumption would rule that window out.
   const limitsReplay = isOpen(profile, 'horizons.replay') && misses.some(({ id }) => id === 'replay');
@@ -113,7 +113,8 @@ const awaitsEventTime = ({ profile }: Plan): boolean =>
 function askForCheaperRow(subject: Subject): Question | undefined {
   const { stated, advised, rivals, load } = subject;
   // If the stated window of the dedup table is longer than needed, the summary's "Saving" line suggests a shorter one.
-  if (hasDedupTable(advised.design) && findLeastDedupTableWindow(stated.profile) !== undefined) return undefined;
+  if (hasDedupTable(advised.design) && findLeastDedupTableWindow(stated.profile, advised.design) !== undefined)
+    return undefined;
   const row = rivals.find(({ isRecommended }) => isRecommended);
   if (row === undefined || !isClearlyCheaper(row, advised, load)) return undefined;
   if (advised.design === findPlainInbox(stated.profile) && isInboxEnough(contextOf(stated.profile), row.design))
@@ -177,7 +178,7 @@ const isLimitedBy = ({ advised: { plan, design } }: Subject, input: string): boo
  * Like `ask`, but only if the design keeps its tables. If the answer selected another design, that design's plan would
  * suggest the present one again.
  */
-const askAboutWindow = (subject: Subject, fact: OpenFact, values: Trial['values']): Question | undefined =>
+const askAboutWindow = (subject: Subject, fact: OpenFact, values: Suggestion['values']): Question | undefined =>
   ask(subject, fact, values, ({ design }) => haveSameTables(design, subject.advised.design));
 
 /**
@@ -228,7 +229,7 @@ const rankedQuestions = [
  */
 export function findQuestion(stated: Plan, comparison: DesignComparison): Question | undefined {
   const { advised, load } = comparison;
-  if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.assessment.key) return undefined;
+  if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.selected.key) return undefined;
   const subject = { stated, advised, rivals: listRivals(comparison), load };
   const isOpenToAll = stated.corrected === undefined && findOwningLibrary(stated.profile) === undefined;
   for (const askFor of isOpenToAll ? rankedQuestions : [askForRedrive]) {

@@ -47,13 +47,6 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
         : keyRetention,
       `The key${rejection ? '' : ' or the stored result'} handles {duplicates.total}.`,
     ],
-    decidedBy: [
-      'effect.idempotencyKeyWindow',
-      'window.required',
-      'duplicates.total',
-      'duplicates.shareOfUnique',
-      'traffic.perDay',
-    ],
     uncovered: [
       otherEffects,
       `A call whose response was lost and that is retried after ${value('keys.window') === undefined ? 'its key has expired' : '{effect.idempotencyKeyWindow}'}. Look it up before calling again.`,
@@ -94,13 +87,6 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
         'A replay of {horizon.replay} repeats the calls for {keys.escaping} whose keys have expired.',
       ),
       'Duplicates are {duplicates.shareOfUnique} of unique messages.',
-    ],
-    decidedBy: [
-      ...when(isReplayed, 'keys.escaping'),
-      ...(hasKey ? ['effect.idempotencyKeyWindow', 'window.required'] : []),
-      producerSide,
-      consumerSide,
-      'duplicates.total',
     ],
     uncovered: hasKey
       ? ['Calls repeated after their key has expired, until they are reconciled.', otherEffects]

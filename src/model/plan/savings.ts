@@ -2,43 +2,35 @@
 // to the bill (`cost.monthly`), and its share of the machine and storage (`cost.usageMonthly`). The headline price is
 // the one that the report shows first.
 import { printExact } from '../../units/index.ts';
-import { listFailedChecks } from '../capacity/checks.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { applyChange, canRaise, countDelivered, findUsualBatch } from '../capacity/remedies.ts';
 import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
+import { designOf } from '../designs/index.ts';
+import { type Outcome, runRules, tryChange } from '../diagnosis/change.ts';
+import { retainsDeadLetters } from '../evaluation/dedup-table-window.ts';
 import { toSource } from './headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
+import { nameSelected } from '../designs/choices.ts';
 import { type Design, type DesignContext, findKeyTable, hasSeparateKeys, usesWindow } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { type InputPath, isDuration } from '../inputs/index.ts';
 import { isDatabaseServer, type Pricing, type Service } from '../inputs/prices.ts';
 import { choice, findOwningLibrary, isOpen, type Profile, quantity, text, type Values } from '../inputs/profile.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure, restate } from '../recommend/configuration.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput, canBatch } from '../recommend/scale.ts';
 import { allowsPartitions } from '../recommend/time-partitions.ts';
-import type { Saving, ServiceCost } from '../results/cost.ts';
+import type { Saving, ServiceCost } from '../results/bill.ts';
 import type { Correction } from '../results/cure.ts';
 import { storeOf, findEngine, findStore, keysAreSeparate } from '../stores/index.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
-import { cleanupOf } from '../tables/table.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
 /** In USD per month. A smaller saving is not worth a change. */
 const smallestSaving = 1;
-
-interface Setup {
-  readonly context: DesignContext;
-  readonly design: Design;
-}
-
-function replan(profile: Profile, values: Values): Setup {
-  const { context, choice: designs } = reconfigure(profile, values);
-  return { context, design: designs.selected };
-}
 
 const proposeChange = (input: InputPath, value: string | number, advice: string): Correction => ({
   input,
@@ -46,17 +38,19 @@ const proposeChange = (input: InputPath, value: string | number, advice: string)
   text: advice,
 });
 
-/** Proposes another billing mode for the same store, such as provisioned instead of on demand. */
-export const proposeMode = ({ id, name }: Service): Correction => proposeChange('cost.service', id, `Use ${name}`);
+/** The other billing modes for the same store, such as provisioned instead of on demand. */
+export const listModes = ({ pricing }: Profile): readonly Correction[] =>
+  (pricing?.otherModes ?? []).map(({ id, name }) => proposeChange('cost.service', id, `Use ${name}`));
+
+const findMode = ({ pricing }: Profile, { value }: Correction): Service | undefined =>
+  pricing?.otherModes?.find(({ id }) => id === value);
 
 /** The window that the planner would choose for the dedup table, if the user has stated a longer one. */
-export function findLeastDedupTableWindow(profile: Profile): number | undefined {
+export function findLeastDedupTableWindow(profile: Profile, design: Design): number | undefined {
   if (isOpen(profile, dedupTableWindowPath)) return undefined;
   const { value } = evaluateWith(profile, { [dedupTableWindowPath]: undefined });
   const usual = value('narrowCheck.window') ?? Infinity;
-  // The window must cover the redrive delay, because a dead letter that is redriven after its key has expired could be
-  // applied twice. A delete job is the exception, because it can retain the keys of dead letters.
-  const redrive = cleanupOf(profile, dedupTable) === 'delete' ? 0 : (value('horizon.deadLetter') ?? 0);
+  const redrive = retainsDeadLetters(profile, design) ? 0 : (value('horizon.deadLetter') ?? 0);
   return usual >= redrive && usual < (quantity(profile, dedupTableWindowPath) ?? 0) ? usual : undefined;
 }
 
@@ -85,7 +79,7 @@ export function listChanges(context: DesignContext, design: Design): readonly Co
     const advice = `Shorten the window to ${printExact(window, 's')}, which still covers every known duplicate delay`;
     changes.push(proposeChange('inbox.window', window, advice));
   }
-  const resends = table === dedupTable ? findLeastDedupTableWindow(profile) : undefined;
+  const resends = table === dedupTable ? findLeastDedupTableWindow(profile, design) : undefined;
   if (resends !== undefined) {
     const advice = `Shorten the resend window to ${printExact(resends, 's')}, if callers stop resending by then`;
     changes.push(proposeChange(dedupTableWindowPath, resends, advice));
@@ -93,19 +87,18 @@ export function listChanges(context: DesignContext, design: Design): readonly Co
   return changes;
 }
 
-export const expandChange = (profile: Profile, { input, value }: Correction): Values =>
-  input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value };
+/** The profile after a change. Another billing mode needs its prices too. */
+export function applySaving(profile: Profile, change: Correction): Profile {
+  const { input, value } = change;
+  const [pricing, service] = [profile.pricing, findMode(profile, change)];
+  const priced = pricing && service ? { ...profile, pricing: { ...pricing, service } } : profile;
+  return restate(priced, input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value });
+}
 
-const countFailures = ({ context, design }: Setup): number =>
-  design.conditions(context).filter(({ holds }) => holds === false).length + listFailedChecks(context, design).length;
-
-export const isAsSafe = (changed: Setup, current: Setup): boolean =>
-  weaknessOf(changed.context, changed.design) <= weaknessOf(current.context, current.design) &&
-  countFailures(changed) <= countFailures(current);
-
-/** The single change that lowers the headline price most, without weakening the guarantee or exceeding a limit. */
-export function findSaving(current: DesignContext, selected: Design, quote: Quote): Saving | undefined {
+/** The single change that lowers the headline price most, and adds no problem. */
+export function findSaving(current: DesignContext, outcome: Outcome, quote: Quote): Saving | undefined {
   const { profile } = current;
+  const selected = designOf(outcome.selected);
   const priced = toSource(profile, quote.read);
   const headline = headlineMetric(priced);
   if (!(quote.read(headline) >= smallestSaving)) return undefined;
@@ -125,19 +118,18 @@ export function findSaving(current: DesignContext, selected: Design, quote: Quot
         ]
       : [];
   };
-  const changes = listChanges(current, selected).flatMap((change): Saving[] => {
+  const savings = [...listChanges(current, selected), ...listModes(profile)].flatMap((change): Saving[] => {
     const { input } = change;
     if (input === batchInput && !(quote.read('cost.writes') + quote.read('cost.instance') > 0)) return [];
-    const { context, design } = replan(profile, expandChange(profile, change));
-    const isSafe = isAsSafe({ context, design }, { context: current, design: selected });
+    const { result, added } = tryChange(outcome, (stated) => applySaving(stated, change), runRules);
+    if (added.length > 0) return [];
+    const design = result.choice.selected;
     const advice = design === selected ? change.text : `${change.text}, with ${design.name}`;
-    return isSafe ? compare({ ...change, text: advice }, quoteDesign(context, design, quote.service)) : [];
+    const service = findMode(profile, change) ?? quote.service;
+    return compare({ ...change, text: advice }, quoteDesign(result.context, design, service));
   });
-  const modes = (profile.pricing?.otherModes ?? []).flatMap((service) =>
-    compare(proposeMode(service), quoteDesign(current, selected, service)),
-  );
   const saved = (saving: Saving): number => chooseHeadline(priced, saving) ?? 0;
-  return [...changes, ...modes].toSorted((one, other) => saved(other) - saved(one))[0];
+  return savings.toSorted((one, other) => saved(other) - saved(one))[0];
 }
 
 /**
@@ -157,7 +149,10 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
     const hasTtl = findEngine(store)?.ttl !== undefined;
     const inputs = new Map(profile.inputs);
     if (store !== current) for (const path of storeSpecific) inputs.delete(path);
-    const { context, design } = replan(
+    const {
+      context,
+      choice: { selected: design },
+    } = reconfigure(
       { ...profile, inputs, pricing: { ...pricing, service } },
       {
         'inbox.store': store,
@@ -169,7 +164,8 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
     const amounts = listAmounts(quote);
     const cost: ServiceCost = {
       service: service.id,
-      design: design.name,
+      design: nameSelected(context.profile, design) ?? null,
+      name: design.name,
       ...amounts,
       price: chooseHeadline(toSource(context.profile, quote.read), amounts),
       isLowerBound: lacksKeyLoad(context.profile, design),

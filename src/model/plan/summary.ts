@@ -1,21 +1,19 @@
 import { isNegligible, SECONDS } from '../../units/index.ts';
-import { nameChoice } from '../designs/choices.ts';
+import { nameChoice, nameRival, nameSelected } from '../designs/choices.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/key-place.ts';
-import { readOptionalChoice, isStated, quantity } from '../inputs/profile.ts';
+import { isStated, quantity } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
-  type ComparedSummary,
-  type ComparisonRow,
   type HeadlineFigure,
   type HeadlineFigures,
   type HeadlineId,
   headlineIds,
-  type PlanSummary,
   type Qualifier,
 } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
+import type { ComparedSummary, ComparisonRow, PlanSummary, SummaryFigures } from '../results/summary.ts';
 import { compareDesigns } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
 
@@ -58,7 +56,7 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
 }
 
 /** The results of a plan by headline id, such as `size` or `cost`. */
-export const readResults = (plan: Plan): HeadlineFigures => measureResults(plan, designOf(plan.assessment));
+export const readResults = (plan: Plan): HeadlineFigures => measureResults(plan, designOf(plan.selected));
 
 /** The JSON value of a figure. It is null for an unlimited window, and for a lower bound near 0, which says nothing. */
 function toNumber(figure: HeadlineFigure | undefined): number | null {
@@ -82,17 +80,8 @@ function listQualifiers(results: HeadlineFigures, ids: readonly HeadlineId[]): P
   return qualifiers;
 }
 
-/** A summary without a design, which is all that a profile has if it cannot be planned. */
-export function summarizeFindings(
-  findings: readonly Pick<Finding, 'level'>[],
-  results: HeadlineFigures = {},
-): PlanSummary {
-  const count = (wanted: Level): number => findings.filter(({ level }) => level === wanted).length;
+export function summarizeFigures(results: HeadlineFigures = {}): SummaryFigures {
   return {
-    design: null,
-    recommended: null,
-    safe: null,
-    findings: { failure: count('failure'), warning: count('warning'), info: count('info') },
     duplicates: toNumber(results.duplicates),
     window: toNumber(results.window),
     rows: toNumber(results.rows),
@@ -107,11 +96,23 @@ export function summarizeFindings(
   };
 }
 
+/** A summary without a design, which is all that a profile has if it cannot be planned. */
+export function summarizeFindings(findings: readonly Pick<Finding, 'level'>[], results?: HeadlineFigures): PlanSummary {
+  const count = (wanted: Level): number => findings.filter(({ level }) => level === wanted).length;
+  return {
+    design: null,
+    recommended: null,
+    safe: null,
+    findings: { failure: count('failure'), warning: count('warning'), info: count('info') },
+    ...summarizeFigures(results),
+  };
+}
+
 /** The summary without its comparison. It describes the service as stated, before any fix. */
 export const summarizeDesign = (plan: Plan): PlanSummary => ({
   ...summarizeFindings(plan.findings, readResults(plan)),
-  design: nameChoice(designOf(plan.assessment), readOptionalChoice(plan.profile, 'design')) ?? null,
-  recommended: nameChoice(designOf(plan.recommendation)) ?? null,
+  design: plan.selected.design,
+  recommended: plan.recommendation.design,
   safe: plan.verdict.safe,
 });
 
@@ -120,9 +121,9 @@ const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
     ({ design, plan, name, figures, shards, interval, bill, misses, expiry, isOwn, isFixed, isRecommended }) => {
       const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
       const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
-      const results = design.tables.length === 0 && design.key === plan.assessment.key ? readResults(plan) : figures;
+      const results = design.tables.length === 0 && design.key === plan.selected.key ? readResults(plan) : figures;
       return {
-        key: design.key,
+        design: (isOwn ? nameSelected(plan.profile, design) : (isRecommended ? nameChoice : nameRival)(design)) ?? null,
         name,
         stated: isOwn,
         recommended: isRecommended,

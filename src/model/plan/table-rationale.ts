@@ -1,5 +1,5 @@
-// Writes the rationale for recommending stored offsets or an inbox. Its texts are templates, in which `{inbox.rows}` is
-// replaced with that metric or input. The `weigh*` functions give the one reason that the summary shows under "Why".
+// Writes the rationale for recommending stored offsets or an inbox. The `weigh*` functions give the one reason that the
+// summary shows under "Why".
 import { isReadByLambda } from '../delivery/commits.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
@@ -30,7 +30,6 @@ import { plainTable } from '../tables/inbox.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
-import { keepsKeysForever } from '../tables/uncleaned.ts';
 
 const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
 const crashBetweenWrites =
@@ -76,7 +75,6 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
         'The outbox relay resends {duplicates.outboxRelay}, so the table must retain every key for the longest relay outage.',
       ),
     ],
-    decidedBy: ['duplicates.hop2', 'position.rows', 'inbox.rows', 'duplicates.hop1'],
     uncovered: [
       ...when(hasSeparateKeys(profile, design), crashBetweenWrites),
       ...when(hasKeys, 'Resends that arrive after their key has left the dedup table.'),
@@ -123,7 +121,7 @@ function describeAcknowledgement({ profile }: DesignContext): string {
 }
 
 /** What the handler of an inbox does. */
-export function listInboxInstructions(context: DesignContext, design: Design): readonly string[] {
+function listInboxInstructions(context: DesignContext, design: Design): readonly string[] {
   const { profile } = context;
   const isSeparate = hasSeparateKeys(profile, design);
   const keys = isSeparate
@@ -159,7 +157,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: [...listInboxInstructions(context, design), ...when(!keepsKeysForever(profile), describeCleanup(method))],
+    headline: listInboxInstructions(context, design),
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),
@@ -171,7 +169,6 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       ),
       ...when(method !== 'drop-partitions', 'Each day of window adds {inbox.dayBytes}.'),
     ],
-    decidedBy: ['window.required', 'inbox.coveringBytes', 'inbox.insertsPerSecond', 'duplicates.total'],
     uncovered: [
       ...when(isSeparate, crashBetweenWrites),
       `Duplicates that arrive after the window ({window.effective}): ${late}.`,
@@ -218,7 +215,7 @@ function weighInbox(context: DesignContext, design: Design, method: CleanupMetho
 }
 
 const findOffsets = ({ profile }: DesignContext): Design =>
-  lacksIdempotentProducer(profile) ? designs.storedPositionUnnumbered : designs.storedPositionNarrow;
+  lacksIdempotentProducer(profile) ? designs.storedPositionUnnumbered : designs.offsetsWithDedupTable;
 
 /** Why an inbox and not offsets, and why this layout, taken from the rejection of the closest alternatives. */
 function explainInboxChoice(context: DesignContext, design: Design, method: CleanupMethod): readonly string[] {

@@ -24,10 +24,7 @@ export interface DesignChoice {
   readonly stated: StatedDesign | undefined;
   /** What provisioning, cost and findings describe: the stated design, or else the recommended one. */
   readonly selected: Design;
-  /**
-   * The design that the user wants the `ddl` and `drill` commands to build. Unlike `stated`, it never comes from
-   * `practices.reliesOn`, which only describes what runs today.
-   */
+  /** The stated design, unless its input only describes what runs today, as `practices.reliesOn` does. */
   readonly requested: StatedDesign | undefined;
 }
 

@@ -6,7 +6,7 @@ import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import type { Profile } from '../inputs/profile.ts';
-import type { Guarantee } from '../results/plan.ts';
+import type { Guarantee } from '../results/protection.ts';
 
 /** From the strongest to the weakest. */
 export const guarantees: readonly Guarantee[] = ['full', 'separate-store', 'partial', 'reconciled', 'none'];

@@ -1,10 +1,8 @@
-// Judges the design that the user already has. Texts are templates: a `{metric.id}` in them is filled in by the report.
-import { checkFeasibility, describeLimits } from '../capacity/feasibility.ts';
+import { checkFeasibility, type Feasibility } from '../capacity/feasibility.ts';
 import { isQueue } from '../delivery/deliveries.ts';
-import { nameDesign } from '../designs/choices.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
 import type { Profile } from '../inputs/profile.ts';
-import type { DesignReview, Feasibility, Rejection } from '../results/plan.ts';
+import type { DesignReview, Rejection } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.ts';
 import { findPosition } from '../schema/message-key.ts';
@@ -65,11 +63,8 @@ export function reviewDesign(
   const broken = requirements.filter(({ state, problem }) => state === 'broken' || (isLog && problem !== undefined));
   const isSimpler = design === findPlainInbox(context.profile) && isInboxEnough(context, recommended);
   return {
-    ...nameDesign(context.profile, design),
     input,
     ...verdictOf(context, design, rejection, feasibility, broken, isSimpler),
-    conditions: design.conditions(context),
-    ...feasibility,
     ...(rejection && { rejection }),
   };
 }
@@ -106,7 +101,7 @@ function verdictOf(
   const flaw = findFlaw(broken.filter(({ state, level }) => state === 'open' || level !== 'warning'));
   if (flaw !== undefined) return raiseObjection('unsafe', `is not safe as configured. ${flaw.problem}`, flaw.id);
   if (feasibility.feasible === false)
-    return raiseObjection('over-capacity', `does not fit as configured: ${describeLimits(feasibility.limits)}`);
+    return raiseObjection('over-capacity', `does not fit as configured: ${feasibility.limits.join('; ')}.`);
   const weakness = findFlaw(broken);
   if (weakness !== undefined)
     return raiseObjection('weaker', `has a weakness as configured. ${weakness.problem}`, weakness.id);

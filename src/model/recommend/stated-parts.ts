@@ -2,31 +2,7 @@ import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
 import { supportsDesign } from '../designs/condition.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { readOptionalChoice, isExplicit, isStated, type ResolvedInput } from '../inputs/profile.ts';
-
-/**
- * Whether the profile looks like a file in which version 0.4.0 saved the design that sends an idempotency key to a
- * provider and reconciles. That version wrote `design: at-least-once` and an `inbox.window` for the stored call
- * results. Plain at-least-once has no window, and a file that spells it `none` is newer than 0.4.0.
- */
-export function isSavedProviderKey(context: DesignContext): boolean {
-  const design = context.profile.inputs.get('design');
-  return (
-    design?.written === 'at-least-once' &&
-    design.origin.kind === 'file' &&
-    isStated(context.profile, 'inbox.window') &&
-    // 0.4.0 chose that design only if it knew how long the provider retains its keys.
-    context.profile.inputs.has('effect.idempotencyKeyWindow') &&
-    isCandidate(context, designs.reconcileProviderKey)
-  );
-}
-
-/**
- * The name under which a stated design is saved. `at-least-once` becomes `none` unless it came from a file, so that
- * `isSavedProviderKey` does not mistake a new file for one from 0.4.0.
- */
-export const spellDesign = ({ value, written, origin }: ResolvedInput): string =>
-  value === 'at-least-once' && origin.kind !== 'file' ? 'none' : written;
+import { readOptionalChoice, isExplicit } from '../inputs/profile.ts';
 
 /**
  * The designs that a stated design name can mean. They have only the parts, such as a dedup table, that the name
@@ -34,7 +10,6 @@ export const spellDesign = ({ value, written, origin }: ResolvedInput): string =
  */
 export function listStatedDesigns(context: DesignContext, name: string, recommended: Design): readonly Design[] {
   const { profile } = context;
-  if (isSavedProviderKey(context)) return listDesignsNamed('provider-key');
   const all = listDesignsNamed(name);
   // Either the sink stores the offsets itself or the handler does. That depends on the database, so only one of the two
   // variants is returned, even if it turns out to be unsafe.
@@ -52,8 +27,8 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
   if (name === 'at-least-once') return [named.includes(recommended) ? recommended : designs.atLeastOnce];
   if (name === 'broker-transactions') {
     const hasStore =
-      isExplicit(profile, 'inbox.shortWindow.length') && isCandidate(context, designs.brokerTransactionsNarrow);
-    return [hasStore ? designs.brokerTransactionsNarrow : designs.brokerTransactions];
+      isExplicit(profile, 'inbox.shortWindow.length') && isCandidate(context, designs.transactionsWithDedupTable);
+    return [hasStore ? designs.transactionsWithDedupTable : designs.brokerTransactions];
   }
   // A stated window means that the user has a dedup table. Exclude the design without that table, because selecting it
   // would hide the table's problems.

@@ -1,3 +1,4 @@
+import { nameChoice, nameRival } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import {
   type Design,
@@ -7,10 +8,9 @@ import {
   isPossible,
   describeUncovered,
 } from '../designs/design.ts';
-import { choice } from '../inputs/profile.ts';
-import { roles } from '../inputs/system.ts';
+import { choice, type Profile } from '../inputs/profile.ts';
 import { designParts } from '../results/design.ts';
-import type { DesignCost, DesignVerdict, Rejection } from '../results/plan.ts';
+import type { DesignVerdict, Rejection } from '../results/plan.ts';
 import { type Candidate, describeUnmet, residualOf } from './criteria.ts';
 import { candidateOf } from './decide.ts';
 import { guaranteeOf } from './guarantee.ts';
@@ -31,7 +31,7 @@ export function judgeDesigns(
       return { candidate, rejection, key: sortKey(context, candidate, rejection) };
     })
     .toSorted((one, other) => compare(one.key, other.key))
-    .map(({ candidate, rejection }, index) => verdictOf(context, candidate, rejection, index + 1));
+    .map(({ candidate, rejection }) => verdictOf(context, candidate, rejection));
 }
 
 /** Appends a design's unmet conditions to the reason for its rejection, unless a condition already is that reason. */
@@ -45,43 +45,32 @@ function verdictOf(
   context: DesignContext,
   { design, conditions }: Candidate,
   rejection: Rejection | undefined,
-  rank: number,
 ): DesignVerdict {
-  const { key, id, parts, name, summary, where, window, covers } = design;
+  const { key, parts, name } = design;
   const possible = rejection === undefined || isPossible(conditions);
   const figures = designParts.map((part) => [part, designFigure(design, part)] as const);
   return {
-    rank,
     key,
-    id,
+    design: (rejection === undefined ? nameChoice(design) : nameRival(design)) ?? null,
     parts,
     name,
-    summary,
-    where,
-    window,
-    covers,
-    uncovered: describeUncovered(design),
-    ...(hasTable(design, 'keys') && hasSeparateKeys(context.profile, design) && separateStoreTexts),
-    ...(hasTable(design, 'dedup-table') &&
-      hasSeparateKeys(context.profile, design) && { uncovered: `${crashBetweenWrites}; ${describeUncovered(design)}` }),
+    uncovered: describeGaps(context.profile, design),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
-    costs: costsOf(context, design),
     possible,
     ...(possible && { guarantee: guaranteeOf(context, design) }),
     ...(rejection && { rejected: rejection.reason, rejection }),
   };
 }
 
-const crashBetweenWrites = 'a crash between the key write and the effect';
-
-/** Replaces the descriptions of an inbox whose keys cannot commit with the effect. */
-const separateStoreTexts = {
-  summary: 'Each message writes a unique key, separately from its effect; a duplicate finds the key and is skipped.',
-  where: "in a store outside the effect's transaction",
-  covers: 'any effect, unless the consumer crashes between the two writes',
-  uncovered: `${crashBetweenWrites}; duplicates whose key has expired or changed`,
-};
+/** What a design does not protect, which is more if its keys cannot commit with the effect. */
+function describeGaps(profile: Profile, design: Design): string {
+  if (!hasSeparateKeys(profile, design)) return describeUncovered(design);
+  const others = hasTable(design, 'dedup-table')
+    ? describeUncovered(design)
+    : 'duplicates whose key has expired or changed';
+  return `a crash between the key write and the effect; ${others}`;
+}
 
 /** The steps of design selection in reverse: a design that was rejected at a later step ranks higher. */
 const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correct', 'possible'];
@@ -111,22 +100,4 @@ function compare(one: readonly number[], other: readonly number[]): number {
     if (difference !== 0) return difference;
   }
   return 0;
-}
-
-/** The published overhead measurements of a design on the systems that the profile names. */
-function costsOf({ profile }: DesignContext, { id, parts }: Design): readonly DesignCost[] {
-  const systems = roles.flatMap((role) => profile.systems?.[role] ?? []);
-  if (systems.length === 0) return [];
-  const costs = systems.flatMap(({ name, costs: publishedCosts, facts }) =>
-    publishedCosts
-      .filter(({ design }) => design === id || parts.includes(design))
-      .flatMap(({ what, low, high, fact: factId }): readonly DesignCost[] => {
-        const fact = facts.find((candidate) => candidate.id === factId);
-        return fact === undefined ? [] : [{ what, low, high, system: name, source: fact.source, grade: fact.grade }];
-      }),
-  );
-  // A system that has two roles, such as producer and source, would otherwise list each measurement twice.
-  return costs.filter(
-    (cost, index) => costs.findIndex((other) => JSON.stringify(other) === JSON.stringify(cost)) === index,
-  );
 }

@@ -1,52 +1,39 @@
-import type { Unit } from '../../units/index.ts';
-import type { Origin, ResolvedInput } from '../inputs/profile.ts';
-import type { DesignId } from '../inputs/system.ts';
-import type { ProfileChange, SnapshotAcceptance } from './diff.ts';
-import type { Level } from './finding.ts';
-import type { ProtectionSummary } from './protection.ts';
-import { type Headline, type HeadlineFigures, type PlanSummary } from './headline.ts';
-import type { IgnoredQueue } from '../inputs/profile.ts';
+import * as v from 'valibot';
+import type { Figure } from '../formula/figure.ts';
+import type { ResolvedInput } from '../inputs/profile.ts';
+import { acceptance, type ProfileChange, snapshotFinding } from './diff.ts';
+import { count, described, flag, number, type Shape, text, texts, unit } from './fields.ts';
+import type { Headline, HeadlineFigures } from './headline.ts';
+import { origin } from './origin.ts';
+import { protection } from './protection.ts';
+import { summary } from './summary.ts';
 
-export type BudgetLevel = Exclude<Level, 'info'>;
+/** One side of a comparison. The unit is absent for an unsupported dimension, such as bytes times rows. */
+export type BudgetAmount = Shape<typeof amount>;
 
-/**
- * - `broken`: the budget is exceeded.
- * - `unknown`: the budget cannot be computed. This fails like `broken`.
- * - `new`: the budget compares with a baseline that does not have this profile yet. This passes.
- */
-export type BudgetOutcome = 'met' | 'broken' | 'unknown' | 'new';
-
-/**
- * The value of one side of a budget's comparison. The unit is absent for an unsupported dimension, such as bytes times
- * rows.
- */
-export interface BudgetAmount {
-  readonly value: number;
-  readonly unit?: Unit;
-}
+const amount = v.object({ value: number, unit: v.exactOptional(unit) });
 
 /** The result of checking one budget, such as `size <= 50 GB`, against a plan. */
-export interface BudgetVerdict {
-  /** The budget as it was written. A limit relative to a baseline reads `inbox.bytes <= baseline + 10%`. */
-  readonly expression: string;
-  readonly level: BudgetLevel;
-  readonly outcome: BudgetOutcome;
-  /** The author's reason for the budget. */
-  readonly message?: string;
-  readonly origin: Origin;
-  /** The ids of the metrics that the expression reads. */
-  readonly figures: readonly string[];
-  /** The left side of the comparison; absent if it cannot be computed. */
-  readonly measured?: BudgetAmount;
-  /** The right side of the comparison. */
-  readonly limit?: BudgetAmount;
-  /** The value of the measured expression in the baseline plan. */
-  readonly baseline?: BudgetAmount;
-  /** Why the outcome is unknown or new. */
-  readonly reason?: string;
-  /** A fix for an exceeded budget, and remarks where the outcome alone would mislead. */
-  readonly note?: string;
-}
+export type BudgetVerdict = Shape<typeof budgetVerdict>;
+export type BudgetLevel = BudgetVerdict['level'];
+export type BudgetOutcome = BudgetVerdict['outcome'];
+
+export const budgetVerdict = v.object({
+  expression: text,
+  level: v.picklist(['warning', 'failure']),
+  outcome: described(
+    v.picklist(['met', 'broken', 'unknown', 'new']),
+    'met and new (no baseline yet) pass; broken and unknown (cannot be computed) fail.',
+  ),
+  message: v.exactOptional(described(text, 'The message configured for the budget.')),
+  reason: v.exactOptional(described(text, 'Why the outcome is unknown or new.')),
+  note: v.exactOptional(described(text, 'A fix, and remarks where the outcome alone would mislead.')),
+  figures: described(texts, 'The ids of the metrics in the expression.'),
+  measured: v.exactOptional(described(amount, 'The left side of the comparison.')),
+  limit: v.exactOptional(described(amount, 'Its right side.')),
+  baseline: v.exactOptional(described(amount, 'The left side in the baseline.')),
+  origin,
+});
 
 /** The results of all budgets of one plan. */
 export interface Gate {
@@ -57,150 +44,93 @@ export interface Gate {
   readonly worst?: BudgetLevel;
 }
 
-/** The metrics that `check` reports for each profile, with their units. A fleet is the set of profiles in one run. */
-export const fleetFigures = {
-  'duplicates.total': 'msg/day',
-  'inbox.rows': 'row',
-  'inbox.bytes': 'B',
-  'inbox.insertsPerSecond': 'row/s',
-  'inbox.deletesPerSecond': 'row/s',
-  'window.coverage': '1',
-  'cost.monthly': 'USD',
-  'provision.dataBytes': 'B',
-  'provision.writesPerSecond': 'row/s',
-} as const satisfies Record<string, Unit>;
+export type FilePlace = Shape<typeof place>;
 
-export type FleetFigure = keyof typeof fleetFigures;
+const place = v.object({ file: text, line: v.exactOptional(count), column: v.exactOptional(count) });
 
-/** The metrics in `fleetFigures` that can be summed over profiles. */
-export const summedFigures = [
-  'duplicates.total',
-  'inbox.rows',
-  'inbox.bytes',
-  'inbox.insertsPerSecond',
-  'inbox.deletesPerSecond',
-  'provision.dataBytes',
-  'provision.writesPerSecond',
-] as const satisfies readonly FleetFigure[];
-
-export interface FilePlace {
-  readonly file: string;
-  readonly line?: number;
-  readonly column?: number;
-}
-
-export interface FleetFinding {
-  readonly rule: string;
-  readonly level: Level;
-  readonly message: string;
-  readonly advice?: string;
-  readonly place?: FilePlace;
-  /** Whether this finding fails the check under `--fail-on`. */
-  readonly refused: boolean;
-}
-
-export interface FleetAcceptance extends SnapshotAcceptance {
-  readonly place?: FilePlace;
-}
-
-export interface FleetBudget extends BudgetVerdict {
-  readonly place?: FilePlace;
-  /** Whether this budget fails the check. */
-  readonly refused: boolean;
-}
+const judged = { place: v.exactOptional(place), refused: described(flag, 'Whether this causes exit code 1.') };
 
 /** An error that prevents a profile from being planned. */
-export interface FleetFault {
-  /** The location as the error report prints it: `service.yaml:4:15 workload.throughput`. */
-  readonly at: string;
-  readonly message: string;
-  readonly place: FilePlace;
+export type FleetFault = Shape<typeof fault>;
+
+export const fault = v.object({
+  at: described(text, 'Such as service.yaml:4:15 workload.throughput.'),
+  message: text,
+  place,
+});
+
+export const ignoredQueue = v.object({ kind: text, name: v.exactOptional(text), file: text, line: count });
+
+export const checkedProfile = v.object({
+  profile: described(text, 'The file, or preset:NAME.'),
+  subject: v.exactOptional(
+    described(text, 'The file with #NAME, if its configuration has several queues or consumers.'),
+  ),
+  name: v.exactOptional(text),
+  summary,
+  status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
+  passes: described(flag, 'Whether no finding, budget or error fails the check.'),
+  shards: v.exactOptional(
+    described(count, 'If there are several. In the summary, disk, ram, vcpus and iops are per shard.'),
+  ),
+  protection: v.exactOptional(protection),
+  unpinned: v.exactOptional(
+    described(
+      texts,
+      'Which of design, inbox.window, inbox.messagesPerTransaction and provision.shards the planner chose, because the profile does not set them.',
+    ),
+  ),
+  findings: v.array(v.object({ ...snapshotFinding.entries, ...judged })),
+  accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: judged.place }))),
+  budgets: v.array(v.object({ ...budgetVerdict.entries, ...judged })),
+  replacedBudgets: v.exactOptional(v.array(budgetVerdict)),
+  ignoredQueues: v.exactOptional(v.array(ignoredQueue)),
+  faults: v.array(fault),
+});
+
+/** The result of `check` for one profile. A fleet is the set of profiles in one run. */
+export interface FleetRow extends Shape<typeof checkedProfile> {
+  /** What text reports print from. It is not in JSON. */
+  readonly printed?: {
+    /** The full name of the selected design. */
+    readonly name: string;
+    readonly headline: Headline;
+    /** The figures of `summary`, with their units. */
+    readonly results: HeadlineFigures;
+    /** `cost.monthly`, which a budget can limit. */
+    readonly addedCost: Pick<Figure, 'value' | 'bound'> | undefined;
+  };
 }
 
-/** The most severe result of one profile. `error` means that the profile cannot be planned. */
-export type FleetStatus = 'ok' | 'warning' | 'failure' | 'error';
+export type FleetStatus = FleetRow['status'];
+export type FleetFinding = FleetRow['findings'][number];
+export type FleetAcceptance = NonNullable<FleetRow['accepted']>[number];
+export type FleetBudget = FleetRow['budgets'][number];
 
-/** From the best to the worst. */
-export const fleetStatuses: readonly FleetStatus[] = ['ok', 'warning', 'failure', 'error'];
+export type FleetTotals = Shape<typeof fleetTotals>;
 
-/** The recommended design of one profile, with the storage and writes that it adds. */
-export interface FleetRecommendation {
-  readonly design: DesignId;
-  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
-  readonly parts: readonly string[];
-  readonly name: string;
-  readonly rows?: number;
-  readonly bytes?: number;
-  readonly writesPerSecond?: number;
-}
+export const fleetTotals = v.object({
+  profiles: count,
+  passing: count,
+  statuses: v.object({ ok: count, warning: count, failure: count, error: count }),
+  findings: v.object({ info: count, warning: count, failure: count }),
+  budgets: v.object({ met: count, broken: count, unknown: count, new: count }),
+});
 
-/** The result of `check` for one profile. */
-export interface FleetRow {
-  /** The file, or `preset:NAME`. */
-  readonly profile: string;
-  /** The file followed by `#NAME`, which identifies one of several queues or consumers in its configuration. */
-  readonly subject?: string;
-  readonly name?: string;
-  readonly summary: PlanSummary;
-  readonly status: FleetStatus;
-  /** Whether no finding, budget or error of this profile fails the check. */
-  readonly passes: boolean;
-  /** `Plan.verdict.safe`; absent if the profile cannot be planned. */
-  readonly safe?: boolean;
-  /** The metrics, in the units of `fleetFigures`. A metric that does not apply is absent. */
-  readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
-  /** The name and the main metrics of the design, as reports print them. */
-  readonly headline?: Headline;
-  /** The metrics of `summary`, with their units. */
-  readonly results?: HeadlineFigures;
-  /** The number of database shards, if more than one. Disk, RAM, vCPUs and IOPS are then given per shard. */
-  readonly shards?: number;
-  /** The cost that reports show first, in USD per month; absent if it is unknown. */
-  readonly headlineCost?: number;
-  /** The metrics that are only lower bounds, because the rate of a cause of duplicates is not set. */
-  readonly atLeast?: readonly FleetFigure[];
-  readonly recommendation?: FleetRecommendation;
-  /** The design that `provision.*`, cost and findings describe: the stated design, or else the recommended one. */
-  readonly selected?: Pick<FleetRecommendation, 'design' | 'parts' | 'name'>;
-  readonly protection?: ProtectionSummary;
-  /**
-   * The inputs that the planner chose because the profile omits them, out of `design`, `inbox.window`, the batch size
-   * and the shard count. The deployed service may use other values.
-   */
-  readonly unpinned?: readonly string[];
-  readonly findings: readonly FleetFinding[];
-  readonly accepted?: readonly FleetAcceptance[];
-  readonly budgets: readonly FleetBudget[];
-  readonly replacedBudgets?: readonly BudgetVerdict[];
-  readonly ignoredQueues?: readonly IgnoredQueue[];
-  /** The errors that prevented planning. */
-  readonly faults: readonly FleetFault[];
-}
+const budgetVersion = v.exactOptional(v.pick(budgetVerdict, ['expression', 'level']));
 
-/** The metrics summed over all profiles that could be planned, and counts by status, level and outcome. */
-export interface FleetTotals {
-  readonly profiles: number;
-  readonly passing: number;
-  readonly statuses: Readonly<Record<FleetStatus, number>>;
-  readonly figures: Readonly<Partial<Record<FleetFigure, number>>>;
-  readonly headlineCost?: number;
-  readonly recommended: { readonly bytes: number; readonly writesPerSecond: number };
-  readonly findings: Readonly<Record<Level, number>>;
-  readonly budgets: Readonly<Record<BudgetOutcome, number>>;
-}
+/** An edited budget. */
+export type BudgetChange = Shape<typeof budgetChange>;
 
-/**
- * A change to one budget. `replaced`: the new budget limits the same metric, but cannot be compared with the old one.
- */
-export interface BudgetChange {
-  /** The profile, or the file given with `--budgets`, that holds the budget. */
-  readonly file: string;
-  readonly kind: 'deleted' | 'weakened' | 'replaced' | 'tightened' | 'added' | 'reworded';
-  /** The budget before the change. */
-  readonly base?: Pick<BudgetVerdict, 'expression' | 'level'>;
-  /** The budget after the change. */
-  readonly head?: Pick<BudgetVerdict, 'expression' | 'level'>;
-}
+export const budgetChange = v.object({
+  file: described(text, 'The profile, or the file of --budgets.'),
+  kind: described(
+    v.picklist(['deleted', 'weakened', 'replaced', 'tightened', 'added', 'reworded']),
+    'replaced: the two limits cannot be compared. reworded: only the message changed.',
+  ),
+  base: budgetVersion,
+  head: budgetVersion,
+});
 
 /**
  * One edit that a fix needs. `set` gives an input a value; `restore` and `remove` undo an edit made since the baseline.
@@ -246,7 +176,7 @@ export interface Fleet {
   readonly unselected?: readonly string[];
 }
 
-/** The result of `diff` for two directories: `base` is the old one, and `head` the new one. */
+/** The result of `diff` for two directories. */
 export interface DirectoryDiff {
   readonly base: string;
   readonly head: string;

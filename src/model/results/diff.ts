@@ -1,9 +1,12 @@
+import * as v from 'valibot';
 import type { Unit } from '../../units/index.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
-import type { Acceptance } from './finding.ts';
+import { count, described, number, type Shape, text, texts, unit } from './fields.ts';
+import { levels } from './finding.ts';
+import type { Headline, HeadlineFigures } from './headline.ts';
+import type { DesignIdentity } from './named-design.ts';
 import type { Protection, ProtectionSummary } from './protection.ts';
-import { type Headline, type HeadlineFigures } from './headline.ts';
 
 /** A metric of one of the compared plans. The unit is absent if this version of the tool does not know it. */
 export interface SnapshotFigure extends Pick<Figure, 'bound' | 'grows'> {
@@ -12,22 +15,28 @@ export interface SnapshotFigure extends Pick<Figure, 'bound' | 'grows'> {
   readonly label: string;
 }
 
-export interface SnapshotFinding {
-  readonly rule: string;
-  readonly level: string;
-  readonly message: string;
-  readonly advice?: string;
-}
+export type SnapshotFinding = Shape<typeof snapshotFinding>;
+
+export const snapshotFinding = v.object({
+  rule: text,
+  level: v.picklist(levels),
+  message: text,
+  advice: v.exactOptional(text),
+});
 
 /** An entry under `accept` in a profile, with the finding that it matches. */
-export type SnapshotAcceptance = Acceptance<SnapshotFinding>;
+export type SnapshotAcceptance = Shape<typeof acceptance>;
 
-export interface SnapshotRecommendation {
-  readonly design: string;
-  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
-  readonly parts: readonly string[];
-  readonly name: string;
-}
+export const acceptance = v.object({
+  rule: text,
+  reason: text,
+  finding: v.exactOptional(
+    described(
+      snapshotFinding,
+      'The accepted finding, which is not under findings. Absent if the entry no longer matches one.',
+    ),
+  ),
+});
 
 /** One of the two plans in a diff. It was either computed from a profile or read from a saved plan. */
 export interface PlanSnapshot {
@@ -37,9 +46,8 @@ export interface PlanSnapshot {
   readonly savedBy?: string;
   readonly profile: Profile;
   readonly figures: ReadonlyMap<string, SnapshotFigure>;
-  readonly recommendation: SnapshotRecommendation;
-  /** The name of the design that size and cost describe; by default, the recommended one. */
-  readonly selected?: string;
+  readonly recommendation: DesignIdentity;
+  readonly selected: DesignIdentity;
   /** The name and main metrics of the design; absent for a saved plan with a design that this version does not know. */
   readonly headline?: Headline;
   /** The metrics that budgets refer to by short names, such as `size`. */
@@ -50,10 +58,7 @@ export interface PlanSnapshot {
   readonly protection?: Protection;
 }
 
-/**
- * An input whose value differs between the old plan (`base`) and the new plan (`head`). Either is absent if the input
- * is not set or does not apply in that plan.
- */
+/** An input whose value differs between two plans. A side is absent if the input is not set or does not apply there. */
 export interface InputChange {
   readonly path: string;
   readonly base?: ResolvedInput;
@@ -74,45 +79,46 @@ export interface SettingEdit {
 }
 
 /** An edit to the configuration that the plans do not reflect. */
-export interface UnseenEdit extends SettingEdit {
-  /**
-   * - `unread`: the planner cannot read the value of the setting.
-   * - `hidden`: a value stated in the profile overrides the setting.
-   * - `removed-path`: the profile no longer lists `file` under `from`, the key that names its configuration files.
-   */
-  readonly kind: 'unread' | 'hidden' | 'removed-path';
-  /** For `hidden`: the overriding input. `base` and `head` are then the setting's old and new value. */
-  readonly input?: string;
-  readonly base?: string;
-  readonly head?: string;
-}
+export type UnseenEdit = Shape<typeof unseenEdit>;
 
-/** A metric with its value in the old plan (`base`) and in the new plan (`head`). */
-export interface FigureChange {
-  readonly id: string;
-  readonly label: string;
-  readonly unit?: Unit;
-  readonly base?: number;
-  readonly head?: number;
-  /** `head` minus `base`, in `unit`; absent if either is absent. */
-  readonly absolute?: number;
-  /** `absolute` as a fraction of `base`; absent if `base` is 0. */
-  readonly relative?: number;
-}
+export const unseenEdit = v.object({
+  kind: described(
+    v.picklist(['unread', 'hidden', 'removed-path']),
+    'unread: the setting cannot be read. hidden: the profile states its input. removed-path: the key from no longer has the path in file.',
+  ),
+  setting: text,
+  file: text,
+  line: v.exactOptional(described(count, 'Absent if the line was deleted.')),
+  input: v.exactOptional(described(text, 'The input that hides the setting.')),
+  base: v.exactOptional(described(text, 'The configured value of a hidden setting in the baseline.')),
+  head: v.exactOptional(described(text, 'The same in the change.')),
+});
 
-/**
- * Why the recommendation changed.
- * - `alone`: the change to any one of `inputs` is enough.
- * - `needed`: the change to each of `inputs` is necessary.
- * - `together`: the changes to `inputs` cause it in combination.
- * - `tool`: this tool has changed since the plan was saved.
- */
-export interface RecommendationCause {
-  readonly kind: 'alone' | 'needed' | 'together' | 'tool';
-  readonly inputs: readonly string[];
-}
+/** A metric in both plans. */
+export type FigureChange = Shape<typeof figureChange>;
 
-/** The differences between an old plan (`base`) and a new plan (`head`). */
+export const figureChange = v.object({
+  id: text,
+  label: text,
+  unit: v.exactOptional(unit),
+  base: v.exactOptional(number),
+  head: v.exactOptional(number),
+  absolute: v.exactOptional(described(number, 'Head minus base.')),
+  relative: v.exactOptional(described(number, 'The change as a fraction of the base; absent if the base is 0.')),
+});
+
+/** Why the recommendation changed. */
+export type RecommendationCause = Shape<typeof recommendationCause>;
+
+export const recommendationCause = v.object({
+  kind: described(
+    v.picklist(['alone', 'needed', 'together', 'tool']),
+    'alone: any one of these inputs is enough to change the recommendation. needed: each one is necessary. ' +
+      'together: their combination changes it. tool: the planner changed, and now gives both sides the same recommendation.',
+  ),
+  inputs: texts,
+});
+
 export interface PlanDiff {
   readonly base: PlanSnapshot;
   readonly head: PlanSnapshot;
@@ -130,12 +136,8 @@ export interface PlanDiff {
   readonly cause?: RecommendationCause;
 }
 
-/** The design of one version of a profile, with its peak size in bytes and its cost in USD per month. */
-export interface DesignSummary {
-  readonly design?: string;
-  readonly headline?: Headline;
-  readonly bytes?: number;
-  readonly monthlyCost?: number;
+/** The selected design of one version of a profile. */
+export interface DesignSummary extends Partial<Pick<PlanSnapshot, 'selected' | 'headline' | 'results'>> {
   /** The cost that reports show first. It is the same cost metric for both versions, so that they can be compared. */
   readonly headlineCost?: number;
   readonly protection?: ProtectionSummary;

@@ -2,6 +2,7 @@
 // once, as a schema, and its TypeScript type is inferred from that. The planning code imports only the types, so that
 // planning does not load valibot.
 import * as v from 'valibot';
+import { units } from '../../units/index.ts';
 
 /** The type of a schema's values, read-only at every depth. */
 export type Shape<Schema extends v.GenericSchema> = Unchanging<v.InferOutput<Schema>>;
@@ -31,3 +32,4 @@ export const texts = v.array(text);
 export const number = v.number();
 export const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 export const flag = v.boolean();
+export const unit = v.picklist(units);

@@ -1,5 +1,5 @@
-import type { DesignId } from '../inputs/system.ts';
 import type { Cure } from './cure.ts';
+import type { NamedDesign } from './named-design.ts';
 
 /** The severity of a finding: a `failure` breaks the guarantee or a limit, and a `warning` may do so. */
 export type Level = (typeof levels)[number];
@@ -40,15 +40,8 @@ export interface Acceptance<Accepted = Finding> {
   readonly finding?: Accepted;
 }
 
-/** The design that a finding or verdict is about. */
-export interface ConcernedDesign {
-  /** Identifies the design, such as `keyedInboxPartitioned`. */
-  readonly key: string;
-  /** The family of the design, such as `keyed-inbox`. */
-  readonly design: DesignId;
-  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
-  readonly parts: readonly string[];
-  readonly name: string;
+/** The design that a finding is about. */
+export interface ConcernedDesign extends NamedDesign {
   /** `reviewed`: the design that the user stated. `alternative`: neither recommended nor stated. */
   readonly role: 'recommended' | 'reviewed' | 'alternative';
 }

@@ -1,5 +1,21 @@
+import * as v from 'valibot';
 import type { Profile } from '../inputs/profile.ts';
-import type { Guarantee } from './plan.ts';
+import { described, number, type Shape, texts } from './fields.ts';
+
+/**
+ * How well a design protects the effect from duplicates.
+ * - `full`: as well as the effect needs.
+ * - `separate-store`: except when the consumer crashes between writing the dedup key and applying the effect.
+ * - `partial`: from redeliveries, but not from every resend.
+ * - `reconciled`: repeated effects are undone afterwards.
+ * - `none`: not at all.
+ */
+export type Guarantee = Shape<typeof guarantee>;
+
+export const guarantee = described(
+  v.picklist(['full', 'separate-store', 'partial', 'reconciled', 'none']),
+  'How well the effect is protected, from the strongest to the weakest.',
+);
 
 /** One way in which a design loses messages or applies them twice, however long its window is. */
 export interface Risk {
@@ -66,15 +82,16 @@ export interface Protection {
 }
 
 /** What reports show of a `Protection`. */
-export interface ProtectionSummary {
-  readonly guarantee: Guarantee;
-  /** The ids of the rules that report a broken requirement without which the guarantee does not hold. */
-  readonly brokenBy?: readonly string[];
-  /**
-   * The messages that can be lost or applied twice, in msg/day. Late duplicates and other single incidents are not
-   * counted. Absent if no risk has a known rate.
-   */
-  readonly atRisk?: number;
-  /** The shortest window that a duplicate can outlast, in seconds. */
-  readonly exceededWindow?: number;
-}
+export type ProtectionSummary = Shape<typeof protection>;
+
+export const protection = described(
+  v.object({
+    guarantee,
+    brokenBy: v.exactOptional(described(texts, 'The rules of the broken requirements that leave no guarantee.')),
+    atRisk: v.exactOptional(
+      described(number, 'Messages that can be lost or applied twice within the window, msg/day. Absent if unknown.'),
+    ),
+    exceededWindow: v.exactOptional(described(number, 'Present if a duplicate can outlast this window, in seconds.')),
+  }),
+  'How well the selected design protects the effect.',
+);

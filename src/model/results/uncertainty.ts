@@ -1,5 +1,7 @@
-import type { DesignId } from '../inputs/system.ts';
-import type { Level } from './finding.ts';
+import * as v from 'valibot';
+import { described, number, type Shape, text, texts } from './fields.ts';
+import { levels } from './finding.ts';
+import { designIdentity } from './named-design.ts';
 
 /** The 5th, 50th and 95th percentiles of a metric. */
 export interface FigureRange {
@@ -9,39 +11,31 @@ export interface FigureRange {
   readonly high: number;
 }
 
-/** A design, and how often it is the recommended one. */
-export interface DesignShare {
-  readonly design: DesignId;
-  /** The ids of the mechanisms that the design is combined with, such as `idempotent-producer`. */
-  readonly parts: readonly string[];
-  readonly name: string;
-  /** The fraction of the `judged` samples that recommend this design, from 0 to 1. */
-  readonly share: number;
-}
+const share = described(number, 'The fraction of the judged samples, from 0 to 1.');
 
-/** A finding, and how often it occurs. */
-export interface FindingShare {
-  readonly rule: string;
-  readonly level: Level;
-  /** The fraction of the `judged` samples that have this finding, from 0 to 1. */
-  readonly share: number;
-}
+export const uncertainty = v.object({
+  samples: number,
+  seed: number,
+  judged: described(number, 'The number of samples for which designs and findings were evaluated.'),
+  inputs: described(
+    v.array(texts),
+    'The inputs that vary, grouped by tie. A leading - marks one that moves in the opposite direction.',
+  ),
+  designs: described(
+    v.array(v.object({ ...designIdentity.entries, share })),
+    'The recommended designs, the most frequent first.',
+  ),
+  findings: described(
+    v.array(v.object({ rule: text, level: v.picklist(levels), share })),
+    'The findings that only some samples have, the most severe and frequent first.',
+  ),
+});
 
 /** The results of Monte Carlo sampling over the inputs that are given as ranges. */
-export interface Uncertainty {
-  readonly samples: number;
-  readonly seed: number;
-  /** The number of samples for which designs and findings were evaluated. */
-  readonly judged: number;
-  /**
-   * The paths of the inputs that vary, in groups of correlated inputs. An input with a leading `-` varies inversely to
-   * its group.
-   */
-  readonly inputs: readonly (readonly string[])[];
+export interface Uncertainty extends Shape<typeof uncertainty> {
   /** The metrics that vary, by id. */
   readonly figures: ReadonlyMap<string, FigureRange>;
-  /** The recommended designs, the most frequent first. */
-  readonly designs: readonly DesignShare[];
-  /** Findings that only some samples have, the most severe and frequent first. */
-  readonly findings: readonly FindingShare[];
 }
+
+export type DesignShare = Uncertainty['designs'][number];
+export type FindingShare = Uncertainty['findings'][number];

@@ -1,10 +1,7 @@
 import * as v from 'valibot';
 import { described, flag, number, type Shape, text, texts } from './fields.ts';
 
-/**
- * Something that must hold for a design to be safe. In a `Plan`, its texts are templates: a placeholder such as
- * `{inbox.bytes}` stands for that metric or input.
- */
+/** In a `Plan`, its texts are templates. */
 export type Requirement = Shape<typeof requirement>;
 export const requirement = v.object({
   id: text,
@@ -33,7 +30,6 @@ export const requirement = v.object({
 /** Whether the selected design is safe, and what that rests on. */
 export type Verdict = Shape<typeof verdict>;
 export const verdict = v.object({
-  key: described(text, 'The selected design.'),
   safe: described(
     flag,
     'Whether the summary has a tick: the design removes or tolerates every cause of duplicates, no requirement has a finding, and no missing throughput decides the choice.',

@@ -9,7 +9,7 @@ import { checkDedupTableWindow } from '../evaluation/dedup-table-window.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { isFromPreset } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
-import type { ShortWindow } from '../results/plan.ts';
+import type { DedupTableWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { findDedupTableWindowPath } from '../tables/shared-window.ts';
 import type { ComputedFinding, RuleResult, Rule, RuleContext } from './rule.ts';
@@ -22,7 +22,7 @@ import { adviseWindow, listMissed } from './window.ts';
 const withDedupTableWindow =
   (
     applies: (context: RuleContext) => boolean,
-    check: (window: ShortWindow, context: RuleContext) => RuleResult | undefined,
+    check: (window: DedupTableWindow, context: RuleContext) => RuleResult | undefined,
   ): ComputedFinding['check'] =>
   (context) => {
     if (context.value('narrowCheck.share') === undefined || !applies(context)) return undefined;

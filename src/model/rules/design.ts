@@ -17,7 +17,6 @@ import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
 import { describeUnmet, failsAt } from '../recommend/criteria.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import { compareWith } from '../recommend/review.ts';
-import { isSavedProviderKey } from '../recommend/stated-parts.ts';
 import { databaseOf, findStoreName, keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
@@ -118,7 +117,8 @@ export const designRules: readonly Rule[] = [
     needsConsumer: true,
     when: "A profile has design: at-least-once and a window, which is how 0.4.0 saved a provider's key with reconciliation.",
     why: 'In any other profile, that name means that no key is sent.',
-    applies: isSavedProviderKey,
+    risk: 'unsent-key',
+    applies: ({ profile }) => profile.inputs.get('design')?.alias !== undefined,
     message:
       'This profile is planned with an idempotency key and reconciliation, which 0.4.0 saved as "design: at-least-once".',
     inputs: ['design'],

@@ -5,6 +5,7 @@ import { readOptionalChoice, flag, isStated, quantity } from '../inputs/profile.
 import { hasTable } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { nameSetting } from '../inputs/setting-names.ts';
+import { accepts } from './accept-entries.ts';
 import { ifTolerated } from './harmless.ts';
 import { reportCheck } from './report-check.ts';
 import { includeIfKnown, type RuleResult, type Rule, type RuleContext } from './rule.ts';
@@ -22,8 +23,8 @@ const stuckClaimNote = 'If a consumer crashes during processing, every retry is 
 function reportFewRetries(context: RuleContext): RuleResult | undefined {
   const { profile, value } = context;
   // If the handler also overruns a timeout, the fix for that changes both the retries and the claim expiry, so this
-  // finding is omitted. It is kept if the profile accepts findings, because that fix may then never be applied.
-  if (!profile.inputs.has('accept') && listOverruns(context).some((deadline) => makesInfeasible(context, deadline)))
+  // finding is omitted. It is kept if the profile accepts the overrun, because that fix will then not be applied.
+  if (listOverruns(context).some((deadline) => makesInfeasible(context, deadline) && !accepts(profile, deadline.rule)))
     return undefined;
   const interval = (value('claim.lastRetry') ?? 0) / ((quantity(profile, 'source.deliveries') ?? 1) - 1);
   // Enough deliveries to span twice the claim expiry, rounded up to a multiple of 5.

@@ -71,6 +71,7 @@ const declared = {
   'stuck-claim': { text: 'the claim of a crashed worker outlasts every redelivery' },
   'transaction-timeout': { text: 'an outage outlasts the transaction timeout', isIncident: true },
   'unfenced-producer': { text: 'a replaced producer keeps publishing', isIncident: true },
+  'unsent-key': { text: 'calls may carry no idempotency key', isIncident: true },
   'unshared-keys': { text: 'a redelivery does not find its key' },
 } satisfies Record<string, Omit<RiskDeclaration, 'id'>>;
 

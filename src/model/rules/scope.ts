@@ -1,5 +1,6 @@
 // Decides which design a finding is about ("concerns"), and adjusts findings about a design that is not selected.
-import { type Design, usesWindow } from '../designs/design.ts';
+import { nameDesign, nameRival, nameSelected } from '../designs/choices.ts';
+import { type Design, type DesignContext, usesWindow } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
 import { configuredInbox, type DesignChoice } from '../recommend/choice.ts';
 import type { ConcernedDesign, Finding } from '../results/finding.ts';
@@ -10,15 +11,19 @@ import { findingOf, type RuleResult, type Rule, type RuleContext } from './rule.
  * The design whose table retains keys for `inbox.window`: the selected or else the recommended one. If neither has such
  * a table, it is the inbox that the `inbox.*` inputs describe.
  */
-export function windowDesignOf(context: RuleContext): Design {
-  const choice = context.choice();
-  return [choice.selected, choice.recommended].find(usesWindow) ?? configuredInbox(context);
-}
+export const findWindowDesign = (
+  { selected, recommended }: Pick<DesignChoice, 'selected' | 'recommended'>,
+  getContext: () => DesignContext,
+): Design => [selected, recommended].find(usesWindow) ?? configuredInbox(getContext());
 
-export function describeConcern({ stated, recommended }: DesignChoice, design: Design): ConcernedDesign {
-  const { key, id, parts, name } = design;
-  const otherwise = design === stated?.design ? 'reviewed' : 'alternative';
-  return { key, design: id, parts, name, role: design === recommended ? 'recommended' : otherwise };
+export const windowDesignOf = (context: RuleContext): Design => findWindowDesign(context.choice(), () => context);
+
+export function describeConcern({ profile, choice }: RuleContext, design: Design): ConcernedDesign {
+  const { stated, recommended } = choice();
+  if (design === recommended) return { ...nameDesign(profile, design), role: 'recommended' };
+  return design === stated?.design
+    ? { ...nameDesign(profile, design, nameSelected(profile, design)), role: 'reviewed' }
+    : { ...nameDesign(profile, design, nameRival(design)), role: 'alternative' };
 }
 
 /**
@@ -54,7 +59,7 @@ export function applyRule(rule: Rule, context: RuleContext): Judged | undefined 
   const finding = { rule: rule.id, level: rule.level, ...texts, figures, ...(fix && { proposed: fix }) };
   if (about === undefined) return finding;
   const choice = context.choice();
-  const concerns = describeConcern(choice, about);
+  const concerns = describeConcern(context, about);
   if (about === choice.selected) return { ...finding, concerns };
   if (choice.stated?.input === 'design') return undefined;
   // A finding about an alternative design becomes a note, with two exceptions. A delete job that the profile describes

@@ -57,7 +57,7 @@ function findKeysOutside(context: RuleContext): RuleResult | undefined {
     choice(profile, 'effect.kind') !== 'broker-write'
   )
     return undefined;
-  if (context.choice().selected !== designs.brokerTransactionsNarrow) return undefined;
+  if (context.choice().selected !== designs.transactionsWithDedupTable) return undefined;
   return {
     message: `Keys in ${storeName(profile)} do not commit with the broker transaction. If it aborts, the key remains, and the record is skipped without any output.`,
     inputs: ['inbox.store'],

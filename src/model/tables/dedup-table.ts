@@ -157,6 +157,14 @@ const chooseRemoval = ({ ttl }: Store): CleanupMethod => (ttl === undefined ? 'd
 
 export const dedupTable: TableSpec = {
   key: 'shortTable',
+  otherPrefix: 'narrowCheck',
+  ids: {
+    bytes: 'narrowCheck.bytes',
+    peakBytes: 'narrowCheck.peakBytes',
+    maxBytes: 'narrowCheck.outageBytes',
+    deletesPerSecond: 'narrowCheck.deletesPerSecond',
+    writesPerSecond: 'narrowCheck.writesPerSecond',
+  },
   name: 'inbox',
   label: 'dedup table',
   role: 'dedup-table',

@@ -79,6 +79,7 @@ export function layOutKeys(context: TableContext): Layout {
 /** One row per message and handler, deleted in batches after the dedup window. */
 export const plainTable: TableSpec = {
   key: 'plainTable',
+  ids: { bytes: 'inbox.plainBytes' },
   name: 'inbox',
   label: 'inbox table',
   role: 'keys',
@@ -95,6 +96,7 @@ export const plainTable: TableSpec = {
 export const partitionedTable: TableSpec = {
   ...plainTable,
   key: 'partitionedTable',
+  ids: { peakRows: 'inbox.partitionedPeakRows', peakBytes: 'inbox.partitionedPeakBytes' },
   label: 'time-partitioned inbox',
   from: [...plainTable.from, ...inboxPartitions.from],
   cleanup: () => 'drop-partitions',
@@ -106,6 +108,7 @@ export const partitionedTable: TableSpec = {
 export const expiringTable: TableSpec = {
   ...plainTable,
   key: 'expiringTable',
+  ids: { peakRows: 'inbox.expiringPeakRows', peakBytes: 'inbox.expiringPeakBytes' },
   label: 'inbox table with TTL',
   cleanup: () => 'ttl',
   isComparedAtPeak: true,
@@ -116,6 +119,7 @@ export const expiringTable: TableSpec = {
 export const statedInbox: TableSpec = {
   ...plainTable,
   key: 'inbox',
+  ids: { peakBytes: 'inbox.bytesBeforeCleanup', maxBytes: 'inbox.peakBytes' },
   label: 'inbox',
   appliesTo: () => true,
   from: [...partitionedTable.from, 'design'],

@@ -120,6 +120,8 @@ const declareFixed = (label: string, unit: Unit, value: string): FigureDeclarati
 
 export const offsetsTable: TableSpec = {
   key: 'offsetsTable',
+  otherPrefix: 'position',
+  ids: { bytes: 'position.bytes', walPerSecond: 'position.walPerSecond' },
   name: 'consumer_position',
   label: 'stored offsets',
   role: 'offsets',

@@ -126,6 +126,7 @@ function layOutOutbox(context: TableContext): Layout {
 /** Events that wait in the producer's database for a relay or connector. */
 export const outboxTable: TableSpec = {
   key: 'outbox',
+  ids: { peakBytes: 'outbox.bytesBeforeCleanup', maxBytes: 'outbox.peakBytes' },
   name: 'outbox',
   label: 'outbox',
   role: 'outbox',

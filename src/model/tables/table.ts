@@ -54,6 +54,10 @@ interface RoleFields<Role extends TableRole> {
 interface TableFields {
   /** The prefix of its metric ids. */
   readonly key: string;
+  /** A second prefix, of the metrics that are declared for this table alone. */
+  readonly otherPrefix?: string;
+  /** The ids of the shared `table.*` formulas that are not `<key>.<name>`, by name. */
+  readonly ids?: Readonly<Record<string, string>>;
   /** Its name in SQL. */
   readonly name: string;
   readonly label: string;

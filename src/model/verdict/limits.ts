@@ -1,13 +1,11 @@
-// Selects the requirements that a summary prints under "Safe if". A requirement's `limit` is its sentence there, and
-// `key` identifies a design.
 import { designOf, hasDedupTable } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
 
 /** The requirements of the selected or the recommended design. */
-export const findRequirements = ({ verdict, recommendation }: Plan, key: string): readonly Requirement[] =>
-  key === verdict.key ? verdict.requirements : recommendation.requirements;
+export const findRequirements = ({ selected, verdict, recommendation }: Plan, key: string): readonly Requirement[] =>
+  key === selected.key ? verdict.requirements : recommendation.requirements;
 
 export const listOpenLimits = (plan: Plan, key: string): readonly Requirement[] =>
   findRequirements(plan, key).filter(({ state, limit }) => state === 'open' && limit !== undefined);
@@ -21,7 +19,7 @@ export function listMainLimits(plan: Plan, key: string): readonly Requirement[] 
   const resend = inputNumber(plan.profile, 'narrowCheck.upstreamDelay');
   // An assumed delay adds to the resend delay, and its limit already includes the window's unused time. If there is
   // one, the resend requirement reuses its sentence.
-  const partner = open.find(({ inputs: [input = ''] }) => plan.shortWindow?.assumed.includes(input));
+  const partner = open.find(({ inputs: [input = ''] }) => plan.dedupTableWindow?.assumed.includes(input));
   return findRequirements(plan, key).flatMap((each) => {
     if (open.includes(each)) return each;
     if (each.id !== 'delay.upstream' || each.state !== 'met' || !(resend > 0) || !hasDedupTable(designOf({ key })))

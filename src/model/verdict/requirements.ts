@@ -112,7 +112,7 @@ export function reportRequirements(context: RuleContext, findings: readonly Find
         `Correct this, or add ${requirementRule.id} and a reason under accept in the profile.`,
       inputs: inputs.length > 0 ? inputs : ['design'],
       basis: 'stated',
-      concerns: describeConcern(context.choice(), selected),
+      concerns: describeConcern(context, selected),
     },
   ];
 }

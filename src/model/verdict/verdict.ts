@@ -16,13 +16,13 @@ const listAccepted = ({ accepted = [] }: Judged): readonly Finding[] =>
  * Adds the findings to a verdict's requirements. A finding that the profile lists under `accept` does not fail a CI
  * job, but its requirement stays broken, so the design is not safe.
  */
-function conclude({ key, safe, requirements: known }: Verdict, judged: Judged): Verdict {
+function conclude({ safe, requirements: known }: Verdict, judged: Judged): Verdict {
   const accepted = listAccepted(judged);
   const requirements = addFindings(known, [...judged.findings, ...accepted]).map((each): Requirement =>
     accepted.some(({ rule }) => rule === each.rule) ? { ...each, accepted: true } : each,
   );
   const hasObjection = requirements.some(({ state, rule }) => state === 'broken' || rule !== undefined);
-  return { key, safe: safe && !hasObjection, requirements };
+  return { safe: safe && !hasObjection, requirements };
 }
 
 /** A low and a high rate in msg/s, on either side of the size at which an inbox stops being small. */
@@ -52,7 +52,7 @@ export function reachVerdict(context: RuleContext, judged: Judged): Verdict {
   const isCovered = ['full', 'separate-store'].includes(guaranteeOf(context, selected));
   const ofRate = requireRate(context);
   const safe = isCovered && ofRate.length === 0;
-  return conclude({ key: selected.key, safe, requirements: [...requirements, ...ofRate] }, judged);
+  return conclude({ safe, requirements: [...requirements, ...ofRate] }, judged);
 }
 
 /** Replaces the findings of a plan, as after a comparison with its baseline, and updates the verdict to match. */

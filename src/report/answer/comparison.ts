@@ -1,5 +1,4 @@
-// Builds the comparison table of a summary. `stated` is the plan of the profile as the user wrote it, and `fixed` is
-// that plan with the suggested fixes. The advised design is the one to build: the user's own if it is correct, and
+// Builds the comparison table of a summary. The advised design is the one to build: the user's own if it is correct, and
 // otherwise the recommended one.
 import {
   type ComparedDesign,
@@ -239,7 +238,7 @@ export function tabulateDesigns(
   depth: Depth,
   named?: ComparedDesign,
 ): (Comparison & { readonly rows: readonly LabelledRow[] }) | undefined {
-  const isGrowing = designOf(stated.assessment).tables.some(
+  const isGrowing = designOf(stated.selected).tables.some(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
   const isSummary = depth === 'summary';

@@ -2,15 +2,16 @@
 // labels of its parts. `form` lists the parts in order, with the number of lines that each may take.
 import {
   compareDesigns,
+  type Design,
   type DesignComparison,
   designOf,
-  type Design,
+  type Finding,
   findLargeSaving,
   findQuestion,
-  type Finding,
   type Gate,
   keepsOwnDesign,
   listRivals,
+  listTables,
   once,
   type Plan,
   planCorrected,
@@ -132,7 +133,7 @@ const topics = Object.keys(form);
 export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): FullAnswer {
   const fixed = planCorrected(stated) ?? stated;
   const problem = findProblem(stated);
-  const { key } = keepsOwnDesign(stated) ? fixed.assessment : fixed.recommendation;
+  const { key } = keepsOwnDesign(stated) ? fixed.selected : fixed.recommendation;
   const design = designOf({ key });
   // If the user's table seems to belong to a library that they have not named, its design is unknown. There are then no
   // steps and no comparison.
@@ -144,11 +145,12 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const table = tabulateDesigns(stated, fixed, comparison, depth, question?.row);
   const why = selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines);
   const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
-  const isSmall = table === undefined && fixed.assessment.tables.length === 1 && isNegligible(fixed);
+  const isSmall =
+    table === undefined && listTables(fixed.profile, designOf(fixed.selected)).length === 1 && isNegligible(fixed);
   const remarkOnSize = (sizes: readonly Text[]): readonly Text[] =>
     isSmall ? [joinSentences([...sizes, 'The added load is negligible.'])] : sizes;
   const [isProducer, outbox] = [publishesOnly(fixed.profile), describeOutbox(stated, fixed)];
-  const isSelected = key === fixed.assessment.key;
+  const isSelected = key === fixed.selected.key;
   // Price and growth are those of the user's design, even if another one is to be built.
   const owner = toFacts('required', isSelected ? undefined : 'For your design:');
   const provide = (plan: Plan): Selection => {
@@ -175,7 +177,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
       ? undefined
       : summarizeDuplicates(
           stated,
-          problem !== undefined && stated.systems.length > 0,
+          problem !== undefined && stated.profile.systems !== undefined,
           nameRemedies(fixed, design, steps),
         ),
     table,

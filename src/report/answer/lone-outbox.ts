@@ -23,7 +23,7 @@ function hasOnlyOutbox(profile: Profile): boolean {
  */
 export function stateLoneOutbox(plan: Plan): Statement | undefined {
   if (!hasOnlyOutbox(plan.profile)) return undefined;
-  const { rows, size } = measureTables(plan, designOf(plan.assessment), [outboxTable]);
+  const { rows, size } = measureTables(plan, designOf(plan.selected), [outboxTable]);
   const footprint: Text =
     rows && size && !size.grows
       ? ['The outbox holds ', printHeadline(rows), ' and takes ', printHeadline(size), '.'].flat()

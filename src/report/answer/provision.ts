@@ -50,8 +50,8 @@ export function isNegligible(plan: Plan): boolean {
  * Whether the dedup table's size already allows for a consumer outage. If none is stated, one is assumed for a store
  * with a TTL, because the TTL has to outlast the outage.
  */
-const countsOutage = ({ figures, shortWindow }: Plan): boolean =>
-  figures.has('narrowCheck.backlogRows') || shortWindow?.assumed.includes('horizons.outage') === true;
+const countsOutage = ({ figures, dedupTableWindow }: Plan): boolean =>
+  figures.has('narrowCheck.backlogRows') || dedupTableWindow?.assumed.includes('horizons.outage') === true;
 
 interface Peak {
   readonly bytes: number;
@@ -63,7 +63,7 @@ interface Peak {
 
 /** The size of the table at its largest and the reasons, if that is above its usual size. */
 export function findPeak(plan: Plan, isOnDisk: boolean): Peak | undefined {
-  const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
+  const table = designOf(plan.selected).tables.find(({ role }) => role !== 'offsets');
   if (table === undefined) return undefined;
   const read = (name: string): number => plan.figures.get(metricOf(table, name))?.value ?? 0;
   const bytes =
@@ -110,7 +110,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   const shards = countShards(plan.profile);
   const [peak, margin] = [findPeak(plan, store.medium === 'disk'), describeMargin(plan, store)];
   // A dedup table can grow to many times its usual size, so its disk is reported from a tenth of `negligible.disk`.
-  const grows = hasDedupTable(designOf(plan.assessment)) && peak && (space ?? 0) >= negligible.disk / 10;
+  const grows = hasDedupTable(designOf(plan.selected)) && peak && (space ?? 0) >= negligible.disk / 10;
   if (space === undefined || (diskBytes !== undefined && space < negligible.disk && !grows)) return [];
   const period = plan.figures.get('provision.dataBytes')?.grows ? ' for one year' : '';
   const amount = [toBytes(space), ` of ${nameMedium(plan, diskBytes !== undefined)}${period}`];
@@ -135,7 +135,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
  * lower priority `detail` if an hour of growth fits in that space.
  */
 function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
-  if (!hasDedupTable(designOf(plan.assessment)) || countsOutage(plan)) return [];
+  if (!hasDedupTable(designOf(plan.selected)) || countsOutage(plan)) return [];
   const [size = 0, perMinute = 0] = ['bytes', 'bytesPerMinute'].map(
     (name) => amountOf(plan, `narrowCheck.${name}`)?.value,
   );
@@ -172,11 +172,11 @@ const manyInserts = 1000;
  * key. Such a design has no dedup table, but it is not free.
  */
 export function describeOwnWrites(plan: Plan): Text | undefined {
-  const { assessment, figures } = plan;
+  const { selected, figures } = plan;
   const count = figures.has('traffic.perDay') ? ' {traffic.perDay}' : '';
-  if (assessment.parts.includes('upsert-by-key') && !figures.has('warehouse.monthBytes'))
+  if (selected.parts.includes('upsert-by-key') && !figures.has('warehouse.monthBytes'))
     return templateText(`The load and price of writing${count} by key are not estimated.`, plan);
-  return designOf(assessment).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
+  return designOf(selected).hasUniqueRow && (figures.get('traffic.peakPerSecond')?.value ?? 0) >= manyInserts
     ? 'The load of your own inserts is not estimated; test it with the new key.'
     : undefined;
 }
@@ -226,7 +226,7 @@ export function listPrices(plan: Plan, column: LoadMeasure | undefined, depth: D
   // The full report names the price lists and their dates with its bill, so they are not repeated here.
   const [bill, ...remarks] = describeBill(plan, column, depth !== 'full');
   if (bill === undefined) return [];
-  if (designOf(plan.assessment).hasUniqueRow) return toFacts('required', describeKeyPrice(plan));
+  if (designOf(plan.selected).hasUniqueRow) return toFacts('required', describeKeyPrice(plan));
   return [...toFacts('required', bill), ...toFacts('optional', ...remarks)];
 }
 

@@ -1,6 +1,11 @@
-// Writes the recommendation in the summary. `stated` is the plan of the profile as the user gave it. `fixed` is the
-// plan with its fixes applied. A `review` judges the user's own design.
-import { describeTableConditions, designOf, type DesignReview, type Plan, rateRequirement } from '../../model/index.ts';
+import {
+  describeTableConditions,
+  designOf,
+  type DesignReview,
+  type Plan,
+  rateRequirement,
+  switchesDesign,
+} from '../../model/index.ts';
 import { findOwningLibrary } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
@@ -11,10 +16,9 @@ import type { Step } from './steps.ts';
 
 function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
   // If the fix switches to another design, the reviewed design is no longer the user's, so say nothing about it.
-  if (stated.corrected?.changes.some(({ input }) => input === 'design') && stated.review?.key !== review.key)
-    return undefined;
-  const yours = `${stated.corrected === undefined ? 'Your' : 'With the fix, your'} design (${review.name})`;
-  const condition = describeTableConditions(fixed.profile, designOf(review));
+  if (switchesDesign(stated, fixed.selected)) return undefined;
+  const yours = `${stated.corrected === undefined ? 'Your' : 'With the fix, your'} design (${fixed.selected.name})`;
+  const condition = describeTableConditions(fixed.profile, designOf(fixed.selected));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;
   const { objection } = review;

@@ -1,5 +1,4 @@
-// Writes the sentences of a summary on how long dedup keys are kept. They are templates: the caller replaces each
-// `{id}` with that metric or input. `stated` is the plan as the user stated it, and `fixed` has the suggested fixes.
+// Writes the templates of a summary on how long dedup keys are kept.
 import {
   type AssumedDelay,
   describeKeyPeriods,
@@ -89,10 +88,10 @@ function describeOrigin({ profile, corrected }: Plan): string {
 }
 
 /** Explains why a stated redrive delay is safe with a dedup table, even if it is far longer than the window. */
-export const describeRedrive = ({ shortWindow, profile }: Plan, design: Design): string | undefined =>
+export const describeRedrive = ({ dedupTableWindow, profile }: Plan, design: Design): string | undefined =>
   hasDedupTable(design) &&
   isUserEntered(profile.inputs.get('horizons.deadLetter')) &&
-  shortWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
+  dedupTableWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
     ? 'A dead letter keeps its key until it is redriven.'
     : undefined;
 

@@ -33,7 +33,7 @@ const describeFootprint = ({ rows, size }: HeadlineFigures): readonly Text[] => 
 
 /** The producer's outbox or a library's table of messages, which no design of the consumer replaces. */
 const measureOutbox = (plan: Plan): HeadlineFigures =>
-  plan.figures.has('outbox.bytes') ? measureTables(plan, designOf(plan.assessment), [outboxTable]) : {};
+  plan.figures.has('outbox.bytes') ? measureTables(plan, designOf(plan.selected), [outboxTable]) : {};
 
 /**
  * Describes the size of the outbox in the plan with the fixes. If the outbox is never cleaned without them, its size as
@@ -70,7 +70,7 @@ export function describeOutbox(stated: Plan, fixed: Plan): readonly Text[] {
  */
 function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   const { size } = readResults(plan);
-  if (design.key !== plan.assessment.key || size === undefined) return [];
+  if (design.key !== plan.selected.key || size === undefined) return [];
   const data = plan.profile.systems?.effect?.rowId === undefined ? 'table' : 'data';
   const place = size.basis === undefined ? 'the rows of {inbox.rowRetention}' : `your ${data} every 30 days`;
   const length = printEstimate(inputNumber(plan.profile, 'uniqueKey.length'), 'B');

@@ -75,7 +75,7 @@ function describeShare(
 const qualifyWindow = (stated: Plan, fixed: Plan, design: Design): readonly Template[] => [
   describeShare(fixed, design).remark,
   describeRedrive(fixed, design),
-  stated.verdict.safe && design.key === stated.verdict.key ? describeCovered(fixed, design) : undefined,
+  stated.verdict.safe && design.key === stated.selected.key ? describeCovered(fixed, design) : undefined,
   countHandlers(fixed, design),
 ];
 

@@ -60,8 +60,8 @@ function describeSource(profile: Plan['profile']): string {
 }
 
 /** The systems on the path of a message. */
-function listStages({ profile, systems }: Plan): readonly string[] {
-  const [source, effect] = ['source', 'effect'].map((role) => systems.find((each) => each.role === role));
+function listStages({ profile }: Plan): readonly string[] {
+  const { source, effect } = profile.systems ?? {};
   const broker = source === undefined ? describeSource(profile) : shortenName(source.name);
   if (publishesOnly(profile)) {
     const database = databaseOf(profile);

@@ -43,8 +43,7 @@ interface HopNote {
 /** The path of a message under one design: the duplicates of each hop and what removes them. */
 export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] {
   // Drop a trailing remark in parentheses from the system's name, because it is too long for a box.
-  const system = (role: Role): string | undefined =>
-    plan.systems.find((each) => each.role === role)?.name.replace(/ \(.*\)$/, '');
+  const system = (role: Role): string | undefined => plan.profile.systems?.[role]?.name.replace(/ \(.*\)$/, '');
   const hasConsumer = !publishesOnly(plan.profile);
   const isLog = readOptionalChoice(plan.profile, 'source.kind') === 'log';
   const stages: readonly Stage[] = [

@@ -12,9 +12,9 @@ const findRecommended = ({ designs }: Plan): DesignVerdict | undefined =>
   designs.find(({ rejected }) => rejected === undefined);
 
 /** The user's design, unless it is the recommended one or cannot run on these systems. */
-function findReviewed({ designs, review }: Plan): DesignVerdict | undefined {
+function findReviewed({ designs, review, selected }: Plan): DesignVerdict | undefined {
   if (review?.rejection === undefined || review.verdict === 'impossible') return undefined;
-  return designs.find(({ key }) => key === review.key);
+  return designs.find(({ key }) => key === selected.key);
 }
 
 export const labelRecommendation = ({ recommendation }: Plan): string =>
@@ -34,7 +34,7 @@ function findAdvised(stated: Plan, plan: Plan): Subject | undefined {
 /** The user's design as stated, then what to build. */
 export function listSubjects(stated: Plan): readonly Subject[] {
   const plan = planCorrected(stated) ?? stated;
-  const isFixed = plan !== stated && stated.review?.key === stated.recommendation.key;
+  const isFixed = plan !== stated && stated.review !== undefined && stated.selected.key === stated.recommendation.key;
   const reviewed = isFixed ? findRecommended(stated) : findReviewed(stated);
   return omitUndefined([
     reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed, plan: stated },

@@ -7,12 +7,12 @@ import {
   type PlanDiff,
   type PlanSnapshot,
   type ProfileChange,
-  type SnapshotAcceptance,
-  type SnapshotFinding,
+  summarizeFigures,
   summarizeProtection,
 } from '../../model/index.ts';
 import type { ResolvedInput } from '../../model/inputs.ts';
 import { recommendationText } from './review.ts';
+import { identifyDesign } from '../plan/json.ts';
 import { inputUnit } from '../template.ts';
 import { printJson } from '../json.ts';
 import type { ReportLayout } from '../text/wrap.ts';
@@ -20,7 +20,6 @@ import type { ReportLayout } from '../text/wrap.ts';
 type SnapshotDocument = DiffDocument['base'];
 type InputDocument = DiffDocument['inputs'][number]['base'] & object;
 
-/** Renders the diff of two plans, `base` (old) and `head` (new), as JSON. The result ends with a line break. */
 export function renderDiffJson(diff: PlanDiff, { version }: ReportLayout): string {
   return printJson(diffDocument(diff, version));
 }
@@ -28,7 +27,7 @@ export function renderDiffJson(diff: PlanDiff, { version }: ReportLayout): strin
 export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
   const { base, head, cause, inputs, figures, findings } = diff;
   return {
-    schema: 'dedup-planner/diff/v1',
+    schema: 'dedup-planner/diff/v2',
     version,
     base: snapshotDocument(base),
     head: snapshotDocument(head),
@@ -39,23 +38,17 @@ export function diffDocument(diff: PlanDiff, version: string): DiffDocument {
     },
     inputs: inputs.map(inputChangeDocument),
     figures,
-    findings: {
-      // New findings, resolved findings, and the number of unchanged ones.
-      came: findings.came.map(findingDocument),
-      went: findings.went.map(findingDocument),
-      stayed: findings.stayed,
-    },
-    ...(head.accepted && { accepted: head.accepted.map(acceptanceDocument) }),
+    findings,
+    ...(head.accepted && { accepted: head.accepted }),
     ...(head.profile.ignoredQueues && { ignoredQueues: head.profile.ignoredQueues }),
   };
 }
 
 function snapshotDocument({ name, savedBy, recommendation, protection }: PlanSnapshot): SnapshotDocument {
-  const { design, parts, name: title } = recommendation;
   return {
     name,
     ...(savedBy === undefined ? {} : { savedBy }),
-    recommendation: { design, parts, name: title },
+    recommendation: identifyDesign(recommendation),
     ...(protection && { protection: summarizeProtection(protection) }),
   };
 }
@@ -72,38 +65,25 @@ function inputChangeDocument({ path, base, head }: InputChange): DiffDocument['i
   };
 }
 
-/** Copies only the fields of the diff schema. A finding that was read from a saved plan has additional ones. */
-const findingDocument = ({ rule, level, message, advice }: SnapshotFinding): SnapshotFinding => ({
-  rule,
-  level,
-  message,
-  ...(advice !== undefined && { advice }),
+type ChangeDocument = ChangesDocument['changes'][number];
+
+const sideDocument = ({ selected, results, protection }: DesignSummary): NonNullable<ChangeDocument['base']> => ({
+  design: selected?.design ?? null,
+  ...summarizeFigures(results),
+  ...(protection && { protection }),
 });
 
-const acceptanceDocument = ({ finding, ...entry }: SnapshotAcceptance): SnapshotAcceptance => ({
-  ...entry,
-  ...(finding && { finding: findingDocument(finding) }),
+export const changeDocument = ({ base, head, ...change }: ProfileChange): ChangeDocument => ({
+  ...change,
+  inputs: change.inputs.map(inputChangeDocument),
+  ...(base && { base: sideDocument(base) }),
+  ...(head && { head: sideDocument(head) }),
 });
-
-/** `headline` holds the main metrics for text and Markdown reports, and is not part of the JSON schema. */
-const omitHeadline = ({ headline: _headline, ...side }: DesignSummary): DesignSummary => side;
-
-export function changeDocument(change: ProfileChange): ChangesDocument['changes'][number] {
-  const { came, went } = change.findings;
-  return {
-    ...change,
-    ...(change.base && { base: omitHeadline(change.base) }),
-    ...(change.head && { head: omitHeadline(change.head) }),
-    findings: { came: came.map(findingDocument), went: went.map(findingDocument) },
-    accepted: change.accepted.map(acceptanceDocument),
-    inputs: change.inputs.map(inputChangeDocument),
-  };
-}
 
 /** Renders the diff of two directories of profiles as JSON. */
 export function renderChangesJson(diff: DirectoryDiff, { version }: ReportLayout): string {
   const document: ChangesDocument = {
-    schema: 'dedup-planner/changes/v1',
+    schema: 'dedup-planner/changes/v2',
     version,
     ...diff,
     changes: diff.changes.map(changeDocument),

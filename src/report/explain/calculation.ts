@@ -1,6 +1,13 @@
-// Builds the worked calculation that `explain` prints for a metric. A `Term` is a simplified formula, and its operands
-// are metrics, inputs or constants. Only the most informative metrics are expanded into steps of their own.
-import { allTables, listOperands, type Operand, type Plan, type Term } from '../../model/index.ts';
+import {
+  allTables,
+  designOf,
+  listOperands,
+  listTables,
+  type Operand,
+  type Plan,
+  type SheetFigure,
+  type Term,
+} from '../../model/index.ts';
 import { inputAt, isStated, type ResolvedInput, withValues } from '../../model/inputs.ts';
 import type { Block, Cell, Inline } from '../content.ts';
 import { inputText, labelColumns, originText, omitUndefined, tableOf } from '../template.ts';
@@ -16,6 +23,8 @@ export interface Step {
   /** The arithmetic or, if the step is not expanded, a hint to run `explain` on its metric. */
   readonly tail: readonly Inline[];
   readonly below: readonly Step[];
+  /** The metric that it computes. A sum of several has none. */
+  readonly figure: SheetFigure | undefined;
 }
 
 export interface Calculation {
@@ -126,10 +135,10 @@ function describeFixed(plan: Plan, trace: Trace, operand: Operand): readonly Cel
   return [printOperand(operand), source === '' ? words : `${words} (${source})`];
 }
 
-/** The first step and at most `count` more, then the inputs and constants in them. */
+/** The first step and at most `count` more, or all for Infinity, then the inputs and constants in them. */
 export function calculate(plan: Plan, trace: Trace, start: Start, count: number): Calculation {
   const findTerm: Trace['findTerm'] = (name) => (findDecision(plan, name) ? undefined : trace.findTerm(name));
-  const chosen = start.term && chooseSteps(start.term, findTerm, count);
+  const chosen = start.term && count !== Infinity ? chooseSteps(start.term, findTerm, count) : undefined;
   const seen = new Set<string>();
   const leafOperands: Operand[] = [];
 
@@ -139,9 +148,10 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
       `${table === above ? '' : `${table}, `}${words}: `,
       printOperand({ value: result.value, unit: result.unit }),
     ];
-    if (term === undefined) return { head, tail: ['(explain ', { code: result.name ?? '' }, ')'], below: [] };
+    const figure = trace.findFigure(result.name ?? '');
+    if (term === undefined) return { head, tail: ['(explain ', { code: result.name ?? '' }, ')'], below: [], figure };
     const below = listOperands(term).flatMap((operand) => follow(operand, table));
-    return { head, tail: ['= ', ...printTerm(term)], below };
+    return { head, tail: ['= ', ...printTerm(term)], below, figure };
   }
 
   function follow(result: Operand, table: string): readonly Step[] {
@@ -153,12 +163,13 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
       findTerm(name),
       name === 'inbox.rows' ? 'rows in the window' : trace.findFigure(name)?.label,
     ];
-    if (term !== undefined) return [write({ label, result, term: chosen?.has(name) ? term : undefined }, table)];
+    if (term !== undefined)
+      return [write({ label, result, term: count === Infinity || chosen?.has(name) ? term : undefined }, table)];
     leafOperands.push(result);
     return [];
   }
 
-  const [only, other] = plan.assessment.tables;
+  const [only, other] = listTables(plan.profile, designOf(plan.selected));
   const steps = start.term === undefined ? follow(start.result, '') : [write(start, only && !other ? only.label : '')];
   const inputs = leafOperands.map((operand) => describeInput(plan, operand));
   const fixed = leafOperands.map((operand, index) => (inputs[index] ? undefined : describeFixed(plan, trace, operand)));

@@ -1,14 +1,12 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
 import { inputAt } from '../../model/inputs.ts';
 import { isHeadlineId, type Plan, readResults } from '../../model/index.ts';
-import { searchNames } from '../../profile/search.ts';
 import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
 import type { Step } from './calculation.ts';
 import { explainInput, listMetricsUsing } from './input.ts';
 import { collectDependencies, findConstant, findDeclaredFigure, type Dependencies } from './origins.ts';
-import { renderTree } from './tree.ts';
 import { buildWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
-import { figureDocuments, inputDocument } from '../plan/json.ts';
+import { figureDocument, inputDocument } from '../plan/json.ts';
 import { renderBlocks } from '../text/blocks.ts';
 import { renderTable } from '../text/table.ts';
 import { type Layout, type ReportLayout, wordsOf, wrap, wrapHanging } from '../text/wrap.ts';
@@ -64,16 +62,10 @@ const maxLines = { metric: 40, input: 30 };
 /** Explains how a metric or a headline figure is calculated, or what an input means. Undefined for any other name. */
 export function renderExplanation(plan: Plan, name: string, layout: Layout, full = false): string | undefined {
   const id = resolveName(plan, name);
-  const figure = findDeclaredFigure(plan, id);
-  if (full && figure !== undefined) return joinParts([renderTree(plan, figure, layout)]);
   const board = buildWhiteboard(plan, id);
   if (board === undefined) return renderInput(plan, id, layout, full);
   const head = renderHead(`${board.label}: ${board.value} (${board.subject})`, board.notes, layout);
-  if (!full) return renderWithinLimit(head, board, layout, maxLines.metric, mostSteps);
-  return [
-    joinParts([head]),
-    ...listHeadlineMetrics(plan, id).map((each) => renderExplanation(plan, each, layout, true)),
-  ].join('\n');
+  return full ? renderInFull(head, board, layout) : renderWithinLimit(head, board, layout, maxLines.metric, mostSteps);
 }
 
 /** The ids of the metrics that add up to a headline figure; empty for any other id. */
@@ -91,9 +83,7 @@ function renderInput(plan: Plan, path: string, layout: Layout, full: boolean): s
     [`${board.label}. ${meaning}`, ...notes],
     layout,
   );
-  return full
-    ? renderWithinLimit(head, board, layout, Infinity, Infinity)
-    : renderWithinLimit(head, board, layout, maxLines.input, mostSteps);
+  return full ? renderInFull(head, board, layout) : renderWithinLimit(head, board, layout, maxLines.input, mostSteps);
 }
 
 const renderHead = (title: string, notes: readonly string[], { width, color }: Layout): readonly string[] => [
@@ -101,18 +91,31 @@ const renderHead = (title: string, notes: readonly string[], { width, color }: L
   ...notes.flatMap((note) => wrap(wordsOf(piecesOf(note), color), width, 0)),
 ];
 
+/** The columns that the longest id of a metric needs, with its hanging indent. */
+const longestId = 58;
+
 /**
- * Renders a calculation. A step's `head` is its label and result, `tail` its arithmetic, and `below` the steps that
- * compute its operands. The arithmetic moves to its own line if the step does not fit on one.
+ * The arithmetic of a step moves to its own line if the step does not fit on one.
+ * @param full whether to add the formula, meaning and source of each metric
  */
-function renderSteps(steps: readonly Step[], layout: Layout, indent: number): readonly string[] {
+function renderSteps(steps: readonly Step[], layout: Layout, indent: number, full = false): readonly string[] {
+  const { width, color } = layout;
   const print = (text: Text, first: number): string[] =>
-    wrapHanging(wordsOf(piecesOf(text), layout.color), layout.width, first, indent + 6);
-  return steps.flatMap(({ head, tail, below }) => {
+    wrapHanging(wordsOf(piecesOf(text), color), width, first, indent + 6);
+  return steps.flatMap(({ head, tail, below, figure }) => {
     const whole = print([...head, ' ', ...tail], indent);
     const lines = whole.length === 1 ? whole : [...print(head, indent), ...print(tail, indent + 4)];
-    return [...lines, ...renderSteps(below, layout, indent + 2)];
+    const about =
+      full && figure ? [`${figure.id} = ${figure.expression}`, `${figure.note} Source: ${figure.source}`] : [];
+    const aboutLines = about.flatMap((text) => print(text, indent + 4)).map((line) => color.dim(line));
+    const deeper = full && indent + longestId >= width ? indent : indent + 2;
+    return [...lines, ...aboutLines, ...renderSteps(below, layout, deeper, full)];
   });
+}
+
+function renderInFull(head: readonly string[], board: Whiteboard, layout: Layout): string {
+  const { steps, blocks } = board.calculate(Infinity);
+  return joinParts([head, renderSteps(steps, layout, 2, true), renderBlocks(blocks, layout)]);
 }
 
 /** Renders an explanation with up to `count` steps, and drops the least important until it fits in `limit` lines. */
@@ -146,13 +149,11 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
   const figure = findDeclaredFigure(plan, id);
   if (figure !== undefined)
     return { ...head, asked: id, meaning: figure.note, ...documentDependencies(plan, collectDependencies(plan, [id])) };
-  // A headline figure also gets `matches`, the search results for its name, because scripts may rely on that field.
   if (isHeadlineId(id))
     return {
       ...head,
       asked: id,
       ...documentDependencies(plan, collectDependencies(plan, listHeadlineMetrics(plan, id))),
-      matches: [...searchNames(id)],
     };
   const path = resolveName(plan, id);
   return {
@@ -161,13 +162,19 @@ function explainDocument(plan: Plan, id: string | undefined, version: string): E
     meaning: inputAt(path)?.note ?? '',
     ...documentDependencies(plan, { figures: [], inputs: [path], constants: [] }),
     readBy: listMetricsUsing(plan, path).map((reader) => reader.id),
-    ...(path !== id && { matches: [...searchNames(id)] }),
   };
 }
 
 function documentDependencies(plan: Plan, { figures, inputs, constants }: Dependencies) {
   return {
-    figures: figureDocuments(plan, figures),
+    figures: Object.fromEntries(
+      figures.flatMap((id) => {
+        const figure = plan.figures.get(id);
+        if (figure === undefined) return [];
+        const { label, expression, reads, source, note } = figure;
+        return [[id, { ...figureDocument(plan, figure), label, expression, reads, source, note }]];
+      }),
+    ),
     inputs: Object.fromEntries(
       inputs.flatMap((path) => {
         const input = plan.profile.inputs.get(path);

@@ -51,7 +51,7 @@ export function explainInput(plan: Plan, path: string): Whiteboard | undefined {
 
 /** A note for `inbox.window` if the selected design does not use that input. */
 function describeOtherWindow(plan: Plan): string | undefined {
-  if (usesWindow(designOf(plan.assessment))) return undefined;
+  if (usesWindow(designOf(plan.selected))) return undefined;
   const { window } = readHeadline(plan);
   return `This design uses ${window ? `another window: ${amountText(window)} (explain window)` : 'no window'}.`;
 }

@@ -8,19 +8,8 @@ import {
   sheetFor,
 } from '../../model/index.ts';
 import { applies, constants, type DerivedInput, inputAt } from '../../model/inputs.ts';
-import { printQuantity } from '../../units/index.ts';
-import {
-  type Amount,
-  amountOf,
-  amountText,
-  type Block,
-  type Cell,
-  type Heading,
-  type ListItem,
-  printAmounts,
-  type Table,
-} from '../content.ts';
-import { inputText, inputUnit, listOf, originText } from '../template.ts';
+import { type Amount, amountOf, amountText, type Block, type ListItem } from '../content.ts';
+import { inputUnit, listOf } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 
@@ -55,23 +44,9 @@ function findValue(plan: Plan, name: string): Amount | undefined {
 const nameInExpression = /[A-Za-z]\w*(?:\.\w+)*/g;
 
 /** The names of constants in an expression, each once. */
-export function constantsIn(expression: string): string[] {
+function constantsIn(expression: string): string[] {
   const names = Array.from(expression.matchAll(nameInExpression), ([name]) => name);
   return [...new Set(names)].filter((name) => constantsByName.has(name));
-}
-
-/** A table of inputs, with the value, the original text and the origin of each. */
-export function originBlocks(plan: Plan, paths: readonly string[]): Block[] {
-  const rows = paths.map((path) => originRow(plan, path));
-  const columns = ['input', 'value', 'as written', 'origin'].map((head) => ({ head, align: 'left' }) as const);
-  return rows.length === 0 ? [] : addHeading('Inputs', { kind: 'table', columns, rows });
-}
-
-function originRow(plan: Plan, path: string): Cell[] {
-  const input = plan.profile.inputs.get(path);
-  if (input === undefined || !applies(plan.profile, path))
-    return [{ code: path }, '–', '', explainMissingInput(plan, path)];
-  return [{ code: path }, inputText(input), input.written, originText(input.origin)];
 }
 
 /** Why an input has no value: it is not set, or it applies only for other values of another input. */
@@ -80,20 +55,6 @@ export function explainMissingInput(plan: Plan, path: string): string {
   if (condition === undefined || applies(plan.profile, path)) return 'not set';
   return `applies only when ${condition.path} is ${condition.is.join(' or ')}`;
 }
-
-/** A table of the model's constants with these names. */
-export function constantBlocks(names: readonly string[]): Block[] {
-  const columns = ['constant', 'value', 'meaning'].map((head) => ({ head, align: 'left' }) as const);
-  const rows = names.flatMap((name): Cell[][] => {
-    const constant = findConstant(name);
-    return constant === undefined
-      ? []
-      : [[{ code: name }, printQuantity(constant.value, constant.unit), constant.note]];
-  });
-  return rows.length === 0 ? [] : addHeading('Constants', { kind: 'table', columns, rows });
-}
-
-const addHeading = (text: string, table: Table): [Heading, Table] => [{ kind: 'heading', text }, table];
 
 /** The names of everything that a metric depends on, directly or indirectly. */
 export interface Dependencies {
@@ -168,40 +129,9 @@ function listMissingInputs(plan: Plan, names: readonly string[], visited: Set<st
   });
 }
 
-/** Formats the value of a metric, constant or input. Gives "unbounded" or "n/a" if it has none. */
+/** The value of a metric, constant or input at full precision, or else "unbounded" or "n/a". */
 export function valueText(plan: Plan, name: string): string {
-  return formatValues(plan, [name]).get(name)?.text ?? '';
-}
-
-/** Replaces the names in an expression with their values and units. `reads` lists its metrics and inputs. */
-export function substituteValues(plan: Plan, expression: string, reads: readonly string[]): string {
-  const printed = formatValues(plan, [...reads, ...constantsIn(expression)]);
-  const isProduct = /[*/]/.test(expression);
-  return expression.replaceAll(nameInExpression, (name) => {
-    const { text, isSum } = printed.get(name) ?? { text: name, isSum: false };
-    return isProduct && isSum ? `(${text})` : text;
-  });
-}
-
-interface FormattedValue {
-  readonly text: string;
-  /** The text has two units, as in "1 h 30 min", and so needs parentheses in a product. */
-  readonly isSum: boolean;
-}
-
-/** Formats the values of several names together, at full precision. */
-function formatValues(plan: Plan, names: readonly string[]): ReadonlyMap<string, FormattedValue> {
-  const amounts = new Map<string, Amount>();
-  for (const name of names) {
-    const amount = findValue(plan, name);
-    if (amount !== undefined) amounts.set(name, { ...amount, exact: true });
-  }
-  const printed = printAmounts([...amounts.values()]);
-  return new Map(
-    names.map((name) => {
-      const amount = amounts.get(name);
-      if (amount === undefined) return [name, { text: isUnbounded(plan, name) ? 'unbounded' : 'n/a', isSum: false }];
-      return [name, { text: amountText(amount, printed), isSum: printed.get(amount)?.isSum === true }];
-    }),
-  );
+  const amount = findValue(plan, name);
+  if (amount === undefined) return isUnbounded(plan, name) ? 'unbounded' : 'n/a';
+  return amountText({ ...amount, exact: true });
 }

@@ -1,5 +1,4 @@
-// Reports how profiles changed between a baseline (`base`) and the current version (`head`). `findings.came` are the
-// new findings, and `findings.went` the resolved ones. `most` limits the number of entries in each list.
+// Reports how profiles changed since the baseline. `most` limits the number of entries in each list.
 import {
   type DesignSummary,
   type FleetRow,
@@ -203,7 +202,7 @@ export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {
   const isRestructured = base.headline && head.headline && base.headline.design !== head.headline.design;
   const costs = [base.headlineCost, head.headlineCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
   return [
-    ...compare('design', ({ design, headline }) => (isRestructured ? headline?.design : design)),
+    ...compare('design', ({ selected, headline }) => (isRestructured ? headline?.design : selected?.name)),
     ...(withProtection
       ? [
           ...compare('guarantee', ({ protection }) => protection && describeGuarantee(protection)),

@@ -23,9 +23,9 @@ export function describeAtRisk({ atRisk, exceededWindow }: ProtectionSummary): s
  * A note for a profile that leaves inputs such as `design` to the planner (`unpinned`). The planner chooses them again
  * after every edit, so the verdict may not describe the deployed service.
  */
-export function describeUnpinned({ unpinned = [], selected }: FleetRow): string | undefined {
+export function describeUnpinned({ unpinned = [], printed }: FleetRow): string | undefined {
   if (unpinned.length === 0) return undefined;
-  const subject = unpinned.includes('design') ? `the recommended design (${selected?.name})` : 'what the planner chose';
+  const subject = unpinned.includes('design') ? `the recommended design (${printed?.name})` : 'what the planner chose';
   return `This checks ${subject}, which may not be what you run. Set ${unpinned.join(' and ')} in the profile.`;
 }
 

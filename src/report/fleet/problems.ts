@@ -73,12 +73,12 @@ function isRestated(finding: FleetFinding, other: FleetFinding): boolean {
 
 export const isLate = (finding: FleetFinding): boolean => isOfRule(finding, 'baseline.delay-not-covered');
 
-function describeWaiver(findings: readonly FleetFinding[], { accepted = [], selected }: FleetRow): Text {
+function describeWaiver(findings: readonly FleetFinding[], { accepted = [], printed }: FleetRow): Text {
   const rules = [
     ...new Set(findings.filter(({ refused, rule }) => refused || isRegression(rule)).map(({ rule }) => rule)),
   ];
   // Settings that were checked without a plan have no profile to accept a finding in.
-  if (rules.length === 0 || selected === undefined) return [];
+  if (rules.length === 0 || printed === undefined) return [];
   const isAlreadyAccepted = accepted.some(({ rule }) => rules.includes(rule));
   return [
     'If this is intended, add ',

@@ -1,5 +1,4 @@
 import type { Fleet, FleetBudget, FleetRow } from '../../model/index.ts';
-import { fleetStatuses } from '../../model/inputs.ts';
 import { type Block, type Section, noteHidden } from '../content.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { omitUndefined } from '../template.ts';
@@ -86,10 +85,13 @@ function profilesSection({ rows }: Fleet, { profiles: maxItems }: ReportLimits):
   return { title: 'Profiles', blocks: [...tabulateFleet(rows, shown), ...note, ...noteRecommended(rows)] };
 }
 
+/** From the best to the worst. */
+const fleetStatuses: readonly FleetRow['status'][] = ['ok', 'warning', 'failure', 'error'];
+
 function sortWorstFirst(rows: readonly FleetRow[]): FleetRow[] {
   const severityOf = ({ status, passes }: FleetRow): number =>
     fleetStatuses.indexOf(status) + (passes ? 0 : fleetStatuses.length);
-  const bytes = ({ figures }: FleetRow): number => figures['provision.dataBytes'] ?? 0;
+  const bytes = ({ summary }: FleetRow): number => summary.size ?? 0;
   return rows.toSorted((one, other) => severityOf(other) - severityOf(one) || bytes(other) - bytes(one));
 }
 

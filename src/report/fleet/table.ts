@@ -1,16 +1,10 @@
-import {
-  type FleetRow,
-  headlineDeclarations,
-  type HeadlineFigure,
-  type HeadlineId,
-  isPerShard,
-  toFigure,
-} from '../../model/index.ts';
+import { type FleetRow, headlineDeclarations, type HeadlineId } from '../../model/index.ts';
 import { type Block, type Cell, isTrivialBound, type TableColumn, type Text } from '../content.ts';
 import { listHeadlineColumns, printHeadline } from '../headline.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { printCost } from '../sections/cost.ts';
 import { paragraph } from '../template.ts';
+import { addFigures } from './totals.ts';
 import { markVerdict } from './verdict.ts';
 
 interface Column extends TableColumn {
@@ -32,39 +26,15 @@ const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
   ['cost'],
 ];
 
-/**
- * For each metric, another one that a store can have instead: an in-memory store has RAM, but no disk or IOPS. If a
- * profile lacks a metric but has its counterpart, the metric counts as 0 and not as unknown in the total.
- */
-const counterparts: Partial<Record<HeadlineId, HeadlineId>> = { disk: 'ram', ram: 'disk', iops: 'ram' };
-
-function readFigure({ results, shards = 1 }: FleetRow, id: HeadlineId): HeadlineFigure | undefined {
-  const figure = results?.[id];
-  return figure && isPerShard(id) ? { ...figure, value: figure.value * shards } : figure;
-}
-
-/** Over all profiles and their shards. An invalid profile or an unknown figure makes the sum a lower bound. */
-function addFigures(rows: readonly FleetRow[], id: HeadlineId): HeadlineFigure | undefined {
-  const known = rows.flatMap((row) => readFigure(row, id) ?? []);
-  if (known.length === 0 || rows.length === 1) return known[0];
-  const isLowerBound =
-    known.some(({ bound, basis }) => bound === 'at-least' || basis !== undefined) ||
-    rows.some(({ results = {} }) => (results[id] ?? results[counterparts[id] ?? id]) === undefined);
-  const value = known.reduce((sum, each) => sum + (isLowerBound && each.bound === 'at-most' ? 0 : each.value), 0);
-  const bound = isLowerBound ? 'at-least' : known.find((each) => each.bound !== undefined)?.bound;
-  return { ...toFigure(id, value), ...(bound && { bound }) };
-}
-
 const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
-  rows.some(
-    ({ results: { [id]: figure } = {} }) =>
-      figure !== undefined && !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost'),
-  );
+  rows
+    .flatMap(({ printed }) => printed?.results[id] ?? [])
+    .some((figure) => !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost'));
 
 function printAddedCost(rows: readonly FleetRow[]): Cell {
-  const known = rows.flatMap((row) => row.figures['cost.monthly'] ?? []);
-  const isLowerBound = known.length < rows.length || rows.some(({ atLeast }) => atLeast?.includes('cost.monthly'));
-  return printCost(known.length === 0 ? null : known.reduce((sum, cost) => sum + cost), isLowerBound);
+  const known = rows.flatMap(({ printed }) => printed?.addedCost ?? []);
+  const isLowerBound = known.length < rows.length || known.some(({ bound }) => bound === 'at-least');
+  return printCost(known.length === 0 ? null : known.reduce((sum, { value }) => sum + value, 0), isLowerBound);
 }
 
 function countBudgets(rows: readonly FleetRow[]): string {
@@ -73,7 +43,7 @@ function countBudgets(rows: readonly FleetRow[]): string {
 }
 
 function listColumns(rows: readonly FleetRow[]): readonly Column[] {
-  const results = rows.map((row) => row.results ?? {});
+  const results = rows.map((row) => row.printed?.results ?? {});
   const columns = figures
     .filter(([id]) => hasFigure(rows, id))
     .flatMap(([id, priority]) =>
@@ -85,12 +55,12 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
       })),
     );
   const budgets = rows.flatMap((row) => row.budgets);
-  if (rows.some(({ headline }) => headline !== undefined))
+  if (rows.some(({ printed }) => printed !== undefined))
     columns.unshift({
       head: 'design',
       align: 'left',
       priority: 6,
-      print: ([row]) => row?.headline?.design ?? '–',
+      print: ([row]) => row?.printed?.headline.design ?? '–',
       hasTotal: false,
     });
   // The cost column can show another price than `cost.monthly`, so a budget on that metric adds a column for it.

@@ -34,7 +34,7 @@ export function describeVerdict(fleet: Fleet): string {
  * The status symbol of a profile. An arrow means that it passes without a guarantee: its finding is accepted, or its
  * design leaves duplicates.
  */
-export function markVerdict({ passes, status, safe, protection }: FleetRow): string {
+export function markVerdict({ passes, status, summary: { safe }, protection }: FleetRow): string {
   if (!passes) return '✗';
   if (status !== 'ok') return '!';
   // `safe` alone is not enough. It is true if the planner only recommends rewriting the effect as an upsert, although

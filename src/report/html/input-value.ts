@@ -36,7 +36,7 @@ function readUsedValue(plan: Plan, path: string): number | string | boolean | un
   const metric = metricsUsed.get(path);
   // Return 0 as it is. A commit interval of 0 turns the timer off, but still applies: it commits after each fetch.
   if (metric === undefined || value === undefined || value === 0) return typeof value === 'object' ? undefined : value;
-  const id = resolveName(findKeyTable(designOf(plan.assessment)) ?? statedInbox, metric);
+  const id = resolveName(findKeyTable(designOf(plan.selected)) ?? statedInbox, metric);
   // A plan leaves out the metrics that only repeat an input.
   const used = plan.figures.get(id)?.value ?? evaluateProfile(plan.profile).read(id);
   return Number.isFinite(used) ? used : undefined;

@@ -85,7 +85,7 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
   // The tiles that get a button to show their calculation. Size and cost are sums, so they have no single metric to
   // link to, and their calculation is available only for the design that the plan assesses.
   const sums =
-    key === plan.assessment.key
+    key === plan.selected.key
       ? omitUndefined([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
       : [];
   return html`<div class="design-name">

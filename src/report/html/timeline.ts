@@ -9,7 +9,7 @@ import {
   type Plan,
   publishesOnly,
   reliesOnWindow,
-  type ShortWindow,
+  type DedupTableWindow,
   usesWindow,
 } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
@@ -50,9 +50,9 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
   const design = designOf({ key });
   const { window } = measureDesign(plan, design);
   if (publishesOnly(plan.profile)) return html``;
-  const dedupTableWindow = hasDedupTable(design) ? plan.shortWindow : undefined;
+  const dedupTableWindow = hasDedupTable(design) ? plan.dedupTableWindow : undefined;
   const own = dedupTableWindow !== undefined || usesWindow(design) ? window : undefined;
-  const before = own && key === stated.assessment.key ? measureDesign(stated, design).window : undefined;
+  const before = own && key === stated.selected.key ? measureDesign(stated, design).window : undefined;
   const windows = omitUndefined<Span>([
     own && {
       label: stated.corrected === undefined ? 'Window' : 'Window, with the fix',
@@ -72,7 +72,7 @@ export function renderTimeline(stated: Plan, { plan, key }: Pick<FullAnswer, 'pl
     ? listCheckedDelays(plan, dedupTableWindow)
     : plan.horizons.map((horizon) => describeDelay(plan, horizon, own !== undefined));
   if (windows.length === 0) return html``;
-  const verdict = key === plan.assessment.key ? describeWindow(plan) : undefined;
+  const verdict = key === plan.selected.key ? describeWindow(plan) : undefined;
   return html`${renderSpans(plan, [...windows, ...delays.toSorted((a, b) => a.seconds - b.seconds)])}
   ${verdict && html`<p>${linkFields(plan, verdict)}</p>`}`;
 }
@@ -119,7 +119,7 @@ const assumeResendDelay = ({ profile }: Plan): Amount => ({
   unit: 's',
 });
 
-function describeCheckedDelay(plan: Plan, window: ShortWindow, delay: DelayCheck): Span {
+function describeCheckedDelay(plan: Plan, window: DedupTableWindow, delay: DelayCheck): Span {
   const { id, figure, covered, removedBy } = delay;
   const length = amountOf(plan, figure) ?? (id === 'upstream' ? assumeResendDelay(plan) : undefined);
   const tone = covered === undefined ? 'warning' : covered ? 'good' : 'failure';
@@ -135,7 +135,7 @@ function describeCheckedDelay(plan: Plan, window: ShortWindow, delay: DelayCheck
 }
 
 /** The delays of one resend add up, so a window can cover each of them and still be too short. */
-function listCheckedDelays(plan: Plan, window: ShortWindow): readonly Span[] {
+function listCheckedDelays(plan: Plan, window: DedupTableWindow): readonly Span[] {
   const delays = window.delays.map((delay) => describeCheckedDelay(plan, window, delay));
   const total = amountOf(plan, 'narrowCheck.required');
   if (!total?.value || delays.some(({ seconds, style }) => style !== 'apart' && seconds >= total.value)) return delays;

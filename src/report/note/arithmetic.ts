@@ -66,12 +66,12 @@ function calculateSize({ plan, design, label, figures }: SizedRow): Text | undef
 export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | undefined {
   const { plan, key, rows, parts, omitted } = answer;
   const [figures, isFixed] = [readHeadline(plan), stated.corrected !== undefined];
-  const own = { plan, design: designOf(plan.assessment), label: figures.design, figures };
+  const own = { plan, design: designOf(plan.selected), label: figures.design, figures };
   const shown = rows.length === 0 ? [own] : rows.map((row) => planAdvisedRow(row, key));
   const sized = parts.some(({ topic }) => topic === 'size') ? shown : [];
   const sizes = omitUndefined(sized.map(calculateSize));
   const hasExpired = sized.some((row) => listOwnTables(row.design).some((table) => keepsExpired(row.plan, table)));
-  const space = key === plan.assessment.key && sizes.length > 0 ? calculateSpace(plan, isFixed) : [];
+  const space = key === plan.selected.key && sizes.length > 0 ? calculateSpace(plan, isFixed) : [];
   const rest = omitted.provision.length === 0 ? [] : [...(isFixed ? ['With the fix:'] : []), ...omitted.provision];
   return sectionOf('Arithmetic', [
     ...listOf(undefined, [...calculateDuplicates(stated), ...sizes, ...space].map(unlink).map(toItem)),

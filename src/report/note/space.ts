@@ -46,7 +46,7 @@ export function calculateSpace(plan: Plan, isFixed: boolean): readonly Text[] {
   const { profile, figures } = plan;
   const { size, disk, ram } = readHeadline(plan);
   const space = disk ?? ram;
-  const table = designOf(plan.assessment).tables.find(({ role }) => role !== 'offsets');
+  const table = designOf(plan.selected).tables.find(({ role }) => role !== 'offsets');
   if (size === undefined || table === undefined || !space?.value) return [];
   const role = publishesOnly(profile) ? 'outbox' : 'inbox';
   const [{ medium }, shards] = [storeOf(profile, role), countShards(profile, role)];

@@ -4,10 +4,11 @@ import {
   designOf,
   findKeyTable,
   type FlipPoint,
-  metricOf,
   type HeadlineFigure,
-  plan as planProfile,
+  metricOf,
   type Plan,
+  plan as planProfile,
+  planToBuild,
   publishesOnly,
   readHeadline,
 } from '../../model/index.ts';
@@ -32,7 +33,7 @@ const crossChecks: readonly string[] = [
  * size of a table, so ten times the rows need not take ten times the space.
  */
 function describeRowSize(today: Plan, grown: Plan): string {
-  const table = findKeyTable(designOf(grown.assessment));
+  const table = findKeyTable(designOf(grown.selected));
   const [before, after] = [today, grown].map(
     ({ figures }) => table && figures.get(metricOf(table, 'bytesPerRow'))?.value,
   );
@@ -50,15 +51,16 @@ function describeTenfold(today: Plan, rate: number): Text {
       (input === 'inbox.messagesPerTransaction' || input === 'provision.shards') &&
       value !== today.profile.inputs.get(input)?.value,
   );
+  const built = planToBuild(grown).selected;
   const problem = grown.findings.find(
-    ({ rule, level, concerns = grown.selected }) =>
+    ({ rule, level, concerns = built }) =>
       level !== 'info' &&
       !crossChecks.includes(rule) &&
-      concerns.key === grown.selected.key &&
+      concerns.key === built.key &&
       !today.findings.some((each) => each.rule === rule && each.level === level),
   );
   const consumers = publishesOnly(today.profile) ? '' : ', with consumers to match';
-  const subject = grown.assessment.key === grown.recommendation.key ? 'It' : `Your design (${design})`;
+  const subject = grown.selected.key === grown.recommendation.key ? 'It' : `Your design (${design})`;
   const amounts = [
     size && print(size),
     describeRowSize(today, grown),

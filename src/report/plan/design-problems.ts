@@ -1,3 +1,4 @@
+import { InputError } from '../../errors/input-error.ts';
 import type { Plan } from '../../model/index.ts';
 import { fillRounded } from '../template.ts';
 
@@ -15,4 +16,10 @@ export function listDesignProblems(plan: Plan): readonly string[] {
     .filter(({ input }) => input === 'library')
     .map(({ reason }) => `Ignored: library (${reason}). The library does not use these tables.`);
   return [...problems, ...ignored].map((problem) => fillRounded(problem, plan));
+}
+
+/** @throws InputError if the systems of the profile cannot run the design to build. */
+export function requirePossible(plan: Plan, place: string): Plan {
+  if (plan.review?.verdict !== 'impossible') return plan;
+  throw new InputError([{ place, message: fillRounded(plan.review.headline, plan) }]);
 }

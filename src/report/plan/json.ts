@@ -1,25 +1,14 @@
-import type {
-  ConditionDocument,
-  DesignDocument,
-  FigureDocument,
-  InputDocument,
-  RecommendationDocument,
-} from '../../documents/plan-parts.ts';
+import type { FigureDocument, InputDocument } from '../../documents/plan-parts.ts';
 import type { PlanDocument } from '../../documents/plan.ts';
 import {
   type Acceptance,
   type BudgetVerdict,
-  type Condition,
   type CostEstimate,
-  type DesignPart,
-  type DesignReview,
-  type DesignVerdict,
-  type Feasibility,
+  type DesignIdentity,
+  type Figure,
   type FigureRange,
   type Gate,
   type Plan,
-  type Recommendation,
-  type Rejection,
   type Requirement,
   type SnapshotAcceptance,
   summarize,
@@ -44,78 +33,65 @@ export function renderJson(plan: Plan, version: string, gate?: Gate): string {
  * not apply are omitted.
  */
 export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocument {
-  const { name, description } = plan.profile;
+  const { profile, recommendation, review, verdict } = plan;
+  const { name, description, ignoredQueues } = profile;
+  const fill = (text: string): string => fillTemplate(text, plan);
   return {
-    schema: 'dedup-planner/plan/v1',
+    schema: 'dedup-planner/plan/v2',
     version,
     summary: summarize(plan),
+    assessment: identifyDesign(plan.selected),
+    ...(review && { review: { verdict: review.verdict } }),
+    recommendation: {
+      ...identifyDesign(recommendation),
+      feasible: recommendation.feasible,
+      flipPoints: recommendation.flipPoints.map((each) => ({
+        ...each,
+        ...unitFieldOf(each.input),
+        text: fill(each.text),
+      })),
+    },
+    verdict: { ...verdict, requirements: verdict.requirements.map((each) => requirementDocument(plan, each)) },
+    findings: plan.findings.map(({ rule, level, message, figures, advice, inputs, basis, fix, concerns }) => ({
+      rule,
+      level,
+      message: fill(message),
+      figures,
+      advice: fill(advice),
+      ...(inputs && { inputs }),
+      ...(basis && { basis }),
+      ...(fix && { fix: { options: fix.options, ...(fix.duplicates && { duplicates: fix.duplicates }) } }),
+      ...(concerns && { concerns: { design: concerns.design, role: concerns.role } }),
+    })),
+    ...(plan.accepted && { accepted: plan.accepted.map((entry) => acceptanceDocument(plan, entry)) }),
+    ...(plan.corrected && { corrected: plan.corrected }),
+    ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
+    ...(gate?.replaced && { replacedBudgets: gate.replaced.map(budgetDocument) }),
+    designs: plan.designs.map(({ guarantee, rejected, ...design }) => ({
+      ...identifyDesign(design),
+      ...(guarantee && { guarantee }),
+      ...(rejected !== undefined && { rejected: fill(rejected) }),
+    })),
+    ...(plan.cost && { cost: costDocument(plan.cost) }),
+    ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
+    missing: plan.missing,
+    ...(ignoredQueues && { ignoredQueues }),
     profile: {
       ...(name !== undefined && { name }),
       ...(description !== undefined && { description }),
-      inputs: inputDocuments(plan),
+      inputs: Object.fromEntries(
+        [...withUsedDefaults(plan).inputs].map(([path, input]) => [path, inputDocument(input)]),
+      ),
     },
-    decisions: plan.decisions.map((decision) => ({
-      ...decision,
-      ...unitFieldOf(decision.input),
-      text: fillTemplate(decision.text, plan),
-      reason: fillTemplate(decision.reason, plan),
-    })),
-    figures: figureDocuments(plan),
-    systems: plan.systems,
-    designs: plan.designs.map((design) => designDocument(plan, design)),
-    ...(plan.cure && { cure: { ...plan.cure, cause: fillTemplate(plan.cure.cause, plan) } }),
-    ...(plan.corrected && { corrected: plan.corrected }),
-    recommendation: recommendationDocument(plan, plan.recommendation),
-    ...(plan.review && { review: reviewDocument(plan, plan.review) }),
-    // JSON cannot represent infinity, so capacity checks with an infinite value are omitted.
-    assessment: {
-      ...plan.assessment,
-      checks: plan.assessment.checks.filter(({ needed, available }) => Number.isFinite(needed + available)),
-    },
-    verdict: {
-      ...plan.verdict,
-      requirements: plan.verdict.requirements.map((each) => requirementDocument(plan, each)),
-    },
-    window: windowDocument(plan),
-    ...(plan.shortWindow && { shortWindow: plan.shortWindow }),
-    ...(plan.onQueue && { onQueue: plan.onQueue }),
-    provisioning: plan.provisioning,
-    ...(plan.cost && { cost: costDocument(plan.cost) }),
-    findings: plan.findings.map(
-      ({ rule, level, message, figures, advice, inputs: triggers, basis, fix, concerns }) => ({
-        rule,
-        level,
-        message: fillTemplate(message, plan),
-        figures,
-        advice: fillTemplate(advice, plan),
-        ...(triggers && { inputs: triggers }),
-        ...(basis && { basis }),
-        ...(fix && { fix: { options: fix.options, ...(fix.duplicates && { duplicates: fix.duplicates }) } }),
-        ...(concerns && { concerns }),
-      }),
+    figures: Object.fromEntries(
+      [...plan.figures].flatMap(([id, figure]) =>
+        Number.isFinite(figure.value) ? [[id, figureDocument(plan, figure)]] : [],
+      ),
     ),
-    ...(plan.accepted && { accepted: plan.accepted.map((entry) => acceptanceDocument(plan, entry)) }),
-    unknownCauses: plan.unknownCauses,
-    ...(plan.unbounded.length > 0 && { unbounded: plan.unbounded }),
-    missing: plan.missing,
-    unused: plan.unused,
-    ...(plan.profile.ignoredQueues && { ignoredQueues: plan.profile.ignoredQueues }),
-    ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
-    ...(gate?.replaced && { replacedBudgets: gate.replaced.map(budgetDocument) }),
-    ...(plan.uncertainty && { uncertainty: uncertaintyDocument(plan.uncertainty) }),
   };
 }
 
-/** All inputs by path. A default that the plan does not use is kept and marked `unused`, because programs read it. */
-function inputDocuments(plan: Plan): PlanDocument['profile']['inputs'] {
-  const used = withUsedDefaults(plan).inputs;
-  return Object.fromEntries(
-    [...new Map([...plan.profile.inputs, ...used])].map(([path, input]) => [
-      path,
-      { ...inputDocument(input), ...(!used.has(path) && { unused: true }) },
-    ]),
-  );
-}
+export const identifyDesign = ({ design, parts, name }: DesignIdentity): DesignIdentity => ({ design, parts, name });
 
 const requirementDocument = (plan: Plan, requirement: Requirement): Requirement => ({
   ...requirement,
@@ -132,24 +108,10 @@ function acceptanceDocument(plan: Plan, { rule, reason, finding }: Acceptance): 
   return { rule, reason, finding: { rule, level: finding.level, message, advice } };
 }
 
-/** The result of one budget check, for JSON. */
-export function budgetDocument(verdict: BudgetVerdict): BudgetDocument {
-  const { expression, level, outcome, message, reason, note, figures, measured, limit, baseline, origin } = verdict;
-  return {
-    expression,
-    level,
-    outcome,
-    text: budgetSentence(verdict),
-    ...(message !== undefined && { message }),
-    ...(reason !== undefined && { reason }),
-    ...(note !== undefined && { note }),
-    figures,
-    ...(measured && { measured }),
-    ...(limit && { limit }),
-    ...(baseline && { baseline }),
-    origin,
-  };
-}
+export const budgetDocument = <Verdict extends BudgetVerdict>(verdict: Verdict): Verdict & BudgetDocument => ({
+  ...verdict,
+  text: budgetSentence(verdict),
+});
 
 /** A metric's 5th, 50th and 95th percentiles. An unbounded one is omitted, because JSON cannot represent infinity. */
 export const percentilesDocument = ({ low, likely, high }: FigureRange): PercentilesDocument =>
@@ -158,8 +120,15 @@ export const percentilesDocument = ({ low, likely, high }: FigureRange): Percent
 /** The results of sampling the input ranges. The percentiles are omitted here, because each metric has its own. */
 const uncertaintyDocument = ({ figures: _figures, ...rest }: Uncertainty): Omit<Uncertainty, 'figures'> => rest;
 
-export function inputDocument({ path, value, range, written, origin }: ResolvedInput): InputDocument {
-  return { value, ...unitFieldOf(path), written, ...(range && { range }), origin };
+export function inputDocument({ path, value, range, written, alias, origin }: ResolvedInput): InputDocument {
+  return {
+    value,
+    ...unitFieldOf(path),
+    written,
+    ...(alias !== undefined && { alias }),
+    ...(range && { range }),
+    origin,
+  };
 }
 
 function unitFieldOf(path: string): Pick<InputDocument, 'unit'> {
@@ -167,56 +136,16 @@ function unitFieldOf(path: string): Pick<InputDocument, 'unit'> {
   return unit === undefined ? {} : { unit };
 }
 
-/** The metrics of a plan by id, or only those in `ids`. Unbounded metrics are omitted. */
-export function figureDocuments(
-  plan: Plan,
-  ids: Iterable<string> = plan.figures.keys(),
-): Record<string, FigureDocument> {
-  const documents: Record<string, FigureDocument> = {};
-  const figures = Array.from(ids).flatMap((id) => plan.figures.get(id) ?? []);
-  for (const { id, value, unit, label, expression, reads, source, note, bound, without, grows } of figures) {
-    const range = plan.uncertainty?.figures.get(id);
-    const rangeField = range && { range: percentilesDocument(range) };
-    // If the value is only a bound, `without` lists the unknown metrics that it leaves out. `grows` means that a table
-    // is never cleaned up, and that the value is the one after a year.
-    const boundFields = bound && without && { bound, without, ...(grows && { grows }) };
-    if (Number.isFinite(value))
-      documents[id] = { value, unit, label, expression, reads, source, note, ...boundFields, ...rangeField };
-  }
-  return documents;
-}
-
-function designDocument(plan: Plan, design: DesignVerdict): DesignDocument {
-  const { rank, key, id, parts, name, summary, figures, where, window, covers, uncovered, costs, possible } = design;
-  const { conditions, rejected, rejection, guarantee } = design;
-  const readMetric = (part: DesignPart): number | undefined => plan.figures.get(figures[part] ?? '')?.value;
-  const [low, high] = [readMetric('throughputLow'), readMetric('throughputHigh')];
+export function figureDocument(
+  { uncertainty }: Plan,
+  { id, value, unit, bound, without, grows }: Figure,
+): FigureDocument {
+  const range = uncertainty?.figures.get(id);
   return {
-    rank,
-    key,
-    id,
-    parts,
-    name,
-    summary,
-    // The duplicates that the design does not remove, on the producer side and the consumer side.
-    leaves: keepFinite({ hop1: readMetric('hop1Left'), hop2: readMetric('hop2Left') }),
-    ...keepFinite({ loses: readMetric('lost') }),
-    stores: { ...keepFinite({ rows: readMetric('rows'), bytes: readMetric('bytes') }), where, window },
-    ...keepFinite({
-      writes: readMetric('writesPerSecond'),
-      log: readMetric('walPerSecond'),
-      pagesPerInsert: readMetric('pagesPerInsert'),
-    }),
-    ...(low !== undefined &&
-      high !== undefined && { throughput: { low, high, constant: !plan.figures.has('overhead.transactionTime') } }),
-    covers,
-    uncovered,
-    costs,
-    conditions: conditions.map((condition) => conditionDocument(plan, condition)),
-    possible,
-    ...(rejected !== undefined && { rejected: fillTemplate(rejected, plan) }),
-    ...(rejection && { rejection: rejectionDocument(plan, rejection) }),
-    ...(guarantee && { guarantee }),
+    value,
+    unit,
+    ...(bound && without && { bound, without, ...(grows && { grows }) }),
+    ...(range && { range: percentilesDocument(range) }),
   };
 }
 
@@ -230,78 +159,4 @@ function keepFinite<Key extends string>(
     if (value !== undefined && Number.isFinite(value)) kept[key] = value;
   }
   return kept;
-}
-
-function conditionDocument(plan: Plan, { id, text, holds }: Condition): ConditionDocument {
-  return { id, text: fillTemplate(text, plan), ...(holds !== undefined && { holds }) };
-}
-
-const rejectionDocument = (plan: Plan, rejection: Rejection): Rejection => ({
-  ...rejection,
-  reason: fillTemplate(rejection.reason, plan),
-});
-
-function feasibilityDocument(
-  plan: Plan,
-  { feasible, limits, changes, choices }: Feasibility,
-): Pick<RecommendationDocument, keyof Feasibility> {
-  return {
-    feasible,
-    limits: limits.map(({ rule, text }) => ({ rule, text: fillTemplate(text, plan) })),
-    changes: changes.map((change) => ({ ...change, ...unitFieldOf(change.input) })),
-    ...(choices && { choices }),
-  };
-}
-
-function reviewDocument(
-  plan: Plan,
-  { objection: _inHeadline, ...review }: DesignReview,
-): NonNullable<PlanDocument['review']> {
-  return {
-    ...review,
-    headline: fillTemplate(review.headline, plan),
-    ...feasibilityDocument(plan, review),
-    conditions: review.conditions.map((condition) => conditionDocument(plan, condition)),
-    ...(review.rejection && { rejection: rejectionDocument(plan, review.rejection) }),
-  };
-}
-
-function windowDocument({ windowDesign, horizons, unknownDelays }: Plan): NonNullable<PlanDocument['window']> {
-  // `horizons` compares each maximum delay with the dedup window. A proviso is a condition on which coverage depends.
-  const proviso = (horizons.find(({ id }) => id === 'redelivery') ?? horizons[0])?.proviso;
-  return {
-    ...windowDesign,
-    ...(horizons.length > 0 && { covered: horizons.every(({ covered }) => covered) }),
-    ...(proviso !== undefined && { proviso }),
-    ...(unknownDelays.length > 0 && { unknownDelays }),
-  };
-}
-
-function recommendationDocument(plan: Plan, recommendation: Recommendation): RecommendationDocument {
-  const { key, design, parts, name, headline, guarantee, price, reasons, decidedBy } = recommendation;
-  const { conditions, rejected, flipPoints, uncovered } = recommendation;
-  const fill = (text: string): string => fillTemplate(text, plan);
-  return {
-    key,
-    design,
-    parts,
-    name,
-    headline: fill(headline),
-    guarantee,
-    ...feasibilityDocument(plan, recommendation),
-    ...(price !== undefined && { price: fill(price) }),
-    reasons: reasons.map(fill),
-    decidedBy,
-    conditions: conditions.map((condition) => conditionDocument(plan, condition)),
-    rejected: rejected.map((other) => ({ ...other, reason: fill(other.reason) })),
-    flipPoints: flipPoints.map(({ input, value, side, text, changes }) => ({
-      input,
-      value,
-      ...unitFieldOf(input),
-      side,
-      text: fill(text),
-      changes,
-    })),
-    uncovered: uncovered.map(fill),
-  };
 }

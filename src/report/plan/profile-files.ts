@@ -1,6 +1,7 @@
 import { Document, isScalar } from 'yaml';
-import { intervalInput, type Plan, spellDesign } from '../../model/index.ts';
+import { intervalInput, type Plan } from '../../model/index.ts';
 import { isExplicit, listMeanings, type Profile, type ResolvedInput } from '../../model/inputs.ts';
+import { avoidSavedName } from '../../profile/saved-provider-key.ts';
 import { inputUnit } from '../template.ts';
 import { printExact } from '../../units/index.ts';
 import { type Copy, copyProfile } from '../../profile/copies.ts';
@@ -86,8 +87,11 @@ export function listStatedLines(
 export function createDocument(profile: Profile, lines: readonly ProfileLine[]): Document {
   const { name, description } = profile;
   const document = new Document({ name, description, extends: findExtendedPreset(profile) });
+  // With these, `design: at-least-once` could be read as the design that 0.4.0 saved under that name.
+  const mayMeanProviderKey =
+    profile.inputs.has('effect.idempotencyKeyWindow') && lines.some(({ path }) => path === 'inbox.window');
   for (const { key, value, comment } of assignKeys(lines, profile)) {
-    const node = document.createNode(value);
+    const node = document.createNode(key === 'design' && mayMeanProviderKey ? avoidSavedName(value) : value);
     if (isScalar(node) && comment !== undefined) node.comment = ` ${comment}`;
     document.set(key, node);
   }
@@ -97,7 +101,7 @@ export function createDocument(profile: Profile, lines: readonly ProfileLine[]):
 /** The text of a list has lost the quotes of its items, so a list is written from its value. */
 function toYamlValue(input: ResolvedInput): unknown {
   const { path, value, written } = input;
-  if (path === 'design') return spellDesign(input);
+  if (path === 'design') return avoidSavedName(written);
   if (typeof value === 'number') return written === String(value) ? value : written;
   // Write the product name that the user gave, such as `msk`, only if it resolves to `value`. If configuration files
   // showed a specific client of that broker, the product name would lose that information.

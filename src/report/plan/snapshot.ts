@@ -13,7 +13,7 @@ import { fillRounded } from '../template.ts';
 
 /** One side of a diff, with the numbers filled into its findings. */
 export function snapshotPlan(name: string, plan: Plan, protection = assessProtection(plan)): PlanSnapshot {
-  const { profile, figures, recommendation, assessment, accepted } = plan;
+  const { profile, figures, recommendation, selected, accepted } = plan;
   const fill = ({ rule, level, message, advice }: Finding): SnapshotFinding => ({
     rule,
     level,
@@ -25,7 +25,7 @@ export function snapshotPlan(name: string, plan: Plan, protection = assessProtec
     profile,
     figures,
     recommendation,
-    selected: assessment.name,
+    selected,
     headline: readHeadline(plan),
     results: readResults(plan),
     findings: plan.findings.map(fill),

@@ -1,5 +1,5 @@
 import type { RulesDocument, SystemsDocument } from '../../documents/catalogue.ts';
-import type { RuleDescription } from '../../model/index.ts';
+import { allDesigns, nameChoice, type RuleDescription } from '../../model/index.ts';
 import { describeEvidence, type HopCoverage, systemNames } from '../../model/inputs.ts';
 import type { SettingDefault } from '../../systems/setting.ts';
 import type { Fact, System } from '../../systems/index.ts';
@@ -98,6 +98,12 @@ function listOtherNames(systems: readonly System[]): Section {
   return { title: 'Other names', blocks: [tableOf(['planned as', 'names'], rows)] };
 }
 
+/** A record refers to a design by its family, or to one of its parts, which keeps its name. */
+function nameFamily(id: string): string {
+  const design = allDesigns.find((each) => each.id === id);
+  return (design && nameChoice(design)) ?? id;
+}
+
 /** The other product names that the planner treats as this system. */
 const listAliases = (id: string): readonly string[] =>
   systemNames.filter(({ system }) => system === id).map(({ words }) => words[0]);
@@ -126,7 +132,7 @@ function renderSystem(system: System, layout: Layout): string {
                 ['window', window.sliding ? 'sliding' : 'fixed'],
                 ['enabled', window.onByDefault ? 'by default' : 'only if configured'],
               ]),
-          ['designs', designs.join(', ')],
+          ['designs', designs.map(nameFamily).join(', ')],
         ],
       ),
     ],
@@ -174,7 +180,7 @@ function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, fa
       requires.map(({ id, text, designs, fact }) => [
         { code: id },
         `${text}.`,
-        designs?.join(', ') ?? 'all',
+        designs?.map(nameFamily).join(', ') ?? 'all',
         source(fact),
       ]),
     ],
@@ -184,7 +190,7 @@ function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, fa
     [
       'Overhead',
       ['metric', 'from', 'to', 'design', 'source'],
-      costs.map(({ what, low, high, design, fact }) => [what, low, high, design, source(fact)]),
+      costs.map(({ what, low, high, design, fact }) => [what, low, high, nameFamily(design), source(fact)]),
     ],
     ['Facts', ['fact', 'text', 'source'], facts.map((fact) => [{ code: fact.id }, fact.text, describeEvidence(fact)])],
   ];
@@ -225,11 +231,11 @@ const printSections = (sections: readonly Section[], layout: Layout): string =>
 /** Renders systems as JSON: all published details for a single system, and a summary of each for a list. */
 export function renderSystemsJson(subject: System | readonly System[], { version }: ReportLayout): string {
   const document: SystemsDocument = {
-    schema: 'dedup-planner/systems/v1',
+    schema: 'dedup-planner/systems/v2',
     version,
     systems:
       'id' in subject
-        ? [{ ...omitInternal(subject), ...documentRequirements(subject), settings: settingsDocument(subject.id) }]
+        ? [{ ...omitInternal(subject), ...documentDesigns(subject), settings: settingsDocument(subject.id) }]
         : subject.map(({ id, name, summary, roles, hops }) => ({
             id,
             name,
@@ -242,9 +248,17 @@ export function renderSystemsJson(subject: System | readonly System[], { version
   return printJson(document);
 }
 
-/** A system's requirements without their `condition` field, because their text already includes the condition. */
-const documentRequirements = ({ requires }: System): Pick<System, 'requires'> | undefined =>
-  requires && { requires: requires.map(({ condition: _condition, ...entry }) => entry) };
+/** The fields that name designs. A requirement's text already includes its `condition`. */
+const documentDesigns = ({ designs, costs, requires }: System): Partial<SystemsDocument['systems'][number]> => ({
+  designs: designs.map(nameFamily),
+  costs: costs.map((cost) => ({ ...cost, design: nameFamily(cost.design) })),
+  ...(requires && {
+    requires: requires.map(({ condition: _condition, ...entry }) => ({
+      ...entry,
+      ...(entry.designs && { designs: entry.designs.map(nameFamily) }),
+    })),
+  }),
+});
 
 const omitInternal = ({
   traits: _traits,

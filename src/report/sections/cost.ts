@@ -41,7 +41,7 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
   return {
     title: 'Cost',
     blocks: [
-      paragraph([{ strong: printCost(price, cost.isLowerBound) }, ` for ${cost.design} on ${cost.serviceName}`]),
+      paragraph([{ strong: printCost(price, cost.isLowerBound) }, ` for ${cost.name} on ${cost.serviceName}`]),
       paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...listOf(undefined, remarks.map(toItem)),
@@ -74,7 +74,7 @@ function tabulateBill({ design, lines, monthly, totalMonthly, instance }: CostEs
     ],
     rows: [
       ...own.map(printLine),
-      [design === 'outbox' ? 'Added by the outbox' : 'Added by dedup', '', '', printCost(monthly)],
+      [design === null ? 'Added by the outbox' : 'Added by dedup', '', '', printCost(monthly)],
       ...surcharges.map(printLine),
       ...(isShared ? [['Whole bill', '', '', printCost(totalMonthly)]] : []),
     ],
@@ -95,7 +95,7 @@ export function servicesSection(plan: Plan): Section | undefined {
   const { cost } = plan;
   if (cost === undefined || cost.services.every(({ monthly, isLowerBound }) => monthly === 0 || isLowerBound))
     return undefined;
-  const designs = [...new Set(cost.services.map(({ design }) => design))];
+  const designs = [...new Set(cost.services.map(({ name }) => name))];
   const table: Table = {
     kind: 'table',
     columns: [
@@ -110,7 +110,7 @@ export function servicesSection(plan: Plan): Section | undefined {
       printCost(row.price ?? null, row.isLowerBound),
       printCost(row.totalMonthly, row.isLowerBound),
       row.weaker ? 'weaker' : 'strongest',
-      `(${designs.indexOf(row.design) + 1})`,
+      `(${designs.indexOf(row.name) + 1})`,
     ]),
   };
   const notes = [

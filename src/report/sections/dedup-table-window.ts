@@ -1,4 +1,4 @@
-import { type DelayCheck, type Plan, type ShortWindow, storeOf } from '../../model/index.ts';
+import { type DelayCheck, type Plan, type DedupTableWindow, storeOf } from '../../model/index.ts';
 import { printEstimate } from '../../units/index.ts';
 import type { Inline } from '../content.ts';
 import { templateText } from '../template.ts';
@@ -12,7 +12,7 @@ const mechanisms: Readonly<Record<DelayCheck['removedBy'], string>> = {
 };
 
 /** How the selected design deals with one delay. An assumed delay gets no tick. */
-export function describeDelayCheck({ assumed }: ShortWindow, { id, covered, removedBy }: DelayCheck): string {
+export function describeDelayCheck({ assumed }: DedupTableWindow, { id, covered, removedBy }: DelayCheck): string {
   if (covered === undefined) return removedBy === 'window' ? 'covered as assumed' : 'not checked';
   if (!covered) return '✗ not covered';
   const isAssumed = assumed.includes('horizons.outage')
@@ -21,7 +21,7 @@ export function describeDelayCheck({ assumed }: ShortWindow, { id, covered, remo
   return isAssumed ? 'covered as assumed' : `✓ ${mechanisms[removedBy]}`;
 }
 
-function describeCoverage(plan: Plan, { delays, covered, assumed }: ShortWindow): string {
+function describeCoverage(plan: Plan, { delays, covered, assumed }: DedupTableWindow): string {
   const missed = delays.find((delay) => delay.covered === false);
   if (missed !== undefined) return `{narrowCheck.window} does not cover ${missed.label} ({${missed.figure}}).`;
   const causes = delays.filter(({ id, removedBy }) => removedBy === 'window' && id !== 'deadLetter');
@@ -43,7 +43,7 @@ export const describeMargin = (window: number, delay: number): string =>
   window > delay ? `${printEstimate(window - delay, 's')} to spare` : 'no margin';
 
 /** The verdict on the dedup table's window. */
-export function describeDedupTableWindow(plan: Plan, window: ShortWindow): readonly Inline[] {
+export function describeDedupTableWindow(plan: Plan, window: DedupTableWindow): readonly Inline[] {
   const sentences = [describeCoverage(plan, window)];
   if (window.delays.some(({ removedBy }) => removedBy === 'dead-letters')) {
     sentences.push('A redrive is covered only if its key is recorded in dead_record.');

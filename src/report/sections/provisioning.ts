@@ -5,6 +5,7 @@ import {
   headlineDeclarations,
   type HeadlineId,
   type Plan,
+  planToBuild,
   type Resources,
   storeName,
   toFigure,
@@ -89,7 +90,7 @@ export function loadSection(plan: Plan): Section | undefined {
   if (selected === undefined) return sectionOf('Load', [producer === undefined ? undefined : paragraph(producer)]);
   const { diskBytes, memoryBytes = 0, replicas } = selected;
   const shards = countShards(profile) > 1 ? ` in each of ${countShards(profile)} shards` : '';
-  const watched = listWatched(plan);
+  const watched = listWatched(planToBuild(plan));
   const notes = omitUndefined([
     describeUtilization(plan, selected),
     describeDrain(plan),

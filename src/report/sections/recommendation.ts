@@ -2,15 +2,16 @@ import {
   type DesignComparison,
   designFigure,
   designOf,
+  type DesignVerdict,
   findKeyTable,
-  hasTable,
   findRequirements,
+  hasTable,
   haveSameTables,
   isSimpler,
-  type DesignVerdict,
   measureDesign,
   nameAlternative,
   type Plan,
+  planToBuild,
   type QueueAlternative,
 } from '../../model/index.ts';
 import { joinWords, sentenceCase } from '../../model/inputs.ts';
@@ -35,7 +36,7 @@ const listBuildable = (plan: Plan): readonly DesignVerdict[] =>
 
 /** Why the planner recommends this design, and the values that it chose. */
 export function reasonsSection(plan: Plan): Section | undefined {
-  const isOwn = plan.selected.key !== plan.recommendation.key;
+  const isOwn = planToBuild(plan).selected.key !== plan.recommendation.key;
   const chosen = plan.decisions
     .filter(({ kind }) => kind === 'chosen')
     .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);

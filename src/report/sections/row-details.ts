@@ -10,7 +10,7 @@ import {
   nameChoice,
   type Plan,
   type TableSpec,
-  tryValues,
+  suggestValues,
 } from '../../model/index.ts';
 import { isOpen, lowerFirst } from '../../model/inputs.ts';
 import { writeValues } from '../../profile/input-names.ts';
@@ -59,7 +59,7 @@ export function compareEqualWindows(stated: Plan, comparison: DesignComparison):
   if (inbox === undefined || !(window < inbox.reach.resends) || !isOpen(stated.profile, 'horizons.replay'))
     return undefined;
   const values = { design: nameChoice(inbox.design), 'inbox.window': window, 'horizons.replay': window };
-  const { outcome } = tryValues(stated, values, false) ?? {};
+  const { outcome } = suggestValues(stated, values, false) ?? {};
   if (outcome === undefined) return undefined;
   const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(outcome, measure)));
   const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;

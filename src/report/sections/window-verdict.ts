@@ -1,4 +1,7 @@
 import {
+  contextOf,
+  type Design,
+  findWindowDesign,
   designOf,
   findStatedLayout,
   hasDedupTable,
@@ -16,24 +19,25 @@ import { fillRounded } from '../template.ts';
 /** The dedup window of the selected design. */
 export function describeWindow(plan: Plan): Text | undefined {
   if (usesInboxWindow(plan)) return describeInboxWindow(plan);
-  return plan.shortWindow && hasDedupTable(designOf(plan.assessment))
-    ? describeDedupTableWindow(plan, plan.shortWindow)
+  return plan.dedupTableWindow && hasDedupTable(designOf(plan.selected))
+    ? describeDedupTableWindow(plan, plan.dedupTableWindow)
     : undefined;
 }
+
+const windowDesignOf = ({ profile, selected, recommendation }: Plan): Design =>
+  findWindowDesign({ selected: designOf(selected), recommended: designOf(recommendation) }, () => contextOf(profile));
 
 /**
  * Whether `inbox.window` applies to the stated or recommended design. If it applies only to an alternative design, it
  * gets no verdict here, and a finding reports it if it is too short.
  */
-export const usesInboxWindow = ({ windowDesign, assessment }: Plan): boolean => windowDesign.key === assessment.key;
+export const usesInboxWindow = (plan: Plan): boolean => windowDesignOf(plan).key === plan.selected.key;
 
 function describeInboxWindow(plan: Plan): readonly Inline[] | undefined {
   const window = describeLength(plan);
   if (window === undefined) return undefined;
   const scope =
-    plan.review === undefined && plan.windowDesign.role === 'recommended'
-      ? ''
-      : ` Applies to the ${plan.windowDesign.name}.`;
+    plan.review === undefined && usesInboxWindow(plan) ? '' : ` Applies to the ${windowDesignOf(plan).name}.`;
   const missed = plan.horizons.filter(({ covered }) => !covered);
   const [longest] = (missed.length > 0 ? missed : plan.horizons).toSorted((a, b) => b.seconds - a.seconds);
   if (longest === undefined) return [...window, ', not checked because no duplicate delay is set.', scope];
@@ -57,7 +61,7 @@ function describeLength(plan: Plan): readonly Inline[] | undefined {
  * reconciles the calls that come after it has expired.
  */
 function findProviderWindow(plan: Plan): Amount | undefined {
-  const design = designOf(plan.windowDesign);
+  const design = windowDesignOf(plan);
   const isReconciled = design.guarantee?.(plan.profile) === 'reconciled';
   return reliesOnWindow(design, 'keys.window') && !isReconciled ? amountOf(plan, 'keys.window') : undefined;
 }
@@ -78,8 +82,7 @@ function describeVerdict(plan: Plan, window: readonly Inline[], horizon: Horizon
     // `escapes` counts the messages applied twice with the table layout in the profile. Omit it if the design is
     // time-partitioned instead, because that table rejects a message whose partition was dropped.
     const rejects =
-      designOf(plan.windowDesign).tables.includes(partitionedTable) &&
-      findStatedLayout(plan.profile) !== partitionedTable;
+      windowDesignOf(plan).tables.includes(partitionedTable) && findStatedLayout(plan.profile) !== partitionedTable;
     const twice = rejects ? undefined : amountOf(plan, escapes);
     return [
       ...markFor(plan, unprotectedBy ?? 'window.effective'),

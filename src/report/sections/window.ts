@@ -14,18 +14,18 @@ const columns: readonly TableColumn[] = [
 
 /**
  * The section that compares the maximum delay of each cause of duplicates (`horizons`) with the dedup window of the
- * selected design. If that design has a dedup table and no inbox, the dedup table's window (`shortWindow`) applies.
+ * selected design. If that design has a dedup table and no inbox, the dedup table's window (`dedupTableWindow`) applies.
  */
 export function delaysSection(plan: Plan): Section | undefined {
-  const { shortWindow, horizons, unknownDelays } = plan;
+  const { dedupTableWindow, horizons, unknownDelays } = plan;
   const verdict = describeWindow(plan);
   const hasInbox = usesInboxWindow(plan);
   const rows: readonly (readonly Cell[])[] =
-    shortWindow && !hasInbox && verdict !== undefined
-      ? shortWindow.delays.map((delay) => [
+    dedupTableWindow && !hasInbox && verdict !== undefined
+      ? dedupTableWindow.delays.map((delay) => [
           delay.label,
           amountOf(plan, delay.figure) ?? 'unknown',
-          describeDelayCheck(shortWindow, delay),
+          describeDelayCheck(dedupTableWindow, delay),
         ])
       : [
           ...horizons.map((horizon) => [
@@ -52,7 +52,7 @@ export function delaysSection(plan: Plan): Section | undefined {
   // If the window covers every known delay and others are unknown, the verdict would only repeat the table.
   if (hasInbox && unknownDelays.length > 0 && horizons.every(({ covered }) => covered))
     return sectionOf('Delays', [table, reason]);
-  const note = verdict ?? (table && designOf(plan.assessment).delayNote);
+  const note = verdict ?? (table && designOf(plan.selected).delayNote);
   return sectionOf('Delays', [table, reason, note === undefined ? undefined : paragraph(note)]);
 }
 

@@ -128,7 +128,7 @@ systems:
       - &binary-key
         id: binary-key
         role: effect
-        designs: [keyed-inbox, narrow-key-check, unique-key, claim]
+        designs: [keyed-inbox, dedup-table, unique-key, claim]
         unless: [inbox.table.columns, library]
         fact: default-collation
         condition: The key column has a binary type or collation, so that ids which differ in case stay distinct

@@ -38,7 +38,7 @@ const verdict = described(
 );
 
 export const drillSchema = documentSchema(
-  'drill/v1',
+  'drill/v2',
   { title: 'Drill report', description: 'Results of injecting consumer faults, without dedup and with the design.' },
   {
     seed: described(number, 'The same seed gives the same causes, fault times and keys.'),

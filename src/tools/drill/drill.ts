@@ -1,3 +1,4 @@
+import { designOf } from '../../model/index.ts';
 import { Cancelled } from '../connections/driver.ts';
 import type { DrillCrash, DrillDocument, DrillServers } from './document.ts';
 import { describeExpiry, judgeClaims, sumClaims } from './claims.ts';
@@ -68,7 +69,7 @@ async function runTrials(
     crashes,
     ...summarizeControls(controls),
     design: {
-      id: plan.selected.design,
+      id: plan.selected.design ?? '',
       name: plan.selected.name,
       appliedTwice: sum('appliedTwice'),
       refused: sum('refused'),
@@ -77,7 +78,7 @@ async function runTrials(
       unfinished: sum('unfinished'),
       ...(application.claims && { claims: sumClaims(crashes) }),
     },
-    practices: describePractices(plan.profile, plan.selected.design),
+    practices: describePractices(plan.profile, designOf(plan.selected).id),
     scaled: application.claims ? [...scaled, describeExpiry(plan)] : scaled,
   };
 }

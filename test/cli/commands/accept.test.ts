@@ -132,3 +132,33 @@ describe('an invalid accept entry', () => {
     expect(entries.map((entry) => validate({ accept: [entry] }))).toEqual([true, false, false, false]);
   });
 });
+
+describe('a handler that outlasts its timeout and its deliveries', () => {
+  const values = {
+    source: 'sqs',
+    database: 'postgres',
+    effect: 'external-call',
+    design: 'claim',
+    throughput: '5/s',
+    'ack-timeout': '30s',
+    'max-deliveries': 2,
+    'processing-time': '90s',
+  };
+  const listFailures = (...rules: string[]) =>
+    plan(
+      loadProfile({
+        values: { ...values, ...(rules.length > 0 && { accept: rules.map((rule) => ({ rule, reason: 'Known' })) }) },
+      }),
+    )
+      .findings.filter(({ level }) => level === 'failure')
+      .map(({ rule }) => rule);
+
+  it('has the same failures if an unrelated rule is accepted', () => {
+    expect(listFailures()).toEqual(['lease.shorter-than-work']);
+    expect(listFailures('broker.unclean-election')).toEqual(['lease.shorter-than-work']);
+  });
+
+  it('still fails for the lost message if only the timeout is accepted', () => {
+    expect(listFailures('lease.shorter-than-work')).toEqual(['claim.outlives-redelivery']);
+  });
+});

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { PlanDocument } from '../../../src/documents/plan.ts';
 
+import { loadProfile, type Plan, plan as planProfile } from '../../../src/index.ts';
+import { fillTemplate } from '../../../src/report/template.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
 
@@ -16,8 +18,21 @@ async function planned(flags: string, files?: Record<string, string>): Promise<P
   return JSON.parse((await run(`plan ${flags} --format json`, files)).stdout);
 }
 
-const decided = ({ decisions = [] }: PlanDocument) =>
-  Object.fromEntries(decisions.map(({ input, value }) => [input, value]));
+/** The plan itself, which has more than its JSON. */
+function planFlags(flags: string): Plan {
+  const pairs = flags.matchAll(/--(?:set )?([^ =]+)[ =](\S+)/g);
+  return planProfile(
+    loadProfile({ values: Object.fromEntries([...pairs].map(([, key = '', value]) => [key, value])) }),
+  );
+}
+
+/** The defaults other than 1, which include what the planner chose. */
+const decided = ({ profile }: PlanDocument) =>
+  Object.fromEntries(
+    Object.entries(profile.inputs).flatMap(([path, { value, origin }]) =>
+      origin.kind === 'default' && value !== 1 ? [[path, value]] : [],
+    ),
+  );
 const problems = ({ findings }: PlanDocument) =>
   findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
 const day = 86_400;
@@ -37,7 +52,7 @@ describe('the planner chooses', () => {
 
   test('a batch if 48 partitions cannot commit each message, and still reports size, instance and cost', async () => {
     const document = await planned(`${kafka} --cost aws`);
-    expect(decided(document)).toMatchObject({ 'inbox.messagesPerTransaction': 50, 'inbox.shortWindow.length': day });
+    expect([decided(document)['inbox.messagesPerTransaction'], document.summary.window]).toEqual([50, day]);
     expect(document.figures['position.updatesPerSecond']?.value).toBe(20_000 / 50);
     expect(document.figures['narrowCheck.rows']?.value).toBe(20_000 * day);
     expect(document.cost).toMatchObject({
@@ -80,14 +95,14 @@ describe('the planner chooses', () => {
   test('stored offsets over an inbox that writes 0.2% less', async () => {
     const flags =
       '--source kafka --database mongodb --throughput 2000/s --partitions 12 --set inbox.messagesPerTransaction=500';
-    expect((await planned(flags)).recommendation.design).toBe('stored-position');
+    expect((await planned(flags)).recommendation.design).toBe('stored-offsets');
   });
 
   test('no stored offsets for files that name no broker', async () => {
     const files = { 'postgresql.conf': 'shared_buffers = 8GB\nmax_wal_size = 4GB\n' };
     const flags = '--from . --database postgres --throughput 2000/s';
-    expect((await planned(flags, files)).recommendation.design).toBe('keyed-inbox');
-    expect((await planned(`${flags} --source kafka`, files)).recommendation.design).toBe('stored-position');
+    expect((await planned(flags, files)).recommendation.design).toBe('inbox-table');
+    expect((await planned(`${flags} --source kafka`, files)).recommendation.design).toBe('stored-offsets');
   });
 });
 
@@ -125,9 +140,11 @@ describe('a stated value', () => {
     expect(short.figures['inbox.rows']?.value).toBe(5000 * 3600);
     expect(short.corrected).toMatchObject({
       changes: [{ input: 'inbox.window', value: 14 * day }],
-      before: { bytes: short.figures['provision.dataBytes']?.value, monthly: short.cost?.monthly },
-      after: { bytes: long.figures['provision.dataBytes']?.value, monthly: long.cost?.monthly },
       failures: [],
+    });
+    expect(short.summary.comparison.find(({ fixed }) => fixed)).toMatchObject({
+      size: long.summary.size,
+      cost: long.summary.cost,
     });
   });
 
@@ -159,9 +176,7 @@ describe('a stated value', () => {
   });
 
   test('whose check passes is not ignored', async () => {
-    expect(
-      (await planned('--source sqs --database postgres --throughput 1/s --set inbox.freeDisk=1TB')).unused,
-    ).toEqual([]);
+    expect(planFlags('--source sqs --database postgres --throughput 1/s --set inbox.freeDisk=1TB').unused).toEqual([]);
   });
 });
 
@@ -236,7 +251,7 @@ test('the fix for slow consumers leaves the room that a backlog needs', async ()
   const document = await planned(`${flags} --set horizons.outage=8h`);
   // 100 busy handlers at 70% are 143. They drain the backlog within the usual window.
   expect(document.corrected?.changes).toMatchObject([{ input: 'consumer.instances', value: 150 }]);
-  expect(document.corrected?.after.bytes).toBe(document.corrected?.before.bytes);
+  expect(document.summary.comparison.find(({ fixed }) => fixed)?.size).toBe(document.summary.size);
   expect(problems(document)).toEqual(['failure consumer.below-load']);
 });
 
@@ -244,10 +259,11 @@ test('a backlog that never drains is the only problem reported, and the other de
   const flags =
     '--source sqs --database postgres --throughput 100/s --set consumer.drainRate=90/s --set horizons.outage=1h --set horizons.replay=20d';
   const document = await planned(flags);
-  expect(document.decisions?.find(({ input }) => input === 'inbox.window')).toMatchObject({
-    value: 20 * day,
-    reason: 'The longest bounded delay is a manual replay after 20 d.',
-  });
+  expect(document.summary.window).toBe(20 * day);
+  const model = planFlags(flags);
+  expect(model.decisions.map(({ reason }) => fillTemplate(reason, model))).toContain(
+    'The longest bounded delay is a manual replay after 20 d.',
+  );
   expect(problems(document)).toEqual(['failure drain.never-ends']);
   expect((await run(`ddl ${flags}`)).stdout.match(/(?:Failure|Warning) \(.+?\)/g)).toEqual([
     'Failure (drain.never-ends)',
@@ -261,7 +277,7 @@ test('the much smaller design is recommended even if every design exceeds a quot
   );
   // A transaction takes 100 items: 49 keys, 49 effects and the offset.
   expect(decided(document)['inbox.messagesPerTransaction']).toBe(49);
-  expect(document.recommendation.design).toBe('stored-position');
+  expect(document.recommendation.design).toBe('stored-offsets');
   expect(problems(document)).toEqual(['warning store.near-capacity']);
 });
 
@@ -276,7 +292,7 @@ test('the summary mentions the assumed single shard only if it rules out stored 
 
 test('a batch and shards are each explained by the plan that has only the other', async () => {
   const flags = '--source sqs --database postgres --throughput 300000/s --design time-partitioned-inbox';
-  const { decisions = [] } = await planned(flags);
+  const { decisions } = planFlags(flags);
   const reasonFor = (input: string) => decisions.find((each) => each.input === input)?.reason ?? '';
   const problemWith = async (settings: string) => {
     const { findings } = await planned(`${flags} ${settings}`);
@@ -292,7 +308,7 @@ test('an input that only keeps the planner from choosing shards is not called un
   expect(decided(await planned(flags))['provision.shards']).toBeGreaterThan(1);
   const stated = await planned(`${flags} --set cost.existing.storage=500GB`);
   expect(decided(stated)['provision.shards']).toBeUndefined();
-  expect(stated.unused ?? []).toEqual([]);
+  expect(planFlags(`${flags} --set cost.existing.storage=500GB`).unused).toEqual([]);
 });
 
 test('the plan assumes as many partitions as the load needs', async () => {
@@ -309,8 +325,8 @@ test('the plan assumes as many partitions as the load needs', async () => {
 test('the default commit interval is marked as unused unless the client commits on a timer', async () => {
   const readInterval = async (source: string) =>
     (await planned(`--source ${source} --throughput 10/s`)).profile.inputs['consumer.commitInterval'];
-  expect(await readInterval('kafka')).toEqual(expect.not.objectContaining({ unused: true }));
-  expect(await readInterval('spring-kafka')).toMatchObject({ value: 5, unused: true });
+  expect(await readInterval('kafka')).toMatchObject({ value: 5 });
+  expect(await readInterval('spring-kafka')).toBeUndefined();
 });
 
 test('a batch that saves much is chosen whether the shards are chosen or stated', async () => {
@@ -331,7 +347,7 @@ test.each([
   const shards = decided(await planned(`${systems} --throughput 300000/s`))['provision.shards'];
   expect(shards).toBeGreaterThan(1);
   expect(await print('300000/s')).toContain(
-    `The plan has ${shards} shards (provision.shards), each with its own tables and cleanup. ${routed}`,
+    `The plan has ${Number(shards)} shards (provision.shards), each with its own tables and cleanup. ${routed}`,
   );
   expect(await print('300/s')).not.toContain('provision.shards');
 });
@@ -415,7 +431,7 @@ test.each([
 
 test('a busy log gets a batch before it is assumed to have hundreds of partitions', async () => {
   const flags = '--source kinesis --database mongodb --throughput 12000/s --set effect.transactionTime=40ms';
-  const { decisions = [] } = await planned(`${flags} --design stored-offsets`);
+  const { decisions } = planFlags(`${flags} --design stored-offsets`);
   // 50 messages in 49.8 ms are 1,004 msg/s per partition, and 12,000 ÷ 1,004 ÷ 70% is 17.1.
   expect(Object.fromEntries(decisions.map(({ input, value }) => [input, value]))).toMatchObject({
     'inbox.messagesPerTransaction': 50,

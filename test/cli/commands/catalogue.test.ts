@@ -15,7 +15,7 @@ describe('systems', () => {
   test('prints the list as JSON', async () => {
     const { stdout } = await runInMemory(['systems', '--format', 'json']);
     const document: { schema: string; systems: { id: string }[] } = JSON.parse(stdout);
-    expect(document.schema).toBe('dedup-planner/systems/v1');
+    expect(document.schema).toBe('dedup-planner/systems/v2');
     expect(document.systems.map(({ id }) => id)).toEqual(systemIds);
   });
 

@@ -114,7 +114,7 @@ describe('the profiles of a check', () => {
     expect(code).toBe(0);
     const document: unknown = JSON.parse(stdout);
     expect(document).toMatchObject({
-      profiles: [{ figures: { 'inbox.rows': 1_728_000 } }, { figures: { 'inbox.rows': 172_800_000 } }],
+      profiles: [{ summary: { rows: 1_728_000 } }, { summary: { rows: 2000 * 12 * 60 + 24 } }],
     });
   });
 });

@@ -9,7 +9,7 @@ test.each([
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2026-07/],
   ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+\$[\d.]+\s+to/],
   ['explain cost.monthly week.yaml', /\$1\.00 +price per GiB-month \(team.prices\.yaml\)/],
-  ['explain cost.monthly week.yaml --full', /price\.storage = 1 USD/],
+  ['explain cost.monthly week.yaml --full', /324 × \$1\.00\n +cost\.storage = cost\.storageQuantity \* price\.storage/],
   ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random --full', /price\.instance/],
   ['sweep week.yaml --vary inbox.window=1d..7d --format csv', /,cost \[USD\],/],
   ['sweep week.yaml --vary inbox.window=1d..7d --show cost.monthly --format csv', /cost\.monthly[^]*46\.34[^]*324\.4/],
@@ -38,9 +38,9 @@ test.each([
 });
 
 test('the JSON plan has the bill and the resources', async () => {
-  const { cost, provisioning } = v.parse(planSchema, JSON.parse((await run('plan week.yaml --format json')).stdout));
+  const { cost, summary } = v.parse(planSchema, JSON.parse((await run('plan week.yaml --format json')).stdout));
   expect(cost?.monthly).toBeCloseTo(324.44, 2);
-  expect(provisioning?.designs[0]?.diskBytes).toBe(145.152e9 * 1.2);
+  expect(summary.disk).toBe(145.152e9 * 1.2);
 });
 
 test('without a stated instance, plan, check and diff lead with the cost of the resources used', async () => {

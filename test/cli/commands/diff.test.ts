@@ -64,14 +64,14 @@ describe('diff', () => {
     [['main.json', 'service.yaml', 'more.yaml'], 'unexpected argument "more.yaml"'],
     [
       ['newer.json', 'service.yaml'],
-      'the plan uses a newer format (v2, written by version 9.9.9); this version reads v1',
+      'the plan uses a newer format (v3, written by version 9.9.9); this version reads v2',
     ],
     [['main.json', 'service.yaml', '--output', 'service.yaml'], 'it is an input of this command'],
   ])('of %j is rejected with the reason', async (argv, message) => {
     const cwd = folderWith({
       'service.yaml': service,
       'main.json': service,
-      'newer.json': '{"schema": "dedup-planner/plan/v2", "version": "9.9.9"}',
+      'newer.json': '{"schema": "dedup-planner/plan/v3", "version": "9.9.9"}',
     });
     const { code, stdout, stderr } = await diff(cwd, ...argv);
     expect([code, stdout]).toEqual([2, '']);

@@ -3,7 +3,7 @@ import { drillVerdict } from '../../../src/cli/commands/drill/drill.ts';
 
 test('a drill fails if an effect was applied twice or lost, and prints the command to reproduce it', () => {
   const repeat = 'dedup-planner drill --preset payments-ledger --seed 7';
-  const design = { id: 'stored-position', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
+  const design = { id: 'stored-offsets', appliedTwice: 0, refused: 12, deadLettered: 0, lost: 0 };
   expect(drillVerdict({ design, repeat })).toEqual({ code: 0 });
   for (const harm of [{ appliedTwice: 1 }, { lost: 1 }]) {
     const { code, messages } = drillVerdict({ design: { ...design, ...harm }, repeat });

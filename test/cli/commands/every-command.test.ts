@@ -28,7 +28,7 @@ const runs: Readonly<Record<keyof typeof commands, readonly [args: string, outpu
   systems: ['show kafka', /retention/],
   rules: ['', /window\.not-covered/],
   formulas: ['', /inbox\.bytes/],
-  schema: ['plan', /dedup-planner\/plan\/v1/],
+  schema: ['plan', /dedup-planner\/plan\/v2/],
   completion: ['bash', /complete /],
 };
 

@@ -83,7 +83,7 @@ test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throug
 test.each([
   [`size ${tooShort}`, /^Size: 375 MB .*\nWith the fix: 126 GB\.\n/],
   [`rows ${kafka}`, /= 2,000 msg\/s × 1 d\n\n.*--throughput\n.*resend-window +chosen by the planner\n\n/],
-  [`rows ${kafka} --full`, /\nnarrowCheck\.rows = 172,800,000 rows\n.*either\(/s],
+  [`rows ${kafka} --full`, /rows: 172,800,000 rows = .*\n +narrowCheck\.rows = .*either\(/s],
   [`disk ${kafka}`, /20% +provision\.headroom +default/],
   [`cost ${kafka}`, /Add --cost/],
   [`ram ${kafka}`, /no such figure/],
@@ -101,9 +101,8 @@ test('an abbreviated step refers to a metric with the same value', async () => {
   expect(await print(`explain ${id} ${kafka}`)).toContain(`: ${value} (${id})`);
 });
 
-test('the JSON for a headline metric has both the metric values and the search results', async () => {
+test('the JSON for a headline metric has the values of its metrics', async () => {
   const document: unknown = JSON.parse(await print(`explain rows ${kafka} --json`));
-  expect(document).toMatchObject(JSON.parse(await print('explain rows --json')));
   expect(document).toHaveProperty(['figures', 'narrowCheck.rows', 'value'], 2000 * 86_400);
 });
 

@@ -131,3 +131,51 @@ describe('solve for a design that the planner chose', () => {
     expect(reason).toContain('The window is that of its dedup table. For an inbox, add --design inbox-table.');
   });
 });
+
+describe('solve judges its condition as a budget', () => {
+  const inbox = '--source sqs --database postgres --throughput 50/s --design inbox-table'.split(' ');
+  const example = '--throughput 2000/s --commit-interval 5s --rebalance-rate 20/day --retry-rate 0.05%'.split(' ');
+  const uncleaned = [...inbox, '--window', 'forever'];
+  const solveFor = async (input: string, service: string[], condition: string): Promise<SolveDocument> =>
+    JSON.parse((await runInMemory(['solve', input, ...service, '--such-that', condition, '--json'])).stdout);
+
+  test.each([
+    ['writes * 1.1 <= 110 rows/s', inbox, 'met'],
+    ['110 rows/s >= writes * 1.1', inbox, 'met'],
+    ['writes * 1.1 > 110 rows/s', inbox, 'broken'],
+    ['duplicates <= 500000 msg/day', example, 'unknown'],
+    ['duplicates <= 100000 msg/day', example, 'broken'],
+    ['duplicates >= 100000 msg/day', example, 'met'],
+    ['size <= 10 TB', uncleaned, 'broken'],
+  ])('%s', async (condition, service, outcome) => {
+    const { stdout } = await runInMemory(['plan', ...service, '--budget', condition, '--json']);
+    expect(JSON.parse(stdout)).toMatchObject({ budgets: [{ outcome }] });
+    const { now } = await solveFor('throughput', service, condition);
+    expect(now.holds).toBe(outcome === 'unknown' ? undefined : outcome === 'met');
+  });
+
+  test('and says why it cannot be decided', async () => {
+    expect(await solveFor('throughput', example, 'duplicates <= 500000 msg/day')).toMatchObject({
+      solved: false,
+      reason: expect.stringContaining('duplicates is only a lower bound'),
+    });
+  });
+
+  test('which the missing rate decides, if that is the input', async () => {
+    // 172.8 million messages a day, of which 186,400 are repeated already: 0.5% more are 864,000.
+    const { intervals } = await solveFor('producer.upstreamRetryRate', example, 'duplicates <= 1050400 msg/day');
+    expect(intervals.at(-1)?.to?.value).toBeCloseTo(0.005, 4);
+  });
+});
+
+test.each([
+  'solve source.commitInterval --such-that size<1GB',
+  'solve window --such-that source.commitInterval<1s',
+  'sweep --vary source.commitInterval=1s..5s',
+  'explain source.commitInterval',
+])('%s names the current path', async (line) => {
+  expect(await runInMemory([...line.split(' '), ...worked])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('source.commitInterval is now consumer.commitInterval'),
+  });
+});

@@ -148,7 +148,7 @@ test('the CSV has the id of the recommended design, as that of check does, and n
   const { stdout } = await sweep('--vary', 'inbox.window=1h..7d', '--design', 'inbox-table', '--format', 'csv');
   const [head, ...rows] = stdout.trimEnd().split('\r\n');
   expect(head).toMatch(/,recommended,findings,changes,recommended\.design,design$/);
-  expect(new Set(rows.map((row) => row.split(',').slice(-2).join()))).toEqual(new Set(['stored-position,inbox-table']));
+  expect(new Set(rows.map((row) => row.split(',').slice(-2).join()))).toEqual(new Set(['stored-offsets,inbox-table']));
 });
 
 describe('without --show', () => {

@@ -44,13 +44,13 @@ it.each([
 it.each(['out.json', 'out.txt', 'out.yaml'])('writes a single -o json=%s in place of standard output', async (name) => {
   const { code, stdout, files } = await run(`-o json=${name}`);
   expect([code, stdout, Object.keys(files)]).toEqual([0, '', [name]]);
-  expect(JSON.parse(files[name] ?? '')).toMatchObject({ schema: 'dedup-planner/plan/v1' });
+  expect(JSON.parse(files[name] ?? '')).toMatchObject({ schema: 'dedup-planner/plan/v2' });
 });
 
 it('takes FORMAT=FILE in other commands too', async () => {
   const cwd = folderWith();
   await runInMemory(['diff', 'preset:telemetry', 'preset:telemetry', '-o', 'json=out.txt'], { cwd });
-  expect(readFileSync(join(cwd, 'out.txt'), 'utf8')).toContain('"schema": "dedup-planner/diff/v1"');
+  expect(readFileSync(join(cwd, 'out.txt'), 'utf8')).toContain('"schema": "dedup-planner/diff/v2"');
 });
 
 it('gives a saved page the licenses of the packages in its script', async () => {

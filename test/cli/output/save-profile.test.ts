@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { presetNames, profileSources, readProfile } from '../../../src/files/profile-files.ts';
-import { findResendWindow, plan, type Plan, readHeadline } from '../../../src/model/index.ts';
+import type { PlanDocument } from '../../../src/index.ts';
+import { headlineIds, plan, type Plan, readHeadline } from '../../../src/model/index.ts';
 import { isStated } from '../../../src/model/inputs.ts';
 import { loadProfile, type ProfileRequest, readSetArgument } from '../../../src/profile/index.ts';
 import { byEffort } from '../../effort.ts';
@@ -26,7 +26,7 @@ async function save(args: readonly string[], files: Readonly<Record<string, stri
 }
 
 const summarize = (planned: Plan) => ({
-  design: planned.assessment.key,
+  design: planned.selected.key,
   headline: readHeadline(planned),
   problems: planned.findings.flatMap(({ level, rule }) => (level === 'info' ? [] : `${level} ${rule}`)).toSorted(),
 });
@@ -66,16 +66,15 @@ test.each(Array.from({ length: byEffort(12, 300) }, (_, seed) => seed))(
   },
 );
 
-const answer = v.object({
-  assessment: v.object({ name: v.string() }),
-  provisioning: v.looseObject({ designs: v.array(v.looseObject({ key: v.string(), selected: v.boolean() })) }),
-  findings: v.array(v.object({ rule: v.string(), level: v.string() })),
-});
-
 async function readAnswer(args: readonly string[], cwd: string) {
   const { stdout } = await runInMemory(['plan', ...args, '--json'], { cwd });
-  const { findings, ...rest } = v.parse(answer, JSON.parse(stdout));
-  return { ...rest, problems: new Set(findings.filter(({ level }) => level !== 'info')) };
+  const { assessment, summary, figures, findings }: PlanDocument = JSON.parse(stdout);
+  return {
+    assessment,
+    headline: headlineIds.map((id) => summary[id]),
+    provision: Object.entries(figures).filter(([id]) => id.startsWith('provision.')),
+    problems: new Set(findings.flatMap(({ rule, level }) => (level === 'info' ? [] : { rule, level }))),
+  };
 }
 
 const cases = resolve('test/tools/settings/cases');
@@ -98,16 +97,7 @@ test.each([
 ])('other kinds of input plan the same once saved (%#)', async (...args) => {
   const { cwd, stderr } = await save(args, project);
   expect(stderr).not.toContain('Warning:');
-  const expected = await readAnswer(args, cwd);
-  // Once it is stated, a window beyond the longest replay also sizes the dedup table of the rival design.
-  const window = findResendWindow(loadProfile({ profile: readProfile(file, cwd) }, profileSources(cwd)));
-  if (window !== undefined) {
-    const { designs } = (await readAnswer([...args, '--set', `inbox.window=${window}s`], cwd)).provisioning;
-    expected.provisioning.designs = expected.provisioning.designs.flatMap((each) =>
-      each.selected || each.key !== 'storedPositionNarrow' ? each : designs.filter(({ key }) => key === each.key),
-    );
-  }
-  expect(await readAnswer([file], cwd)).toEqual(expected);
+  expect(await readAnswer([file], cwd)).toEqual(await readAnswer(args, cwd));
 });
 
 test('only the flags, the design and the chosen values are written', async () => {

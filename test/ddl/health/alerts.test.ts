@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { renderDdlFiles } from '../../../src/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
+import { canRun } from '../../model/inspect.ts';
 import { tryPlan } from '../../model/soundness/properties.ts';
 import { drawService } from '../../model/soundness/services.ts';
 import { firstSeed } from '../../model/soundness/suite.ts';
@@ -121,7 +122,7 @@ test.each([
 test('random services get finite thresholds, and a rule for every column', () => {
   const printed = Array.from({ length: byEffort(40, 300) }, (_, index) => firstSeed + index).flatMap((seed) => {
     const planned = tryPlan(drawService(seed).given);
-    const files = planned?.selected.possible === true ? renderDdlFiles(planned, seed % 2 ? 'mysql' : 'postgres') : [];
+    const files = planned && canRun(planned) ? renderDdlFiles(planned, seed % 2 ? 'mysql' : 'postgres') : [];
     const rules = files.find(({ name }) => name === 'alerts.yaml')?.text;
     return rules === undefined ? [] : { rules, queries: files.map(({ text }) => readHealthQuery(text)) };
   });

@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { designChoices } from '../../../src/generated/design-choices.ts';
+import { listShortfalls } from '../../../src/model/capacity/feasibility.ts';
+import { designOf } from '../../../src/model/index.ts';
 import type { Given } from '../given.ts';
+import { listLimits, listRemedies, tablesOf } from '../inspect.ts';
 import { profileWith } from '../stores/inbox-of.ts';
 import { cleanups, combine, planWith, workloadFor } from './combinations.ts';
 import { modelledStores, stores } from '../../../src/model/stores/index.ts';
@@ -58,39 +61,40 @@ const isConsistent = ({ name, cleanup }: (typeof named)[number]): boolean =>
 test.each(sampleCases(named.filter(isConsistent), 7))(
   '--design $name in $store with $cleanup: finding, feasibility and remedy agree',
   ({ name, design, store, cleanup }) => {
-    const { profile, figures, assessment, review } = planWith({ ...workloadFor(design, store, cleanup), design: name });
-    expect(review?.feasible).toBe(true);
+    const stated = planWith({ ...workloadFor(design, store, cleanup), design: name });
+    const { profile, figures, selected } = stated;
+    expect(listLimits(stated)).toEqual([]);
     const replan = (values: Record<string, number>) =>
       plan(withValues(profile, values), { comparison: false, unused: false });
     for (const { input, need } of listNeeds(store, (id) => figures.get(id)?.value ?? 0)) {
       const [above, below] = [replan({ [input]: need + 1 }), replan({ [input]: need - 1 })];
-      expect([above.assessment.key, above.review?.feasible]).toEqual([assessment.key, true]);
+      expect([above.selected.key, listLimits(above)]).toEqual([selected.key, []]);
       // Provider keys also work without the table, so that name falls back to them.
-      const fallsBack = below.assessment.tables.length === 0;
-      const exceeded = below.assessment.checks.filter((check) => check.exceeded).map(({ rule }) => rule);
+      const fallsBack = tablesOf(below).length === 0;
+      const exceeded = listShortfalls(contextOf(below.profile), designOf(below.selected)).map(
+        ({ check }) => check.rule,
+      );
       const added = below.findings.filter(({ rule }) => !above.findings.some((other) => other.rule === rule));
       expect(exceeded).toHaveLength(fallsBack ? 0 : 1);
       expect(added.map(({ rule }) => rule)).toEqual(exceeded);
-      expect(below.review?.limits.map(({ rule }) => rule)).toEqual(
-        added.filter(({ level }) => level === 'failure').map(({ rule }) => rule),
-      );
-      const changes = below.review?.changes ?? [];
-      expect(changes.some((change) => change.input === input)).toBe(below.review?.feasible === false);
+      expect(listLimits(below)).toEqual(added.filter(({ level }) => level === 'failure').map(({ rule }) => rule));
+      const changes = listRemedies(below);
+      expect(changes.some((change) => change.input === input)).toBe(listLimits(below).length > 0);
       for (const change of changes)
-        expect(replan({ [input]: need - 1, [change.input]: change.value }).review?.feasible).toBe(true);
+        expect(listLimits(replan({ [input]: need - 1, [change.input]: Number(change.value) }))).toEqual([]);
     }
   },
 );
 
 describe.each(stores)('two spellings of one design in $name', (store) => {
   const valuesOf = (given: Given) => {
-    const { figures, assessment } = planWith({
+    const { figures, selected } = planWith({
       'inbox.store': store.id,
       'inbox.window': '1 d',
       'horizons.replay': '3 d',
       ...given,
     });
-    return { key: assessment.key, ...Object.fromEntries([...figures].map(([id, { value }]) => [id, value])) };
+    return { key: selected.key, ...Object.fromEntries([...figures].map(([id, { value }]) => [id, value])) };
   };
   const log = { 'source.kind': 'log', 'source.partitions': '6', 'producer.upstreamHorizon': '5 min' };
   const pairs: [Given, Given][] = [

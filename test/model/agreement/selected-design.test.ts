@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { check, loadProfile, plan, type Plan, renderDdl, renderText } from '../../../src/index.ts';
+import { planToBuild } from '../../../src/model/index.ts';
 import { loadExample } from '../cost/priced.ts';
 import type { Given } from '../given.ts';
+import { readInstructions, tablesOf } from '../inspect.ts';
 import { profileWith } from '../stores/inbox-of.ts';
 
 const queue = (given: Given): Plan =>
@@ -114,8 +116,8 @@ describe('provider calls', () => {
 
   test('are left out everywhere if they do not fit', () => {
     const planned = queue({ ...stripe, 'inbox.freeDisk': '1 GB' });
-    expect(planned.assessment.tables).toEqual([]);
-    expect(planned.recommendation.headline).not.toContain('store the result');
+    expect(tablesOf(planned)).toEqual([]);
+    expect(readInstructions(planned)).not.toContain('store the result');
     expect(planned.findings.map(({ rule }) => rule)).not.toContain('inbox.disk-fills-first');
     expect(renderDdl(planned, 'postgres')).not.toContain('CREATE TABLE');
   });
@@ -149,7 +151,8 @@ describe('cost', () => {
     // Two nodes at $0.821 for 730 hours.
     expect(planned.cost?.monthly).toBeCloseTo(2 * 0.821 * 730);
     expect((await check(planned, { budgets: ['cost.monthly <= 1 USD'] })).passes).toBe(false);
-    expect(planned.selected.key).toBe(planned.recommendation.key);
+    expect([planned.selected.design, planToBuild(planned).selected.design]).toEqual(['inbox-table', 'claim']);
+    expect(renderDdl(planned)).toContain(`Design: ${planned.recommendation.name}.`);
   });
 
   test('a cheaper change is offered only if it is safe', () => {
@@ -197,7 +200,7 @@ test('a table that was read is selected, and its columns and indexes are printed
       '[{name: message_id, type: uuid}, {name: customer, type: bigint}, {name: created_at, type: timestamptz}]',
     'inbox.table.indexes': '[{columns: message_id, kind: primary}, {columns: "customer, created_at"}]',
   });
-  expect([planned.assessment.key, planned.recommendation.design]).toEqual(['keyedInbox', 'stored-position']);
+  expect([planned.selected.key, planned.recommendation.design]).toEqual(['keyedInbox', 'stored-offsets']);
   expect(valueOf(planned, 'provision.dataBytes')).toBe(valueOf(planned, 'inbox.peakBytes'));
   expect(renderDdl(planned, 'postgres')).toContain('ON inbox (column_1, received_at)');
 });

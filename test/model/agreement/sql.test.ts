@@ -33,8 +33,9 @@ const cases = combine(['postgres', 'mysql'])
 
 function print({ design, store, given }: (typeof cases)[number]) {
   const planned = planWith(given);
-  const selected = { ...planned.selected, key: design.key, design: design.id, possible: true };
-  return { planned, script: (store === 'mysql' ? mysqlScript : postgresScript)({ ...planned, selected }) };
+  const selected = { ...planned.selected, key: design.key };
+  const { review: _review, ...unreviewed } = planned;
+  return { planned, script: (store === 'mysql' ? mysqlScript : postgresScript)({ ...unreviewed, selected }) };
 }
 
 /** The parts that run for every message, unlike recovery and maintenance. */
@@ -123,6 +124,6 @@ test.each(['stored-offsets', 'inbox-table', 'time-partitioned-inbox'])(
     const settings = await readSettings('schema.sql', {
       cwd: folderWith({ 'schema.sql': renderDdl(printed, 'postgres') }),
     });
-    expect(plan(loadProfile({ settings, values })).assessment.key).toBe(printed.assessment.key);
+    expect(plan(loadProfile({ settings, values })).selected.key).toBe(printed.selected.key);
   },
 );

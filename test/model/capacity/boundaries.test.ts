@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadProfile, plan, type Plan, type ProfileValues } from '../../../src/index.ts';
+import { firstFix, listLimits, listRemedies } from '../inspect.ts';
 
 // In each case, one limit alone decides the plan.
 
@@ -53,7 +54,7 @@ test.each([
   [49 * 350 - 100, [49]],
   [49 * 350 + 100, []],
 ])('the batches advised for DynamoDB at %i msg/s are %j', (throughput, batches) => {
-  const { review } = planWith({
+  const planned = planWith({
     design: 'stored-offsets',
     workload: { throughput: `${throughput}/s`, peakFactor: 1 },
     source: { system: 'kafka', partitions: 1 },
@@ -61,20 +62,22 @@ test.each([
     inbox: { messagesPerTransaction: 1 },
     provision: { ...oneShard, utilization: '70%' },
   });
-  expect(review?.limits.map(({ rule }) => rule)).toContain('store.overloaded');
-  const advised = review?.changes.filter(({ input }) => input === 'inbox.messagesPerTransaction');
-  expect(advised?.map(({ value }) => value)).toEqual(batches);
+  expect(listLimits(planned)).toContain('store.overloaded');
+  const advised = listRemedies(planned).filter(({ input }) => input === 'inbox.messagesPerTransaction');
+  expect(advised.map(({ value }) => value)).toEqual(batches);
 });
 
 test('the longest Service Bus lock, 5 min, is advised for 250 s of work but not for 290 s', () => {
   const listCorrections = (workTime: string) =>
-    planWith({
-      workload: { throughput: '10/h' },
-      source: { system: 'service-bus', lease: '1 min' },
-      consumer: { workTime, leaseRenewal: '0 s' },
-      inbox: { messagesPerTransaction: 1 },
-      provision: oneShard,
-    }).cure?.options.flat();
+    firstFix(
+      planWith({
+        workload: { throughput: '10/h' },
+        source: { system: 'service-bus', lease: '1 min' },
+        consumer: { workTime, leaseRenewal: '0 s' },
+        inbox: { messagesPerTransaction: 1 },
+        provision: oneShard,
+      }),
+    )?.options.flat();
   const longestLock = expect.objectContaining({ input: 'source.lease', value: 300 });
   expect(listCorrections('250 s')).toContainEqual(longestLock);
   const corrections = listCorrections('290 s');
@@ -94,12 +97,13 @@ test('a claim that is shorter than a batch is harmless for one relay, and infeas
       provision: oneShard,
     });
   const rule = 'outbox.claim-shorter-than-batch';
-  const { recommendation, cure } = planRelays(2, '5 s');
-  expect(recommendation).toMatchObject({ feasible: false, limits: [{ rule }] });
+  const planned = planRelays(2, '5 s');
+  const cure = firstFix(planned);
+  expect([planned.recommendation.feasible, listLimits(planned)]).toEqual([false, [rule]]);
   expect(cure?.rules).toEqual([rule]);
   expect(cure?.options.flat()).toContainEqual(expect.objectContaining({ input: 'outbox.claimLease', value: 20 }));
   for (const harmless of [planRelays(1, '5 s'), planRelays(2, '20 s')]) {
-    expect(harmless.recommendation.limits).toEqual([]);
-    expect(harmless.cure).toBeUndefined();
+    expect(listLimits(harmless)).toEqual([]);
+    expect(firstFix(harmless)).toBeUndefined();
   }
 });

@@ -7,6 +7,7 @@ import { loadProfile } from '../../../src/profile/index.ts';
 import { fillRounded } from '../../../src/report/template.ts';
 import { type Given, nothing } from '../given.ts';
 import { byEffort } from '../../effort.ts';
+import { firstFix, listLimits, listRemedies, readInstructions } from '../inspect.ts';
 
 function planOf(given: Given): Plan {
   const flags = Object.entries(given).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -15,7 +16,7 @@ function planOf(given: Given): Plan {
 
 const valueOf = ({ figures }: Plan, id: string) => figures.get(id)?.value;
 const failuresOf = ({ findings }: Plan) => findings.filter(({ level }) => level === 'failure').map(({ rule }) => rule);
-const textsOf = ({ cure }: Plan) => cure?.options.map((option) => option.map(({ text }) => text));
+const textsOf = (planned: Plan) => firstFix(planned)?.options.map((option) => option.map(({ text }) => text));
 
 /** The advice as a user would enter it. */
 function follow(given: Given, option: Cure['options'][number]): Given {
@@ -43,20 +44,20 @@ describe('a visibility timeout below the processing time', () => {
   test('is corrected, instead of being hidden by more consumers', () => {
     const planned = planOf(slowJobs);
     // Each of 86,400 jobs would run three times, but 60 handlers complete only 1,920 runs each.
-    expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(60 * 1920), after: 0 });
+    expect(firstFix(planned)?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(60 * 1920), after: 0 });
     expect(textsOf(planned)).toEqual([['set VisibilityTimeout to 120 (2 min)']]);
-    expect(new Set(planned.recommendation.changes.map(({ input }) => input))).toEqual(new Set(['source.lease']));
+    expect(new Set(listRemedies(planned).map(({ input }) => input))).toEqual(new Set(['source.lease']));
     expect(planned.findings.map(({ advice }) => advice).join()).not.toMatch(/handlers in total/);
   });
 
   test('still fails with enough consumers for the redeliveries', () => {
     const planned = planOf({ ...slowJobs, 'consumer.instances': '136' });
     expect([planned.recommendation.feasible, failuresOf(planned)]).toEqual([false, ['lease.shorter-than-work']]);
-    expect(planned.cure?.duplicates?.before).toBe(2 * 86_400);
+    expect(firstFix(planned)?.duplicates?.before).toBe(2 * 86_400);
   });
 
   test('sizes the consumers for one delivery per message', () => {
-    const { changes } = planOf({ ...slowJobs, 'consumer.instances': '10' }).recommendation;
+    const changes = listRemedies(planOf({ ...slowJobs, 'consumer.instances': '10' }));
     // 45 jobs run at any time, at a target utilization of 70%: 65, rounded up.
     expect(changes.find(({ input }) => input === 'consumer.instances')).toMatchObject({
       value: 80,
@@ -74,7 +75,7 @@ describe('a visibility timeout below the processing time', () => {
       'consumer.slowShare': '1%',
     });
     expect(failuresOf(planned)).toEqual([]);
-    expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: 864, after: 0 });
+    expect(firstFix(planned)?.duplicates).toEqual({ case: 'mean', before: 864, after: 0 });
   });
 
   test('leads as the first warning, and counts only its own duplicates if other causes are far larger', () => {
@@ -88,7 +89,7 @@ describe('a visibility timeout below the processing time', () => {
     });
     expect(planned.findings[0]).toMatchObject({ rule: 'lease.shorter-than-work', level: 'warning' });
     // 0.01% of 86,400 messages run twice. The 4,320 upstream resends cause no finding.
-    expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(8.64), after: 0 });
+    expect(firstFix(planned)?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(8.64), after: 0 });
     expect(planned.findings.find(({ rule }) => rule === 'lease.shorter-than-work')?.advice).toMatch(
       /source.lease to 2 min/,
     );
@@ -115,7 +116,7 @@ describe('a visibility timeout below the processing time', () => {
       'consumer.workTime': '3 s',
       'consumer.slowTime': '90 s',
     };
-    expect(planOf({ ...given, 'source.pushes': 'false' }).cure).toBeUndefined();
+    expect(firstFix(planOf({ ...given, 'source.pushes': 'false' }))).toBeUndefined();
     for (const stated of [{}, { 'consumer.leaseRenewal': '1 h' }]) {
       const planned = planOf({ ...given, ...stated, 'source.pushes': 'true' });
       expect(planned.findings[0]).toMatchObject({ rule: 'lease.shorter-than-work', level: 'failure' });
@@ -130,12 +131,14 @@ describe('a visibility timeout below the processing time', () => {
   });
 
   test('does not concern a handler that acknowledges first', () => {
-    expect(planOf({ ...slowJobs, 'practices.progress': 'on-receipt' }).cure?.rules).toEqual(['progress.on-receipt']);
+    expect(firstFix(planOf({ ...slowJobs, 'practices.progress': 'on-receipt' }))?.rules).toEqual([
+      'progress.on-receipt',
+    ]);
   });
 
   test('counts the batching window and the rest of the batch', () => {
     const batched = { ...sqs, 'consumer.workTime': '2 s', 'consumer.batch': '10', 'consumer.acknowledge': 'batch' };
-    expect(planOf(batched).cure).toBeUndefined();
+    expect(firstFix(planOf(batched))).toBeUndefined();
     const planned = planOf({ ...batched, 'consumer.batchWindow': '15 s' });
     expect([valueOf(planned, 'lease.held'), planned.recommendation.feasible]).toEqual([35, false]);
   });
@@ -155,8 +158,8 @@ test("RabbitMQ's consumer timeout and the visibility timeout are one value", () 
   expect(native?.figures).toEqual(generic?.figures);
   expect(native && failuresOf(native)).toEqual([]);
   expect(textsOf(planOf(jobs))).toEqual([['set consumer_timeout to 7200000 (2 h)']]);
-  expect(planOf(jobs).cure?.cause).toContain('only before RabbitMQ 4.3');
-  expect(planOf({ ...jobs, 'source.queueType': 'quorum' }).cure?.cause).not.toContain('only before RabbitMQ 4.3');
+  expect(firstFix(planOf(jobs))?.cause).toContain('only before RabbitMQ 4.3');
+  expect(firstFix(planOf({ ...jobs, 'source.queueType': 'quorum' }))?.cause).not.toContain('only before RabbitMQ 4.3');
 });
 
 test('a handler that blocks for more than two AMQP heartbeat timeouts needs a thread or a longer timeout', () => {
@@ -177,7 +180,7 @@ test('a handler that blocks for more than two AMQP heartbeat timeouts needs a th
     { 'practices.handsOff': 'true' },
     { 'source.system': 'celery', 'practices.progress': 'after-effect' },
   ];
-  expect(spared.filter((change) => planOf({ ...given, ...change }).cure !== undefined)).toEqual([]);
+  expect(spared.filter((change) => firstFix(planOf({ ...given, ...change })) !== undefined)).toEqual([]);
   expect(failuresOf(planOf({ ...given, 'practices.progress': 'on-receipt' }))).toEqual(['progress.on-receipt']);
 });
 
@@ -191,7 +194,7 @@ test('a shutdown timeout below the processing time leads as a warning, and its f
   expect(planned.findings[0]).toMatchObject({ rule: 'consumer.shutdown-below-work', level: 'warning' });
   expect(textsOf(planned)).toEqual([['set consumer.shutdownTimeout to 2 min']]);
   // An instance is busy for 45 s of each minute, and a job is at risk for its first 15 s.
-  expect(planned.cure?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(18 / 4), after: 0 });
+  expect(firstFix(planned)?.duplicates).toEqual({ case: 'mean', before: expect.closeTo(18 / 4), after: 0 });
 });
 
 test('an unlimited prefetch fails only with a backlog that outlasts the timeout, and gets a usual value', () => {
@@ -201,11 +204,11 @@ test('an unlimited prefetch fails only with a backlog that outlasts the timeout,
     'consumer.instances': '4',
     'consumer.workTime': '40 ms',
   };
-  expect(planOf({ ...given, 'horizons.outage': '10 min' }).cure).toBeUndefined();
+  expect(firstFix(planOf({ ...given, 'horizons.outage': '10 min' }))).toBeUndefined();
   const planned = planOf({ ...given, 'horizons.outage': '8 h' });
   expect(textsOf(planned)).toEqual([['set the prefetch count (basic.qos) to 100']]);
   // Four handlers repeat 25 messages a second each.
-  expect(planned.cure?.duplicates).toEqual({ case: 'worst', before: 100 * 86_400, after: 0 });
+  expect(firstFix(planned)?.duplicates).toEqual({ case: 'worst', before: 100 * 86_400, after: 0 });
 });
 
 describe('a batch that outlasts its function', () => {
@@ -261,7 +264,7 @@ describe('a poll that outlasts the poll interval', () => {
   });
 
   test('does not concern a consumer that hands its records to other threads', () => {
-    expect(planOf({ ...kafka, 'practices.handsOff': 'true' }).cure).toBeUndefined();
+    expect(firstFix(planOf({ ...kafka, 'practices.handsOff': 'true' }))).toBeUndefined();
   });
 });
 
@@ -291,9 +294,9 @@ test.each<[string, Given, string]>([
   ['a claim', { ...sqs, 'source.lease': '1 h', 'inbox.claim.expiry': '1 min' }, 'claim.shorter-than-work'],
 ])('%s spans the processing of a message', (_name, given, rule) => {
   const [within, beyond] = ['20 s', '70 s'].map((time) => planOf({ ...given, 'consumer.workTime': time }));
-  expect(within?.recommendation.limits).toEqual([]);
-  expect(beyond?.recommendation.limits.map((limit) => limit.rule)).toEqual([rule]);
-  expect(beyond?.cure?.rules).toContain(rule);
+  expect(within && listLimits(within)).toEqual([]);
+  expect(beyond && listLimits(beyond)).toEqual([rule]);
+  expect(beyond && firstFix(beyond)?.rules).toContain(rule);
 });
 
 describe('handler errors', () => {
@@ -308,7 +311,7 @@ describe('handler errors', () => {
     const planned = planOf(stream);
     expect(planned.unknownCauses.map(({ figure }) => figure)).toContain('duplicates.handlerError');
     expect(planned.figures.has('duplicates.handlerError')).toBe(false);
-    expect(fillRounded(planned.cure?.cause ?? '', planned)).toMatch(/49\.5 messages on average and 99 at worst/);
+    expect(fillRounded(firstFix(planned)?.cause ?? '', planned)).toMatch(/49\.5 messages on average and 99 at worst/);
   });
 
   test('are unbounded without a retry limit, and last until the records expire', () => {
@@ -350,14 +353,12 @@ test('standby relays add no capacity, so the remedy is to publish in batches', (
     'outbox.publishTime': '50 ms',
   });
   expect(valueOf(planned, 'outbox.relayCapacity')).toBe(20);
-  expect(planned.recommendation.changes.map(({ input, value }) => [input, value])).toEqual([
-    ['outbox.publishTime', 0.005],
-  ]);
+  expect(listRemedies(planned).map(({ input, value }) => [input, value])).toEqual([['outbox.publishTime', 0.005]]);
 });
 
 test('the idempotent producer is advised only if it is not enabled', () => {
-  const [off, on] = ['false', 'true'].map(
-    (enabled) => planOf({ 'workload.throughput': '2000/s', 'producer.idempotent': enabled }).recommendation.headline,
+  const [off, on] = ['false', 'true'].map((enabled) =>
+    readInstructions(planOf({ 'workload.throughput': '2000/s', 'producer.idempotent': enabled })),
   );
   expect(off).toContain('Enable the idempotent producer');
   expect(on).not.toContain('Enable');
@@ -408,17 +409,19 @@ const profiles = fc.oneof(
 test('planning again with any option of a cure removes its cause', () => {
   const numRuns = byEffort(40, 200);
   const followed = fc.sample(profiles, { seed: 33, numRuns }).flatMap((given) => {
-    const { cure, recommendation } = planOf(given);
-    const overruns = recommendation.limits.filter(
-      ({ rule }) => rule !== 'consumer.below-load' && !rule.startsWith('broker.'),
+    const planned = planOf(given);
+    const cure = firstFix(planned);
+    const overruns = listLimits(planned).filter(
+      (rule) => rule !== 'consumer.below-load' && !rule.startsWith('broker.'),
     );
     expect(overruns.length > 0 && cure === undefined, JSON.stringify(given)).toBe(false);
     return (cure?.options ?? []).map((option, index) => {
       const after = planOf(follow(given, option));
-      const remaining = [...after.recommendation.limits, ...after.findings]
-        .map(({ rule }) => rule)
+      const remaining = [...listLimits(after), ...after.findings.map(({ rule }) => rule)]
         // Six function timeouts are a recommendation of AWS, not a deadline.
-        .filter((rule) => cure?.rules.includes(rule) && (rule !== 'lease.below-function' || after.cure !== undefined))
+        .filter(
+          (rule) => cure?.rules.includes(rule) && (rule !== 'lease.below-function' || firstFix(after) !== undefined),
+        )
         // The peak may still exceed what the mean does not.
         .filter((rule) => rule !== 'consumer.below-load' || after.recommendation.feasible === false);
       expect(remaining, JSON.stringify([given, index])).toEqual([]);

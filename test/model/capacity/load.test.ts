@@ -4,6 +4,7 @@ import { type Given, inbox, planOn, valueOf } from '../cost/priced.ts';
 import { planWith } from '../agreement/combinations.ts';
 import { unscaled } from '../given.ts';
 import { sampleCases } from '../../sample-cases.ts';
+import { listLimits } from '../inspect.ts';
 
 const partitions: Given = { design: 'time-partitioned-inbox' };
 const ordered: Given = { ...inbox, 'inbox.key.order': 'time-ordered' };
@@ -103,7 +104,7 @@ describe('the purchase', () => {
     // Two shards exceed 70% of 100,000 commands/s. Each of four needs more than the 0.4 vCPU of a burstable node.
     expect(valueOf(planned, 'cost.shards')).toBe(4);
     expect(planned.cost?.instance?.name).toBe('4 shards of cache.r6g.large');
-    expect(planned.review?.limits).toEqual([]);
+    expect(listLimits(planned)).toEqual([]);
   });
 
   test('assumes typical limits for an instance that has only a memory size', () => {

@@ -4,20 +4,22 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import { Variation } from '../../../src/model/evaluation/variation.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { unscaled } from '../given.ts';
+import { listRejections } from '../inspect.ts';
 import { flatInbox, type Given, inbox, loadExample, planOn, valueOf } from './priced.ts';
 import { selectedSheetFor } from '../../../src/model/explore/selected-sheet.ts';
 
 describe('the recommendation', () => {
   test('prefers the inbox on DynamoDB, where offsets and a dedup table write twice as much', () => {
-    const { design, rejected } = plan(loadExample({ 'inbox.store': 'dynamodb' })).recommendation;
-    expect([design, planOn('aws-dynamodb').recommendation.design]).toEqual(['keyed-inbox', 'keyed-inbox']);
-    expect(rejected).toContainEqual(expect.objectContaining({ design: 'stored-position', value: 4000, limit: 2000 }));
+    const planned = plan(loadExample({ 'inbox.store': 'dynamodb' }));
+    const [{ design }, rejected] = [planned.recommendation, listRejections(planned)];
+    expect([design, planOn('aws-dynamodb').recommendation.design]).toEqual(['inbox-table', 'inbox-table']);
+    expect(rejected).toContainEqual(expect.objectContaining({ design: 'stored-offsets', value: 4000, limit: 2000 }));
   });
 
   test('does not let a window that is too short win on price', () => {
     const dearStorage = 'services: {aws-rds: {prices: {storage: 1000}}}';
     const given = { 'inbox.window': '1 min', 'producer.upstreamHorizon': '5 min', 'horizons.replay': '7 d' };
-    expect(planOn('aws-rds', given, dearStorage).recommendation.design).toBe('stored-position');
+    expect(planOn('aws-rds', given, dearStorage).recommendation.design).toBe('stored-offsets');
   });
 
   test('keeps a plain inbox when the difference is cents', () => {

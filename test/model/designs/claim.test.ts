@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderText } from '../../../src/index.ts';
 import { type Given, planOf } from '../given.ts';
+import { readInstructions } from '../inspect.ts';
 
 const email: Given = {
   'workload.throughput': '5/s',
@@ -47,7 +48,7 @@ describe('an email without a provider key', () => {
     const [claim, inbox] = ['claim', 'inbox-table'].map((design) =>
       planOf({ ...email, design, 'inbox.claim.expiry': '1 min' }),
     );
-    expect(inbox?.assessment).toEqual(claim?.assessment);
+    expect(inbox?.selected).toEqual(claim?.selected);
   });
 });
 
@@ -89,7 +90,7 @@ test.each<[string, Given, number]>([
 
 test('the recommendation names the claim expiry, and the decisions say whether it is chosen', () => {
   const plans = [planOf(email), planOf({ ...email, 'inbox.claim.expiry': '2 min' })];
-  for (const { recommendation } of plans) expect(recommendation.headline).toContain('after {claim.expiry}.');
+  for (const planned of plans) expect(readInstructions(planned)).toContain('after {claim.expiry}.');
   const [chosen, stated] = plans.map(({ decisions }) => decisions.find(({ input }) => input === 'inbox.claim.expiry'));
   expect(chosen).toMatchObject({ kind: 'chosen', value: 60 });
   expect(stated).toBeUndefined();

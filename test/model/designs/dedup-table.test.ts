@@ -6,6 +6,7 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, withoutKind } from '../given.ts';
 import { byEffort } from '../../effort.ts';
+import { conditionsOf } from '../inspect.ts';
 
 /** A balance in a database that the consumer controls. */
 const booking: Given = { 'effect.kind': 'relative', 'effect.harm': 'financial', 'effect.transactional': 'yes' };
@@ -44,8 +45,8 @@ describe('on a log without idempotent producers', () => {
   ])('the dedup table of stored offsets covers every retry: %s, %d rows', (_about, rows, given) => {
     const planned = planOf(given);
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(rows, 6);
-    expect(planned.recommendation.design).toBe('stored-position');
-    expect(planned.recommendation.parts.filter((part) => part !== 'outbox')).toEqual(['narrow-key-check']);
+    expect(planned.recommendation.design).toBe('stored-offsets');
+    expect(planned.recommendation.parts.filter((part) => part !== 'outbox')).toEqual(['dedup-table']);
   });
 
   test('the dedup table stores 59 MB where the inbox stores 145 GB, and inserts a key for every message', () => {
@@ -59,7 +60,7 @@ describe('on a log without idempotent producers', () => {
   test('the same workload on Kafka needs the dedup table only for upstream resends', () => {
     const planned = planOf({ ...kinesis, 'source.system': 'kafka' });
     expect(value(planned, 'narrowCheck.rows')).toBeCloseTo(2000 * 0.01 * 3600 * 1.2, 6);
-    expect(planned.recommendation.parts).toEqual(['idempotent-producer', 'narrow-key-check']);
+    expect(planned.recommendation.parts).toEqual(['idempotent-producer', 'dedup-table']);
     expect(planned.designs.map(({ name }) => name)).not.toContain('stored offsets + dedup table');
   });
 
@@ -91,7 +92,7 @@ describe('on a log without idempotent producers', () => {
       expect.objectContaining({ input: 'horizons.producerRetry', kind: 'assumed', value: 120 }),
     );
     expect(planned.missing.map(({ input }) => input)).toContain('horizons.producerRetry');
-    expect(planned.recommendation.conditions.find(({ id }) => id === 'retries-end')?.holds).toBeUndefined();
+    expect(conditionsOf(planned).find(({ id }) => id === 'retries-end')?.holds).toBeUndefined();
   });
 
   test('the plan assumes 1 d of upstream resends if they are not set, and keeps their keys longer', () => {
@@ -119,7 +120,7 @@ describe('the inbox stays the recommendation', () => {
     ],
   ])('where %s', (_why, given, reason) => {
     const planned = planOf({ ...kinesis, ...given });
-    expect(planned.recommendation.design).toBe('keyed-inbox');
+    expect(planned.recommendation.design).toContain('inbox');
     expect(fillTemplate(planned.recommendation.reasons[0] ?? '', planned)).toContain(reason);
   });
 
@@ -155,8 +156,8 @@ test('stored offsets without an idempotent producer always miss no duplicates an
         flipPoints: 0,
         unused: false,
       });
-      const { design, parts, conditions } = planned.recommendation;
-      if (design !== 'stored-position' || parts.includes('idempotent-producer')) return;
+      const [{ design, parts }, conditions] = [planned.recommendation, conditionsOf(planned)];
+      if (design !== 'stored-offsets' || parts.includes('idempotent-producer')) return;
       seen += 1;
       const [chosen] = planned.designs;
       const of = (part: 'hop1Left' | 'hop2Left' | 'lost' | 'rows'): number =>

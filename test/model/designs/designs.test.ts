@@ -201,14 +201,13 @@ describe('combinations', () => {
 describe('declarations', () => {
   const all = Object.entries(designs);
 
-  test('design names are unique, and each design is registered under its key', () => {
+  test('names and keys are unique', () => {
     expect(new Set(all.map(([, { name }]) => name)).size).toBe(all.length);
-    for (const [entry, { key }] of all) expect(key).toBe(entry);
+    expect(new Set(all.map(([, { key }]) => key)).size).toBe(all.length);
   });
 
-  test.each(all)('%s says what it covers, what not, where its state is and for how long', (_key, design) => {
-    for (const words of [design.summary, design.covers, design.uncovered, design.where, design.window])
-      expect(words).toMatch(/\S{3,}/);
+  test.each(all)('%s says how it works, and what it does not cover', (_key, design) => {
+    for (const words of [design.summary, design.uncovered]) expect(words).toMatch(/\S{3,}/);
   });
 
   test('the conditions of a design have unique ids, and a full sentence each', () => {
@@ -228,22 +227,6 @@ test('a system that does not support a design rules it out', () => {
   expect(verdict({ ...log, 'effect.system': 'nservicebus' }, 'stored offsets')).toBe(false);
   expect(verdict({ ...log, 'producer.system': 'kafka' }, 'idempotent producer')).toBe(true);
   expect(verdict({ ...log, 'producer.system': 'kinesis' }, 'idempotent producer')).toBe(false);
-});
-
-test('published overheads are listed with their design, source and grade', () => {
-  const planned = planOf({ ...log, 'effect.system': 'postgres' });
-  const costs = (name: string) => planned.designs.find((design) => design.name === name)?.costs;
-  expect(costs('stored offsets')).toEqual([
-    {
-      what: 'throughput relative to no dedup, stored offsets',
-      low: '0.83',
-      high: '0.95',
-      system: 'PostgreSQL',
-      source: 'measurements on PostgreSQL 15 and 18, two shared cores',
-      grade: 'measured',
-    },
-  ]);
-  expect(costs('at-most-once')).toEqual([]);
 });
 
 test('a sink that stores offsets removes replays, but not producer-side duplicates', () => {

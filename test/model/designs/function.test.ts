@@ -91,8 +91,8 @@ describe.each(functions)('a function on $source', (consumer) => {
   test.each(['postgres', 'mysql', 'mongodb', 'delta'])('is offered no offsets in %s', async (database) => {
     for (const throughput of ['20/s', '800/s', '20000/s']) {
       const { designs, recommendation } = planQuickly({ ...consumer, database, throughput });
-      expect(designs.filter(({ id, possible }) => id === 'stored-position' && possible)).toEqual([]);
-      expect(recommendation.design).not.toBe('stored-position');
+      expect(designs.filter(({ design, possible }) => design?.startsWith('stored-offsets') && possible)).toEqual([]);
+      expect(recommendation.design).not.toBe('stored-offsets');
     }
     const flags = Object.entries(consumer).map(([path, value]) => `--set ${path}=${value.replace(' ', '')}`);
     const { stdout } = await run(`plan ${flags.join(' ')} --database ${database} --throughput 800/s`);
@@ -102,8 +102,8 @@ describe.each(functions)('a function on $source', (consumer) => {
   test.each([{ design: 'stored-offsets' }, { 'practices.reliesOn': 'stored-position' }])('keeps %j', (stated) => {
     const service = { ...consumer, database: 'postgres', throughput: '800/s' };
     const kept = planQuickly({ ...service, ...stated });
-    expect([kept.review?.design, kept.verdict.safe, kept.review?.verdict]).toEqual([
-      'stored-position',
+    expect([kept.selected.design, kept.verdict.safe, kept.review?.verdict]).toEqual([
+      'stored-offsets',
       true,
       'acceptable',
     ]);

@@ -19,8 +19,8 @@ const withoutPeriod = systems
 const planCalls = (given: Given): Plan =>
   planQuickly({ source: 'sqs', store: 'postgres', throughput: '5/s', ...given });
 
-const describeTables = ({ assessment, figures }: Plan) => [
-  designOf(assessment).tables,
+const describeTables = ({ selected, figures }: Plan) => [
+  designOf(selected).tables,
   ...(['window.effective', 'inbox.rows', 'inbox.bytes'] as const).map((id) => figures.get(id)?.value),
 ];
 
@@ -36,7 +36,7 @@ test('the providers that publish no single period', () => {
 describe.each(withoutPeriod)('%s', (database) => {
   test.each<Given>([{}, { design: 'provider-key' }])("gets Stripe's plan, without a warning: %o", (given) => {
     const [own, stripe] = [planCalls({ database, ...given }), planCalls({ database: 'stripe', ...given })];
-    expect([own.assessment.key, own.verdict.safe, listProblems(own)]).toEqual([stripe.assessment.key, false, []]);
+    expect([own.selected.key, own.verdict.safe, listProblems(own)]).toEqual([stripe.selected.key, false, []]);
     expect(describeTables(own)).toEqual(describeTables(stripe));
   });
 

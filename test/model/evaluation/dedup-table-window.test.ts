@@ -27,13 +27,13 @@ describe("the dedup table's window", () => {
     ['a resend that waits for the relay', ledger({ outbox: { outage: '20 min' } }), 1800 * 1.2],
   ])('covers %s in the plan and in the SQL', (_, plan, seconds) => {
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(seconds);
-    expect(plan.shortWindow?.covered).toBe(true);
+    expect(plan.dedupTableWindow?.covered).toBe(true);
     expect(renderDdl(plan, 'postgres')).toContain(`interval '${seconds} seconds'`);
   });
 
   test('rests on an assumption while one delay is unknown, and is not marked as covered', () => {
     const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
-    expect(plan.shortWindow?.covered).toBeUndefined();
+    expect(plan.dedupTableWindow?.covered).toBeUndefined();
     // 10 min of resends and a relay outage of 1 h.
     expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 d covers [^.]*, as assumed/);
@@ -102,13 +102,13 @@ test.each([
   { practices: { handsOff: true } },
   { source: { order: 'none' }, consumer: { instances: 6, concurrency: 64 } },
 ])('%j leads to an inbox', (values) => {
-  expect(ledger(values).recommendation.design).toBe('keyed-inbox');
+  expect(ledger(values).recommendation.design).toBe('inbox-table');
   expect(ledger({ ...values, design: 'stored-offsets' }).review?.verdict).toBe('unsafe');
 });
 
 test('one handler per partition keeps stored offsets', () => {
   const values = { source: { order: 'none' }, consumer: { instances: 6, concurrency: 4 } };
-  expect(ledger(values).recommendation.design).toBe('stored-position');
+  expect(ledger(values).recommendation.design).toBe('stored-offsets');
 });
 
 test('read_uncommitted behind a transactional producer is a failure', () => {
@@ -157,7 +157,7 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
 
   test.each(['12 min', '2.5 h'])('makes a stated window of %s for the dedup table unsafe', (length) => {
     const plan = ledger({ ...offsets, inbox: { shortWindow: { length } } });
-    expect([plan.shortWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);
+    expect([plan.dedupTableWindow?.covered, levelOf(plan, 'window.resend-not-covered')]).toEqual([false, 'failure']);
     expect(plan.verdict.safe).toBe(false);
   });
 });

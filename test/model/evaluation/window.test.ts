@@ -71,17 +71,6 @@ test.each<[string, Given, number]>([
   expect(planned.figures.get('window.effective')?.value).toBe(seconds);
 });
 
-test.each<[string, Given]>([
-  ['producer.brokerWindow', { 'producer.brokerWindow': '1 min' }],
-  ['producer.brokerCountLimit', { 'producer.brokerWindow': '1 min', 'producer.brokerCountLimit': '1000 msg' }],
-])("%s is named as the limit of the broker's window", (limitedBy, given) => {
-  expect(planOf(given).brokerWindow).toMatchObject({ limitedBy, figure: 'broker.window' });
-});
-
-test('a plan without a broker window has no limit for it', () => {
-  expect(planOf({}).brokerWindow).toBeUndefined();
-});
-
 describe('an id that is published periodically', () => {
   test.each<[string, string, string, string, number]>([
     // nats-io/nats-server issue 7302: every second one is accepted.

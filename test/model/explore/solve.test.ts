@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { toConstraint } from '../../../src/gate/constraint.ts';
 import { evaluateProfile } from '../../../src/model/evaluation/evaluation.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
-import { readBudget, readConstraint } from '../../../src/gate/index.ts';
+import { readBudget, readCondition } from '../../../src/gate/index.ts';
 import { type Constraint, type Solution, solve } from '../../../src/model/explore/solve.ts';
 import { parseQuantity, printQuantity } from '../../../src/units/index.ts';
 import { type Given, log, profileOf } from '../given.ts';
@@ -18,9 +19,9 @@ const worked: Given = {
 };
 
 function constraintOf(text: string): Constraint {
-  const reading = readConstraint(text);
+  const reading = readCondition(text);
   if (!reading.ok) throw new Error(reading.problem.message);
-  return reading.constraint;
+  return toConstraint(reading.condition, undefined);
 }
 
 const solved = (given: Given, input: string, text: string): Solution =>
@@ -119,7 +120,7 @@ test.each([
   '50 GB != inbox.bytes',
 ])('an expression that is a valid budget is a valid constraint: %s', (expression) => {
   expect(readBudget({ expression, origin: { kind: 'flag', flag: '--budget' } }).ok).toBe(true);
-  expect(readConstraint(expression).ok).toBe(true);
+  expect(readCondition(expression).ok).toBe(true);
 });
 
 test('== is solved where both sides are equal, and != excludes that value', () => {
@@ -139,7 +140,7 @@ test('== is solved where both sides are equal, and != excludes that value', () =
 
 describe('an invalid constraint', () => {
   const problem = (text: string) => {
-    const reading = readConstraint(text);
+    const reading = readCondition(text);
     return reading.ok ? undefined : reading.problem;
   };
   test.each([
@@ -187,6 +188,7 @@ test('every solution satisfies the constraint as printed, and a value just outsi
     fc.property(questions, ({ input, figure, relation, exponent }) => {
       const constraint: Constraint = {
         text: '',
+        explain: () => undefined,
         figure,
         reads: [figure],
         wantsLess: relation === '<' || relation === '<=',

@@ -26,6 +26,7 @@ import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { combine, cover, rotateCases, sampleCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
+import { canRun, tablesOf } from '../inspect.ts';
 import { routes } from './services.ts';
 
 const day = 86_400;
@@ -57,12 +58,12 @@ const spread = <Case extends readonly Given[]>(all: readonly Case[], step: numbe
 const cases = spread(combine(services, loads), 8).map(([service, load]) => ({ ...service, ...load }));
 
 /** The design with its windows, batch and interval. */
-function readDecision({ assessment, decisions, profile }: Plan) {
+function readDecision({ selected, decisions, profile }: Plan) {
   const read = (input: string) =>
     decisions.find((each) => each.input === input)?.value ?? profile.inputs.get(input)?.value;
-  const isPartitioned = assessment.parts.includes('drop-partitions');
+  const isPartitioned = selected.parts.includes('drop-partitions');
   return {
-    design: assessment.key,
+    design: selected.key,
     window: read('inbox.window'),
     resendWindow: read('inbox.shortWindow.length'),
     batch: read('inbox.messagesPerTransaction'),
@@ -104,12 +105,12 @@ function readSummary(planned: Plan) {
 
 /** The statements of a script, or the code for another store. */
 function printCode(planned: Plan): string {
-  const script = planned.selected.possible ? renderDdl(planned) : '';
+  const script = canRun(planned) ? renderDdl(planned) : '';
   return /^(?:--|\/\/) /.test(script) ? script.replaceAll(/^(?:--|\/\/)(?: (?! {2}).*)?\n/gm, '') : '';
 }
 
 const listTables = (planned: Plan) => [
-  planned.assessment.tables.map(({ label }) => label),
+  tablesOf(planned).map(({ label }) => label),
   printCode(planned).match(/^CREATE TABLE [^;]*?^\)/gm),
   readDecision(planned).interval,
 ];
@@ -164,7 +165,7 @@ describe('more load, larger rows or a smaller server', () => {
     const [calm, pressed] = [planOf({ ...service, throughput: '5/s' }), planOf({ ...service, ...pressure })];
     const read = ({ figures }: Plan, id: string) => figures.get(id)?.value ?? Infinity;
     expect(read(pressed, 'window.requested')).toBeGreaterThanOrEqual(read(calm, 'window.requested'));
-    const resendWindow = hasDedupTable(designOf(pressed.assessment)) ? read(pressed, 'narrowCheck.window') : Infinity;
+    const resendWindow = hasDedupTable(designOf(pressed.selected)) ? read(pressed, 'narrowCheck.window') : Infinity;
     expect(resendWindow).toBeGreaterThanOrEqual(day);
   });
 
@@ -188,9 +189,9 @@ describe('more load, larger rows or a smaller server', () => {
 
   test.each(spread(combine(services, pressures), 3))('bring no partitions unasked: %j with %j', (service, load) => {
     const { 'stable-event-time': _stable, ...pressure } = load;
-    const { assessment, profile } = planOf({ ...service, ...pressure });
+    const { selected, profile } = planOf({ ...service, ...pressure });
     const isAllowed = profile.inputs.get('producer.stableEventTime')?.value === true;
-    expect(assessment.parts.includes('drop-partitions') && !isAllowed).toBe(false);
+    expect(selected.parts.includes('drop-partitions') && !isAllowed).toBe(false);
   });
 });
 
@@ -223,7 +224,7 @@ describe('a saved recommendation has the same figures and SQL', () => {
       expect(readDecision(again)).toEqual(readDecision(planned));
       expect(printCode(again)).toBe(printCode(planned));
       // A design with a warning is not pinned, because stating it can turn the warning into a failure.
-      const isStored = planned.assessment.tables.length > 0 && planned.corrected === undefined;
+      const isStored = tablesOf(planned).length > 0 && planned.corrected === undefined;
       const chosen = again.decisions.filter(({ kind, input }) => kind === 'chosen' && /window|partition/i.test(input));
       expect(isStored && { design: profile.inputs.has('design'), chosen }).toEqual(
         isStored && { design: true, chosen: [] },

@@ -25,8 +25,8 @@ interface Limit {
 
 const isDesign =
   (pattern: RegExp) =>
-  ({ verdict }: Plan) =>
-    pattern.test(verdict.key);
+  ({ selected }: Plan) =>
+    pattern.test(selected.key);
 const has =
   (path: string, value?: unknown) =>
   ({ profile }: Plan) =>
@@ -90,7 +90,7 @@ const limits: readonly Limit[] = [
   },
   {
     path: 'source.offsetsRetention',
-    binds: (base) => hasImpact(base) && designOf(base.verdict).id !== 'stored-position',
+    binds: (base) => hasImpact(base) && designOf(base.selected).id !== 'stored-position',
     event: outage,
   },
   { path: 'source.transactionalIdExpiration', binds: isDesign(/Transactions/), event: outage },
@@ -185,7 +185,7 @@ const named: readonly Given[] = [
 const services = [...Object.values(healthy), ...named.map((each) => ({ ...each, throughput: '5/s' }))].flatMap(
   (values) => {
     const base = planQuickly(values);
-    const { id, choices: [design = id] = [] } = designOf(base.verdict);
+    const { id, choices: [design = id] = [] } = designOf(base.selected);
     return base.verdict.safe ? { values: { design, ...values }, base } : [];
   },
 );
@@ -201,7 +201,7 @@ test('every limit applies to at least one service', () => {
 const ofCapacity = /^store\.|^cleanup\.|^design\.table-exceeds/;
 
 test.each(
-  rotateCases(trials, ([service, { path }]) => [service, `${designOf(service.base.verdict).id} ${path}`]).map(
+  rotateCases(trials, ([service, { path }]) => [service, `${designOf(service.base.selected).id} ${path}`]).map(
     ([{ values }, limit]) => [limit.path, values, limit] as const,
   ),
 )('%s in %j', (path, values, { event, ifLarge }) => {

@@ -1,5 +1,6 @@
 // What the laws in this folder share. docs/architecture.md lists them.
 import type { Plan } from '../../../src/index.ts';
+import { roles } from '../../../src/model/inputs.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import { listSystems, type Role } from '../../../src/systems/index.ts';
 import type { Given } from '../given.ts';
@@ -7,7 +8,7 @@ import { listProblems } from '../soundness/matrix.ts';
 
 const systems = listSystems();
 
-const listIds = (role: Role) => systems.filter(({ roles }) => roles.includes(role)).map(({ id }) => id);
+const listIds = (role: Role) => systems.filter((system) => system.roles.includes(role)).map(({ id }) => id);
 
 export const designNames: readonly string[] = inputs.design.choices;
 
@@ -25,8 +26,8 @@ export const routes: readonly Given[] = [
 /** The systems, requirements and verdict of a plan. */
 export const summarizeVerdict = (planned: Plan) => ({
   // kafka-consumer is the consuming half of kafka.
-  systems: planned.systems.map(({ id }) => id.replace('kafka-consumer', 'kafka')),
-  design: planned.verdict.key,
+  systems: roles.flatMap((role) => planned.profile.systems?.[role]?.id.replace('kafka-consumer', 'kafka') ?? []),
+  design: planned.selected.key,
   safe: planned.verdict.safe,
   problems: listProblems(planned)
     .map(({ level, rule }) => `${level} ${rule}`)

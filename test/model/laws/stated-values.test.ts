@@ -53,7 +53,7 @@ describe.each(selectPairs(services))('%j', (service: Given & { window: string; t
     const values = Object.fromEntries(move.map(({ input, value }) => [input.replace('inbox.store', 'store'), value]));
     const moved = planOf({ ...service, ...values });
     // A unique key has no window.
-    expect(moved.assessment.key === 'uniqueRow' ? seconds : readHeadline(moved).window?.value).toBe(seconds);
+    expect(moved.selected.key === 'uniqueRow' ? seconds : readHeadline(moved).window?.value).toBe(seconds);
     expect((await print(['plan', ...toFlags(service)])).text).not.toMatch(
       /as stated: offsets|applies only to an inbox/,
     );
@@ -180,12 +180,8 @@ test.each(selectPairs(compared))(
     expect(rows).not.toEqual([]);
     for (const row of rows) {
       const { code } = await print(['plan', ...toFlags(service), '--design', labelRow(row)]);
-      const { assessment } = planOf({ ...service, design: labelRow(row) });
-      expect([labelRow(row), code, nameChoice(designOf(assessment))]).toEqual([
-        labelRow(row),
-        0,
-        nameChoice(row.design),
-      ]);
+      const { selected } = planOf({ ...service, design: labelRow(row) });
+      expect([labelRow(row), code, nameChoice(designOf(selected))]).toEqual([labelRow(row), 0, nameChoice(row.design)]);
     }
   },
 );

@@ -10,10 +10,10 @@ import { consumers, planWith, readProperties } from './consumers.ts';
 /** One line for each consumer, with its client and what that requires. */
 async function listConsumers({ variants }: SettingsReading) {
   const plans = await Promise.all(variants.map(({ layer }) => planWith('design=inbox', layer)));
-  return plans.map(({ profile, verdict }) =>
+  return plans.map(({ profile, selected }) =>
     [
       profile.systems?.source?.id,
-      ...listSetup(profile, designOf(verdict))
+      ...listSetup(profile, designOf(selected))
         .filter(({ role }) => role === 'source')
         .map(({ id }) => id),
     ].join(' '),

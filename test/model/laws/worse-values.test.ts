@@ -79,7 +79,7 @@ const climb = (ladder: Ladder) =>
       return {
         ...rung,
         verdict: judge(planned),
-        design: planned?.verdict.key,
+        design: planned?.selected.key,
         expected: findException(ladder, rung)?.[1],
       };
     }),

@@ -21,7 +21,6 @@ const costs = (planned: Plan, design: string, part: string): number => value(pla
 
 describe('the recommended design of the worked example reports its overhead', () => {
   const planned = planOf(example);
-  const { recommendation } = planned;
 
   test('it keeps 173 MB where the inbox keeps 145 GB', () => {
     expect(value(planned, 'narrowCheck.bytes')).toBeCloseTo(2000 * 720 * 120, 3);
@@ -34,14 +33,6 @@ describe('the recommended design of the worked example reports its overhead', ()
     expect(costs(planned, 'keyedInboxPartitioned', 'writesPerSecond')).toBe(2000);
     expect(costs(planned, 'keyedInbox', 'writesPerSecond')).toBe(4000);
   });
-
-  test('its overhead is one line with its numbers and those of the inbox', () => {
-    const price = fillTemplate(recommendation.price ?? '', planned);
-    for (const words of ['4,000 rows/s', '190.08', 'an inbox writes 4,000 rows/s', '145.152 GB']) {
-      expect(price).toContain(words);
-    }
-    expect(price).not.toContain('\n');
-  });
 });
 
 test('behind an outbox, it is not compared with an inbox that lacks one', () => {
@@ -49,7 +40,6 @@ test('behind an outbox, it is not compared with an inbox that lacks one', () => 
   // Each event is inserted, marked and deleted in the outbox, whatever the consumer remembers.
   const inbox = 3 * 2000 + 2000;
   expect(costs(planned, 'outboxKeyedInbox', 'writesPerSecond')).toBe(inbox);
-  expect(fillTemplate(planned.recommendation.price ?? '', planned)).toMatch(/^[^;]+ writes 10,000 rows\/s[^;]+$/);
 });
 
 describe('the fraction of resendable traffic above which an inbox is cheaper, with B messages per transaction', () => {
@@ -100,7 +90,7 @@ describe('the dedup table', () => {
     ['a rate of 0 today', { 'producer.upstreamRetryRate': '0%' }],
     ['a relay that publishes again', { 'producer.upstreamShare': '0%', 'outbox.restartTime': '1 min' }],
   ])('stays with %s', (_why, given) => {
-    expect(planOf({ ...example, ...given }).recommendation.parts).toContain('narrow-key-check');
+    expect(planOf({ ...example, ...given }).recommendation.parts).toContain('dedup-table');
   });
 
   test('deletes row by row without partitions', () => {

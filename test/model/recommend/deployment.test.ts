@@ -52,7 +52,7 @@ test.each(busy)('each design has the resources that it gets as the stated one: %
     const interval = listed.partitionInterval && { 'inbox.retention.partition': `${listed.partitionInterval} s` };
     const stated = planOf({ ...given, design: design.choices?.[0] ?? design.id, ...interval });
     // A name can stand for several designs, such as an inbox with or without TTL.
-    if (stated.assessment.key !== listed.key) continue;
+    if (stated.selected.key !== listed.key) continue;
     expect(stated.provisioning.designs[0]).toEqual(expect.objectContaining({ ...listed, selected: true }));
     expect([listed.batch ?? 1, listed.shards ?? 1, listed.usageMonthly, listed.writesPerSecond]).toEqual([
       quantity(stated.profile, 'inbox.messagesPerTransaction'),
@@ -102,7 +102,7 @@ test('keys that fit one node get one node', () => {
 });
 
 test.each<Given>([{}, { 'cost.service': 'aws' }])('offsets on DynamoDB are compared with their batch: %j', (prices) => {
-  const { recommendation, provisioning } = planOf({
+  const { recommendation, provisioning, designs } = planOf({
     'source.system': 'kafka',
     'effect.system': 'dynamodb',
     'workload.throughput': '4000/s',
@@ -113,7 +113,7 @@ test.each<Given>([{}, { 'cost.service': 'aws' }])('offsets on DynamoDB are compa
   const offsets = provisioning.designs.find(({ key }) => key === 'storedPositionNarrow');
   expect(recommendation.key).toBe('keyedInboxExpiring');
   expect(offsets?.writesPerSecond).toBeCloseTo(4000 + 4000 / 49);
-  expect(recommendation.rejected.map(({ reason }) => reason)).toContain(
+  expect(designs.map(({ rejected }) => rejected)).toContain(
     'Writes 4,080 rows/s even in batches of 49, against {expiringTable.writesPerSecond} for an inbox table with TTL.',
   );
 });

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { designOf } from '../../../src/model/index.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
@@ -7,6 +8,7 @@ import { findSystem, type Role, systemIds } from '../../../src/systems/index.ts'
 import { type Given, withoutKind } from '../given.ts';
 import { withValues } from '../../../src/model/inputs/profile.ts';
 import { byEffort } from '../../effort.ts';
+import { listLimits, listRemedies } from '../inspect.ts';
 
 // Listed here independently of the capability table that is under test.
 const withPartitions = ['postgres', 'mysql', 'sqlserver'];
@@ -32,7 +34,8 @@ const loads: fc.Arbitrary<Given> = fc.record(
   { requiredKeys: ['workload.throughput'] },
 );
 
-function missingCapabilities({ profile, recommendation: { design, parts, guarantee } }: Plan): readonly string[] {
+function missingCapabilities({ profile, recommendation }: Plan): readonly string[] {
+  const [design, { parts, guarantee }] = [designOf(recommendation).id, recommendation];
   const at = (path: string): unknown => profile.inputs.get(path)?.value;
   const storeIsIn = (ids: readonly string[]): boolean => ids.some((id) => id === at('inbox.store'));
   const { source, effect } = profile.systems ?? {};
@@ -55,13 +58,12 @@ function missingCapabilities({ profile, recommendation: { design, parts, guarant
 
 function violations(given: Given): readonly string[] {
   const first = plan(withoutKind(given), quick);
-  const { design, name, feasible, changes } = first.recommendation;
-  // The id keyed-inbox states a plain inbox, so a partitioned one is stated by its own name and interval.
+  const { design, name, feasible } = first.recommendation;
   const interval = first.provisioning.designs.find(({ selected }) => selected)?.partitionInterval;
-  const stated: Given =
-    interval === undefined
-      ? { design }
-      : { design: 'time-partitioned-inbox', 'inbox.retention.partition': `${interval} s` };
+  const stated: Given = {
+    ...(design && { design }),
+    ...(interval && { 'inbox.retention.partition': `${interval} s` }),
+  };
   const again = plan(withoutKind({ ...given, ...stated }), quick);
   // In the review of a design with a window, an assumed replay turns its warning into a failure.
   const warned = new Set(first.findings.filter(({ basis }) => basis === 'assumed').map(({ rule }) => rule));
@@ -69,8 +71,8 @@ function violations(given: Given): readonly string[] {
     ({ rule, level, basis }) =>
       level === 'failure' && capacityRule.test(rule) && !(basis === 'assumed' && warned.has(rule)),
   );
-  const useless = changes.filter(({ input, value, limit }) =>
-    plan(withValues(first.profile, { [input]: value }), quick).recommendation.limits.some(({ rule }) => rule === limit),
+  const useless = listRemedies(first).filter(({ input, value, limit }) =>
+    listLimits(plan(withValues(first.profile, { [input]: value }), quick)).includes(limit),
   );
   return [
     ...missingCapabilities(first),

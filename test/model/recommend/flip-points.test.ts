@@ -4,6 +4,7 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import type { FlipPoint, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, log, profileOf, unscaled } from '../given.ts';
 import { quantity, withValues } from '../../../src/model/inputs/profile.ts';
+import { listLimits } from '../inspect.ts';
 
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
 const topics: Given = { ...log, 'effect.kind': 'broker-write', 'effect.transactional': 'false' };
@@ -123,7 +124,7 @@ describe.each(every)('%s: %s', (_about, _name, given, crossing) => {
       expect(batchOf(beyond)).toBeGreaterThan(batchOf(before));
       expect(crossing.text).toBe(`The plan needs ${batchOf(beyond)} messages per transaction.`);
       expect(beyond.recommendation.name).toBe(before.recommendation.name);
-      expect(beyond.recommendation.limits).toEqual([]);
+      expect(listLimits(beyond)).toEqual([]);
     } else {
       expect(changes.kind).toBe('design');
       expect(before.recommendation.name).toBe(plan(profileOf(given)).recommendation.name);

@@ -4,13 +4,16 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import type { Role } from '../../../src/model/inputs/system.ts';
 import { findSystem, systemIds } from '../../../src/systems/index.ts';
 import { planOf, withoutKind } from '../given.ts';
+import { conditionsOf } from '../inspect.ts';
 
 const standing = (role: Role): readonly string[] =>
   systemIds.filter((id) => findSystem(id)?.roles.includes(role) === true);
 
 /** What a recommendation asks for and cannot have; a window that is too short is there to be lengthened. */
-const brokenBy = ({ recommendation: { conditions } }: Plan): readonly string[] =>
-  conditions.filter(({ id, holds }) => holds === false && id !== 'window-covers-the-horizons').map(({ text }) => text);
+const brokenBy = (planned: Plan): readonly string[] =>
+  conditionsOf(planned)
+    .filter(({ id, holds }) => holds === false && id !== 'window-covers-the-horizons')
+    .map(({ text }) => text);
 
 const booking = { 'effect.kind': 'relative', 'effect.harm': 'financial', 'effect.transactional': 'yes' };
 
@@ -38,6 +41,6 @@ test('stored offsets get a dedup table if the broker does not remove producer re
       'producer.retryRate': '0.1%',
     }),
   );
-  expect(recommendation.parts).toEqual(['narrow-key-check']);
+  expect(recommendation.parts).toEqual(['dedup-table']);
   expect(recommendation.reasons.join(' ')).toContain('Without an idempotent producer');
 });

@@ -4,6 +4,7 @@ import { plan } from '../../../src/model/plan/plan.ts';
 import type { DesignVerdict, Plan } from '../../../src/model/results/plan.ts';
 import { type Given, profileOf } from '../given.ts';
 import { byEffort } from '../../effort.ts';
+import { conditionsOf } from '../inspect.ts';
 
 /** A key that is written apart from its effect counts the messages at risk as lost, although they may be repeated instead. */
 const left = ({ figures }: Plan, verdict: DesignVerdict): number =>
@@ -55,7 +56,7 @@ test('no rejected design that meets its conditions misses fewer harmful duplicat
     fc.property(workloads, (given) => {
       const first = plan(profileOf(given));
       // An inbox is recommended together with the window that it needs.
-      const isShort = first.recommendation.conditions.some(({ step, holds }) => step === 'sizing' && holds === false);
+      const isShort = conditionsOf(first).some(({ step, holds }) => step === 'sizing' && holds === false);
       const longer = { 'inbox.window': '1000 d', 'inbox.rowRetention': '1000 d' };
       const planned = isShort ? plan(profileOf({ ...given, ...longer })) : first;
       const [recommended, ...rejected] = planned.designs;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Given, unscaled } from '../given.ts';
+import { listRemedies } from '../inspect.ts';
 import { failuresOf, findingOf, planned, rejectionOf } from './planned.ts';
 import { stores } from '../../../src/model/stores/index.ts';
 
@@ -48,7 +49,7 @@ describe('capacity', () => {
   test('each change is the smallest usual value that reaches the target utilization', () => {
     const large: Given = { ...huge, ...unscaled, 'workload.throughput': '6200/s' };
     const plan = planned(large, 'kafka-to-postgres');
-    const { feasible, changes = [] } = plan.recommendation;
+    const [{ feasible }, changes] = [plan.recommendation, listRemedies(plan.model)];
     expect(feasible).toBe(false);
     // 18,600 msg/s at peak × 3 ms is 55.8 messages in progress, or 70% of 79.7. On 12 partitions,
     // b ÷ (2.8 ms + b × 0.2 ms) needs b = 11.1.
@@ -63,7 +64,8 @@ describe('capacity', () => {
       });
       const fits = [input === 'source.partitions' ? 64 : 10, value].map(
         (count) =>
-          (planned({ ...large, ...at(count) }, 'kafka-to-postgres').figures['position.busyShare']?.value ?? 1) <= 0.7,
+          (planned({ ...large, ...at(Number(count)) }, 'kafka-to-postgres').figures['position.busyShare']?.value ??
+            1) <= 0.7,
       );
       expect(fits).toEqual([false, true]);
     }
@@ -72,7 +74,7 @@ describe('capacity', () => {
   test("a batch beyond DynamoDB's 100 items per transaction is not offered", () => {
     // Offsets write less than an inbox only if few messages need the dedup table.
     const given = { ...huge, 'effect.system': 'dynamodb', 'producer.upstreamShare': '20%' };
-    const { changes } = planned(given, 'kafka-to-postgres').recommendation;
+    const changes = listRemedies(planned(given, 'kafka-to-postgres').model);
     expect(changes).toMatchObject([
       // 600,000 msg/s at peak take two write units per batch of 49, and an offset item is sized for 70% of 1,000: 35.
       { limit: 'store.overloaded', input: 'source.partitions', value: 48 },
@@ -101,13 +103,13 @@ describe('capacity', () => {
   test('a shorter window is offered only if it covers every delay', () => {
     const tight = { ...queue, 'inbox.freeDisk': '30 MB', 'producer.upstreamHorizon': 'none' };
     // 3 min would not cover the assumed resend delay.
-    expect(planned({ ...queue, 'inbox.freeDisk': '30 MB' }).recommendation.changes).toHaveLength(1);
-    expect(planned(tight).recommendation.changes).toMatchObject([
+    expect(listRemedies(planned({ ...queue, 'inbox.freeDisk': '30 MB' }).model)).toHaveLength(1);
+    expect(listRemedies(planned(tight).model)).toMatchObject([
       // The plain table comes closest: 600,000 rows of 100 B, plus 20%, rounded up.
       { input: 'inbox.freeDisk', value: 80e6 },
       { input: 'inbox.window', value: 180 },
     ]);
-    expect(planned({ ...tight, 'horizons.replay': '1 h' }).recommendation.changes).toMatchObject([
+    expect(listRemedies(planned({ ...tight, 'horizons.replay': '1 h' }).model)).toMatchObject([
       { input: 'inbox.freeDisk', value: 500e6 },
     ]);
   });
@@ -123,8 +125,8 @@ describe('stores', () => {
 
   test.each(stores)('a small inbox in $name makes one insert, and one delete unless it has a TTL', ({ id }) => {
     const given = { 'workload.throughput': '1/s', 'source.kind': 'queue', 'inbox.store': id, design: 'keyed-inbox' };
-    const { designs, review } = planned(given);
-    expect(designs.find(({ key }) => key === review?.key)?.writes).toBe(
+    const { figures, model } = planned(given);
+    expect(figures[`design.${model.selected.key}.writesPerSecond`]?.value).toBe(
       ['redis', 'dynamodb', 'mongodb', 'cassandra'].includes(id) ? 1 : 2,
     );
   });
@@ -133,9 +135,9 @@ describe('stores', () => {
     'keys in %s next to PostgreSQL are a weaker guarantee',
     (store) => {
       const given = { ...queue, 'inbox.store': store, 'consumer.crashRate': '4/day', 'consumer.unacked': '10' };
-      expect(planned(given).recommendation).toMatchObject({ design: 'claim', guarantee: 'separate-store' });
+      expect(planned(given).model.recommendation).toMatchObject({ design: 'claim', guarantee: 'separate-store' });
       const plan = planned({ ...given, design: 'inbox-table' });
-      expect(plan.designs.find(({ key }) => key === plan.review?.key)?.loses).toBe(40);
+      expect(plan.figures[`design.${plan.model.selected.key}.lost`]?.value).toBe(40);
       expect(findingOf(plan, 'design.keys-in-another-store')?.message).toContain('A crash puts up to 10 msg');
     },
   );
@@ -151,23 +153,23 @@ describe('stores', () => {
 
   test.each(['spark', 'cassandra'])('%s has no transaction to hold offsets', (system) => {
     const plan = planned({ 'workload.throughput': '10/s', 'effect.system': system });
-    expect(plan.recommendation.reasons[0]).toContain('not transactional');
+    expect(plan.model.recommendation.reasons[0]).toContain('not transactional');
     expect(rejectionOf(plan, 'stored offsets')?.condition).toBe('effect-is-transactional');
   });
 
   test('under an eviction policy, the window verdict and the finding agree', () => {
     const redis = { ...queue, 'inbox.store': 'redis', 'inbox.eviction': 'allkeys-random' };
     const roomy = planned({ ...redis, 'inbox.memory': '1 GB' });
-    expect(roomy.window).toMatchObject({ covered: true, proviso: 'nothing else fills the server' });
+    expect(roomy.model.horizons).toMatchObject([{ covered: true, proviso: 'nothing else fills the server' }]);
     expect(findingOf(roomy, 'inbox.evicts-keys')?.level).toBe('warning');
     const full = planned({ ...redis, 'inbox.memory': '10 MB' });
-    expect(full.window?.covered).toBe(false);
+    expect(full.model.horizons.every(({ covered }) => covered)).toBe(false);
     expect(failuresOf(full)).toContain('inbox.evicts-keys');
   });
 });
 
 test('without a named broker, the plan gives the answer for a queue too', () => {
-  const { onQueue } = planned({ 'workload.throughput': '2000/s' });
+  const { onQueue } = planned({ 'workload.throughput': '2000/s' }).model;
   expect(onQueue).toMatchObject({ name: 'inbox table', bytes: 2000 * 7 * 86_400 * 120 });
 });
 
@@ -175,7 +177,7 @@ test("a named system replaces a preset's kind of source and its store", () => {
   const { recommendation } = planned(
     { 'source.system': 'sqs-standard', 'effect.system': 'mongodb', 'workload.throughput': '2000/s' },
     'kafka-to-postgres',
-  );
+  ).model;
   expect(recommendation).toMatchObject({ name: 'inbox table with TTL', guarantee: 'full' });
   expect(recommendation.reasons[0]).toContain('there are no offsets');
 });

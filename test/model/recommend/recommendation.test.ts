@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { designOf } from '../../../src/model/index.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, planOf } from '../given.ts';
+import { conditionsOf, listRejections, readInstructions } from '../inspect.ts';
 import { branches } from './branches.ts';
 
 /** With this limit, the 7 GB of the test workload are not a small inbox. */
@@ -16,7 +18,7 @@ describe.each(branches)('$about', ({ given, design, parts, headline, advice, rea
   });
 
   test('gives the reason in numbers', () => {
-    expect(filled(recommendation.headline)).toContain(headline);
+    expect(filled(readInstructions(planned))).toContain(headline);
     expect(recommendation.reasons.map(filled).join(' ')).toContain(reason);
   });
 
@@ -25,35 +27,33 @@ describe.each(branches)('$about', ({ given, design, parts, headline, advice, rea
       expect(filled(planned.findings[0]?.advice ?? '')).toContain(advice);
     });
 
-  test('names three numbers that decide it, each in the plan', () => {
-    expect(recommendation.decidedBy).toHaveLength(3);
-    for (const id of recommendation.decidedBy)
-      expect(planned.figures.has(id) || planned.profile.inputs.has(id), id).toBe(true);
-  });
-
   test('names the conditions to check and what stays uncovered', () => {
-    expect(recommendation.conditions.map(({ id }) => id)).toContain(condition);
+    expect(conditionsOf(planned).map(({ id }) => id)).toContain(condition);
     expect(recommendation.uncovered.length).toBeGreaterThan(0);
   });
 
   test('has a value for every placeholder in its texts', () => {
-    const { headline: answer, reasons, uncovered, conditions, rejected, flipPoints } = recommendation;
-    const texts = [answer, ...reasons, ...uncovered, ...conditions.map(({ text }) => text)];
-    const others = [...rejected.map((other) => other.reason), ...flipPoints.map(({ text }) => text)];
+    const { reasons, uncovered, flipPoints } = recommendation;
+    const texts = [
+      readInstructions(planned),
+      ...reasons,
+      ...uncovered,
+      ...conditionsOf(planned).map(({ text }) => text),
+    ];
+    const others = [...listRejections(planned).map((other) => other.reason), ...flipPoints.map(({ text }) => text)];
     for (const text of [...texts, ...others].map(filled)) expect(text).not.toContain('n/a');
   });
 
   test('gives a reason for every design that it rejects, and hides none', () => {
-    expect(recommendation.rejected).toHaveLength(planned.designs.length - 1);
-    for (const { reason: why } of recommendation.rejected) expect(filled(why)).toMatch(/^[A-Z].{20,}\.$/s);
-    const ids = new Set(planned.designs.map(({ id }) => id));
+    expect(listRejections(planned)).toHaveLength(planned.designs.length - 1);
+    for (const { reason: why } of listRejections(planned)) expect(filled(why)).toMatch(/^[A-Z].{20,}\.$/s);
+    const ids = new Set(planned.designs.map((each) => designOf(each).id));
     // Claims are compared only where no key can commit with the effect.
     ids.delete('claim');
     expect(ids.size).toBe(9);
   });
 
   test('ranks the recommended design first, and impossible designs last', () => {
-    expect(planned.designs.map(({ rank }) => rank)).toEqual(planned.designs.map((_, index) => index + 1));
     expect(planned.designs[0]?.rejected).toBeUndefined();
     const possible = planned.designs.slice(1).map((verdict) => verdict.possible);
     expect(possible).toEqual(possible.toSorted((one, other) => Number(other) - Number(one)));
@@ -67,10 +67,11 @@ test('every design is recommended somewhere, except at-most-once and those of th
     'at-least-once',
     'broker-transactions',
     'claim',
-    'external-idempotency-key',
-    'keyed-inbox',
+    'inbox-table',
     'natural-idempotence',
-    'stored-position',
+    'provider-key',
+    'stored-offsets',
+    'time-partitioned-inbox',
   ]);
 });
 
@@ -81,7 +82,7 @@ test('a good practice meets its condition, and a bad one does not rule the desig
 
 function uniquenessHolds(uniqueness: string) {
   const planned = planOf({ 'practices.uniqueness': uniqueness });
-  const condition = planned.recommendation.conditions.find(({ id }) => id === 'unique-at-commit');
+  const condition = conditionsOf(planned).find(({ id }) => id === 'unique-at-commit');
   return { holds: condition?.holds, possible: planned.designs[0]?.possible };
 }
 

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { planToBuild } from '../../../src/model/index.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
+import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, log, nothing, planOf } from '../given.ts';
 import { failuresOf, findingOf, planned } from './planned.ts';
 
@@ -17,21 +19,21 @@ test.each<[Given, string, boolean]>([
   [{ design: 'broker-transactions' }, 'impossible', true],
 ])('%o is %s', (given, verdict, fails) => {
   const plan = ledger(given);
-  expect(plan.recommendation.design).toBe('stored-position');
+  expect(plan.recommendation.design).toBe('stored-offsets');
   expect(plan.review?.verdict).toBe(verdict);
   expect(failuresOf(plan).length > 0).toBe(fails);
 });
 
 test.each(inputs.design.choices)('%s can be reviewed even where it makes no sense', (design) => {
-  const { review, findings } = planned({ design }, 'pubsub-to-payment-api');
-  expect(review?.input).toBe('design');
-  expect(JSON.stringify([review, findings])).not.toContain('n/a');
+  const { model, findings } = planned({ design }, 'pubsub-to-payment-api');
+  expect(model.review?.input).toBe('design');
+  expect(JSON.stringify([fillTemplate(model.review?.headline ?? '', model), findings])).not.toContain('n/a');
 });
 
 describe('a window that is too short', () => {
   test('is a note if the inbox is not selected, and the finding names the rejected inbox', () => {
     const finding = findingOf(ledger({ 'inbox.window': '1 h' }), 'window.not-covered');
-    expect(finding).toMatchObject({ level: 'info', concerns: { design: 'keyed-inbox', role: 'alternative' } });
+    expect(finding).toMatchObject({ level: 'info', concerns: { design: 'inbox-table', role: 'alternative' } });
     expect(finding?.message).toContain('inbox table (not recommended)');
   });
 
@@ -55,7 +57,9 @@ describe('a window that is too short', () => {
     const reviewed = planned({ ...given, design: 'keyed-inbox' });
     expect(findingOf(planned(given), 'window.not-covered')).toBeUndefined();
     expect(failuresOf(reviewed)).toEqual([]);
-    expect(reviewed.decisions).toContainEqual(expect.objectContaining({ input: 'inbox.window', value: 30 * 86_400 }));
+    expect(reviewed.model.decisions).toContainEqual(
+      expect.objectContaining({ input: 'inbox.window', value: 30 * 86_400 }),
+    );
   });
 });
 
@@ -68,7 +72,7 @@ test.each<[Given, string]>([
   [{ 'practices.reliesOn': 'nothing' }, 'time-partitioned inbox'],
 ])('with %o, the design to build is the %s', (given, name) => {
   const busy = { 'workload.throughput': '10000/s', 'inbox.store': 'postgres', 'producer.stableEventTime': 'true' };
-  expect(planOf({ ...busy, ...given }).selected.name).toBe(name);
+  expect(planToBuild(planOf({ ...busy, ...given })).selected.name).toBe(name);
 });
 
 describe('design and the other inputs that name one', () => {

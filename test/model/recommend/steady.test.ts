@@ -8,6 +8,7 @@ import { loadProfile } from '../../../src/profile/index.ts';
 import { loadExample, planOn } from '../cost/priced.ts';
 import { combine } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
+import { listRejections } from '../inspect.ts';
 
 /** From 1 to 1,000,000 msg/s, ten steps per decade. */
 const rates = Array.from({ length: 61 }, (_, step) => 10 ** (step / 10));
@@ -83,10 +84,10 @@ test('no price of storage replaces a small inbox by stored offsets', () => {
 
 test('a small inbox gives way to offsets on a database without the IOPS for it', () => {
   const given = { 'workload.throughput': '100/s', 'inbox.memory': '100 MB', 'inbox.messagesPerTransaction': '10' };
-  const at = (iops: string) => planOn('aws-rds', { ...given, 'provision.existing.iops': iops }).recommendation;
-  expect(at('3000').key).toBe('keyedInbox');
-  expect(at('150').key).toBe('storedPositionNarrow');
-  expect(at('150').rejected).toContainEqual(
+  const at = (iops: string) => planOn('aws-rds', { ...given, 'provision.existing.iops': iops });
+  expect(at('3000').recommendation.key).toBe('keyedInbox');
+  expect(at('150').recommendation.key).toBe('storedPositionNarrow');
+  expect(listRejections(at('150'))).toContainEqual(
     expect.objectContaining({ key: 'keyedInbox', reason: expect.stringMatching(/^Overloads/) }),
   );
 });

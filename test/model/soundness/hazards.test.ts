@@ -9,6 +9,7 @@ import { listOtherLimits } from '../../../src/report/sections/limits.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
+import { tablesOf } from '../inspect.ts';
 import { harmless, hazards, unrelated } from './hazards.ts';
 import { nest } from './outputs.ts';
 import { Dice, drawService } from './services.ts';
@@ -33,7 +34,7 @@ const passes = async (planned: Plan, baseline: Plan) => (await check(planned, { 
 
 /** What a profile in CI states, so that the design does not follow the edit. */
 function pin(planned: Plan): Given {
-  const design = designOf(planned.assessment);
+  const design = designOf(planned.selected);
   const window = (id: string) => `${planned.figures.get(id)?.value}s`;
   return {
     design: design.choices?.[0] ?? design.id,
@@ -57,7 +58,7 @@ function drawHealthy(count: number): readonly Healthy[] {
     const open: Given = { ...drawn, ...(seed % 2 === 1 && { 'producer.stableEventTime': 'true' }) };
     if (open['effect.harm'] === 'none' || open['effect.kind'] === 'versioned') continue;
     const first = planOf(open);
-    if (!first.verdict.safe || first.assessment.tables.length === 0) continue;
+    if (!first.verdict.safe || tablesOf(first).length === 0) continue;
     const given = { ...open, ...pin(first) };
     const planned = planOf(given);
     if (planned.verdict.safe) services.push({ seed, given, planned });
@@ -134,7 +135,7 @@ it.each(Object.entries(hazards).flatMap(([name, { statedBy }]) => (statedBy === 
       const planned = planOf(silent);
       const limits = [
         readSafeIf(planned),
-        ...listOtherLimits(planned, planned.verdict.key, answerOf(planned).quotedLimits).map(plainText),
+        ...listOtherLimits(planned, planned.selected.key, answerOf(planned).quotedLimits).map(plainText),
       ].join(' ');
       const isOpen = planned.verdict.requirements.some(
         ({ state, inputs }) => state === 'open' && inputs.includes(path),
@@ -163,7 +164,7 @@ it('a longer window keeps the check mark and passes, if there is room for it', a
   const faults: string[] = [];
   const small = listHealthy().filter(
     ({ given, planned }) =>
-      usesWindow(designOf(planned.assessment)) &&
+      usesWindow(designOf(planned.selected)) &&
       (planned.figures.get('inbox.bytes')?.value ?? 0) < 1e9 &&
       !('horizons.outage' in given),
   );

@@ -12,7 +12,7 @@ export interface Hazard {
 const read = ({ figures }: Plan, id: string) => figures.get(id)?.value ?? Number.NaN;
 const input = ({ profile }: Plan, path: string) => profile.inputs.get(path)?.value;
 const seconds = (value: number) => `${Math.ceil(value)}s`;
-const design = ({ assessment }: Plan) => designOf(assessment);
+const design = ({ selected }: Plan) => designOf(selected);
 
 const isLog = (planned: Plan) => input(planned, 'source.kind') === 'log';
 const isBroker = (planned: Plan) => input(planned, 'source.pushes') !== true;
@@ -73,7 +73,7 @@ export const hazards: Readonly<Record<string, Hazard>> = {
         : undefined,
   },
   'handlers share a key': when(hasInbox, { 'workload.handlers': '3', 'inbox.uniqueColumns': '[message_id]' }),
-  'partitions follow the arrival time': when((planned) => planned.assessment.key === 'keyedInboxPartitioned', {
+  'partitions follow the arrival time': when((planned) => planned.selected.key === 'keyedInboxPartitioned', {
     'inbox.retention.kind': 'drop-partitions',
     'inbox.retention.partitionBy': 'arrival-time',
   }),

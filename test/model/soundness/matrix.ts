@@ -122,7 +122,7 @@ export function testMatrix(half: 0 | 1): void {
 
     it('is healthy, and safe unless it leaves duplicates to others', () => {
       const { base } = matrix();
-      expect([base.assessment.key, listProblems(base), base.verdict.safe]).toEqual([
+      expect([base.selected.key, listProblems(base), base.verdict.safe]).toEqual([
         key,
         [],
         !/^reconcile|^outboxAlone/.test(key),
@@ -165,8 +165,7 @@ export function testMatrix(half: 0 | 1): void {
     });
 
     it('gains no table without a regression', () => {
-      const count = ({ assessment }: Plan) =>
-        designOf(assessment).tables.filter(({ role }) => role !== 'outbox').length;
+      const count = ({ selected }: Plan) => designOf(selected).tables.filter(({ role }) => role !== 'outbox').length;
       const statesPart = /^(?:design|practices\.callResults|effect\.transactional)/;
       expect(
         list(

@@ -38,7 +38,7 @@ function listAdvised({ selected }: Plan): readonly Values[] {
 }
 
 const listAssumed = (planned: Plan): readonly Values[] =>
-  listAssumptions(planned, planned, designOf(planned.assessment))
+  listAssumptions(planned, planned, designOf(planned.selected))
     .flatMap(({ inputs }) => inputs)
     .flatMap((input) => {
       const value =

@@ -8,7 +8,7 @@ import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } fr
 import { chooseHeadline } from '../../../src/model/cost/headline.ts';
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { hasSeparateKeys } from '../../../src/model/designs/design.ts';
-import { designOf, evaluateProfile, unprinted } from '../../../src/model/index.ts';
+import { designOf, evaluateProfile, planCorrected, unprinted } from '../../../src/model/index.ts';
 import { estimateCost } from '../../../src/model/plan/cost-estimate.ts';
 import { configure } from '../../../src/model/recommend/configuration.ts';
 import { countShards } from '../../../src/model/tables/load-settings.ts';
@@ -21,6 +21,7 @@ import { byEffort } from '../../effort.ts';
 import { countLines, isOrdinary, summaryLines } from '../../report/plan/length.ts';
 import { listWrongLines, readNoteProfile } from '../../report/note/reader.ts';
 import type { Given } from '../given.ts';
+import { canRun, tablesOf } from '../inspect.ts';
 import { type Dice, listServices, type Service } from './services.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
@@ -61,7 +62,7 @@ const listRules = ({ findings }: Plan, level: string) =>
 const isClose = (a?: number, b?: number) => a === b || Math.abs((a ?? Number.NaN) / (b ?? Number.NaN) - 1) < 1e-6;
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
 const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind === 'chosen');
-const nameOf = ({ assessment }: Plan) => designOf(assessment).choices?.[0] ?? assessment.design;
+const nameOf = ({ selected }: Plan) => selected.design ?? '';
 
 const checkNoteLength = (note: string) => [
   note.replaceAll(/### (?:Alternatives|Thresholds|Inputs).*?(?=### |$)/gs, '').length > 8000 && 'the note is too long',
@@ -71,7 +72,7 @@ const checkNoteLength = (note: string) => [
 /** What a gate or a reader acts on. */
 const summarize = (planned: Plan, except: readonly string[] = []) =>
   JSON.stringify([
-    planned.assessment.key,
+    planned.selected.key,
     ['provision.dataBytes', 'cost.monthly'].map((id) => read(planned, id)?.toPrecision(6)),
     listRules(planned, 'failure')
       .filter((rule) => !except.includes(rule))
@@ -106,7 +107,7 @@ const neverShrinks: Property = ({ given, planned, dice }) => {
   const pinned = { [path]: fallback, ...given, ...pinChoices(planned) };
   const before = planOf(pinned);
   const after = planOf({ ...pinned, [path]: write(path, 2 * Number(before.profile.inputs.get(path)?.value)) });
-  if (before.assessment.key !== after.assessment.key) return undefined;
+  if (before.selected.key !== after.selected.key) return undefined;
   return ['provision.dataBytes', 'cost.total'].map(
     (id) =>
       (read(after, id) ?? Infinity) < (read(before, id) ?? 0) * (1 - 1e-9) &&
@@ -119,7 +120,7 @@ function priceOf(given: Given) {
   const { context, choice } = configure(load(given));
   const { profile } = context;
   if (profile.pricing === undefined) throw new Error('the service has no prices');
-  const cost = estimateCost(context, choice.selected, profile.pricing, false);
+  const cost = estimateCost(context, { profile, selected: choice.selected, findings: [] }, profile.pricing, false);
   return {
     key: choice.selected.key,
     price: chooseHeadline(toSource(profile, evaluateDesign(context, choice.selected).read), cost) ?? Infinity,
@@ -158,7 +159,7 @@ const tryable = inputPaths.filter((path) => ['quantity', 'choice', 'switch'].inc
 /** Everything in a plan and its instructions but the echo of its inputs. */
 function describeResult(planned: Plan): string {
   const { profile: _profile, missing: _missing, ...rest } = planDocument(planned, 'test');
-  const targets = planned.selected.possible ? (['steps', 'postgres'] as const) : [];
+  const targets = canRun(planned) ? (['steps', 'postgres'] as const) : [];
   return JSON.stringify([rest, targets.map((target) => attempt(() => renderDdl(planned, target)))]);
 }
 
@@ -228,10 +229,11 @@ export const properties: Readonly<Record<string, Property>> = {
     const { 'cost.service': _, ...unpriced } = given;
     const priced = 'inbox.store' in changes ? tryPlan({ ...given, ...changes }) : planOf({ ...given, ...changes });
     const after = priced ?? planOf({ ...unpriced, ...changes });
+    const fixed = planCorrected(planOf(given)) ?? after;
     return [
-      after.assessment.key !== corrected.after.key && `the design is ${after.assessment.key}`,
-      !isClose(read(after, 'provision.dataBytes'), corrected.after.bytes) && 'the size differs',
-      !isClose(read(after, 'cost.monthly'), corrected.after.monthly) && 'the price differs',
+      after.selected.key !== fixed.selected.key && `the design is ${after.selected.key}`,
+      !isClose(read(after, 'provision.dataBytes'), read(fixed, 'provision.dataBytes')) && 'the size differs',
+      !isClose(read(after, 'cost.monthly'), read(fixed, 'cost.monthly')) && 'the price differs',
       listRules(after, 'failure').join() !== corrected.failures.join() &&
         `it fails ${listRules(after, 'failure').join()}`,
       after.findings.some(({ level, fix }) => level === 'failure' && fix !== undefined) && 'a fix is left',
@@ -299,7 +301,7 @@ export const properties: Readonly<Record<string, Property>> = {
 
   'stating the recommended design changes nothing': ({ given, planned }) => {
     // With its window, a stated design is under review, where an assumption can fail it.
-    if ('inbox.window' in given || planned.assessment.parts.includes('reconcile-or-compensate')) return undefined;
+    if ('inbox.window' in given || planned.selected.parts.includes('reconcile-or-compensate')) return undefined;
     const stated = planOf({ ...given, design: nameOf(planned) });
     return [summarize(stated) !== summarize(planned) && `${summarize(planned)} becomes ${summarize(stated)}`];
   },
@@ -325,8 +327,8 @@ export const properties: Readonly<Record<string, Property>> = {
     const isKnown = omitted === '' || planned.profile.inputs.has(omitted) || planned.figures.has(`horizon.${id}`);
     // Stored offsets and the idempotent producer remove every other duplicate, however late it is.
     const isRemoved =
-      planned.shortWindow !== undefined &&
-      planned.shortWindow.delays.every((delay) => delay.id !== id) &&
+      planned.dedupTableWindow !== undefined &&
+      planned.dedupTableWindow.delays.every((delay) => delay.id !== id) &&
       id !== 'upstream';
     const valueOf = (path: string) => planned.profile.inputs.get(path)?.value;
     const neverRetries =
@@ -338,11 +340,11 @@ export const properties: Readonly<Record<string, Property>> = {
 
   'no other design with the same guarantee avoids a failure': ({ given, planned }) => {
     // Idempotence that is off is excused only if it is a part of this design, and the printed fix turns it on and keeps the design.
-    const { assessment, corrected } = planned;
+    const { selected, corrected } = planned;
     const isSwitchedOn =
-      assessment.parts.includes('idempotent-producer') &&
-      corrected?.after.key === assessment.key &&
-      !corrected.failures.includes('producer.idempotence-off');
+      selected.parts.includes('idempotent-producer') &&
+      planCorrected(planned)?.selected.key === selected.key &&
+      !corrected?.failures.includes('producer.idempotence-off');
     // A stated window that is too short is corrected, and does not decide the design.
     const failures = listRules(planned, 'failure').filter(
       (rule) =>
@@ -351,13 +353,15 @@ export const properties: Readonly<Record<string, Property>> = {
     );
     if (failures.length === 0) return undefined;
     const rivals = planned.designs.filter(
-      ({ guarantee, rank }) => rank > 1 && guarantee === planned.recommendation.guarantee,
+      ({ guarantee }, at) => at > 0 && guarantee === planned.recommendation.guarantee,
     );
-    return [...new Set(rivals.map((verdict) => designOf(verdict).choices?.[0] ?? verdict.id))].map((design) => {
-      const other = planOf({ ...given, design });
-      const isSound = other.review?.verdict === 'acceptable' && listRules(other, 'failure').length === 0;
-      return isSound && `${design} avoids ${failures.join()}`;
-    });
+    return [...new Set(rivals.map((verdict) => designOf(verdict).choices?.[0] ?? designOf(verdict).id))].map(
+      (design) => {
+        const other = planOf({ ...given, design });
+        const isSound = other.review?.verdict === 'acceptable' && listRules(other, 'failure').length === 0;
+        return isSound && `${design} avoids ${failures.join()}`;
+      },
+    );
   },
 
   'an added input changes the plan, is checked, or is reported': ({ given, planned, dice, seed }) => {
@@ -386,14 +390,13 @@ export const properties: Readonly<Record<string, Property>> = {
   'stating the defaults and the chosen values changes nothing': ({ given, planned, dice }) => {
     const decided = new Set(planned.decisions.map(({ input }) => input));
     // Next to a unique key, these two say that the user has a dedup table, which is then reviewed.
-    if (designOf(planned.assessment).hasUniqueRow) decided.add('inbox.window').add('inbox.retention.kind');
+    if (designOf(planned.selected).hasUniqueRow) decided.add('inbox.window').add('inbox.retention.kind');
     // In a separate store, a stated window is that of the keys next to stored offsets too.
-    if (hasSeparateKeys(planned.profile, designOf(planned.assessment))) decided.add('inbox.window');
+    if (hasSeparateKeys(planned.profile, designOf(planned.selected))) decided.add('inbox.window');
     // Only a stated number of partitions says how soon a segment is full.
     if (planned.figures.has('assumed.replay')) decided.add('source.partitions');
     const listed = Object.entries(planDocument(planned, 'test').profile.inputs).filter(
-      ([path, { origin, unused }]) =>
-        origin.kind === 'default' && unused !== true && !decided.has(path) && !path.startsWith('outbox.'),
+      ([path, { origin }]) => origin.kind === 'default' && !decided.has(path) && !path.startsWith('outbox.'),
     );
     const defaults = dice
       .shuffle(listed)
@@ -441,7 +444,7 @@ export const properties: Readonly<Record<string, Property>> = {
     return [
       problems.join() !== expected.join() &&
         `[${problems.join()}], not [${expected.join()}], for ${JSON.stringify(bare)}`,
-      planned.assessment.tables.length > 0 && read(planned, 'provision.dataBytes') === undefined && 'it has no size',
+      tablesOf(planned).length > 0 && read(planned, 'provision.dataBytes') === undefined && 'it has no size',
       planned.cost?.monthly === null && `it has no price: ${planned.cost.problem}`,
     ];
   },

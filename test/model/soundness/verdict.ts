@@ -3,11 +3,12 @@ import { withValues } from '../../../src/model/inputs/profile.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
 import { plainText } from '../../../src/report/content.ts';
 import { listOtherLimits } from '../../../src/report/sections/limits.ts';
+import { listLimits } from '../inspect.ts';
 import { planFully, type Property } from './properties.ts';
 import { nameFlagOrKey } from '../../../src/profile/input-names.ts';
 
 const agrees: Property = ({ planned }) => {
-  const { verdict, findings, review, recommendation } = planned;
+  const { verdict, findings, review } = planned;
   const { parts } = answerOf(planned);
   const hasTick = parts.some((part) => part.kind === 'statement' && part.mark === '✓');
   const [problems, objections] = [findings.filter(({ level }) => level !== 'info'), listObjections(verdict)].map(
@@ -22,7 +23,7 @@ const agrees: Property = ({ planned }) => {
     hasTick !== verdict.safe && 'the mark differs from the verdict',
     problems !== objections && `the exit code reads ${objections}, but the findings are ${problems}`,
     verdict.safe && review !== undefined && !isKept(review) && `a tick for a design that is ${review.verdict}`,
-    verdict.safe && (review ?? recommendation).feasible === false && 'a tick for a design that does not fit',
+    verdict.safe && listLimits(planned).length > 0 && 'a tick for a design that does not fit',
     new Set(ids).size < ids.length && `an id occurs twice: ${ids.join()}`,
     parts.some(
       (part) =>
@@ -52,11 +53,11 @@ const deletionIsNamed: Property = ({ planned, given }) => {
       const conditions = parts.flatMap((part) =>
         part.topic === 'safe-if' && part.kind === 'line' ? part.sentences : [],
       );
-      const isNamed = [...conditions, ...listOtherLimits(after, after.verdict.key, quotedLimits)].some((text) =>
+      const isNamed = [...conditions, ...listOtherLimits(after, after.selected.key, quotedLimits)].some((text) =>
         plainText(text).includes(nameFlagOrKey(path, after.profile)),
       );
       // Another design may not depend on that input at all.
-      return after.verdict.safe && after.verdict.key === planned.verdict.key && !isNamed && `a tick without ${path}`;
+      return after.verdict.safe && after.selected.key === planned.selected.key && !isNamed && `a tick without ${path}`;
     });
 };
 
@@ -76,7 +77,7 @@ const limitsHold: Property = ({ planned, dice }) => {
     'inbox.window': planned.figures.get('window.configured')?.value,
     'inbox.shortWindow.length': planned.figures.get('narrowCheck.window')?.value,
   };
-  const { uncovered } = assessDesignIn(withValues(planned.profile, values), planned.verdict.key);
+  const { uncovered } = assessDesignIn(withValues(planned.profile, values), planned.selected.key);
   return uncovered.map((late) => `${id} allows ${seconds} s, but then ${late.label} comes after ${late.delay} s`);
 };
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listSystems } from '../../../src/systems/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { readInstructions } from '../inspect.ts';
 import { listRegressions, planQuickly, rateVerdict } from '../soundness/matrix.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
 
@@ -28,8 +29,8 @@ describe.each(providers.map(({ id }) => id))('calls to %s', (database) => {
       const service = { source, database, throughput: '1/s' };
       const planFor = (design: string) => planQuickly({ ...service, design });
       const [none, claim, key] = [planFor('none'), planFor('claim'), planFor('provider-key')];
-      expect(planQuickly(service).recommendation.instruction).toContain('Send a stable idempotency key');
-      expect([none.assessment.key, none.findings[0]?.level, none.findings[0]?.fix?.options[0]?.[0]?.value]).toEqual([
+      expect(readInstructions(planQuickly(service))).toContain('Send a stable idempotency key');
+      expect([none.selected.key, none.findings[0]?.level, none.findings[0]?.fix?.options[0]?.[0]?.value]).toEqual([
         'atLeastOnce',
         'failure',
         'provider-key',

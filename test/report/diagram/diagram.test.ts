@@ -11,6 +11,7 @@ import { listSubjects } from '../../../src/report/diagram/subjects.ts';
 import { renderRegions } from '../../../src/report/html/regions.ts';
 import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
+import { conditionsOf } from '../../model/inspect.ts';
 
 function planWith(values: Record<string, string>, preset?: string): Plan {
   const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -48,7 +49,7 @@ describe('the message flow', () => {
   it.each(design.design.choices)('includes --design %s unless it is impossible', (choice) => {
     for (const preset of ['payments-ledger', 'outbox-relay', 'sqs-fifo-to-dynamodb']) {
       const planned = planWith({ design: choice }, preset);
-      const isDrawn = listSubjects(planned).some(({ verdict }) => verdict.name === planned.review?.name);
+      const isDrawn = listSubjects(planned).some(({ verdict }) => verdict.name === planned.selected.name);
       expect(isDrawn, preset).toBe(planned.review?.verdict !== 'impossible');
     }
   });
@@ -75,8 +76,8 @@ it('has each condition of the reviewed and the recommended design once, as a tas
   const tasks = note.match(/^- \[.\] .*/gm) ?? [];
   const all = [
     ...listSetup(planned.profile, designOf(planned.selected)),
-    ...(planned.review?.conditions ?? []),
-    ...planned.recommendation.conditions,
+    ...planned.selected.conditions,
+    ...conditionsOf(planned),
   ];
   const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).entries()];
   const listTexts = (state: boolean | undefined) =>

@@ -70,7 +70,7 @@ describe('the JSON of a diff', () => {
 
   it('gives the cause as a kind and as a sentence', () => {
     expect(JSON.parse(renderDiffJson(diff({ 'source.kind': 'queue' }), layout))).toMatchObject({
-      schema: 'dedup-planner/diff/v1',
+      schema: 'dedup-planner/diff/v2',
       base: { name: 'main.yaml' },
       recommendation: {
         changed: true,

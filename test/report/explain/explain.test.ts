@@ -1,6 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
+import { loadProfile, plan as planOf } from '../../../src/index.ts';
 import { renderExplanation } from '../../../src/report/explain/explain.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { figure, figuresById, input, planFixture } from '../plan-fixture.ts';
@@ -9,49 +10,42 @@ const color = new Chalk({ level: 0 });
 const explain = (id: string, plan = planFixture(), width = 80) =>
   renderExplanation(plan, id, { width, color }, true) ?? '';
 
-describe('the explanation of a figure', () => {
+const worked = planOf(loadProfile({ preset: 'payments-ledger', values: { store: 'postgres' } }));
+
+describe('the full explanation of a figure', () => {
   it('looks like this', () => {
-    expect(explain('inbox.bytes')).toMatchSnapshot();
+    expect(explain('inbox.bytes', worked)).toMatchSnapshot();
   });
 
-  it('shows the formula with names, and with values and units', () => {
-    expect(explain('inbox.rows', planFixture(), 120)).toContain(
-      [
-        '  traffic.perSecond * inbox.window * workload.handlers * rowPerMessage',
-        '  = 2,000 msg/s * 7 d * 1 * 1 row/msg',
-        '  = 1,209,600,000 rows',
-        '  Source: source of inbox.rows',
-      ].join('\n'),
+  it('gives each step its arithmetic, its formula and its source', () => {
+    expect(explain('inbox.rows', worked, 200)).toMatch(
+      /= 2,000 msg\/s × 7 d\n +inbox\.rows = workload\.throughput \* window\.requested .*\n.* Source: docs\/model\.md#inbox-table\n/,
     );
   });
 
-  it('gives the origin of each input, as it was written, and the constants', () => {
-    const text = explain('inbox.bytes');
-    expect(text).toMatch(/workload\.throughput +2,000 msg\/s +2000\/s +--throughput\n/);
-    expect(text).toMatch(/inbox\.window +7 d +168h +service\.yaml:7\n/);
-    expect(text).toMatch(/workload\.handlers +1 +1 +default\n/);
-    expect(text).toMatch(/rowPerMessage +1 row\/msg +an inbox has one/);
+  it('gives the origin of each input', () => {
+    expect(explain('inbox.bytes', worked)).toMatch(/2,000 msg\/s +throughput +preset payments-ledger:\d+\n/);
   });
 
-  it('explains each metric that it depends on only once', () => {
-    const plan = planFixture({
-      figures: figuresById([
-        figure('a.sum', 4, 'msg', { expression: 'a.one + a.two', reads: ['a.one', 'a.two'] }),
-        figure('a.one', 2, 'msg', { expression: 'a.two', reads: ['a.two'] }),
-        figure('a.two', 2, 'msg'),
-      ]),
-    });
-    expect(explain('a.sum', plan).match(/Note of a\.two\./g)).toHaveLength(1);
+  it('leaves out no step of the short calculation, and explains each metric once', () => {
+    const short = renderExplanation(worked, 'iops', { width: 500, color }) ?? '';
+    const full = explain('iops', worked, 500);
+    const ids = full.match(/(?<=^ +)[\w.]+(?= = )/gm) ?? [];
+    const omitted = short.match(/(?<=\(explain )[\w.]+/g) ?? [];
+    expect(omitted.length).toBeGreaterThan(0);
+    expect(ids).toEqual(expect.arrayContaining(omitted));
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(full).not.toContain('(explain ');
   });
 
   it.each([60, 80, 120])('has no line longer than %d columns', (width) => {
-    const lines = explain('inbox.bytes', planFixture(), width).split('\n');
+    const lines = explain('iops', worked, width).split('\n');
     expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(width);
   });
 
   it('has the same text with and without colour', () => {
-    const text = renderExplanation(planFixture(), 'inbox.rows', { width: 80, color: new Chalk({ level: 1 }) }, true);
-    expect(stripVTControlCharacters(text ?? '')).toBe(explain('inbox.rows'));
+    const text = renderExplanation(worked, 'inbox.rows', { width: 80, color: new Chalk({ level: 1 }) }, true);
+    expect(stripVTControlCharacters(text ?? '')).toBe(explain('inbox.rows', worked));
   });
 });
 
@@ -59,7 +53,7 @@ describe('the explanation of a metric that has no value', () => {
   it('names the missing input, with an example', () => {
     const growth = figure('inbox.growthPerSecond', 240_000, 'B/s');
     const text = explain('inbox.timeToFull', planFixture({ figures: figuresById([growth]) }));
-    expect(text).toMatch(/^inbox\.timeToFull = n\/a\n/);
+    expect(text).toMatch(/^Time to a full disk: n\/a \(inbox\.timeToFull\)\n/);
     expect(text).toContain("• inbox.freeDisk: not set (example: inbox.freeDisk='200 GB')");
   });
 
@@ -79,7 +73,7 @@ describe('the explanation of a metric that has no value', () => {
     ]);
     const drain = figuresById([figure('drain.rate', 100, 'msg/s')]);
     const text = explain('outage.drainTime', planFixture({ figures: drain, profile: { inputs } }));
-    expect(text).toMatch(/^outage\.drainTime = unbounded\n/);
+    expect(text).toMatch(/: unbounded \(outage\.drainTime\)\n/);
     expect(text).toContain('This metric is unbounded');
   });
 });

@@ -119,7 +119,7 @@ describe('the CSV of a sweep', () => {
     expect(rows.slice(1).map((row) => Number(row[1]))).toEqual(one.cells.map(({ numbers }) => numbers[0]));
     expect(rows.flat().filter((cell) => /^[=+@-]/.test(cell))).toEqual([]);
     expect(rows.map((row) => row[5]).filter(Boolean)).toEqual(['changes', 'window.not-covered disappears']);
-    expect(new Set(rows.slice(1).map((row) => row.slice(-2).join()))).toEqual(new Set(['stored-position,inbox-table']));
+    expect(new Set(rows.slice(1).map((row) => row.slice(-2).join()))).toEqual(new Set(['stored-offsets,inbox-table']));
   });
 
   it('has a column for each input', () => {
@@ -133,7 +133,7 @@ describe('the JSON of a sweep', () => {
   it('has every cell in base units, and omits infinite values', () => {
     const document: unknown = JSON.parse(sweepFormats.json(endless, options));
     expect(document).toMatchObject({
-      schema: 'dedup-planner/sweep/v1',
+      schema: 'dedup-planner/sweep/v2',
       version: '1.2.3',
       vary: [{ path: 'consumer.drainRate', unit: 'msg/s', values: [1000, 2500, 4000] }],
       figures: { 'outage.drainTime': { unit: 's' } },

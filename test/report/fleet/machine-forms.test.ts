@@ -38,7 +38,7 @@ describe('the JSON output of check', () => {
     for (const each of [fleet(), summarizeFleet([])]) {
       const document: unknown = JSON.parse(renderFleetJson(each, layout));
       expect(validate(document), JSON.stringify(validate.errors)).toBe(true);
-      expect(document).toMatchObject({ schema: 'dedup-planner/check/v1', version: '1.2.3' });
+      expect(document).toMatchObject({ schema: 'dedup-planner/check/v2', version: '1.2.3' });
     }
   });
 
@@ -60,14 +60,14 @@ describe('the CSV output of check', () => {
       ['services/wrong.yaml', 'error', 'false'],
     ]);
     expect(rows[2]).toMatchObject({
-      'inbox.bytes [B]': '145152000000',
-      'duplicates.total [msg/day]': '186400',
-      recommended: 'stored-position',
+      'size [B]': '2880',
+      'duplicates [msg/day]': '186400',
+      recommended: 'stored-offsets',
       budgets: '2',
       'budgets.broken': '1',
-      'window.coverage': '',
+      'ram [B]': '',
     });
-    expect(rows[3]).toMatchObject({ 'inbox.bytes [B]': '', fault: expect.stringContaining('did you mean throughput') });
+    expect(rows[3]).toMatchObject({ 'size [B]': '', fault: expect.stringContaining('did you mean throughput') });
   });
 
   it.each(['=1+1', '+1', '-1', '@SUM(A1)', '\tx', '\rx', '=HYPERLINK("http://x","y")'])(

@@ -127,7 +127,7 @@ describe('a design in the comparison has the same size as when it is the stated 
         unused: false,
       });
       // A name can stand for several designs.
-      return stated.assessment.key === row.design.key
+      return stated.selected.key === row.design.key
         ? [[row.figures.size?.value, readHeadline(stated).size?.value]]
         : [];
     });

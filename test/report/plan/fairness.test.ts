@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, summarize } from '../../../src/index.ts';
-import { designOf, hasDedupTable, nameChoice, planCorrected } from '../../../src/model/index.ts';
+import { planCorrected } from '../../../src/model/index.ts';
 import { combine, selectPairs } from '../../sample-cases.ts';
 
 type Values = Record<string, string>;
@@ -37,9 +37,10 @@ describe.each(grid)('%j', (service) => {
       planWith({ ...rest, ...(window && { 'inbox.window': window }), ...(row.fixed && fixes), design, ...more });
     const rows = summarize(planned).comparison;
     for (const row of rows) {
-      const design = designOf(row);
-      const own = state(row, row.name.endsWith('alone') ? 'stored-offsets-only' : (nameChoice(design) ?? ''), {
-        ...(row.window !== null && { [hasDedupTable(design) ? 'resend-window' : 'inbox.window']: `${row.window} s` }),
+      const own = state(row, row.design ?? '', {
+        ...(row.window !== null && {
+          [row.design === 'stored-offsets' ? 'resend-window' : 'inbox.window']: `${row.window} s`,
+        }),
         ...(row.partitionInterval !== null && { 'partition-interval': `${row.partitionInterval} s` }),
       });
       const figures = { ...summarize(own), bill: own.cost?.totalMonthly ?? null };

@@ -30,9 +30,8 @@ describe('the JSON document', () => {
     expect(validateClosed(parsed(plan)), JSON.stringify(validateClosed.errors)).toBe(true);
   });
 
-  it('allows designs that a later release may add', () => {
-    const { designs, ...rest } = planDocument(planFixture(), '1.2.3');
-    expect(validate({ ...rest, designs: designs.map((design) => ({ ...design, id: 'new' })) })).toBe(true);
+  it('allows fields that a later release may add', () => {
+    expect(validate({ ...planDocument(planFixture(), '1.2.3'), added: true })).toBe(true);
   });
 
   it('has the documented keys and names its schema and version', () => {
@@ -41,22 +40,16 @@ describe('the JSON document', () => {
       'schema',
       'version',
       'summary',
-      'profile',
-      'decisions',
-      'figures',
-      'systems',
-      'designs',
-      'recommendation',
       'assessment',
+      'recommendation',
       'verdict',
-      'window',
-      'provisioning',
       'findings',
-      'unknownCauses',
+      'designs',
       'missing',
-      'unused',
+      'profile',
+      'figures',
     ]);
-    expect(document).toMatchObject({ schema: 'dedup-planner/plan/v1', version: '1.2.3' });
+    expect(document).toMatchObject({ schema: 'dedup-planner/plan/v2', version: '1.2.3' });
   });
 
   it('reads back as the document that the library returns', () => {
@@ -68,11 +61,6 @@ describe('the JSON document', () => {
     expect(figures['inbox.bytes']).toEqual({
       value: 145_152_000_000,
       unit: 'B',
-      label: 'inbox bytes',
-      expression: 'inbox.rows * inbox.bytesPerRow',
-      reads: ['inbox.rows', 'inbox.bytesPerRow'],
-      source: 'source of inbox.bytes',
-      note: 'Note of inbox.bytes.',
     });
     expect(figures['cleanup.ceiling']?.value).toBe(3333.333_333);
     expect(profile.inputs['inbox.window']).toEqual({
@@ -84,19 +72,15 @@ describe('the JSON document', () => {
     expect(profile.inputs['source.kind']).not.toHaveProperty('unit');
   });
 
-  it('gives the missed duplicates and storage of each design, and omits what does not apply', () => {
-    const [inbox, position] = planDocument(planFixture(), '1.2.3').designs;
-    expect(inbox).toMatchObject({ leaves: { hop1: 0 }, stores: { rows: 1_209_600_000 }, possible: false });
-    expect(inbox?.conditions).toEqual([{ id: 'window', text: 'The window is 7 d.', holds: false }]);
-    expect(inbox?.rejected).toBe('Stores 1,209,600,000 rows.');
-    expect(position).not.toHaveProperty('rejected');
-    expect(position).not.toHaveProperty('writes');
+  it('names each design as --design does, with the reason against it', () => {
+    expect(planDocument(planFixture(), '1.2.3').designs).toEqual([
+      { design: 'inbox-table', parts: [], name: 'keyed inbox', rejected: 'Stores 1,209,600,000 rows.' },
+      { design: 'stored-offsets', parts: ['dedup-table'], name: 'stored position + narrow key check' },
+    ]);
   });
 
   it('fills in the texts of recommendation and findings', () => {
     const { recommendation, findings } = planDocument(planFixture(), '1.2.3');
-    expect(recommendation.reasons).toEqual(['It removes 100,000 msg/day with 24 rows.']);
-    expect(recommendation.conditions[1]).not.toHaveProperty('holds');
     expect(recommendation.flipPoints).toEqual([
       {
         input: 'inbox.window',
@@ -118,7 +102,6 @@ describe('the JSON document', () => {
     ]);
     const document = planDocument(planFixture({ figures }), '1.2.3');
     expect(Object.keys(document.figures)).toEqual(['traffic.perDay']);
-    expect(document.designs[0]?.stores).not.toHaveProperty('rows');
     expect(JSON.stringify({ ...document, summary: undefined }, undefined, 2)).not.toMatch(/(?<!"feasible": )null/);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { PlanDocument } from '../../../src/index.ts';
 import { buildCatalog } from '../../../src/model/cost/catalog.ts';
 import { run, say } from '../../systems/libraries/run.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
@@ -26,9 +27,10 @@ describe.each(databases)('the advice to move the keys to %s', (database) => {
       const isRejected = after.code === 2;
       expect(text).toContain(`plan again with --store ${database}`);
       expect([text.includes('remove --cost'), text.includes('and without --cost')]).toEqual([isRejected, isRejected]);
-      const { corrected }: { corrected: { after: { usageMonthly?: number } } } = JSON.parse(before.stdout);
+      const { summary }: PlanDocument = JSON.parse(before.stdout);
       const next: { summary: { cost: number } } | undefined = isRejected ? undefined : JSON.parse(after.stdout);
-      expect(corrected.after.usageMonthly).toBe(next?.summary.cost);
+      const moved = summary.comparison.find(({ fixed, recommended }) => fixed && recommended);
+      expect(moved?.cost).toBe(next?.summary.cost ?? null);
     },
   );
 

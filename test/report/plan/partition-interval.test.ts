@@ -78,8 +78,8 @@ const grid = [
 }));
 
 const readStatedInterval = (values: Given): number | undefined => {
-  const { provisioning, assessment } = planWith(values);
-  return provisioning.designs.find(({ key }) => key === assessment.key)?.partitionInterval;
+  const { provisioning, selected } = planWith(values);
+  return provisioning.designs.find(({ key }) => key === selected.key)?.partitionInterval;
 };
 
 const readInterval = (values: Given): number | null | undefined =>
@@ -248,11 +248,11 @@ describe('next to stored offsets', () => {
 
   test('JSON has the rows of the text table', () => {
     const { comparison } = summarize(planWith({ ...log, throughput: '2000/s', window: '3d' }));
-    expect(comparison.map((row) => [row.key, row.window, row.partitionInterval, row.recommended])).toEqual([
-      ['keyedInbox', 3 * day, null, false],
-      ['storedPosition', null, null, false],
-      ['storedPositionNarrow', day, null, true],
-      ['keyedInboxPartitioned', 8 * day, hour, false],
+    expect(comparison.map((row) => [row.design, row.window, row.partitionInterval, row.recommended])).toEqual([
+      ['inbox-table', 3 * day, null, false],
+      ['stored-offsets-only', null, null, false],
+      ['stored-offsets', day, null, true],
+      ['time-partitioned-inbox', 8 * day, hour, false],
     ]);
   });
 

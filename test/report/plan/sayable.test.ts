@@ -7,6 +7,7 @@ import type { Plan } from '../../../src/model/results/plan.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { findSystem, systemIds } from '../../../src/systems/index.ts';
+import { listRejections, readInstructions } from '../../model/inspect.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
 const sources = profileSources(process.cwd());
@@ -14,12 +15,12 @@ const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((f
 const brokers = systemIds.filter((id) => findSystem(id)?.roles.includes('source'));
 
 /** Everything that a plan says in sentences. */
-const sentences = ({ findings, recommendation }: Plan): readonly string[] => [
+const sentences = (planned: Plan, { findings, recommendation } = planned): readonly string[] => [
   ...findings.flatMap(({ message, advice }) => [message, advice]),
-  recommendation.headline,
+  readInstructions(planned),
   ...recommendation.reasons,
   ...recommendation.uncovered,
-  ...recommendation.rejected.map(({ reason }) => reason),
+  ...listRejections(planned).map(({ reason }) => reason),
   ...recommendation.flipPoints.map(({ text }) => text),
 ];
 

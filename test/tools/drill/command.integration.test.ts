@@ -78,7 +78,7 @@ describe.concurrent('drill', { timeout: 300_000 }, () => {
     });
     expect(document).toMatchObject({
       modelled: true,
-      design: { id: 'keyed-inbox' },
+      design: { id: 'inbox-table' },
       repeat: expect.stringContaining('--design inbox-table'),
     });
     expect(document.crashes.flatMap(({ reasons }) => Object.keys(reasons))).toContain('marker stands');

@@ -1,10 +1,9 @@
-import { plan, type Plan } from '../../../model/index.ts';
+import { plan, type Plan, planToBuild } from '../../../model/index.ts';
 import { InputError } from '../../../errors/input-error.ts';
 import { adaptPlan, explainUpgrade } from '../../../ddl/adapt.ts';
 import { remarkOnInterval } from '../../../ddl/interval.ts';
 import { ddlTargets, explainSteps, requireStore } from '../../../ddl/targets.ts';
-import { listDesignProblems } from '../../../report/plan/design-problems.ts';
-import { fillRounded } from '../../../report/template.ts';
+import { listDesignProblems, requirePossible } from '../../../report/plan/design-problems.ts';
 import { command } from '../../command.ts';
 import { outputFlags, profileFlags, profilePositional, serviceFlags } from '../../flags.ts';
 import { loadProfileFromArguments } from '../../profile/profile-arguments.ts';
@@ -74,13 +73,14 @@ export const ddl = command({
   run: async (args, io) => {
     const { directory, for: target, schema, upgrade, short } = args;
     const options = { schema, upgrade, short, delimiter: args['no-delimiter'] !== true };
-    const read = async (): Promise<Plan> => requirePossible(plan(await loadProfileFromArguments(args, io)));
+    const read = async (): Promise<Plan> =>
+      requirePossible(planToBuild(plan(await loadProfileFromArguments(args, io))), '--design');
     // Reports the design's problems and remarks as messages, because nobody sees the comments of a script that is piped
     // into a client. `printed` is the plan that the script implements, and `judged` the one whose findings apply.
     const judge = (planned: Plan): Verdict => {
       const { printed, judged } = adaptPlan(planned, target, options);
       const remarks = [
-        ...explainUpgrade(planned, printed, options),
+        ...explainUpgrade(printed, options),
         ...explainSteps(printed, target),
         ...remarkOnInterval(printed, target),
       ];
@@ -125,9 +125,3 @@ export const ddl = command({
     return printVerdict(judge(planned), io);
   },
 });
-
-function requirePossible(planned: Plan): Plan {
-  const { possible, headline } = planned.selected;
-  if (possible) return planned;
-  throw new InputError([{ place: '--design', message: fillRounded(headline, planned) }]);
-}

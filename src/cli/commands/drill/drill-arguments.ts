@@ -7,9 +7,9 @@ import { extractDesign } from '../../../tools/drill/design.ts';
 import type { DrillRequest } from '../../../tools/drill/schedule.ts';
 import type { Servers } from '../../../tools/drill/servers.ts';
 import { InputError } from '../../../errors/input-error.ts';
-import { plan as createPlan, type Plan } from '../../../model/index.ts';
+import { plan as createPlan, type Plan, planToBuild } from '../../../model/index.ts';
 import { choice, findOwningLibrary } from '../../../model/inputs.ts';
-import { fillTemplate } from '../../../report/template.ts';
+import { requirePossible } from '../../../report/plan/design-problems.ts';
 import { describeUnknownValue } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
@@ -41,7 +41,7 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
   }
   const isLog = choice(profile, 'source.kind') === 'log';
   checkBrokerKind(servers.broker, isLog);
-  const plan = createPlan(profile, { comparison: false });
+  const plan = planToBuild(createPlan(profile, { comparison: false }));
   // Stored offsets alone make no promise about resends, so those are injected only if the profile has them.
   const storesKeys = listStatements(plan, servers).some((name) => name === 'remember' || name === 'claim');
   const hasResends = (plan.figures.get('duplicates.upstreamResend')?.value ?? 0) > 0;
@@ -103,9 +103,8 @@ function checkBrokerKind({ kind, label }: BrokerAddress, isLog: boolean): void {
 
 /** The names of the statements that apply a message. */
 function listStatements(plan: Plan, { database }: Servers): readonly string[] {
-  const { possible, headline, name, chosenBy } = plan.selected;
-  const place = chosenBy === 'user' ? 'design' : 'the profile';
-  if (!possible) throw new InputError([{ place, message: fillTemplate(headline, plan) }]);
+  const place = plan.review ? 'design' : 'the profile';
+  const { name } = requirePossible(plan, place).selected;
   const { transaction, claims } = extractDesign(plan, getDialect(database), 'drill').application;
   if (transaction.length > 0)
     return [...transaction, ...(claims ? [claims.claim] : [])].map((statement) => statement.name);

@@ -163,7 +163,7 @@ async function runWithProgress(
     onCrash: (crash) => activity.printAbove(() => printer?.onCrash(crash)),
   };
   try {
-    return { schema: 'dedup-planner/drill/v1', version, ...(await runDrill(request, observer, cancel.signal)), repeat };
+    return { schema: 'dedup-planner/drill/v2', version, ...(await runDrill(request, observer, cancel.signal)), repeat };
   } catch (error) {
     if (!cancel.signal.aborted) activity.printAbove(() => io.stderr.write(`To repeat it: ${repeat}\n`));
     throw error;

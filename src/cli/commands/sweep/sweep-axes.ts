@@ -14,7 +14,7 @@ import { readValue } from '../../../profile/value.ts';
 import { isRangeText, printExact } from '../../../units/index.ts';
 import { isBareNumber, splitValues } from '../../parsing/value-list.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
-import type { DeprecationLog } from '../../profile/deprecations.ts';
+import { rejectFormerPath } from '../../../profile/migration.ts';
 import { mayBeSameInput, resolveKey } from '../../../profile/short-names.ts';
 import { listPathsSet } from '../../../profile/short-values.ts';
 
@@ -37,16 +37,12 @@ export interface VariedInput extends FlagValue {
  * Parses the `--vary` arguments into flag values, so that the profile loader validates them like any other range.
  * @throws InputError if there are none or more than two, or if an input cannot be varied.
  */
-export function readVariedInputs(
-  varyArguments: readonly string[],
-  deprecations: DeprecationLog,
-): readonly VariedInput[] {
+export function readVariedInputs(varyArguments: readonly string[]): readonly VariedInput[] {
   if (varyArguments.length === 0) throw createError({ place: 'sweep', message: '--vary is required' });
   if (varyArguments.length > 2)
     throw createError({ place: flag, message: `given ${varyArguments.length} times; at most two inputs can vary` });
-  const inputs = varyArguments
-    .map((argument) => readAssignment(flag, argument, example))
-    .map((input) => readList({ ...input, path: deprecations.resolvePath(input.path) }));
+  const inputs = varyArguments.map((argument) => readAssignment(flag, argument, example)).map(readList);
+  for (const { path } of inputs) rejectFormerPath(flag, path);
   const faults = inputs.flatMap((input) => findVaryError(input) ?? []);
   const [first, second] = inputs;
   if (first && second && mayBeSameInput(first.path, second.path)) {

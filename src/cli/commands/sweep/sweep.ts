@@ -80,7 +80,7 @@ export const sweep = command({
         document: 'sweep',
         read: async (formats) => {
           const isChart = formats.includes('chart');
-          const inputs = readVariedInputs(args.vary ?? [], io.deprecations);
+          const inputs = readVariedInputs(args.vary ?? []);
           const profile = await loadProfileFromArguments(args, io, { flags: inputs });
           const axes = buildAxes(args, inputs, profile, isChart ? defaultSteps.chart : defaultSteps.table);
           const charts = axes[1]?.values.length ?? 1;

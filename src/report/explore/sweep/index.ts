@@ -12,7 +12,7 @@ import { printJsonWithItemLines } from '../../json.ts';
 /**
  * Renders a sweep, which replans over a range of one or two inputs, as CSV (RFC 4180). Each line is one cell, that is,
  * one combination of input values. It has the inputs, the metrics, the recommended design, its failures and warnings,
- * the changes since the previous step, the recommended design's id, and the design that the metrics describe. A metric
+ * the changes since the previous step, and the `--design` values of that design and of the one that the metrics describe. A metric
  * is empty if it does not apply, and `Infinity` if it is unbounded.
  */
 export function renderSweepCsv({ axes, figures, cells, verdicts }: Sweep): string {
@@ -49,7 +49,7 @@ function renderSweepJson(sweep: Sweep, { version }: ReportLayout): string {
 /** The JSON document for a sweep, with numbers in base units. Metrics without a finite value are omitted. */
 export function sweepDocument({ profile, axes, figures, cells, verdicts }: Sweep, version: string): SweepDocument {
   return {
-    schema: 'dedup-planner/sweep/v1',
+    schema: 'dedup-planner/sweep/v2',
     version,
     profile: profile.name === undefined ? {} : { name: profile.name },
     vary: axes.map(({ path, unit, scale, values }) => ({ path, unit, scale, values })),

@@ -4,6 +4,7 @@ import { type Profile, quantity } from '../../../../src/model/inputs/profile.ts'
 import type { QuantityPath } from '../../../../src/model/inputs/index.ts';
 import { plan } from '../../../../src/model/plan/plan.ts';
 import { type Given, profileOf } from '../../../model/given.ts';
+import { firstFix } from '../../../model/inspect.ts';
 
 /** A profile with its plan. Consumers take their settings from the profile, so they run what was planned. */
 export interface Scenario {
@@ -17,7 +18,8 @@ export interface Scenario {
 
 export function planScenario(given: Given): Scenario {
   const profile = profileOf(given);
-  const { cure, figures } = plan(profile);
+  const planned = plan(profile);
+  const [cure, { figures }] = [firstFix(planned), planned];
   return {
     profile,
     rule: cure?.rules[0],

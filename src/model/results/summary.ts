@@ -1,18 +1,14 @@
-// Schemas for the `summary` field of JSON output: the headline figures of a plan, and its comparison of designs.
 import * as v from 'valibot';
-import { qualifiers } from '../model/inputs.ts';
-import { count, described, flag, number, text } from './document.ts';
+import { count, described, flag, number, type Shape, text } from './fields.ts';
+import { qualifiers } from './headline.ts';
+import { designName } from './named-design.ts';
 
 const figure = v.nullable(number);
 
-const result = v.object({
-  design: described(
-    v.nullable(text),
-    'The stated design, or else the recommended one, as a value of --design. Null for a producer alone.',
-  ),
-  recommended: described(v.nullable(text), 'The recommended design, as a value of --design.'),
-  safe: described(v.nullable(flag), 'As verdict.safe in the plan. Null if the profile could not be planned.'),
-  findings: described(v.object({ failure: count, warning: count, info: count }), 'Accepted findings are not counted.'),
+/** The headline figures for scripts. Null is unknown, or does not apply. */
+export type SummaryFigures = Shape<typeof summaryFigures>;
+
+export const summaryFigures = v.object({
   duplicates: described(figure, 'Messages per day that arrive again, before deduplication.'),
   window: described(figure, 'Seconds for which keys are kept.'),
   rows: described(figure, 'Rows or keys stored.'),
@@ -21,17 +17,30 @@ const result = v.object({
   ram: described(figure, 'Bytes of memory to provision for an in-memory store.'),
   writes: described(figure, 'Rows written per second.'),
   vcpus: described(figure, 'Database vCPUs at peak.'),
-  iops: described(figure, 'I/O operations per second at peak.'),
+  iops: described(figure, 'I/O operations per second at peak, on each shard.'),
   cost: described(figure, 'USD per month.'),
   qualifiers: described(v.record(text, v.picklist(qualifiers)), 'The figures that are a bound, or are not a total.'),
+});
+
+const result = v.object({
+  design: described(designName, 'The stated design, or else the recommended one. Null for a producer alone.'),
+  recommended: designName,
+  safe: described(v.nullable(flag), 'As verdict.safe in the plan. Null if the profile could not be planned.'),
+  findings: described(v.object({ failure: count, warning: count, info: count }), 'Accepted findings are not counted.'),
+  ...summaryFigures.entries,
 });
 
 const description =
   'The result for the service as stated, before any fix. A figure that is unknown or does not apply is null.';
 
+/** The result of a plan for scripts. */
+export type PlanSummary = Shape<typeof result>;
+
 export const summary = described(result, description);
 
 /** Duplicates that a design does not remove, or another reason why it cannot be relied on. */
+export type Miss = Shape<typeof miss>;
+
 const miss = v.object({
   kind: described(
     v.picklist(['ignored', 'late', 'flaw']),
@@ -45,25 +54,29 @@ const miss = v.object({
   perDay: v.exactOptional(described(number, 'Messages per day, if the rate of the cause is known.')),
 });
 
-/** One design in the comparison table. */
-const compared = v.object({
-  key: described(text, 'The key of the design, as in designs.'),
+/** One design of the comparison, in the units of the summary. */
+export type ComparisonRow = Shape<typeof comparisonRow>;
+
+const comparisonRow = v.object({
+  design: designName,
   name: text,
   stated: described(flag, 'Whether the profile states this design.'),
   recommended: flag,
   fixed: described(flag, 'Whether the figures include the fixes in corrected.'),
-  ...v.pick(result, ['window', 'rows', 'size', 'writes', 'cost', 'qualifiers']).entries,
-  iops: v.exactOptional(described(figure, 'I/O operations per second at peak, on each shard.')),
-  shards: v.exactOptional(count),
-  partitionInterval: v.exactOptional(described(figure, 'Seconds per partition of a time-partitioned inbox.')),
-  bill: v.exactOptional(described(figure, 'The whole bill in USD per month, as cost.total.')),
+  ...v.pick(result, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'qualifiers']).entries,
+  shards: count,
+  partitionInterval: described(figure, 'Seconds per partition of a time-partitioned inbox.'),
+  bill: described(figure, 'The whole bill in USD per month, of which cost is the part that dedup adds.'),
   misses: described(v.array(miss), 'What the design lets through even if its open requirements hold.'),
 });
 
-export const planSummary = described(
+/** The summary of one plan, with the designs that it is compared with. */
+export type ComparedSummary = Shape<typeof comparedSummary>;
+
+export const comparedSummary = described(
   v.object({
     ...result.entries,
-    comparison: v.exactOptional(described(v.array(compared), 'The designs that the text summary compares.')),
+    comparison: described(v.array(comparisonRow), 'The designs that the text summary compares.'),
   }),
   description,
 );
