@@ -40,11 +40,15 @@ it('has one calculator, its licenses and the manual', async () => {
   expect(await page.locator('h1').innerText()).toContain('Tutorial');
 });
 
-it('opens a link that was saved from the site of 0.3.0 with the inputs that it had', async () => {
-  const page = await openSite('#set=effect.system%3Dstripe&of=145ma1s');
+// That site had no prices, so its links can name a database that has no list price.
+it.each([
+  ['stripe', ['--cost=aws']],
+  ['cassandra', []],
+])('opens a link to %s that was saved from the site of 0.3.0', async (database, prices) => {
+  const page = await openSite(`#set=effect.system%3D${database}&of=145ma1s`);
   // The limits of a small inbox have changed since.
   expect(await page.locator('#warning').innerText()).toContain('other inputs or defaults');
-  const flags = ['--source=kafka', '--database=stripe', '--throughput=2000/s', '--partitions=24'];
+  const flags = ['--source=kafka', `--database=${database}`, '--throughput=2000/s', '--partitions=24', ...prices];
   expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan(flags)));
 });
 
