@@ -16,7 +16,7 @@ import type { ScriptOptions } from './schema.ts';
 import { type DdlPart, type DdlScript, describeEpochs, isCompound } from './script.ts';
 import { buildShortScript, suggestShortScript } from './short.ts';
 import { layOutTable } from './table.ts';
-import { buildKeyChecks, buildLayoutCheck } from './upgrade.ts';
+import { buildKeyChecks, buildLayoutCheck, buildNoTablesCheck } from './upgrade.ts';
 import { buildWindowCheck, statesWindow } from './upgrade-window.ts';
 
 const upgradeNotes = [
@@ -98,7 +98,9 @@ const buildTables = (context: ScriptContext, tables: readonly SqlTable[]): reado
 
 function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgrade: boolean): readonly DdlPart[] {
   const { plan, sql, log, keys } = context;
-  if (keysOwnRow(plan)) return buildUniqueRow(sql, plan);
+  // A user who names the unique key can still have a dedup table, as during the first window after adopting it.
+  if (keysOwnRow(plan))
+    return [...(upgrade && plan.review === undefined ? [buildNoTablesCheck(sql)] : []), ...buildUniqueRow(sql, plan)];
   const calls = tables.filter(({ spec }) => spec.role === 'call-results').map((table) => scheduleKeys(plan, table));
   return [
     ...(upgrade && tables.length > 0 ? [buildLayoutCheck(sql, [...keys, ...calls], log)] : []),

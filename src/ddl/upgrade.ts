@@ -200,15 +200,37 @@ function checkClaims(sql: Dialect, { table, spec, layout }: KeyTable, failIf: Ro
   ];
 }
 
+/** Keep the messages of a check short: MySQL truncates them after 128 characters. */
+const otherDesignMessage = [
+  "'The tables have another layout. Use --design ', design",
+  `', or see ${adoptionTitle} in the manual to change it.'`,
+];
+
+const buildCheck = (sql: Dialect, check: Omit<Routine, 'name' | 'parameters'>): DdlPart => ({
+  title: 'Check of the installed tables',
+  notes: [`An upgrade cannot change the key or the design. For another design, see ${adoptionPage}.`],
+  setup: [],
+  upgrade: sql.runOnce({ ...check, name: 'check_dedup_layout', parameters: {} }),
+  application: [],
+});
+
+/** For a design without tables: stops an upgrade that would pass over the installed tables of another design. */
+export const buildNoTablesCheck = (sql: Dialect): DdlPart =>
+  buildCheck(sql, {
+    variables: { design: 'varchar(30)' },
+    body: ({ failIf }) => [
+      `SELECT ${selectInstalledDesign(sql)} INTO design;`,
+      failIf('design IS NOT NULL', ...otherDesignMessage),
+    ],
+  });
+
 /** Stops an upgrade before its first change if the installed tables were printed for another design or key. */
 export function buildLayoutCheck(sql: Dialect, keys: readonly KeyTable[], log: Log | undefined): DdlPart {
   const expected = listExpectedColumns(keys, log);
   const planned = [...keys, ...(log ? [log.offsets] : [])];
   const tables = new Set(planned.flatMap(({ table }) => (inboxTables.includes(table) ? inboxTables : table)));
   const differs = `(installed <> ${expected.length} OR matching <> installed)`;
-  const check: Routine = {
-    name: 'check_dedup_layout',
-    parameters: {},
+  return buildCheck(sql, {
     variables: { installed: 'bigint', matching: 'bigint', design: 'varchar(30)', primary_key: 'text' },
     body: ({ failIf }) => [
       `SELECT count(*), count(CASE WHEN concat(table_name, '.', column_name) IN
@@ -221,12 +243,7 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
         `${differs} AND design IS NULL`,
         `'The tables are missing from this schema. To add them, see ${adoptionPage}.'`,
       ),
-      // Keep these messages short: MySQL truncates them after 128 characters.
-      failIf(
-        `${differs} AND design <> '${nameExpectedDesign(keys, log)}'`,
-        "'The tables have another layout. Use --design ', design",
-        `', or see ${adoptionTitle} in the manual to change it.'`,
-      ),
+      failIf(`${differs} AND design <> '${nameExpectedDesign(keys, log)}'`, ...otherDesignMessage),
       // Check the partition length before the general mismatch below. Another length can change the partition column
       // too, and the advice to copy the keys would not help in that case.
       ...keys.flatMap((each) => (each.followsOffsets ? [] : checkLength(sql, each, failIf))),
@@ -235,12 +252,5 @@ INTO installed, matching FROM information_schema.columns WHERE table_schema = ${
       ...planned.flatMap((each) => checkKey(sql, each, failIf)),
       ...keys.flatMap((each) => checkClaims(sql, each, failIf)),
     ],
-  };
-  return {
-    title: 'Check of the installed tables',
-    notes: [`An upgrade cannot change the key or the design. For another design, see ${adoptionPage}.`],
-    setup: [],
-    upgrade: sql.runOnce(check),
-    application: [],
-  };
+  });
 }

@@ -44,6 +44,15 @@ describe.each(servers)('ddl --upgrade on $name, after the recommendation has cha
     await expect(upgrade(`${flags} --design ${design}`)).resolves.toBeUndefined();
   });
 
+  test('passes a unique key if it is named, or no dedup table is installed', async () => {
+    const flags = '--source kafka --throughput 5/s --effect insert';
+    const { query, upgrade } = await installReleased('inbox-table');
+    await expect(upgrade(flags)).rejects.toThrow('Use --design inbox-table');
+    await expect(upgrade(`${flags} --design natural-idempotence`)).resolves.toBeUndefined();
+    await query('DROP TABLE inbox');
+    await expect(upgrade(flags)).resolves.toBeUndefined();
+  });
+
   test('refers a service without tables to the page on adoption', async () => {
     const connection = await (await createSchema(server)).connect();
     const { stdout } = await runInMemory(['ddl', '--upgrade', '--preset', 'payments-ledger', '--for', server.dialect]);
