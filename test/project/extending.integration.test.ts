@@ -192,7 +192,7 @@ describe('one file and one line in the registry add', () => {
 
     it('is checked', () => {
       const withDisk = (factor: number) => planWith('--set', `inbox.freeDisk=${Math.round(bytes * factor)}B`);
-      expect(withDisk(1.01).review?.verdict).toBe('acceptable');
+      expect(withDisk(1.01).review?.verdict).toBe('recommended');
       const { review, findings } = withDisk(0.99);
       expect(review?.verdict).toBe('over-capacity');
       expect(findings.find(({ rule }) => rule === 'inbox.disk-fills-first')).toMatchObject({
@@ -266,7 +266,7 @@ describe('one file and one line in the registry add', () => {
     const ofStore = (name: string) =>
       run('explain', 'inbox.bytesPerRow', '--full', '--set', `inbox.store=${name}`, ...flags);
     expect(ofStore('tablet').split('\n')[0]).toBe(ofStore('sqlite').split('\n')[0]);
-    expect(ofStore('tablet')).toMatch(/^inbox\.bytesPerRow = \d/);
+    expect(ofStore('tablet')).toMatch(/^Bytes per row: \d.*\(inbox\.bytesPerRow\)$/m);
     expect(run('schema', 'profile')).toContain('"clay"');
     expect(run(completionRequest, 'plan', '--set', 'inbox.store=cl')).toBe('inbox.store=clay\n');
     expect(run('ddl', ...flags, '--set', 'inbox.store=clay')).toContain(

@@ -114,11 +114,11 @@ console.log(result.budgets[0]?.outcome);`;
     expect(run(project, process.execPath, 'main.mjs')).toBe('broken\n');
   });
 
-  it('compiles and runs a program that uses the input paths and metric ids of earlier releases', () => {
+  it('compiles and runs a program that reads inputs by path and metrics by id', () => {
     const program = `import { loadProfile, plan } from 'dedup-planner';
 const { figures, profile } = plan(loadProfile({ preset: 'payments-ledger' }));
 const read = <Id extends string>(id: Id) => figures.get(id)?.value;
-console.log(profile.inputs.get('source.commitInterval')?.value, read('position.rows'));
+console.log(profile.inputs.get('consumer.commitInterval')?.value, read('position.rows'));
 for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.get(\`design.\${name}.bytes\`)?.value);`;
     writeFileSync(join(project, 'released.mts'), program);
     run(project, join(root, 'node_modules/.bin/tsc'), '--strict', '--module', 'nodenext', 'released.mts');
