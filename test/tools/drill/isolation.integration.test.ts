@@ -74,7 +74,7 @@ describe('drill applies each message once and changes nothing else', { timeout: 
     const { design, control } = await expectDecoysUntouched('pgbouncer', (database) =>
       runPassingDrill({ preset: 'payments-ledger', broker: services.kafka, database }),
     );
-    expect(design.id).toBe('stored-position');
+    expect(design.id).toBe('stored-offsets');
     // The faults are real: without dedup, each causes duplicates.
     expect(control.causes.filter(({ worst }) => worst > 0).map(({ cause }) => cause)).toEqual(
       expect.arrayContaining(causeNames.filter((cause) => cause !== 'error')),
