@@ -23,6 +23,9 @@ const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'tools/observe/recipes': ['kcat', 'psql'],
   'tools/observe/spark': ['spark'],
   'tools/observe/trino': ['trino'],
+  'tools/settings/real-programs/helm': ['helm'],
+  'tools/settings/real-programs/spring': ['springBoot'],
+  'tools/settings/real-programs/terraform': ['tofu'],
 };
 
 /** Installs the tools of the files that are about to run, so that no download counts against the timeout of a test. */

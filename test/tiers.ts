@@ -75,7 +75,7 @@ export const independent: readonly string[] = [
   'systems/{clickhouse,kafkajs}',
   'tools/observe/{clickhouse,postgres,recipes,spark,trino}',
   'page/*',
-  'tools/settings/table/replay',
+  'tools/settings/{real-programs/*,table/replay}',
   'project/{extending,workflows}',
 ].map(toIntegration);
 
@@ -94,4 +94,5 @@ export const fullRunOnly: readonly string[] = [
   'tools/drill/{deadlines,kafka}/*',
   'tools/measure/{accuracy,chaos,interrupt,redis-servers}',
   'tools/observe/{clickhouse,recipes,spark,trino}',
+  'tools/settings/real-programs/*',
 ].map(toIntegration);

@@ -48,12 +48,14 @@ const unpackedPackages = new Map([
  */
 const condaPackages = new Map([
   ['actionlint', { name: 'actionlint', version: '1.7', program: 'actionlint' }],
+  ['helm', { name: 'kubernetes-helm', version: '4.2', program: 'helm' }],
   ['mysql', { name: 'mysql-client', version: '9.6', program: 'mysql' }],
   ['mysqld', { name: 'mysql-server', version: '9.6', program: 'mysqld' }],
   ['mongod', { name: 'mongodb', version: '8.3', program: 'mongod' }],
   ['moto-python', { name: 'moto', version: '5.1', program: 'python' }],
   ['redis8-server', { name: 'redis-server', version: '8.8', program: 'redis-server' }],
   ['shellcheck', { name: 'shellcheck', version: '0.11', program: 'shellcheck' }],
+  ['tofu', { name: 'opentofu', version: '1.11', program: 'tofu' }],
   ['valkey-server', { name: 'valkey-server', version: '9.1', program: 'valkey-server' }],
 ]);
 
@@ -69,6 +71,11 @@ const mavenArtifacts = {
   kafkaStreams: ['org.apache.kafka:kafka-streams:4.2.0', 'org.slf4j:slf4j-simple:1.7.36'],
   kafkaTools: ['org.apache.kafka:kafka-tools:4.2.0'],
   spark: ['org.apache.spark:spark-sql_2.13:4.1.2'],
+  springBoot: [
+    'org.springframework.boot:spring-boot:4.1.3',
+    'org.yaml:snakeyaml:2.5',
+    'com.google.code.gson:gson:2.13.2',
+  ],
   // Later versions need a newer Java than 17.
   trino: ['io.trino:trino-parser:435'],
 };
