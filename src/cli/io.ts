@@ -1,7 +1,6 @@
 import { fstatSync, writeSync } from 'node:fs';
 import { hasCode, describeSystemError } from '../files/system-error.ts';
 import { exitCodes } from './verdict.ts';
-import { decodeStream } from '../files/unicode.ts';
 import { DeprecationLog } from './profile/deprecations.ts';
 
 /**
@@ -29,10 +28,7 @@ export interface Io {
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Standard input as chunks of decoded text. */
-  readonly stdin: AsyncIterable<string>;
-  /** Standard input without decoding, for binary formats. A run reads either this or `stdin`. */
-  readonly stdinBytes?: AsyncIterable<Uint8Array>;
+  readonly stdin: AsyncIterable<Uint8Array>;
   /** The directory against which relative paths are resolved. */
   readonly cwd: string;
   /** The real paths of the files that this run has read. They are tracked so that no output overwrites them. */
@@ -56,9 +52,6 @@ export function createProcessIo(): Io {
     env: process.env,
     // A getter, so that standard input is opened only by a run that reads it.
     get stdin() {
-      return decodeStream(process.stdin);
-    },
-    get stdinBytes() {
       return process.stdin;
     },
     cwd: process.cwd(),

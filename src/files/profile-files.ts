@@ -5,17 +5,17 @@ import { presetTrees } from '../generated/preset-trees.ts';
 import { InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
 import { TOO_LONG } from '../profile/yaml-tree.ts';
 import { findClosestMatch } from '../units/index.ts';
-import { readBoundedBytes, UnreadableFileError } from './bounded-bytes.ts';
+import { readBoundedBytes, readBoundedStream, UnreadableFileError } from './bounded-bytes.ts';
 import { describeSystemError } from './system-error.ts';
-import { detectBomEncoding, decodeUnicode } from './unicode.ts';
+import { decodeText } from './text.ts';
 
 /**
- * The size limit of a file. It is higher than the YAML parser's limit, because saved JSON plans are read here too. The
- * error message states only the parser's limit.
+ * The size limit of a file, in characters. It is higher than the YAML parser's limit, because saved JSON plans are read
+ * here too. The error message states only the parser's limit.
  */
-const maxBytes = 1024 * 1024;
-const tooLongReason = `it ${TOO_LONG}`;
-const notUtf8Reason = 'it is not valid UTF-8';
+const maxLength = 1024 * 1024;
+/** UTF-16 needs two bytes for each character. */
+const maxBytes = 2 * maxLength;
 
 /** The reason why a file cannot be read, for an error message. Rethrows any error that is not about file access. */
 export const describeReadError = (error: unknown): string =>
@@ -35,25 +35,13 @@ function createReadError(name: string, reason: string, line?: number, suggestion
   ]);
 }
 
-/**
- * Reads a file or a pipe as text. `name` is how error messages refer to it.
- * @throws InputError if it is too long, or is neither UTF-8 nor UTF-16.
- * @throws UnreadableFileError for a directory, a device or a pipe that times out.
- */
-function readText(path: string, name: string): string {
-  // Allow twice the limit, because UTF-16 needs two bytes for each ASCII character.
-  const bytes = readBoundedBytes(path, 2 * maxBytes);
-  if (bytes.length > (detectBomEncoding(bytes) === 'utf-8' ? 1 : 2) * maxBytes)
-    throw createReadError(name, tooLongReason);
-  const text = decodeUnicode(bytes);
-  if (text !== undefined) return text;
-  // Find the first line that is not valid UTF-8, to report its number. Byte 10 is the line feed.
-  let start = 0;
-  for (let line = 1; ; line++) {
-    const end = bytes.indexOf(10, start);
-    if (end < 0 || !isUtf8(bytes.subarray(start, end))) throw createReadError(name, notUtf8Reason, line);
-    start = end + 1;
-  }
+/** @throws InputError if the text is too long, or has an invalid byte outside a comment. */
+function decodeProfile(bytes: Uint8Array, name: string): string {
+  const text = decodeText(bytes);
+  if (bytes.length > maxBytes || text.length > maxLength) throw createReadError(name, `it ${TOO_LONG}`);
+  const invalid = isUtf8(bytes) ? -1 : text.search(/^[^#\r\n]*\uFFFD/m);
+  if (invalid >= 0) throw createReadError(name, 'it is not valid UTF-8', text.slice(0, invalid).split('\n').length);
+  return text;
 }
 
 /** The file name that messages use for standard input. */
@@ -95,7 +83,8 @@ export function readProfile(
   try {
     const realPath = realpathSync(absolutePath);
     filesRead?.add(realPath);
-    return { name: displayName(realPath, realpathSync(cwd)), text: readText(absolutePath, requestedName) };
+    const text = decodeProfile(readBoundedBytes(absolutePath, maxBytes), requestedName);
+    return { name: displayName(realPath, realpathSync(cwd)), text };
   } catch (error) {
     if (error instanceof InputError) throw error;
     const preset = existsSync(absolutePath) ? undefined : findClosestMatch(path, presetNames());
@@ -109,26 +98,12 @@ export function recordFileRead(path: string, cwd: string, filesRead: Set<string>
   if (existsSync(absolutePath)) filesRead.add(realpathSync(absolutePath));
 }
 
-/** Concatenates a text stream, and stops after the chunk that takes it beyond `maxLength` characters. */
-export async function readBoundedText(chunks: AsyncIterable<string>, maxLength: number): Promise<string> {
-  let text = '';
-  for await (const chunk of chunks) {
-    text += chunk;
-    if (text.length > maxLength) break;
-  }
-  return text;
-}
-
 /**
  * Reads a profile from standard input.
  * @throws InputError if it is too long or is not valid UTF-8.
  */
-export async function readStandardInput(chunks: AsyncIterable<string>): Promise<ProfileText> {
-  const text = await readBoundedText(chunks, maxBytes);
-  if (text.length > maxBytes) throw createReadError(standardInput, tooLongReason);
-  // The stream's decoder replaces invalid bytes with U+FFFD, a character that a real profile does not contain.
-  if (text.includes('\uFFFD')) throw createReadError(standardInput, notUtf8Reason);
-  return { name: standardInput, text };
+export async function readStandardInput(stream: AsyncIterable<Uint8Array>): Promise<ProfileText> {
+  return { name: standardInput, text: decodeProfile(await readBoundedStream(stream, maxBytes), standardInput) };
 }
 
 /** Formats a path for messages: relative if it is inside `cwd`, and with forward slashes on every platform. */

@@ -20,9 +20,14 @@ export interface WrittenValue {
 /**
  * Returns the profile text with one value and its comment set. The text is edited in place instead of being serialized
  * again, so all other formatting and comments are preserved.
- * @throws InputError if the text is not a valid YAML or JSON mapping.
+ * @throws InputError if the text is not a valid YAML or JSON mapping, or if saving it would lose an invalid byte.
  */
 export function writeValue(file: string, text: string, update: WrittenValue, sourceKind?: SourceKind): string {
+  const invalid = text.indexOf('\uFFFD');
+  if (invalid >= 0) {
+    const message = `line ${text.slice(0, invalid).split('\n').length} is not valid UTF-8`;
+    throw new InputError([{ place: `--write ${file}`, message, expected: 'a profile saved as UTF-8' }]);
+  }
   return findKeysToWrite(parseDocument(text), update, sourceKind).reduce(
     (current, keys) => writeAt(file, current, keys, update),
     text,

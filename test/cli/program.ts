@@ -11,7 +11,7 @@ export interface Outcome {
 
 /** The world that a run in memory sees. */
 export interface World {
-  readonly stdin?: string;
+  readonly stdin?: string | Uint8Array;
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   /** Whether standard output is a terminal, and how wide it is. */
@@ -50,6 +50,6 @@ export async function runInMemory(argv: readonly string[], world: World = {}): P
   return { code, stdout, stderr };
 }
 
-async function* pieces(text: string): AsyncIterable<string> {
-  yield* await Promise.resolve([text]);
+async function* pieces(content: string | Uint8Array): AsyncIterable<Uint8Array> {
+  yield* await Promise.resolve([Buffer.from(content)]);
 }

@@ -28,7 +28,7 @@ function brokenIo(env: Io['env']): { io: Io; errors: string[] } {
   };
 }
 
-async function* nothing(): AsyncIterable<string> {
+async function* nothing(): AsyncIterable<Uint8Array> {
   // Standard input is empty.
 }
 

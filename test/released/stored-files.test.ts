@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { PlanDocument } from '../../src/documents/plan.ts';
-import { decodeUnicode } from '../../src/files/unicode.ts';
+import { decodeText } from '../../src/files/text.ts';
 import { readSavedPlan } from '../../src/gate/index.ts';
 import * as library from '../../src/index.ts';
 import { inputAt } from '../../src/model/inputs/index.ts';
@@ -43,7 +43,7 @@ describe.each(releases)('release %s', (release) => {
   const plans = readdirSync(join(cwd, 'plans'));
 
   test.each(profiles)('profile %s matches the JSON Schema and loads every key', (name) => {
-    const text = decodeUnicode(readFileSync(join(cwd, 'profiles', name))) ?? '';
+    const text = decodeText(readFileSync(join(cwd, 'profiles', name)));
     // Capitalized short names and the printed name of a design load, but no release had them in its schema for editors.
     const document: unknown = parse(
       text

@@ -1,6 +1,7 @@
 // Adds a signature to generated files and reads it back, to tell whether a file was written by dedup-planner, which
 // report it holds, and whether it has been edited since.
 import { readBoundedBytes } from '../../files/bounded-bytes.ts';
+import { decodeText } from '../../files/text.ts';
 import { version } from '../../version.ts';
 import {
   type Contents,
@@ -11,8 +12,8 @@ import {
   textContents,
 } from './contents.ts';
 
-/** Git may convert the line endings, and an editor may add a byte order mark. */
-const normalize = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+/** Git may convert the line endings. */
+const normalize = (text: string): string => text.replaceAll('\r\n', '\n');
 
 // Importing node:crypto would slow down every run that writes no file.
 const digest = (text: string): string =>
@@ -98,4 +99,4 @@ export function readSignature(content: string): Signed {
 /** The most that is read of a file. Only JSON and CSV reports can be larger, and they are recognized by their start. */
 const mostBytes = 64 * 2 ** 20;
 
-export const readSignedFile = (path: string): Signed => readSignature(readBoundedBytes(path, mostBytes).toString());
+export const readSignedFile = (path: string): Signed => readSignature(decodeText(readBoundedBytes(path, mostBytes)));

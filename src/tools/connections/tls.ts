@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InputError } from '../../errors/input-error.ts';
+import { decodeText } from '../../files/text.ts';
 import { codeOf, StoreError } from './driver.ts';
 
 /** The `sslmode` values of libpq, weakest first. MySQL's `ssl-mode` has the same five levels. */
@@ -125,7 +126,7 @@ export function loadTlsOptions(settings: TlsSettings | undefined): TlsOptions | 
 
 function readPem(path: string, role: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeText(readFileSync(path));
   } catch (error) {
     // The value is not printed: it may be the key itself, pasted in place of a path.
     throw new StoreError('not-found', `cannot read the ${role} file (${codeOf(error)})`, 'Check its path in the URL.');

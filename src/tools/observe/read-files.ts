@@ -7,6 +7,7 @@ import { type StagedGroup, stageGroup } from './duckdb/stage.ts';
 import { summarize } from './duckdb/summarize.ts';
 import { findFiles, findOtherFiles } from './files/find-files.ts';
 import { type FileGroup, prepareFiles } from './files/prepare-files.ts';
+import { resolveEncoding } from './files/text-lines.ts';
 import { openWorkspace } from './files/workspace.ts';
 import type { QueryOptions } from './query.ts';
 import type { SummaryWithNotes } from './summary.ts';
@@ -15,12 +16,14 @@ export interface FilesRequest {
   /** Files, directories, globs, or `-` for standard input. */
   readonly operands: readonly string[];
   readonly cwd: string;
-  readonly openStdin: () => AsyncIterable<string | Uint8Array>;
+  readonly openStdin: () => AsyncIterable<Uint8Array>;
   /** Receives the real path of every file that is read. */
   readonly filesRead: Set<string>;
   readonly columns: Columns;
   readonly options: QueryOptions;
   readonly zone?: string | undefined;
+  /** The encoding of text files without a byte order mark. The default is UTF-8. */
+  readonly encoding?: string | undefined;
   /** The memory target for the whole process, in bytes. */
   readonly memory: number;
   readonly signal: AbortSignal;
@@ -36,6 +39,7 @@ const parsingFraction = 0.6;
  */
 export async function readFiles(request: FilesRequest): Promise<SummaryWithNotes> {
   const { operands, columns, options, zone, memory, signal } = request;
+  const encoding = resolveEncoding(request.encoding);
   const inputs = operands.flatMap((operand) => (operand === '-' ? [] : findFiles(operand, request.cwd)));
   const paths = inputs.map(({ path }) => path);
   const otherExtensions = findOtherFiles(operands, request.cwd, paths);
@@ -51,7 +55,7 @@ export async function readFiles(request: FilesRequest): Promise<SummaryWithNotes
       notes: fileNotes,
       estimatedLines,
       copies,
-    } = await prepareFiles(inputs, { columns, workspace, signal });
+    } = await prepareFiles(inputs, { columns, encoding, workspace, signal });
     const estimatedEvents =
       groups[0]?.layout.format === 'parquet' ? await countRows(session, groups[0]) : estimatedLines;
     const onProgress = (fraction: number): void => request.onProgress(fraction, estimatedEvents);

@@ -2,7 +2,7 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { settingsKinds } from '../../systems/settings-registry.ts';
 import { maxFileBytes, type Node, rejectFile } from './tree.ts';
-import { decodeUnicode } from '../../files/unicode.ts';
+import { decodeText } from '../../files/text.ts';
 
 /** A configuration file. `name` is its path as messages print it. */
 export interface SettingsFile {
@@ -20,31 +20,29 @@ export interface SettingsFile {
 }
 
 /**
- * Decodes a file as UTF-8 or UTF-16, or as Latin-1 if its format allows that, and converts line endings to `\n`.
- * @throws InputError if the file is too large or has an unsupported encoding.
+ * Decodes a file and converts its line endings to `\n`. Returns undefined for a binary file, such as an image.
+ * @throws InputError if the file is too large, or is a configuration file with a NUL character.
  */
-export function decodeFile({ name, bytes }: SettingsFile): string {
+export function decodeFile({ name, bytes }: SettingsFile): string | undefined {
   if (bytes.length > maxFileBytes) {
     rejectFile(
       { file: name, line: 1 },
       `is larger than ${maxFileBytes / 1024 / 1024} MiB, the limit for a configuration file`,
     );
   }
-  const text = decodeUnicode(bytes);
-  if (text !== undefined) return normalizeNewlines(text);
-  if (latin1Files.test(name)) return normalizeNewlines(new TextDecoder('latin1').decode(bytes));
-  const validPrefix = new TextDecoder().decode(bytes).split('\uFFFD', 1).join('');
-  const line = normalizeNewlines(validPrefix).split('\n').length;
-  return rejectFile({ file: name, line }, 'is not valid UTF-8', 'UTF-8, or UTF-16 with a byte order mark');
+  const text = decodeText(bytes).replaceAll(/\r\n?/g, '\n');
+  const nul = text.indexOf('\0');
+  if (nul < 0) return text;
+  if (detectSyntax(name, decodeForSearch(bytes)) === undefined) return undefined;
+  return rejectFile(
+    { file: name, line: text.slice(0, nul).split('\n').length },
+    'contains a NUL character, as UTF-16 does when it has no byte order mark or was appended to UTF-8',
+    'a file in one encoding: UTF-8, or UTF-16 with a byte order mark',
+  );
 }
 
-/**
- * Formats that do not require an encoding. Their non-ASCII characters are normally in comments, so decoding them as
- * Latin-1 does not affect the settings.
- */
-const latin1Files = /\.(?:properties|conf|cnf|cfg|ini|env)$|(?:^|\/)\.env[^/]*$/;
-
-const normalizeNewlines = (text: string): string => text.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
+/** The text in which to look for signs that a file matters. NUL characters must not hide the keys of a damaged file. */
+export const decodeForSearch = (bytes: Uint8Array): string => decodeText(bytes).replaceAll('\0', '');
 
 const redisKeywords =
   /^\s*(?:maxmemory(?:-policy|-samples)?|appendonly|appendfsync|requirepass|save|protected-mode|tcp-backlog|replica-\w+)\s+\S/m;
@@ -58,7 +56,7 @@ interface FileSample {
   readonly base: string;
   readonly extension: string;
   readonly text: string;
-  /** The text without its byte order mark, leading whitespace and leading C-style comments. */
+  /** The text without its leading whitespace and C-style comments. */
   readonly content: string;
   /** The fraction of lines that match a pattern, from 0 to 1. Blank lines and comments are not counted. */
   readonly fractionMatching: (pattern: RegExp) => number;
@@ -108,7 +106,7 @@ const syntaxes: Readonly<Record<string, Syntax>> = {
     title: '.env',
     isLikely: ({ base, fractionMatching }) =>
       /^\.env|\.env$/.test(base) || fractionMatching(/^\s*(?:export\s+)?[A-Z_][A-Z0-9_]*=/) > 0.8,
-    read: async (text, file) => (await import('./readers/lines.ts')).readEnvironment(text, file),
+    read: async (text, file) => (await import('./readers/env.ts')).readEnvironment(text, file),
   },
   ini: {
     title: 'INI',
@@ -150,7 +148,7 @@ export function detectSyntax(name: string, text: string): string | undefined {
     base,
     extension: base.slice(base.lastIndexOf('.') + 1),
     text,
-    content: text.replace(/^\uFEFF/, '').replace(/^(?:\s|\/\/[^\n]*\n|\/\*[\s\S]*?\*\/)+/, ''),
+    content: text.replace(/^(?:\s|\/\/[^\n]*\n|\/\*[\s\S]*?\*\/)+/, ''),
     fractionMatching: (pattern) => {
       significantLines ??= text.split('\n').filter((line) => /\S/.test(line) && !/^\s*[#!;]/.test(line));
       return significantLines.length === 0

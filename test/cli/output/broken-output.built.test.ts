@@ -28,12 +28,12 @@ test.each([
   expect(shell(line)).toEqual({ status: 3, stdout: '', stderr: said });
 });
 
-test('reading a named pipe without a writer times out with exit code 2', () => {
+test('a named pipe is read until its writer closes it', () => {
   const cwd = folderWith({});
-  execFileSync('mkfifo', [join(cwd, 'silent')]);
-  const { status, stderr } = shell(`'${process.execPath}' '${starter}' plan silent`, cwd);
-  expect(status).toBe(2);
-  expect(stderr).toContain('silent: cannot be read: it is a pipe with no data');
+  execFileSync('mkfifo', [join(cwd, 'slow')]);
+  const writer = "(sleep 1; { echo 'throughput: 5/s'; sleep 1; echo 'name: piped'; } > slow) &";
+  const { status, stdout } = shell(`${writer} '${process.execPath}' '${starter}' plan slow`, cwd);
+  expect([status, stdout]).toEqual([0, expect.stringContaining('piped')]);
 });
 
 test('a file name cannot inject a CI workflow command', () => {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
 
@@ -52,19 +52,10 @@ test('a profile may start with a byte order mark', async () => {
   expect((await runInMemory(['plan', 'service.yaml'], { cwd })).code).toBe(0);
 });
 
-test.each([
-  ['a pipe that nobody writes to', 'silent', ['settings', 'silent']],
-  ['a pipe that nobody writes to', 'silent', ['plan', '--throughput', '5/s', '--from', 'silent']],
-  ['a pipe that nobody writes to', 'silent', ['observe', '--summary', 'silent']],
-  ['a pipe of events', 'silent.csv', ['observe', 'silent.csv', '--key', 'id', '--time', 'at']],
-])('%s is rejected within seconds: %s %j', async (_what, pipe, argv) => {
+test('a pipe of events is rejected, since a log is read several times', async () => {
   const cwd = folderWith({});
-  execFileSync('mkfifo', [join(cwd, pipe)]);
-  // Adds up the pauses instead of sleeping. broken-output.built.test.ts waits in real time.
-  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-  onTestFinished(() => wait.mockRestore());
-  const { code, stderr } = await runInMemory(argv, { cwd });
-  expect(wait.mock.calls.reduce((sum, call) => sum + (call[3] ?? Infinity), 0)).toBeLessThan(10_000);
+  execFileSync('mkfifo', [join(cwd, 'silent.csv')]);
+  const { code, stderr } = await runInMemory(['observe', 'silent.csv', '--key', 'id', '--time', 'at'], { cwd });
   expect(code).toBe(2);
   expect(stderr).toMatch(/silent.* pipe/);
 });

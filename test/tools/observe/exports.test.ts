@@ -41,7 +41,11 @@ const readable: readonly [name: string, content: string | Buffer, flags?: string
   ['unquoted commas and quotes in a trailing cell', withNotes.replace(',ok', ',a 5" disk, or two')],
   ['an upper-case header', csv.replace('id,ts', 'ID,TS')],
   ['a NUL byte in another column', withNotes.replace(',ok', ',o\0k')],
-  ['Windows-1252', Buffer.from(csv.replaceAll('-1,', 'é,').replaceAll('-2,', 'è,'), 'latin1')],
+  [
+    'Windows-1252',
+    Buffer.from(csv.replaceAll('-1,', 'é,').replaceAll('-2,', 'è,'), 'latin1'),
+    '--key id --time ts --encoding windows-1252',
+  ],
   ['JSON with a byte order mark', `\uFEFF${ndjson}`],
   ['JSON whose other fields vary', toNdjson(({ id, ts, index }) => ({ id, ts, [`a${index}`]: 1, [`b${index}`]: 2 }))],
   ['indented JSON documents', toLines((event) => JSON.stringify(event, undefined, 2))],

@@ -117,12 +117,11 @@ test('circular Spring placeholders give an open question', async () => {
   expect(questions.map(({ place }) => place.line)).toEqual([1]);
 });
 
-test('UTF-16 and Latin-1 properties files are read, and Latin-1 YAML is rejected', async () => {
+test('UTF-16 and Latin-1 properties files are read', async () => {
   const utf16 = new Uint8Array(Buffer.from('\uFEFFlinger.ms=7000\n', 'utf16le'));
   expect((await read('a.properties', utf16)).values[0]?.value).toBe(7);
   const latin = new Uint8Array(Buffer.from('# größe\nlinger.ms=8000\n', 'latin1'));
   expect((await read('a.properties', latin)).values[0]?.value).toBe(8);
-  expect(await faultOf('a.yaml', latin)).toContain('a.yaml:1 is not valid UTF-8');
 });
 
 test('symbolic links and includes that lead outside the directory are not followed', async () => {
@@ -192,17 +191,15 @@ test('a file in an unsupported syntax is reported if it mentions settings', asyn
   expect(await faultOf('notes.conf', 'shopping {\n  milk\n}\n')).toBe('');
 });
 
-test('a Latin-1 character is rejected at its line in YAML, but accepted in a .env file', async () => {
-  const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
-  expect(await faultOf('a.yaml', latin('a: 1\nb: 2 # café\nmax.poll.records: 5\n'))).toBe(
-    'a.yaml:2 is not valid UTF-8',
-  );
-  const { faults, values } = await read(
-    'worker.env',
-    latin('# café\nCELERY_WORKER_CONCURRENCY=3\nCELERY_TASK_ACKS_LATE=1\n'),
-  );
+test.each([
+  ['worker.env', '# café\nCELERY_WORKER_CONCURRENCY=3\nCELERY_TASK_ACKS_LATE=1\n', 'consumer.concurrency'],
+  ['a.yaml', 'group.id: a # café\nmax.poll.records: 3\n', 'consumer.fetch'],
+  ['a.json', '// café\n{"group.id": "a", "max.poll.records": 3}\n', 'consumer.fetch'],
+  ['a.tf', `# café\n${queueOf('3')}`, 'source.lease'],
+])('a Latin-1 character in a comment does not stop %s', async (name, text, input) => {
+  const { faults, layer } = await read(name, Buffer.from(text, 'latin1'));
   expect(faults).toEqual([]);
-  expect(values.map(({ input, value }) => [input, value])).toContainEqual(['consumer.concurrency', 3]);
+  expect(layer.get(input)?.value).toBe(3);
 });
 
 test('an export of 5,000 queues takes seconds and not minutes', async () => {

@@ -13,6 +13,7 @@ export interface LogArguments {
   readonly offset?: string | undefined;
   readonly where?: readonly string[] | undefined;
   readonly table?: string | undefined;
+  readonly encoding?: string | undefined;
   readonly zone?: string | undefined;
   readonly 'date-order'?: string | undefined;
   readonly memory?: string | undefined;
@@ -136,20 +137,4 @@ export function parseSampleFlag(text: string | undefined): number {
   if (text === undefined) return 1;
   const [, count = text] = /^1\s*(?:\/|in)\s*(.+)$/.exec(text.trim()) ?? [];
   return readWholeNumber(count, { name: 'sample', least: 1, most: 100_000, example: '1/64' });
-}
-
-/** Validates `--zone` and returns the canonical name of the time zone. */
-export function resolveTimeZone(zone: string | undefined): string | undefined {
-  if (zone === undefined) return undefined;
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions().timeZone;
-  } catch {
-    const fault = {
-      place: '--zone',
-      given: zone,
-      message: `unknown time zone "${zone}"`,
-      expected: 'an IANA time zone name',
-    };
-    throw new InputError([{ ...fault, example: '--zone Europe/Berlin' }]);
-  }
 }

@@ -5,6 +5,7 @@ import { printCount } from '../../../tools/observe/notes.ts';
 import { countRepeatsSetAside, listSkipped } from '../../../tools/observe/set-aside.ts';
 import { type SummaryWithNotes, standardWindows } from '../../../tools/observe/summary.ts';
 import { findQueryDialect, dialectNames } from '../../../tools/observe/dialects.ts';
+import { resolveTimeZone } from '../../../tools/observe/time-zone.ts';
 import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/estimate.ts';
 import { profileValues } from '../../../tools/observe/profile-values.ts';
 import { summaryQuery } from '../../../tools/observe/query.ts';
@@ -13,12 +14,12 @@ import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
 import { writeValue } from '../../../profile/written-value.ts';
-import { decodeUnicode } from '../../../files/unicode.ts';
+import { decodeText } from '../../../files/text.ts';
 import { version } from '../../../version.ts';
 import { command, type Flag } from '../../command.ts';
-import { readBoundedBytes } from '../../../files/bounded-bytes.ts';
+import { readBoundedBytes, readBoundedStream } from '../../../files/bounded-bytes.ts';
 import { nameKey } from '../../../profile/input-names.ts';
-import { readBoundedText, recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
+import { recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
 import { failOnFlag, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import {
@@ -29,7 +30,6 @@ import {
   requireFlag,
   rejectReportFlags,
   parseSampleFlag,
-  resolveTimeZone,
 } from './log-arguments.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
 import { openOutput } from '../../output/output.ts';
@@ -93,6 +93,10 @@ export const observe = command({
     },
     table: logFlag('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
     zone: logFlag('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
+    encoding: {
+      ...logFlag('Encoding of text files without a byte order mark.', 'windows-1252'),
+      defaultDescription: 'utf-8',
+    },
     'date-order': {
       ...logFlag('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
       choices: dateOrders,
@@ -214,7 +218,10 @@ function validateLog(log: SummaryWithNotes): SummaryWithNotes {
         ? { place: '--sample', message: 'the sample contains no events', expected: 'a larger sample, or no --sample' }
         : {
             place: 'dedup-planner observe',
-            message: reasons.length === 0 ? 'the log is empty' : `the log has no usable events. ${reasons.join(' ')}`,
+            message:
+              reasons.length === 0
+                ? 'the log is empty'
+                : `the log has no usable events. ${[...reasons, ...notes].join(' ')}`,
             expected: summary.skipped.some(({ reason }) => reason === 'filtered')
               ? 'a --where that matches records with a key and a timestamp; the comparison is case-sensitive'
               : 'events with a key and a timestamp, such as 2026-11-01T10:00:00Z or epoch seconds or milliseconds',
@@ -270,11 +277,12 @@ async function readLog(
     return await readFiles({
       operands: logs,
       cwd: io.cwd,
-      openStdin: () => io.stdinBytes ?? io.stdin,
+      openStdin: () => io.stdin,
       filesRead: io.filesRead,
       columns,
       options,
       zone: resolveTimeZone(args.zone),
+      encoding: args.encoding,
       memory,
       signal: cancel.signal,
       onProgress: (fraction, events) => bar.at(fraction, events),
@@ -297,19 +305,18 @@ async function readSummaryText(file: string, io: Io): Promise<string> {
         expected: 'the result of the --sql query',
       },
     ]);
-  let text: string | undefined;
+  let bytes: Uint8Array;
   try {
-    text =
+    bytes =
       file === '-'
-        ? await readBoundedText(io.stdin, maxSummaryBytes)
-        : decodeUnicode(readBoundedBytes(resolve(io.cwd, file), maxSummaryBytes));
+        ? await readBoundedStream(io.stdin, maxSummaryBytes)
+        : readBoundedBytes(resolve(io.cwd, file), maxSummaryBytes);
   } catch (error) {
     throw createReadError(describeReadError(error));
   }
-  if (text === undefined) throw createReadError('it is not text in UTF-8, or in UTF-16 with a byte order mark');
-  if (text.length > maxSummaryBytes) throw createReadError('it is larger than 64 MiB');
+  if (bytes.length > maxSummaryBytes) throw createReadError('it is larger than 64 MiB');
   if (file !== '-') recordFileRead(file, io.cwd, io.filesRead);
-  return text;
+  return decodeText(bytes);
 }
 
 /**

@@ -9,7 +9,10 @@ import { openScan, type Scan, type ScanField } from './scan.ts';
 import { listLiteral, type Session } from './session.ts';
 import { addTimestamp, numericType, type TimeOptions } from './timestamps.ts';
 
-/** A relation with one row per record: `k` (key), `t` (epoch milliseconds), `status`, and `p` and `o` (partition, offset). */
+/**
+ * A relation with one row per record: `k` (key), `t` (epoch milliseconds), `raw_time`, `status`, and `p` and `o`
+ * (partition, offset).
+ */
 export interface EventRelation {
   readonly relation: string;
   readonly notes: readonly string[];
@@ -58,7 +61,7 @@ export async function selectEvents(
   const dateOrder = timeSamples.some((text) => numericDate.test(text))
     ? await inferDateOrder(session, raw, columns.dateOrder)
     : undefined;
-  const relation = `(SELECT k, t, p, o, CAST(CASE
+  const relation = `(SELECT k, t, p, o, raw_time, CAST(CASE
       WHEN is_malformed THEN ${recordStatus.malformed}
       WHEN NOT is_match THEN ${recordStatus.filtered}
       WHEN k IS NULL THEN ${recordStatus.noKey}
@@ -116,7 +119,7 @@ function selectTime(
   return { sql: field.column, type: field.type };
 }
 
-const numericDate = /^(\d\d?)([-/.])(\d\d?)[-/.](\d{4}|\d\d)\b/;
+const numericDate = /^(\d\d?)([-/.]) ?(\d\d?)[-/.] ?(\d{4}|\d\d)\b/;
 
 /** A number above 12 anywhere in the column settles the order. Dotted dates are day-first in every locale that uses them. */
 async function inferDateOrder(

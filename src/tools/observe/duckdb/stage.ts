@@ -7,7 +7,7 @@ import { readLines } from '../files/text-lines.ts';
 import type { Workspace } from '../files/workspace.ts';
 import { isContentError, translateError } from './errors.ts';
 import { type EventRelation, selectEvents } from './events.ts';
-import { isReadable } from './record-status.ts';
+import { isReadable, recordStatus } from './record-status.ts';
 import { maxRejects } from './scan.ts';
 import type { Session } from './session.ts';
 
@@ -27,7 +27,10 @@ export interface Staging {
  * only once.
  */
 export interface StagedGroup extends EventRelation {
-  /** Has the columns of `relation` with keys hashed, and `b` (key bytes). `k` and `b` are NULL outside the sample. */
+  /**
+   * Has the columns of `relation` with keys hashed and `unreadable_time` for `raw_time`, and `b` (key bytes). `k` and `b`
+   * are NULL outside the sample.
+   */
   readonly path: string;
   /** Lines that did not become records. */
   readonly skippedLines: { readonly preamble: number; readonly malformed: number };
@@ -61,9 +64,12 @@ async function copyEvents(
     ...(columns.position && { p: 'hash(p)', o: offset }),
   };
   const selected = Object.entries(values).map(([name, sql]) => `CASE WHEN is_kept THEN ${sql} END AS ${name}`);
+  // Only text with a time of day is kept for a message, since a wrong --time could name a column of secrets.
+  const unreadable = String.raw`CASE WHEN status = ${recordStatus.noTime}
+    THEN NULLIF(regexp_extract(CAST(raw_time AS VARCHAR), '^\PC{0,40}\d:\d\d\PC{0,30}$'), '') END AS unreadable_time`;
   await session.query('DROP TABLE IF EXISTS reject_errors; DROP TABLE IF EXISTS reject_scans');
   await session.query(
-    `COPY (SELECT status, CASE WHEN ${isReadable} THEN t END AS t, ${selected.join(', ')}
+    `COPY (SELECT status, CASE WHEN ${isReadable} THEN t END AS t, ${unreadable}, ${selected.join(', ')}
        FROM (SELECT *, ${isReadable} AND ${isSampled('k', sample)} AS is_kept FROM ${events.relation}))
      TO ${literal(path)} (FORMAT parquet, COMPRESSION uncompressed, DICTIONARY_SIZE_LIMIT 256)`,
     onProgress,

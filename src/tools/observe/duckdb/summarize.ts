@@ -15,6 +15,7 @@ import {
 } from '../query.ts';
 import { type SummaryWithNotes, buildSummary, type SummaryRow } from '../summary.ts';
 import { accountForRecords } from './accounting.ts';
+import { recordStatus } from './record-status.ts';
 import { listLiteral, type Session } from './session.ts';
 import { isSampled, type StagedGroup } from './stage.ts';
 
@@ -68,7 +69,13 @@ export async function summarize(
     ...skipped,
     ...listOptionRows(options, options.hasPosition).map(([part, slot]) => ({ part, slot })),
   ]);
-  return { summary, notes: [...notes, ...(await describeClockJumps(session, options.fileCount))] };
+  const unreadable = counts.has(recordStatus.noTime) ? await describeUnreadableTime(session) : [];
+  return { summary, notes: [...notes, ...unreadable, ...(await describeClockJumps(session, options.fileCount))] };
+}
+
+async function describeUnreadableTime(session: Session): Promise<readonly string[]> {
+  const rows = await session.query('SELECT unreadable_time FROM staged WHERE unreadable_time IS NOT NULL LIMIT 1');
+  return rows.map((row) => `The first unreadable timestamp is "${String(row['unreadable_time'])}".`);
 }
 
 /** @param counts a relation with the columns `minute`, `b` and `n` */

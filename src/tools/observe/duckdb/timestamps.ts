@@ -61,12 +61,14 @@ const groupedNumberPattern = String.raw`\d{1,3}([, .\x{a0}\x{202f}]\d{3}){3,}`;
 const isoPattern = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?`;
 
 /** Splits a timestamp at its time of day. Unix `date` and Java print the year last. */
-const partsPattern = String.raw`(?i)^\[?(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?(.+?)(?:T|[ ,@:_]+|,? at )(\d\d?:\d\d)(?:(:\d\d)(?:[.,:](\d+))?)? ?([AP]M\b)? ?([A-Z+-].*?)??( \d{4})?\]?$`;
+const partsPattern = String.raw`(?i)^\[?(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?(.+?)(?:T|[ ,@:_]+|,? at )(\d\d?:\d\d)(?:(:\d\d)(?:[.,:](\d+))?)? ?([AP]M\b|[AP]\. ?M\.)? ?([A-Z+-].*?)??( \d{4})?\]?$`;
 const basicIsoPattern = String.raw`^(\d{8})[T _-](\d\d)(\d\d)(\d\d)`;
+/** Oracle, Db2 and some Nordic locales write the time of day with dots. A date must precede it. */
+const dottedClockPattern = String.raw`^(.*\d)[.,]?(?: klo| kl\.)?[ T-](\d\d?)\.(\d\d)\.(\d\d)\b`;
 const offsetPattern = String.raw`^(?:GMT|UTC)? ?([+-])(\d\d?):?(\d\d)?(?:$|[ \[])`;
 
 /** Punctuation in a date is normalized to slashes first. */
-const dateFormats = ['%b/%d/%Y', '%B/%d/%Y', '%d/%b/%Y', '%d/%B/%Y', '%Y/%b/%d', '%Y%m%d'];
+const dateFormats = ['%d/%b/%y', '%b/%d/%Y', '%B/%d/%Y', '%d/%b/%Y', '%d/%B/%Y', '%Y/%b/%d', '%Y%m%d'];
 
 /**
  * Plain ISO 8601 takes a fast path. Zones are applied here rather than by a cast to TIMESTAMPTZ, which reads BST as
@@ -74,7 +76,11 @@ const dateFormats = ['%b/%d/%Y', '%B/%d/%Y', '%d/%b/%Y', '%d/%B/%Y', '%Y/%b/%d',
  */
 function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
   const matches = (pattern: string): string => `regexp_full_match(raw_time, '${pattern}')`;
-  const normalized = String.raw`regexp_replace(trim(regexp_replace(raw_time, '[\s\x{a0}\x{202f}]+', ' ', 'g')), '${basicIsoPattern}', '\1 \2:\3:\4')`;
+  const spaced = String.raw`trim(regexp_replace(raw_time, '[\s\x{a0}\x{202f}]+', ' ', 'g'))`;
+  const normalized = [basicIsoPattern, dottedClockPattern].reduce(
+    (text, pattern) => String.raw`regexp_replace(${text}, '${pattern}', '\1 \2:\3:\4')`,
+    spaced,
+  );
   const numericDates = dateOrder === undefined ? [] : [`${dateOrder}/%y`, `${dateOrder}/%Y`];
   const abbreviations = resolveAbbreviations(zone).map(([name, hours]) => `'${name}': ${hours * 60}`);
   const offsetPart = (group: number): string => `regexp_extract(zone_text, '${offsetPattern}', ${group})`;
@@ -91,8 +97,8 @@ function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
       WHEN 'grouped' THEN regexp_replace(raw_time, '\D', '', 'g') END AS DOUBLE) AS number,
       regexp_extract(CASE WHEN notation = 'other' THEN ${normalized} END, '${partsPattern}',
         ['date', 'clock', 'seconds', 'fraction', 'meridiem', 'zone', 'year']) AS parts`,
-    String.raw`regexp_replace(regexp_replace(parts.date || parts.year, '(\d)(st|nd|rd|th)', '\1'), '[ ,./-]+', '/', 'g') AS date_text,
-      parts.clock || rpad(':' || parts.seconds[2:], 3, '0') || '.' || rpad(parts.fraction, 3, '0') || upper(parts.meridiem) AS clock_text,
+    String.raw`rtrim(regexp_replace(regexp_replace(parts.date || parts.year, '(\d)(?:st|nd|rd|th)|(sep)t\b', '\1\2', 'gi'), '[ ,./-]+', '/', 'g'), '/') AS date_text,
+      parts.clock || rpad(':' || parts.seconds[2:], 3, '0') || '.' || rpad(parts.fraction, 3, '0') || upper(translate(parts.meridiem, '. ', '')) AS clock_text,
       split_part(parts.zone, '[', 1) AS zone_text`,
     String.raw`CASE WHEN notation IN ('utc', 'local') THEN TRY_CAST(raw_time AS TIMESTAMP) WHEN notation = 'other' THEN
         CAST(CASE WHEN regexp_matches(date_text, '^\d{4}/\d') THEN try_strptime(date_text, '%Y/%m/%d')
@@ -110,13 +116,9 @@ function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
       WHEN number IS NOT NULL THEN ${convertNumber(zone)}
       WHEN offset_minutes IS NOT NULL THEN epoch_ms(wall_clock) - offset_minutes * 60000
       WHEN time_status = ${recordStatus.local} THEN ${convertLocal('wall_clock', zone)}
-      WHEN contains(zone_text, '/') THEN CASE WHEN list_contains(string_split(${zoneNames()}, ' '), zone_text)
-        THEN epoch_ms(timezone(zone_text, wall_clock)) END END AS t`,
+      WHEN zone_text <> '' THEN epoch_ms(timezone(${zoneNames}[upper(zone_text)], wall_clock)) END AS t`,
   ];
 }
 
-/** DuckDB fails the whole query on an unknown zone, so names are checked first. Intl omits some current spellings. */
-const zoneNames = (): string =>
-  literal(
-    [...Intl.supportedValuesOf('timeZone'), 'Etc/UTC', 'Asia/Kolkata', 'Asia/Ho_Chi_Minh', 'Europe/Kyiv'].join(' '),
-  );
+/** DuckDB fails the whole query on an unknown zone, so names are looked up first. Its short names are abbreviations. */
+const zoneNames = '(SELECT MAP(list(upper(name)), list(name)) FROM pg_timezone_names() WHERE length(name) > 4)';

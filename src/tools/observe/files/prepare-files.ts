@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { InputError } from '../../../errors/input-error.ts';
+import { decodeText } from '../../../files/text.ts';
 import type { Columns } from '../columns.ts';
 import { printCount } from '../notes.ts';
 import { convertConsoleOutput, countConsoleFields } from './console-consumer.ts';
@@ -7,7 +8,7 @@ import { type CsvLayout, detectCsvLayout, parseRecord } from './csv-layout.ts';
 import { type FilePreview, previewFile, readBytes, type StoredFile } from './file-content.ts';
 import type { InputFile } from './find-files.ts';
 import { detectJsonLayout, type JsonLayout } from './json-layout.ts';
-import { detectEncoding, lineBreak, normalizeText, readLines, type TextFile } from './text-lines.ts';
+import { checkEncoding, chooseEncoding, lineBreak, normalizeText, readLines, type TextFile } from './text-lines.ts';
 import { findPairValue, hasPrefixedObject, isTextLog, rejectFreeText } from './text-log.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -28,6 +29,8 @@ export interface FileGroup {
 
 interface Preparation {
   readonly columns: Columns;
+  /** The encoding of text without a byte order mark. */
+  readonly encoding: string;
   readonly workspace: Workspace;
   readonly signal: AbortSignal;
 }
@@ -60,11 +63,11 @@ export async function prepareFiles(
     const { size, head, tail } = preview;
     const fingerprint = createHash('sha256').update(`${size} `).update(head).update(tail).digest('hex');
     const original = seen.get(fingerprint);
-    if (size === head.length && new TextDecoder(detectEncoding(head)).decode(head).trim() === '') {
+    if (size === head.length && decodeText(head, preparation.encoding).trim() === '') {
       notes.push(`Skipped ${file.name}: the file is empty.`);
     } else if (original === undefined) {
       seen.set(fingerprint, file);
-      estimatedLines += (head.toString('latin1').split('\n').length * size) / head.length;
+      estimatedLines += ((head.filter((byte) => byte === 0x0a).length + 1) * size) / head.length;
       const prepared = await prepareFile(file, preview, preparation);
       files.push(prepared);
       if (prepared.truncatedTime !== undefined)
@@ -88,9 +91,9 @@ export async function prepareFiles(
 async function prepareFile(
   stored: StoredFile,
   { head, tail }: FilePreview,
-  { columns, workspace, signal }: Preparation,
+  { columns, encoding, workspace, signal }: Preparation,
 ): Promise<EventFile> {
-  const file = { ...stored, encoding: detectEncoding(head) };
+  const file = { ...stored, encoding: chooseEncoding(head, encoding) };
   const rewrite = async (content: AsyncIterable<string | Uint8Array>, layout: Layout): Promise<EventFile> => ({
     name: file.name,
     path: await workspace.write(content),
@@ -98,13 +101,19 @@ async function prepareFile(
     encoding: 'utf-8',
     layout,
   });
-  if (head.toString('latin1', 0, 4) === 'PAR1') {
+  if (head.subarray(0, 4).equals(Buffer.from('PAR1'))) {
     const layout: Layout = { format: 'parquet' };
     return file.compression === 'uncompressed' ? { ...file, layout } : rewrite(readBytes(file, signal), layout);
   }
-  const text = new TextDecoder(file.encoding).decode(head);
+  const text = decodeText(head, file.encoding);
   const lines = text.split(lineBreak);
-  const ending = new TextDecoder(file.encoding).decode(tail);
+  if (lines[0]?.includes('\0') === true || ['BZh', 'PK\u0003'].some((magic) => text.startsWith(magic))) {
+    const expected =
+      'Parquet, CSV or JSON, plain or compressed with gzip or zstd. UTF-16 without a byte order mark needs --encoding utf-16le';
+    throw new InputError([{ place: file.name, message: 'unsupported binary format', expected }]);
+  }
+  await checkEncoding(file, signal);
+  const ending = decodeText(tail, file.encoding);
   const consoleFields = countConsoleFields(lines);
   const ndjson: JsonLayout = { format: 'json', framing: 'newline_delimited' };
   if (consoleFields !== undefined) return rewrite(convertConsoleOutput(readLines(file, signal), consoleFields), ndjson);
@@ -113,7 +122,7 @@ async function prepareFile(
     detectJsonLayout(lines, columns, file.name) ??
     (/\.(?:ndjson|jsonl)(?:\.\w+)?$/i.test(file.name) ? ndjson : undefined);
   const readAsText = async (): Promise<EventFile> => ({
-    // DuckDB's line reader rejects mixed line endings and invalid UTF-8.
+    // DuckDB's line reader rejects mixed line endings.
     ...(await rewrite(normalizeText(file, signal), { format: 'json', framing: 'text' })),
     truncatedTime: findTruncatedTime(ending, (line) => findPairValue(line, columns.time.join())),
   });
@@ -121,11 +130,6 @@ async function prepareFile(
   if (json !== undefined) {
     const hasByteOrderMark = head.toString('hex', 0, 3) === 'efbbbf';
     return isPlainText && !hasByteOrderMark ? { ...file, layout: json } : rewrite(normalizeText(file, signal), json);
-  }
-  if (lines[0]?.includes('\0') === true || ['BZh', 'PK\u0003'].some((magic) => text.startsWith(magic))) {
-    const expected =
-      'Parquet, or CSV or JSON in UTF-8 (or UTF-16 with a byte order mark), plain or compressed with gzip or zstd';
-    throw new InputError([{ place: file.name, message: 'unsupported binary format', expected }]);
   }
   let layout: CsvLayout;
   try {

@@ -7,8 +7,8 @@ const matchMarker = (words: string): RegExp =>
 
 const [backupName, exampleName] = [matchMarker(backups), matchMarker(examples)];
 
-/** What editors and file managers leave. */
-const leftovers = /~$|\/\.?#[^/]*$|\/copy of [^/]*$| copy(?: \d+| \(\d+\))?\.\w+$/i;
+/** What editors and file managers leave, including the `._` files of macOS. */
+const leftovers = /~$|\/(?:\.?#|\._)[^/]*$|\/copy of [^/]*$| copy(?: \d+| \(\d+\))?\.\w+$/i;
 
 /** Endings that mark a copy only if the file without them exists too. */
 const besideOriginal: readonly (readonly [what: string, ending: RegExp])[] = [

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import type { Fault } from '../../../errors/input-error.ts';
 import { findEnvironment } from '../environments.ts';
 import { mentionsBroker } from '../shapes/connections.ts';
-import { mentionsSettings, type SettingsFile } from '../syntax.ts';
+import { decodeForSearch, mentionsSettings, type SettingsFile } from '../syntax.ts';
 import { classifyCopy } from './copies.ts';
 
 const fixtures = /\/(?:fixtures?|__fixtures__|test[-_]?(?:data|resources|fixtures))\//;
@@ -84,7 +84,7 @@ export function leaveOut(
 ): Fault[] | undefined {
   const path = `/${relativePath.replaceAll('\\', '/')}`;
   if (/\.(?:sql|ddl)$/i.test(name) || (/\.tf(?:vars)?$/i.test(name) && !fixtures.test(path))) return undefined;
-  const text = new TextDecoder().decode(bytes);
+  const text = decodeForSearch(bytes);
   const what =
     notDeployed.find(([, pattern]) => pattern.test(path))?.[0] ??
     (looksLikeCompose(path, text) ? 'Compose' : isForTests ? 'test' : undefined);
@@ -97,7 +97,7 @@ export function leaveOut(
 export function leaveOutCopy({ name, bytes }: SettingsFile, path: string, root: string): Fault[] | undefined {
   const what = classifyCopy(`/${relative(root, path).replaceAll('\\', '/')}`, (other) => existsSync(join(root, other)));
   if (what === undefined) return undefined;
-  const text = new TextDecoder().decode(bytes);
+  const text = decodeForSearch(bytes);
   const isRelevant =
     mentionsSettings(text) || mentionsBroker(text) || /\b(?:create|alter) table\b/i.test(text) || name.includes('.tf');
   return isRelevant ? [{ place: name, message: `looks like ${what}. To read it, pass its path` }] : [];

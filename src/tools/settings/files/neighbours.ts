@@ -2,6 +2,7 @@
 // `application.yml`. They are deployed together with the file that the user named, so they are read too.
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { decodeText } from '../../../files/text.ts';
 import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { isAutoLoaded } from '../shapes/terraform-variables.ts';
@@ -45,7 +46,7 @@ export function listNeighbours(path: string): readonly Neighbour[] {
   try {
     const status = lstatSync(path);
     if (!status.isFile() || status.size > maxFileBytes) return [];
-    const text = readFileSync(path, 'utf8');
+    const text = decodeText(readFileSync(path));
     return readdirSync(dirname(path), { withFileTypes: true })
       .filter((entry) => entry.isFile() && !nonConfigurationFiles.test(entry.name))
       .flatMap(({ name }) => {

@@ -2,10 +2,9 @@
 // test than the keyword search that selects the files to parse.
 import { settingsKinds } from '../../../systems/settings-registry.ts';
 import { findSettingByName } from '../section.ts';
-import { toLoosePattern, type SettingsFile } from '../syntax.ts';
+import { decodeForSearch, toLoosePattern, type SettingsFile } from '../syntax.ts';
 import { maxFileBytes } from '../tree.ts';
 import { removeComments } from '../variables/assignments.ts';
-import { decodeUnicode } from '../../../files/unicode.ts';
 
 /**
  * Files that always count. They can set variables or select a Spring profile for other files, without naming a setting.
@@ -46,6 +45,6 @@ export function couldAffectPlan({ name, bytes }: SettingsFile): boolean {
   // Only the start of an oversized file was read, so assume that it matters. For JSON, the start is enough to tell
   // configuration from data.
   if (configurationNames.test(name) || (bytes.length > maxFileBytes && !name.endsWith('.json'))) return true;
-  const text = removeComments(decodeUnicode(bytes) ?? new TextDecoder().decode(bytes));
+  const text = removeComments(decodeForSearch(bytes));
   return declarations.test(text) || (commonKeys.test(text) && brokers.test(text));
 }

@@ -24,8 +24,9 @@ import {
 } from './left-out.ts';
 import { couldAffectPlan } from './relevance.ts';
 import { findClosestMatch } from '../../../units/index.ts';
-import { readBoundedBytes } from '../../../files/bounded-bytes.ts';
-import { readBoundedText, displayName, recordFileRead, describeReadError } from '../../../files/profile-files.ts';
+import { readBoundedBytes, readBoundedStream } from '../../../files/bounded-bytes.ts';
+import { decodeText } from '../../../files/text.ts';
+import { displayName, recordFileRead, describeReadError } from '../../../files/profile-files.ts';
 import { listOperandFiles, type FoundFile, nonConfigurationFiles, splitOperand } from './search.ts';
 import type { FoundTables } from './sql-files.ts';
 import { hashFiles } from '../excerpts.ts';
@@ -34,12 +35,13 @@ import { addLocalModules } from './local-modules.ts';
 import { listNeighbours, type Neighbour, selectNeighbours } from './neighbours.ts';
 
 /** A file that a search found but could not read is reported only if it has one of these extensions. */
-const configurationExtensions = /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cfg|config|env|sql)$/i;
+const configurationExtensions =
+  /\.(?:properties|ya?ml|jsonc?|tf|tfvars|hcl|bicep|conf|cnf|cfg|config|ini|env|sql)$|(?:^|\/)\.env[^/]*$/i;
 
 /** Whether a file is SQL. A dump on standard input or from a pipe has no extension, so its content is checked. */
 const isSql = ({ name, bytes }: SettingsFile): boolean =>
   /\.(?:sql|ddl)$/i.test(name) ||
-  (/^standard input$|\/fd\/\d+$/.test(name) && /^create table /im.test(new TextDecoder().decode(bytes)));
+  (/^standard input$|\/fd\/\d+$/.test(name) && /^create table /im.test(decodeText(bytes)));
 
 /** Whether this is the file in which Prisma or Drizzle records the SQL dialect of its migrations. */
 const declaresSqlDialect = ({ name }: SettingsFile): boolean =>
@@ -88,7 +90,7 @@ export interface ReadContext {
   readonly cwd: string;
   /** Receives the real path of every file that is read. */
   readonly filesRead: Set<string>;
-  readonly openStdin?: () => AsyncIterable<string>;
+  readonly openStdin?: () => AsyncIterable<Uint8Array>;
   readonly startProgress?: (total: number, noun: string) => Progress;
 }
 
@@ -148,9 +150,7 @@ async function openFiles(
   };
   for (const path of paths) {
     if (path === '-' && openStdin !== undefined) {
-      const bytes = await cache.contents.get(path, async () =>
-        new TextEncoder().encode(await readBoundedText(openStdin(), maxFileBytes)),
-      );
+      const bytes = await cache.contents.get(path, () => readBoundedStream(openStdin(), maxFileBytes));
       loadedFiles.push({ name: 'standard input', bytes });
       continue;
     }

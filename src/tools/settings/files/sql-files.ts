@@ -9,7 +9,7 @@ import { type History, readMigrations } from '../table/migrations.ts';
 import { findPrintedDesign, reportNoInbox, selectTables } from '../table/select-tables.ts';
 import { listInputs } from '../table/table-inputs.ts';
 import { maxFileBytes } from '../tree.ts';
-import { decodeUnicode } from '../../../files/unicode.ts';
+import { decodeText } from '../../../files/text.ts';
 
 interface SqlRequest {
   /** The values of `--table`. */
@@ -42,10 +42,9 @@ type Candidate = TableDefinition & {
   readonly copies: TableDefinition[];
 };
 
-/** Decodes a file and tolerates invalid UTF-8, because dumps may have binary or Latin-1 data between definitions. */
 const decode = ({ name, bytes }: SettingsFile): SqlFile => ({
   name: name.replaceAll('\\', '/'),
-  text: decodeUnicode(bytes) ?? new TextDecoder().decode(bytes),
+  text: decodeText(bytes),
 });
 
 /**
