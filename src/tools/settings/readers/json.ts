@@ -1,4 +1,4 @@
-import { type Node as Parsed, type ParseError, parseTree } from 'jsonc-parser';
+import { createScanner, type Node as Parsed, type ParseError, parseTree } from 'jsonc-parser';
 import {
   NodeLimit,
   maxNestingDepth,
@@ -52,16 +52,13 @@ function convertNode(parsed: Parsed, file: string, lines: LineStarts, nodeLimit:
 
 /** Rejects deeply nested brackets before parsing, because they could overflow the stack of the recursive parser. */
 function rejectDeepNesting(text: string, file: string): void {
-  let depth = 0;
-  let line = 1;
-  let isInString = false;
-  for (let index = 0; index < text.length; index += 1) {
-    const character = text[index];
-    if (character === '\n') line += 1;
-    else if (isInString && character === '\\') index += 1;
-    else if (character === '"') isInString = !isInString;
-    else if (!isInString && (character === '[' || character === '{')) depth += 1;
-    else if (!isInString && (character === ']' || character === '}')) depth -= 1;
-    if (depth > maxNestingDepth) rejectFile({ file, line }, `nests deeper than ${maxNestingDepth} levels`);
+  const scanner = createScanner(text, true);
+  for (let depth = 0; scanner.getPosition() < text.length;) {
+    scanner.scan();
+    const start = text.charAt(scanner.getTokenOffset());
+    if (start === '[' || start === '{') depth += 1;
+    else if (start === ']' || start === '}') depth = Math.max(depth - 1, 0);
+    if (depth > maxNestingDepth)
+      rejectFile({ file, line: scanner.getTokenStartLine() + 1 }, `nests deeper than ${maxNestingDepth} levels`);
   }
 }

@@ -1,19 +1,18 @@
-import { NodeLimit, type SettingEntry, mapping, type Node, rejectFile, scalar } from '../tree.ts';
-
-/** Parses the `NAME=value` lines of a `.env` file. Quoted values and a leading `export` are allowed. */
-export function readEnvironment(text: string, file: string): readonly Node[] {
-  return readEntries(text, file, (line) => {
-    const match = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)\s*=\s*(.*)$/.exec(line);
-    if (match === null) return undefined;
-    const [, key = '', rest = ''] = match;
-    return [key, unquote(rest)];
-  });
-}
+import {
+  NodeLimit,
+  type SettingEntry,
+  mapping,
+  type Node,
+  type Place,
+  rejectFile,
+  scalar,
+  unresolved,
+} from '../tree.ts';
 
 /** Parses the `name value` lines of redis.conf. */
 export function readRedisConf(text: string, file: string): readonly Node[] {
   return readEntries(text, file, (line) => {
-    const match = /^\s*([A-Za-z][\w-]*)\s+(.*?)\s*$/.exec(line);
+    const match = /^\s*([A-Za-z][\w-]*)\s+(.*)$/.exec(line);
     return match === null ? undefined : [(match[1] ?? '').toLowerCase(), unquote(match[2] ?? '')];
   });
 }
@@ -32,49 +31,53 @@ export function readPostgresConf(text: string, file: string): readonly Node[] {
  * Parses `name = value` lines with optional `[section]` headers, as used by Python, librdkafka, RabbitMQ and Pulsar.
  */
 export function readIni(text: string, file: string): readonly Node[] {
-  let section = '';
-  const entriesBySection = new Map<string, SettingEntry[]>([['', []]]);
-  const headerLines = new Map<string, number>();
-  const [all] = readEntries(text, file, (line, number) => {
-    const header = /^\s*\[([^\]]*)\]\s*$/.exec(line);
-    if (header !== null) {
-      section = header[1]?.trim() ?? '';
-      if (!headerLines.has(section)) headerLines.set(section, number);
-      return undefined;
+  const nodeLimit = new NodeLimit(file);
+  const root: SettingEntry[] = [];
+  const sections = new Map<string, SettingEntry[]>();
+  let entries = root;
+  let keyIndent = Infinity;
+  for (const { line, place } of listLines(text, file)) {
+    const name = /^\s*\[([^\]]*)\]\s*(?:[#;].*)?$/.exec(line)?.[1]?.trim();
+    const [, indent = '', key, value = ''] = /^(\s*)([\w.-]+)\s*[=:](.*)$/.exec(line) ?? [];
+    if (name === undefined && key === undefined) continue;
+    nodeLimit.spend(place.line, 1);
+    if (name !== undefined) {
+      entries = sections.get(name) ?? [];
+      if (!sections.has(name)) root.push({ key: name, place, value: mapping(entries, place) });
+      sections.set(name, entries);
+      keyIndent = Infinity;
+    } else if (key !== undefined && entries !== root && indent.length > keyIndent) {
+      const why = 'it is indented below another key, and Python reads such a line as part of that value';
+      entries.push({ key, place, value: unresolved(why, place) });
+    } else if (key !== undefined) {
+      entries.push({ key, place, value: scalar(unquote(value), place) });
+      keyIndent = indent.length;
     }
-    const match = /^\s*([\w.-]+)\s*[=:]\s*(.*)$/.exec(line);
-    // The key temporarily includes its section, separated by a newline. The loop below splits them again.
-    return match === null ? undefined : [`${section}\n${match[1] ?? ''}`, unquote(match[2] ?? '')];
-  });
-  if (all?.kind !== 'mapping') return [];
-  for (const entry of all.entries) {
-    const [name = '', key = ''] = entry.key.split('\n');
-    entriesBySection.set(name, [...(entriesBySection.get(name) ?? []), { ...entry, key }]);
   }
-  const topLevelEntries = entriesBySection.get('') ?? [];
-  const sections = [...entriesBySection].flatMap(([name, entries]): SettingEntry[] => {
-    const place = { file, line: headerLines.get(name) ?? 1 };
-    return name === '' ? [] : [{ key: name, place, value: mapping(entries, place) }];
-  });
-  return [mapping([...topLevelEntries, ...sections], all.place)];
+  const [first] = root;
+  return first === undefined ? [] : [mapping(root, first.place)];
 }
 
-/**
- * Builds one mapping from the key and value that `read` returns for each line. Comments and blank lines are skipped.
- */
+/** The lines that are neither comments nor blank. */
+const listLines = (text: string, file: string): readonly { readonly line: string; readonly place: Place }[] =>
+  text.split('\n').flatMap((line, index) => {
+    if (/^\s*(?:[#;]|$)/.test(line)) return [];
+    const place = { file, line: index + 1 };
+    if (line.length > 1_000_000) rejectFile(place, 'has a line longer than a million characters');
+    return { line, place };
+  });
+
+/** Builds one mapping from the key and value that `read` returns for each line. */
 function readEntries(
   text: string,
   file: string,
-  read: (line: string, number: number) => readonly [string, string] | undefined,
+  read: (line: string) => readonly [string, string] | undefined,
 ): readonly Node[] {
   const nodeLimit = new NodeLimit(file);
-  const entries = text.split('\n').flatMap((line, index): SettingEntry[] => {
-    if (/^\s*(?:[#;]|$)/.test(line)) return [];
-    const place = { file, line: index + 1 };
-    const pair = read(line, place.line);
+  const entries = listLines(text, file).flatMap(({ line, place }): SettingEntry[] => {
+    const pair = read(line);
     if (pair === undefined) return [];
     nodeLimit.spend(place.line, 1);
-    if (line.length > 1_000_000) rejectFile(place, 'has a line longer than a million characters');
     return [{ key: pair[0], place, value: scalar(pair[1], place) }];
   });
   return entries.length === 0 ? [] : [mapping(entries, { file, line: entries[0]?.place.line ?? 1 })];
@@ -82,7 +85,7 @@ function readEntries(
 
 /** Removes the quotes around a value, and a trailing `#` comment. */
 function unquote(text: string): string {
-  const quoted = /^(["'])((?:\\.|(?!\1)[^\\])*)\1\s*(?:#.*)?$/.exec(text);
+  const quoted = /^(["'])((?:\\.|(?!\1)[^\\])*)\1\s*(?:#.*)?$/.exec(text.trimStart());
   if (quoted !== null) return quoted[1] === '"' ? (quoted[2] ?? '').replaceAll(/\\(["\\$])/g, '$1') : (quoted[2] ?? '');
-  return text.replace(/\s+#.*$/, '').trim();
+  return text.replace(/\s#.*$/, '').trim();
 }

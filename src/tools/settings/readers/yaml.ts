@@ -1,140 +1,186 @@
 import {
-  type Document,
+  Composer,
+  type CST,
   isAlias,
   isMap,
+  isNode,
   isScalar,
   isSeq,
+  Lexer,
   LineCounter,
   type Node as Parsed,
-  parseAllDocuments,
+  Parser,
+  type Scalar,
+  type YAMLMap,
 } from 'yaml';
 import {
-  NodeLimit,
-  maxNestingDepth,
-  type SettingEntry,
+  entriesOf,
+  itemsOf,
   mapping,
+  maxNestingDepth,
   type Node,
+  NodeLimit,
   type Place,
   rejectFile,
   scalar,
+  type SettingEntry,
+  traceUnresolved,
+  unresolved,
 } from '../tree.ts';
 
 const fenceMessage = 'contains a Markdown code fence; keep only the lines inside it';
 
 /** Parses YAML, including multiple documents, aliases, merge keys and CloudFormation tags such as `!Ref`. */
 export function readYaml(text: string, file: string): readonly Node[] {
-  rejectDeepNesting(text, file);
-  const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text, {
-    lineCounter,
-    logLevel: 'silent',
-    prettyErrors: false,
-    uniqueKeys: false,
-    strict: false,
-  });
+  const lines = new LineCounter();
+  const placeAt = (offset: number): Place => ({ file, line: lines.linePos(offset).line });
+  const composer = new Composer({ logLevel: 'silent', uniqueKeys: false, strict: false });
   const nodeLimit = new NodeLimit(file);
-  if (!Array.isArray(documents)) return [];
-  return documents.flatMap((document): Node[] => {
+  return [...composer.compose(parseTokens(text, lines, placeAt))].flatMap((document): Node[] => {
     // Build placeholders such as `@project.version@` are invalid YAML until they are substituted, so that error is
     // ignored.
     const error = document.errors.find(({ code }) => code !== 'BAD_SCALAR_START');
     if (error !== undefined) {
       const fence = text.search(/^(?:```|~~~)/m);
-      if (fence >= 0) rejectFile({ file, line: lineCounter.linePos(fence).line }, fenceMessage);
+      if (fence >= 0) rejectFile(placeAt(fence), fenceMessage);
       rejectFile(
-        { file, line: lineCounter.linePos(error.pos[0]).line },
+        placeAt(error.pos[0]),
         error.code === 'TAB_AS_INDENT' ? 'is indented with a tab; YAML requires spaces' : 'is not valid YAML',
       );
     }
     if (document.contents === null) return [];
-    return [new TreeBuilder(document, file, lineCounter, nodeLimit).convertNode(document.contents, 0)];
+    const isForKubernetes = /values[^/]*$/.test(file) || (isMap(document.contents) && document.has('apiVersion'));
+    return [new TreeBuilder(placeAt, nodeLimit, isForKubernetes).convertNode(document.contents, 0)];
   });
 }
 
-class TreeBuilder {
-  readonly #document: Document;
-  readonly #file: string;
-  readonly #lines: LineCounter;
-  readonly #nodeLimit: NodeLimit;
+/** Runs the parser token by token, to stop it before deep nesting overflows the call stack. */
+function* parseTokens(text: string, lines: LineCounter, placeAt: (offset: number) => Place): Generator<CST.Token> {
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    yield* parser.next(lexeme);
+    // The stack also holds the document and the current scalar.
+    if (parser.stack.length > maxNestingDepth + 2)
+      rejectFile(placeAt(parser.offset), `nests deeper than ${maxNestingDepth} levels`);
+  }
+  yield* parser.end();
+}
 
-  constructor(document: Document, file: string, lines: LineCounter, nodeLimit: NodeLimit) {
-    this.#document = document;
-    this.#file = file;
-    this.#lines = lines;
+/**
+ * Converts one document. The package's own conversion is no substitute: it drops line numbers and repeated keys, and
+ * its time is quadratic in the number of aliases.
+ */
+class TreeBuilder {
+  readonly #placeAt: (offset: number) => Place;
+  readonly #nodeLimit: NodeLimit;
+  readonly #isForKubernetes: boolean;
+  /** The latest node of each anchor. */
+  readonly #anchors = new Map<string, Parsed>();
+  /** An alias keeps its first target when its parent is repeated, even if the anchor has been redefined since. */
+  readonly #targets = new Map<Parsed, Parsed>();
+  readonly #anchored = new Set<Parsed>();
+
+  constructor(placeAt: (offset: number) => Place, nodeLimit: NodeLimit, isForKubernetes: boolean) {
+    this.#isForKubernetes = isForKubernetes;
+    this.#placeAt = placeAt;
     this.#nodeLimit = nodeLimit;
   }
 
   convertNode(parsed: Parsed, depth: number): Node {
-    const place = this.#placeOf(parsed);
+    const place = this.#placeAt(parsed.range?.[0] ?? 0);
     this.#nodeLimit.spend(place.line, depth);
-    if (isAlias(parsed)) {
-      const target = parsed.resolve(this.#document);
-      return target === undefined ? scalar(null, place) : this.convertNode(target, depth + 1);
-    }
+    const target = this.#resolve(parsed, place);
+    if (target !== parsed) return this.convertNode(target, depth + 1);
     const untagged = this.#convertUntagged(parsed, place, depth);
     const tag = parsed.tag;
     if (tag === undefined || !tag.startsWith('!') || tag.startsWith('!!')) return untagged;
-    const operands = untagged.kind === 'list' ? untagged.items : [untagged];
-    return { kind: 'expression', operation: `call ${tag.slice(1)}`, path: [], operands, place };
+    return { kind: 'expression', operation: `call ${tag.slice(1)}`, path: [], operands: itemsOf(untagged), place };
+  }
+
+  /** Returns the target of an alias, or else the node itself. It must see the nodes in the order of the document. */
+  #resolve(parsed: Parsed, place: Place): Parsed {
+    if (!isAlias(parsed)) {
+      if (parsed.anchor !== undefined && !this.#anchored.has(parsed)) {
+        this.#anchors.set(parsed.anchor, parsed);
+        this.#anchored.add(parsed);
+      }
+      return parsed;
+    }
+    const target =
+      this.#targets.get(parsed) ??
+      this.#anchors.get(parsed.source) ??
+      rejectFile(place, 'has an alias whose anchor is not defined above it');
+    this.#targets.set(parsed, target);
+    return target;
   }
 
   #convertUntagged(parsed: Parsed, place: Place, depth: number): Node {
     if (isSeq(parsed)) {
-      const items = parsed.items.flatMap((item) => (isYamlNode(item) ? [this.convertNode(item, depth + 1)] : []));
+      const items = parsed.items.flatMap((item) => (isNode(item) ? [this.convertNode(item, depth + 1)] : []));
       return { kind: 'list', items, place };
     }
     if (isMap(parsed)) {
-      const entries = parsed.items.flatMap(({ key, value }) => this.#convertEntry(key, value, place, depth));
-      return mapping(entries, place);
+      const entries = this.#convertEntries(parsed, place, depth);
+      return mapping(applyMergeKeys(this.#isForKubernetes ? doubtKeysBeforeMerge(entries) : entries), place);
     }
-    if (!isScalar(parsed)) return scalar(null, place);
-    const { value, source } = parsed;
-    if (parsed.type === 'PLAIN' && /^[a-z][\w.-]*:\u00A0\S+$/.test(source ?? ''))
-      rejectFile(place, 'has a no-break space after a key; replace it with a space');
-    if (typeof value === 'bigint') return scalar(Number(value), place);
-    // Most programs still read YAML 1.1, where 1_000 is a number.
-    if (parsed.type === 'PLAIN' && /^[-+]?\d+(?:_\d+)+$/.test(source ?? ''))
-      return scalar(Number(source?.replaceAll('_', '')), place);
-    if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string')
-      return scalar(value, place);
-    return scalar(value === null ? null : (source ?? null), place);
+    return isScalar(parsed) ? convertScalar(parsed, place) : scalar(null, place);
   }
 
-  /**
-   * Converts one key and value. The merge key `<<` expands to the entries of the merged mappings. The last duplicate of
-   * a key applies, so the mappings are reversed to give the first one precedence.
-   */
-  #convertEntry(key: unknown, value: unknown, place: Place, depth: number): readonly SettingEntry[] {
-    const keyPlace = isYamlNode(key) ? this.#placeOf(key) : place;
-    const name = isScalar(key) ? String(key.value) : '';
-    const child = isYamlNode(value) ? this.convertNode(value, depth + 1) : scalar(null, keyPlace);
-    if (name !== '<<') return [{ key: name, place: keyPlace, value: child }];
-    const merged = child.kind === 'list' ? child.items : [child];
-    return merged.toReversed().flatMap((node) => (node.kind === 'mapping' ? node.entries : []));
-  }
-
-  #placeOf(parsed: Parsed): Place {
-    const offset = parsed.range?.[0];
-    return { file: this.#file, line: offset === undefined ? 1 : this.#lines.linePos(offset).line };
+  #convertEntries({ items }: YAMLMap, parent: Place, depth: number): readonly SettingEntry[] {
+    return items.map(({ key, value }) => {
+      const place = isNode(key) ? this.#placeAt(key.range?.[0] ?? 0) : parent;
+      const name = isNode(key) ? this.#resolve(key, place) : undefined;
+      return {
+        // Under a %YAML 1.1 directive, the value of a merge key is a symbol.
+        key: isScalar(name) ? String(typeof name.value === 'symbol' ? name.source : name.value) : '',
+        place,
+        value: isNode(value) ? this.convertNode(value, depth + 1) : scalar(null, place),
+      };
+    });
   }
 }
 
-const isYamlNode = (value: unknown): value is Parsed =>
-  isScalar(value) || isMap(value) || isSeq(value) || isAlias(value);
+/**
+ * Replaces `<<` with those entries of its mappings whose keys are not set yet. A mapping's own key wins wherever it
+ * stands, an earlier merged mapping wins over a later one, and values are never combined.
+ */
+function applyMergeKeys(entries: readonly SettingEntry[]): readonly SettingEntry[] {
+  const keys = new Set(entries.map(({ key }) => key));
+  if (!keys.has('<<')) return entries;
+  return entries.flatMap((entry) => {
+    if (entry.key !== '<<') return entry;
+    return itemsOf(entry.value).flatMap((merged) => {
+      const added = entriesOf(merged).filter(({ key }) => !keys.has(key));
+      for (const { key } of added) keys.add(key);
+      return added;
+    });
+  });
+}
 
-/** Rejects deep indentation and brackets before parsing, because they could overflow the recursive parser's stack. */
-function rejectDeepNesting(text: string, file: string): void {
-  let brackets = 0;
-  for (const [index, line] of text.split('\n').entries()) {
-    const dashes = /^[\s-]*/.exec(line)?.[0] ?? '';
-    brackets += (line.match(/[[{]/g)?.length ?? 0) - (line.match(/[\]}]/g)?.length ?? 0);
-    const indents = dashes.replaceAll(/[^-]/g, '').length;
-    if (indents > maxNestingDepth && !/^-{3,}\s*$/.test(line.trim()))
-      rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
-    if (dashes.length > 20 * maxNestingDepth || brackets > maxNestingDepth) {
-      rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
-    }
-    const flow = line.match(/^[\s[{]*/)?.[0].replaceAll(/\s/g, '').length ?? 0;
-    if (flow > maxNestingDepth) rejectFile({ file, line: index + 1 }, `nests deeper than ${maxNestingDepth} levels`);
+/** Against the specification, the YAML library of Helm lets `<<` override the keys above it. */
+function doubtKeysBeforeMerge(entries: readonly SettingEntry[]): readonly SettingEntry[] {
+  const last = entries.findLastIndex(({ key }) => key === '<<');
+  if (last <= 0) return entries;
+  const merged = entries.flatMap(({ key, value }) => (key === '<<' ? itemsOf(value).flatMap(entriesOf) : []));
+  const keys = new Set(merged.map(({ key }) => key));
+  const why = 'Helm and Kubernetes may override it with the merge key below it; move `<<` to the top of the mapping';
+  return entries.map((entry, index) =>
+    index < last && keys.has(entry.key)
+      ? { ...entry, value: traceUnresolved(unresolved(why, entry.place), [entry.value]) }
+      : entry,
+  );
+}
+
+function convertScalar({ value, source = '', type }: Scalar, place: Place): Node {
+  if (type === 'PLAIN') {
+    if (/^[a-z][\w.-]*:\u00A0\S+$/.test(source))
+      rejectFile(place, 'has a no-break space after a key; replace it with a space');
+    // Most programs still read YAML 1.1, where 1_000 is a number and 0100 is 64.
+    if (/^0+[1-7][0-7]+$/.test(source))
+      return unresolved('some programs read a number with a leading zero as octal', place);
+    if (/^[-+]?\d+(?:_\d+)+$/.test(source)) return scalar(Number(source.replaceAll('_', '')), place);
   }
+  if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string') return scalar(value, place);
+  return scalar(value === null ? null : source, place);
 }
