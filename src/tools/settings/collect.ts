@@ -25,7 +25,7 @@ import {
   isForDevelopment,
   isStageName,
 } from './environments.ts';
-import { explainDisabled, listDisabledBlocks, maskTemplates, resolveTemplates } from './shapes/helm.ts';
+import { openTemplate } from './shapes/helm.ts';
 import { Includes, type MissingInclude, supportsIncludes } from './shapes/includes.ts';
 import { mentionsTable, reportDedupTables } from './shapes/dynamodb.ts';
 import { findHostSection } from './shapes/functions-host.ts';
@@ -108,8 +108,8 @@ export async function collect(
   for (const file of files.toSorted((left, right) => (left.name < right.name ? -1 : 1))) {
     collectFaults(faults, () => {
       const text = decodeFile(file);
+      if (text === undefined) return;
       rejectBicep(file.name, text);
-      if (text.includes('\0')) return;
       contents.set(file.name, text);
       const syntax = detectSyntax(file.name, text);
       if (syntax !== undefined) texts.set(file.name, { ...file, text, syntax });
@@ -325,19 +325,19 @@ function selectRelevantFiles(texts: readonly SourceFile[]): readonly SourceFile[
   return texts.filter((text) => relevant.has(text) || isSupportingFile(text));
 }
 
-/** A file is parsed once, whichever environments and other files it is read with. */
+/** A file is parsed once, whichever environments and other files it is read with, unless they change its text. */
 const parsedFiles = new WeakMap<Uint8Array, Cache<Promise<readonly Node[]>>>();
 
 function parseOnce({ name, bytes, text, syntax }: SourceFile): Promise<readonly Node[]> {
   const byName = parsedFiles.get(bytes) ?? new Cache();
   parsedFiles.set(bytes, byName);
-  return byName.get(name, () => readSyntax(syntax, text, name));
+  return byName.get([name, text], () => readSyntax(syntax, text, name));
 }
 
 /** The local `source` paths of the module calls in a Terraform file. An invalid file has none; `collect` reports it. */
 export async function listLocalSources(file: SettingsFile): Promise<readonly string[]> {
   try {
-    const text = decodeFile(file);
+    const text = decodeFile(file) ?? '';
     const syntax = /\bsource"?\s*[=:]\s*"\./.test(text) ? detectSyntax(file.name, text) : undefined;
     const nodes = syntax === undefined ? [] : await parseOnce({ ...file, text, syntax });
     return nodes.flatMap((node) => listBlocks(node, 'module')).flatMap(({ value }) => findLocalSource(value) ?? []);
@@ -353,42 +353,12 @@ async function parseDocuments(
   texts: ReadonlyMap<string, SourceFile>,
   selectedNames: readonly string[],
 ): Promise<TextDocument[]> {
-  const { text: plainText, templates } =
-    syntax === 'yaml' ? maskTemplates(unifyParameters(text)) : { text, templates: [] };
-  const nodes = await parseOnce({ name, bytes, syntax, text: plainText });
-  const values = templates.length === 0 ? [] : await readChartValues(name, texts, selectedNames);
+  const template =
+    syntax === 'yaml' ? await openTemplate(name, unifyParameters(text), texts, selectedNames) : undefined;
+  const nodes = await parseOnce({ name, bytes, syntax, text: template?.text ?? text });
   const documents = nodes.flatMap(listObjects).map((node): TextDocument => ({ file: name, syntax, node }));
   const embedded = syntax === 'yaml' || syntax === 'hcl' ? await parseEmbeddedFiles(documents) : [];
-  const blocks = values.length === 0 ? [] : listDisabledBlocks(text, values);
-  return [...documents, ...embedded].map((document) => ({
-    ...document,
-    disabled: explainDisabled(document.node, blocks),
-    node: resolveTemplates(document.node, templates, values),
-  }));
-}
-
-/**
- * The Helm values for a template, with the selected environment applied. They come from the nearest `values.yaml` in or
- * above the template's directory.
- */
-async function readChartValues(
-  name: string,
-  texts: ReadonlyMap<string, SourceFile>,
-  selectedNames: readonly string[],
-): Promise<readonly Node[]> {
-  for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
-    const valuesFile = texts.get(`${folder}values.yaml`) ?? texts.get(`${folder}values.yml`);
-    if (valuesFile !== undefined) {
-      const documents: TextDocument[] = [];
-      for (const { name: file, text, syntax } of texts.values()) {
-        if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
-        const nodes = await readSyntax(syntax, maskTemplates(text).text, file);
-        documents.push(...nodes.map((node) => ({ file, syntax, node })));
-      }
-      return applyEnvironments(documents, selectedNames).documents.map(({ node }) => node);
-    }
-    if (folder === '' || folder === '/') return [];
-  }
+  return [...documents, ...embedded].map((document) => template?.resolve(document) ?? document);
 }
 
 /** Extracts the sections of all documents except Terraform files and Spring applications, which `collect` handles. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { commonCharts, rareCharts, readRetention as readChart, writeChart } from './helm-charts.ts';
 import { readSettings } from './read-settings.ts';
 
 const read = (files: Record<string, string>, names: string[] = []) =>
@@ -37,6 +38,19 @@ test.each([
   '.Values.keep | int | printf "%d000"',
 ])('any other function leaves it unread: %s', async (expression) => {
   expect(await readRetention(expression)).toBe('settings.not-read');
+});
+
+test.each(commonCharts)('%s gives the retention that Helm renders', async (_name, files, retention) => {
+  expect(await readChart(files)).toBe(retention);
+});
+
+test.each(rareCharts)('%s is not read', async (_name, files) => {
+  expect(await readChart(files)).toBe('not read');
+});
+
+test('a default is not read without the values of its chart', async () => {
+  const { 'templates/topic.yaml': text = '' } = writeChart('retention.ms: {{ .Values.ms | default 7000 }}', '');
+  expect(await readChart({ 'templates/topic.yaml': text })).toBe('not read');
 });
 
 test('the topic that a chart only writes to is not its source, unless it is selected', async () => {

@@ -1,137 +1,147 @@
-// Reads Helm templates without rendering them. Each `{{ … }}` action is replaced with a marker so that the file parses
-// as YAML, and the markers are then resolved from the chart's values.
+// Reads Helm templates without running Helm. A value that only Helm could compute becomes unresolved.
+import { applyEnvironments, findEnvironment } from '../environments.ts';
+import { readSyntax } from '../syntax.ts';
 import {
-  at,
   entriesOf,
-  LineStarts,
+  folderOf,
+  itemsOf,
+  listOf,
   mapping,
   type Node,
   type Place,
-  scalar,
   type SettingEntry,
-  traceUnresolved,
+  type SettingScalar,
+  type TextDocument,
   unresolved,
 } from '../tree.ts';
-import { markDefault } from '../variables/defaults.ts';
+import { addCondition, inheritDefaults } from '../variables/defaults.ts';
+import { createValueFinder, evaluateAction, onlyHelm, traceAction, type ValueFinder } from './helm-pipeline.ts';
+import { markerPattern, type MaskedTemplate, maskTemplate } from './helm-template.ts';
 
-const marker = /__template_(\d+)__/;
+type Texts = ReadonlyMap<string, { readonly text: string; readonly syntax: string }>;
 
-/** Replaces each action with `__template_N__`, where N is its index in `templates`. Line numbers are preserved. */
-export function maskTemplates(text: string): { readonly text: string; readonly templates: readonly string[] } {
-  if (!text.includes('{{')) return { text, templates: [] };
-  const templates: string[] = [];
-  // If an inserted block is the entire content of a key such as `config:`, make it that key's value. It is then
-  // reported as unread instead of being dropped.
-  const inlinedText = text.replaceAll(
-    /^( *)(config|arguments|definition):[ ]*(\n?) *\{\{-? *(?:toYaml )?([^{}|\n]+)\|[^{}\n]*indent \d+ *-?\}\} *$(?!\n+(?:\1 | *(?:\{\{(?!-? *end)|#)))/gm,
-    '$1$2: {{ $4 }}$3',
-  );
-  const markedText = inlinedText.replaceAll(/\{\{((?:[^{}]|\{(?!\{)|\}(?!\}))*)\}\}/g, (_whole, inner: string) => {
-    const action = inner.replaceAll(/^-|-$/g, '').trim();
-    const lineBreaks = inner.replaceAll(/[^\n]/g, '');
-    // Comments, assignments and indented blocks produce no scalar value.
-    if (/^\/\*|^\$\w+\s*:?=|\bnindent\b/.test(action)) return lineBreaks;
-    templates.push(action);
-    return `__template_${templates.length - 1}__${lineBreaks}`;
-  });
-  // Drop lines that have only actions: they are control flow or inserted blocks. As a result, all branches are read.
-  const yamlText = markedText.replaceAll(/^[ \t]*(?:__template_\d+__[ \t]*)+(?:#.*)?$/gm, '');
-  return { text: yamlText, templates };
+/** A template as YAML, and the function that completes each document that is parsed from it. */
+export interface Template {
+  readonly text: string;
+  readonly resolve: (document: TextDocument) => TextDocument;
 }
 
-/**
- * Resolves the markers in a parsed node. A value that is one simple `.Values` reference is looked up in the chart's
- * `values`, and any other value with a marker becomes unresolved.
- */
-export function resolveTemplates(node: Node, templates: readonly string[], values: readonly Node[]): Node {
-  if (templates.length === 0) return node;
-  if (node.kind === 'list')
-    return { ...node, items: node.items.map((item) => resolveTemplates(item, templates, values)) };
-  if (node.kind === 'mapping') {
-    return mapping(
-      node.entries.map((entry): SettingEntry => ({
-        ...entry,
-        value: resolveTemplates(entry.value, templates, values),
-      })),
-      node.place,
+/** @param environments the names that the user selected */
+export async function openTemplate(
+  file: string,
+  text: string,
+  texts: Texts,
+  environments: readonly string[],
+): Promise<Template> {
+  if (!text.includes('{{')) return { text, resolve: (document) => document };
+  const findValue = createValueFinder(await readChartValues(file, texts, environments));
+  const masked = maskTemplate(text, findValue, file);
+  return {
+    text: masked.text,
+    resolve: (document) => {
+      const reasons = entriesOf(document.node).map(({ place }) => masked.branches.get(place.line)?.disabled);
+      const disabled = reasons.includes(undefined) ? undefined : reasons[0];
+      const context = { ...masked, findValue, isDisabled: disabled !== undefined };
+      return { ...document, disabled, node: resolveNode(document.node, context) };
+    },
+  };
+}
+
+/** The values of the nearest chart in or above the directory of a template, with the selected environment applied. */
+async function readChartValues(name: string, texts: Texts, environments: readonly string[]): Promise<Node | undefined> {
+  for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
+    if (['values.yaml', 'values.yml', 'Chart.yaml'].some((base) => texts.has(folder + base))) {
+      const documents: TextDocument[] = [];
+      for (const [file, { text, syntax }] of texts) {
+        if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
+        // A value can be a template itself, which only `tpl` evaluates.
+        const masked = maskTemplate(text, createValueFinder(undefined), file);
+        const context = { ...masked, findValue: createValueFinder(undefined), isDisabled: false };
+        const nodes = await readSyntax(syntax, masked.text, file);
+        documents.push(...nodes.map((node) => ({ file, syntax, node: resolveNode(node, context) })));
+      }
+      const roots = applyEnvironments(documents, environments).documents.map(({ node }) => node);
+      return mapping(roots.toReversed().flatMap(entriesOf), { file: name, line: 1 });
+    }
+    if (folder === '' || folder === '/') return undefined;
+  }
+}
+
+interface Context extends MaskedTemplate {
+  readonly findValue: ValueFinder;
+  readonly isDisabled: boolean;
+}
+
+/** The conditions that may or may not render a line. */
+function findDoubt({ line }: Place, { branches, isDisabled }: Context): string | undefined {
+  const branch = branches.get(line);
+  return branch?.doubt ?? (isDisabled ? undefined : branch?.disabled);
+}
+
+/** @param isLabel the value names a resource or variable, which must be recognized even if its presence is unknown */
+function resolveNode(node: Node, context: Context, isLabel = false): Node {
+  if (node.kind === 'list') return { ...node, items: node.items.map((item) => resolveNode(item, context)) };
+  if (node.kind === 'mapping') return mapping(resolveEntries(node.entries, context), node.place);
+  if (node.kind !== 'scalar') return node;
+  const { place } = node;
+  const [value, doubt] = [resolveMarkers(node, context), findDoubt(place, context)];
+  if (doubt !== undefined && !isLabel) {
+    const why = 'it depends on a condition that only Helm can evaluate';
+    return traceAction(unresolved(why, place), doubt, context.findValue, [value]);
+  }
+  const conditions = context.branches.get(place.line)?.conditions ?? [];
+  return conditions.reduce(addCondition, inheritDefaults(value, conditions));
+}
+
+function resolveMarkers(node: SettingScalar, { actions, findValue }: Context): Node {
+  const text = String(node.value);
+  const [marker] = markerPattern.exec(text) ?? [];
+  if (marker === undefined) return node;
+  const source = text.replaceAll(new RegExp(markerPattern, 'g'), (_, index: string) => actions[Number(index)] ?? '');
+  return marker === text
+    ? evaluateAction(source, findValue, node.place)
+    : traceAction(unresolved(onlyHelm, node.place), source, findValue);
+}
+
+const labels: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'name']);
+
+function resolveEntries(entries: readonly SettingEntry[], context: Context): readonly SettingEntry[] {
+  return joinBranches(entries, context).flatMap((entry): readonly SettingEntry[] => {
+    const { key, place, value } = entry;
+    const resolved = { ...entry, value: resolveNode(value, context, labels.has(key)) };
+    const computedKeys = entriesOf(value).flatMap((each) => {
+      const index = markerPattern.exec(each.key)?.[1];
+      return index === undefined ? [] : `${context.actions[Number(index)]}\n${findDoubt(each.place, context) ?? ''}`;
+    });
+    const sources = [context.insertions.get(place.line) ?? [], computedKeys].flat();
+    if (sources.length === 0) return [resolved];
+    const conditions = [place, ...entriesOf(value).map((each) => each.place)].flatMap(
+      ({ line }) => context.branches.get(line)?.conditions ?? [],
     );
+    const why = 'a block that only Helm can insert';
+    const inserted = {
+      ...entry,
+      value: traceAction(unresolved(why, place), sources.join('\n'), context.findValue, conditions),
+    };
+    return value.kind === 'scalar' && value.value === null ? [inserted] : [inserted, resolved];
+  });
+}
+
+/** A key in an unknown branch does not override the same key before it, so the two become one with both contents. */
+function joinBranches(entries: readonly SettingEntry[], context: Context): readonly SettingEntry[] {
+  const groups = new Map<string, SettingEntry[]>();
+  const ordered: SettingEntry[][] = [];
+  for (const entry of entries) {
+    const group = (findDoubt(entry.place, context) === undefined ? undefined : groups.get(entry.key)) ?? [];
+    if (group.push(entry) === 1) ordered.push(group);
+    groups.set(entry.key, group);
   }
-  if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
-  const match = marker.exec(node.value);
-  const template = match === null ? undefined : templates[Number(match[1])];
-  if (match === null || template === undefined) return node;
-  const references = [...template.matchAll(/\.Values\.([\w.]+)/g)].map(([, path = '']) =>
-    lookUp(path, values, node.place),
+  return ordered.flatMap((group) =>
+    group.slice(-1).map((last) => {
+      const values = group.map(({ value }) => value);
+      if (last.value.kind === 'mapping')
+        return { ...last, value: mapping(values.flatMap(entriesOf), last.value.place) };
+      return last.value.kind === 'list' ? { ...last, value: listOf(values.flatMap(itemsOf), last.value.place) } : last;
+    }),
   );
-  const result = match[0] === node.value ? evaluate(template, references, node.place) : undefined;
-  return traceUnresolved(result ?? unresolved('a template expression that only Helm can evaluate', node.place), [
-    scalar(
-      node.value.replaceAll(new RegExp(marker, 'g'), (_token, index: string) => templates[Number(index)] ?? ''),
-      node.place,
-    ),
-    ...references,
-  ]);
 }
-
-function lookUp(path: string, values: readonly Node[], place: Place): Node | undefined {
-  const keys = path.split('.');
-  for (const root of values) {
-    const entry = entriesOf(at(root, ...keys.slice(0, -1))).findLast(({ key }) => key === keys.at(-1));
-    if (entry?.value.kind === 'scalar') return markDefault(scalar(entry.value.value, place, entry.place), 'helm', path);
-    if (entry?.value.kind === 'mapping')
-      return traceUnresolved(unresolved('a block that only Helm can insert', place), [entry.value]);
-    if (entry?.value.kind === 'unresolved') return { ...entry.value, place };
-  }
-  return undefined;
-}
-
-/** Template functions that do not change the meaning of a value. */
-const cast = String.raw`(?:s?quote|int|int64|float64|toString|toJson|toYaml|trim|lower|upper|required\s+"[^"]*")`;
-const fallback = String.raw`default\s+"?[\w.-]+"?`;
-
-/** Matches one `.Values` reference with only casts and a default around it. Other functions could change the value. */
-const simpleReference = new RegExp(
-  String.raw`^(?:[(\s]*(?:${cast}|${fallback})\s)*[(\s]*\$?\.Values\.([\w.]+)[)\s]*(?:\|\s*(?:${cast}|${fallback})[)\s]*)*$`,
-);
-
-/** In characters. A longer action is left unresolved. */
-const maxActionLength = 500;
-
-function evaluate(template: string, [value]: readonly (Node | undefined)[], place: Place): Node | undefined {
-  const [, path] = (template.length > maxActionLength ? null : simpleReference.exec(template)) ?? [];
-  if (path === undefined) return undefined;
-  const defaultValue = /\bdefault\s+"?([\w.-]+)/.exec(template)?.[1];
-  if (value !== undefined) return value;
-  return defaultValue === undefined
-    ? unresolved(`.Values.${path} is not set in these files`, place, [path])
-    : markDefault(scalar(defaultValue, place), 'helm', path);
-}
-
-/** A range of lines that a chart does not render. */
-export interface DisabledBlock {
-  readonly from: number;
-  readonly to: number;
-  readonly reason: string;
-}
-
-/** The blocks of `if .Values.NAME` whose value is false. Any other condition counts as true. */
-export function listDisabledBlocks(text: string, values: readonly Node[]): readonly DisabledBlock[] {
-  const lines = new LineStarts(text);
-  const openBlocks: (Omit<DisabledBlock, 'to'> | undefined)[] = [];
-  const blocks: DisabledBlock[] = [];
-  for (const { 1: keyword, 2: path, index } of text.matchAll(
-    /\{\{-?\s*(if|range|with|define|block|else|end)\b(?: +\$?\.Values\.([\w.]+) *-?\}\})?/g,
-  )) {
-    const line = lines.lineAt(index);
-    const closedBlock = keyword === 'else' || keyword === 'end' ? openBlocks.pop() : undefined;
-    if (closedBlock !== undefined) blocks.push({ ...closedBlock, to: line });
-    const value = keyword === 'if' && path !== undefined ? at(values[0], ...path.split('.')) : undefined;
-    const isFalse = value?.kind === 'scalar' && value.value === false;
-    if (keyword !== 'end') openBlocks.push(isFalse ? { from: line, reason: `.Values.${path} is false` } : undefined);
-  }
-  return blocks;
-}
-
-/** The reason why a document is not rendered, if one disabled block encloses all of its top-level keys. */
-export const explainDisabled = (document: Node, blocks: readonly DisabledBlock[]): string | undefined =>
-  blocks.find(({ from, to }) => entriesOf(document).every(({ place: { line } }) => line > from && line < to))?.reason;
