@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { isMap, parseAllDocuments } from 'yaml';
 import { programPath } from '../../../../scripts/integration/tools.mjs';
 import { folderWith } from '../../../cli/folder.ts';
 import { commonCharts, rareCharts, readRetention, writeChart } from '../helm-charts.ts';
@@ -18,9 +18,11 @@ async function compare(name: string, files: Files, mustBeExact = false): Promise
     env: { HOME: cwd },
   });
   if (helm.status !== 0) return [];
-  const [topic] = parseAllDocuments(helm.stdout, { uniqueKeys: false }).flatMap((document) => document.toJS() ?? []);
-  const rendered: unknown = topic?.spec?.config?.['retention.ms'];
-  const theirs = (rendered ?? '') === '' ? undefined : Number(String(rendered));
+  const [topic] = parseAllDocuments(helm.stdout, { uniqueKeys: false }).filter((document) => document.has('spec'));
+  const rendered = topic?.getIn(['spec', 'config'], true);
+  const config: Record<string, unknown> = isMap(rendered) ? rendered.toJSON() : {};
+  const retention = config['retention.ms'] ?? '';
+  const theirs = retention === '' ? undefined : Number(typeof retention === 'boolean' ? NaN : retention);
   const ours = await readRetention(files);
   return [{ name, files, theirs, ours: ours === 'not read' ? unread : ours, mustBeExact }];
 }
@@ -80,16 +82,16 @@ const { lines } = fc.letrec<Record<'pipeline' | 'condition' | 'lines', string>>(
         tie('pipeline').map((inner) => `{{ ${inner} }}`),
       )
       .map((value) => `retention.ms: ${value}`),
-    fc.tuple(tie('condition'), tie('lines')).map(([test, body]) => `{{- if ${test} }}\n${body}\n{{- end }}`),
+    fc.tuple(tie('condition'), tie('lines')).map(([condition, body]) => `{{- if ${condition} }}\n${body}\n{{- end }}`),
     fc
       .tuple(tie('condition'), tie('lines'), tie('lines'))
-      .map(([test, a, b]) => `{{ if ${test} }}\n${a}\n{{ else }}\n${b}\n{{ end }}`),
+      .map(([condition, a, b]) => `{{ if ${condition} }}\n${a}\n{{ else }}\n${b}\n{{ end }}`),
     fc
       .tuple(tie('condition'), tie('lines'), tie('condition'), tie('lines'))
       .map(([one, a, other, b]) => `{{- if ${one} }}\n${a}\n{{- else if ${other} }}\n${b}\n{{- end }}`),
     fc
       .tuple(tie('condition'), tie('pipeline'))
-      .map(([test, a]) => `retention.ms: {{ if ${test} -}} {{ ${a} }} {{- else -}} 3000 {{- end }}`),
+      .map(([condition, a]) => `retention.ms: {{ if ${condition} -}} {{ ${a} }} {{- else -}} 3000 {{- end }}`),
     fc.tuple(tie('lines'), tie('lines')).map((both) => both.join('\n')),
   ),
 }));
