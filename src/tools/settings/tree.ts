@@ -36,12 +36,19 @@ export interface SettingScalar {
    * that environment is not the deployed one.
    */
   readonly otherwise?: Node;
+  /** Terraform may hold the value in another type, such as `"1"` for 1. For null, the type is not known. */
+  readonly isLoose?: boolean;
 }
 
 export interface SettingList {
   readonly kind: 'list';
   readonly items: readonly Node[];
   readonly place: Place;
+  /**
+   * In Terraform, what the value is if not a tuple. `json`: the string that encodes it. `unordered`: it has these items,
+   * but their order and number are not known.
+   */
+  readonly type?: 'list' | 'set' | 'unordered' | 'json' | undefined;
 }
 
 export interface SettingEntry {
@@ -55,6 +62,11 @@ export interface SettingMapping {
   readonly kind: 'mapping';
   readonly entries: readonly SettingEntry[];
   readonly place: Place;
+  /**
+   * In Terraform, what the value is if not an object. `json`: the string that encodes it. `map`: it may be a map, whose
+   * values share a type. `open`: it may have other keys, or be null.
+   */
+  readonly type?: 'map' | 'open' | 'json' | undefined;
 }
 
 /**
@@ -86,6 +98,8 @@ export interface Unresolved {
   readonly sources?: readonly Node[];
   /** The value is known to be absent, like a missing key, so a fallback such as that of Terraform's `try` applies. */
   readonly isAbsent?: boolean;
+  /** The value is null in the files, but a deployment can set it. */
+  readonly isNull?: boolean;
   /** If the value is an attribute of a resource, the id of that resource. */
   readonly refersTo?: string;
 }
@@ -104,6 +118,8 @@ export interface Reference {
    * the instances are identical or unknown.
    */
   readonly isList?: boolean;
+  /** The number of those instances, if it is known. */
+  readonly count?: number | undefined;
   /** The expression that selected the resource, or the block of a Terraform data source. */
   readonly sources?: readonly Node[];
   /**
@@ -170,6 +186,11 @@ export const textOf = (node: Node | undefined): string | undefined =>
 
 export const entriesOf = (node: Node | undefined): readonly SettingEntry[] =>
   node?.kind === 'mapping' ? node.entries : [];
+
+/** Keeps one entry for each key, with its last value. */
+export const keepLastEntries = (entries: readonly SettingEntry[]): readonly SettingEntry[] => [
+  ...new Map(entries.map((entry) => [entry.key, entry])).values(),
+];
 
 /** The items of a list. Any other node is treated as a list of one. */
 export const itemsOf = (node: Node | undefined): readonly Node[] => {

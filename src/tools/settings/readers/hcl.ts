@@ -1,16 +1,7 @@
 import { Language, type Node as Parsed, Parser } from 'web-tree-sitter';
 import { hclGrammarBase64 } from '../../../generated/hcl-grammar.ts';
-import {
-  NodeLimit,
-  type SettingEntry,
-  type Expression,
-  mapping,
-  type Node,
-  type Place,
-  rejectFile,
-  scalar,
-  textOf,
-} from '../tree.ts';
+import { NodeLimit, type SettingEntry, mapping, type Node, type Place, rejectFile, scalar, textOf } from '../tree.ts';
+import { createExpression, createObject, markUnsupported } from './hcl-expressions.ts';
 
 /**
  * Parses HCL, the language of Terraform. A block becomes nested mappings, one level for its type and each label:
@@ -24,7 +15,8 @@ export async function readHcl(text: string, file: string): Promise<readonly Node
     if (tree.rootNode.hasError) rejectFile({ file, line: findErrorLine(tree.rootNode) }, 'is not valid HCL');
     const body = tree.rootNode.namedChildren.find((child) => child?.type === 'body');
     const builder = new TreeBuilder(file);
-    return body === undefined || body === null ? [] : [builder.readBody(body, 0)];
+    // An empty variable file still shows that its environment exists.
+    return [body === undefined || body === null ? mapping([], { file, line: 1 }) : builder.readBody(body, 0)];
   } finally {
     tree.delete();
   }
@@ -88,13 +80,6 @@ class TreeBuilder {
     const children = listNamedChildren(node);
     const inner = (child: Parsed | undefined): Node =>
       child === undefined ? scalar(null, place) : this.value(child, depth + 1);
-    const expression = (operation: string, operands: readonly Node[], path: readonly string[] = []): Expression => ({
-      kind: 'expression',
-      operation,
-      path,
-      operands,
-      place,
-    });
     switch (node.type) {
       case 'expression':
         return children.length > 1 || children[0]?.type === 'variable_expr'
@@ -128,31 +113,34 @@ class TreeBuilder {
           place,
         };
       case 'object':
-        return mapping(
-          children.flatMap((child) => this.#readObjectElement(child, depth)),
-          place,
-        );
+        return this.#readObject(node, place, depth);
       case 'function_call': {
-        const args = children.find(({ type }) => type === 'function_arguments');
-        const operands = args === undefined ? [] : listNamedChildren(args).map((child) => this.value(child, depth + 1));
-        return expression(`call ${children[0]?.text ?? ''}`, operands);
+        const args = children.filter(({ type }) => type === 'function_arguments').flatMap(listNamedChildren);
+        // The expansion of a list into arguments, written as `...`, is not supported.
+        if (args.some(({ type }) => type === 'ellipsis')) return this.#readUnsupported([node], place);
+        return createExpression(`call ${children[0]?.text ?? ''}`, args.map(inner), place);
       }
       case 'conditional':
-        return expression(
-          'conditional',
-          children.map((child) => this.value(child, depth + 1)),
-        );
+        return this.#readConditional(listBranches(node), depth);
       case 'binary_operation':
       case 'unary_operation': {
-        const sign = node.children.find((child) => child !== null && !child.isNamed)?.text ?? '?';
-        return expression(
-          `operator ${sign}`,
-          groupOperands(children).map((operand) => this.#readTraversal(operand, place, depth)),
-        );
+        const sign =
+          node.children.find((child) => child !== null && !child.isNamed && !/[()]/.test(child.text))?.text ?? '?';
+        const operands = groupOperands(children).map((operand) => this.#readTraversal(operand, place, depth));
+        return createExpression(`operator ${sign}`, operands, place);
       }
       default:
         return this.#readUnsupported([node], place);
     }
+  }
+
+  /** @param parts each condition followed by its result, and last the result if none holds */
+  #readConditional([first, result, ...rest]: readonly Parsed[], depth: number): Node {
+    if (first === undefined) return scalar(null, { file: this.#file, line: 1 });
+    const head = this.value(first, depth + 1);
+    if (result === undefined) return head;
+    const operands = [head, this.value(result, depth + 1), this.#readConditional(rest, depth + 1)];
+    return createExpression('conditional', operands, this.#placeOf(first));
   }
 
   /**
@@ -165,26 +153,31 @@ class TreeBuilder {
     const splat = steps.findLastIndex(({ type }) => type === 'splat');
     const keys = steps.slice(splat + 1).map((step) => this.#readKey(step, place, depth));
     const isReference = splat < 0 && first.type === 'variable_expr';
-    const computed = isReference ? keys.findIndex(({ kind }) => kind !== 'scalar') : 0;
+    const computed = isReference ? keys.findIndex((key) => textOf(key) === undefined) : 0;
     const rest = computed < 0 ? [] : keys.splice(computed);
     const path = [first.text, ...keys.map((key) => textOf(key) ?? '')];
     const root: Node = isReference
-      ? { kind: 'expression', operation: 'reference', path, operands: [], place }
+      ? createExpression('reference', [], place, path)
       : splat < 0
         ? this.value(first, depth + 1)
         : this.#readSplat(children.slice(0, splat + 2), place, depth + 1);
-    return rest.length === 0
-      ? root
-      : { kind: 'expression', operation: 'index', path: [], operands: [root, ...rest], place };
+    return rest.length === 0 ? root : createExpression('index', [root, ...rest], place);
   }
 
   /** Converts a splat such as `a.b[*].c`. The operands are the collection and the keys to read from each item. */
   #readSplat(children: readonly Parsed[], place: Place, depth: number): Node {
     this.#nodeLimit.spend(place.line, depth);
-    const steps = children.slice(-1).flatMap(listNamedChildren).flatMap(listNamedChildren);
+    const [splats, before] = [children.slice(-1).flatMap(listNamedChildren), children.slice(0, -1)];
+    // A second splat applies to each item of the first, and not to its result.
+    if (before.some(({ type }) => type === 'splat')) return this.#readUnsupported(children, place);
+    const steps = splats.flatMap(listNamedChildren);
+    // In `a.*.b[0]`, unlike `a[*].b[0]`, the index applies to the resulting list.
+    const end = splats[0]?.type === 'attr_splat' ? steps.findIndex(({ text }) => text.startsWith('[')) : -1;
     const keys = steps.map((step) => this.#readKey(step, place, depth));
-    const operands = [this.#readTraversal(children.slice(0, -1), place, depth), ...keys];
-    return { kind: 'expression', operation: 'splat', path: [], operands, place };
+    const rest = end < 0 ? [] : keys.splice(end);
+    const operands = [this.#readTraversal(before, place, depth), ...keys];
+    const splat = createExpression('splat', operands, place);
+    return rest.length === 0 ? splat : createExpression('index', [splat, ...rest], place);
   }
 
   #readKey(step: Parsed, place: Place, depth: number): Node {
@@ -219,50 +212,91 @@ class TreeBuilder {
     };
   }
 
-  /**
-   * Converts an unsupported expression. Its text and variable references are kept, so that a comparison with a baseline
-   * detects edits to them.
-   */
-  #readUnsupported(parts: readonly Parsed[], place: Place): Node {
-    const text = parts.map((part) => part.text).join('');
-    const operands = [...text.matchAll(/\b(?:var|local|each)\.[\w-]+/g)].map(([name]): Node => ({
-      kind: 'expression',
-      operation: 'reference',
-      path: name.split('.'),
-      operands: [],
-      place,
-    }));
-    return { kind: 'expression', operation: 'unknown', path: [text.replaceAll(/\s/g, '')], operands, place };
-  }
+  #readUnsupported = (parts: readonly Parsed[], place: Place): Node =>
+    markUnsupported(parts.map((part) => part.text).join(''), place);
 
-  #readObjectElement(element: Parsed, depth: number): SettingEntry[] {
-    const [key, value] = listNamedChildren(element);
-    if (element.type !== 'object_elem' || key === undefined || value === undefined) return [];
-    return [{ key: unquote(key.text), place: this.#placeOf(element), value: this.value(value, depth + 1) }];
-  }
-
-  #readTemplate(node: Parsed, place: Place, depth: number): Node {
-    const parts = listNamedChildren(node).flatMap((child): Node[] => {
-      if (child.type === 'template_literal')
-        return [scalar(unescapeLiteral(child.text, node.type), this.#placeOf(child))];
-      if (child.type !== 'template_interpolation')
-        return child.type === 'template_directive' ? [this.#readUnsupported([child], place)] : [];
-      return listNamedChildren(child)
-        .filter(({ type }) => type === 'expression')
-        .map((inner) => this.value(inner, depth + 1));
+  #readObject(object: Parsed, place: Place, depth: number): Node {
+    const elements = listNamedChildren(object).flatMap((element) => {
+      const [name, value] = listNamedChildren(element);
+      if (element.type !== 'object_elem' || name === undefined || value === undefined) return [];
+      const key = /^[\p{L}_][\p{L}\d_-]*$/u.test(name.text) ? scalar(name.text, place) : this.value(name, depth + 1);
+      const entry = {
+        key: textOf(key) ?? name.text,
+        place: this.#placeOf(element),
+        value: this.value(value, depth + 1),
+      };
+      return { key, entry };
     });
-    if (parts.every((part) => part.kind === 'scalar'))
-      return scalar(parts.map(({ value }) => String(value)).join(''), place);
-    return { kind: 'expression', operation: 'template', path: [], operands: parts, place };
+    return createObject(
+      elements.map(({ entry }) => entry),
+      elements.map(({ key }) => key),
+      place,
+    );
+  }
+
+  /** The grammar drops the white space around interpolations, so the literal parts are cut from the source text. */
+  #readTemplate(node: Parsed, place: Place, depth: number): Node {
+    const { text, startIndex } = node;
+    const isHeredoc = node.type === 'heredoc_template';
+    const inserts = listNamedChildren(node).filter(({ type }) => /^template_(?:interpolation|directive)$/.test(type));
+    // Neither are directives supported, nor the `~` that strips white space.
+    if (inserts.some((insert) => /^%|^\$\{~|~\}$/.test(insert.text))) return this.#readUnsupported([node], place);
+    const [start, end] = isHeredoc
+      ? [text.indexOf('\n') + 1, text.lastIndexOf('\n') + 1]
+      : [text.indexOf('"') + 1, text.lastIndexOf('"')];
+    const indentation =
+      isHeredoc && text.trimStart().startsWith('<<-') ? matchIndentation(text.slice(start, end)) : undefined;
+    const readLiteral = (from: number, to: number): readonly Node[] => {
+      // The character before the part shows whether it starts a line.
+      const source = text.slice(from - 1, to);
+      const literal = (indentation ? source.replaceAll(indentation, '') : source).slice(1);
+      return literal === '' ? [] : [scalar(unescapeLiteral(literal, isHeredoc), place)];
+    };
+    const starts = [start, ...inserts.map(({ endIndex }) => endIndex - startIndex)];
+    const parts = starts.flatMap((from, index): readonly Node[] => {
+      const insert = inserts[index];
+      if (insert === undefined) return readLiteral(from, end);
+      const values = listNamedChildren(insert).filter(({ type }) => type === 'expression');
+      const to = insert.endIndex - startIndex - insert.text.trimStart().length;
+      return [...readLiteral(from, to), ...values.map((value) => this.value(value, depth + 1))];
+    });
+    if (inserts.length === 0) return parts[0] ?? scalar('', place);
+    return createExpression('template', parts, place);
   }
 
   #placeOf = (node: Parsed): Place => ({ file: this.#file, line: node.startPosition.row + 1 });
 }
 
-const unquote = (text: string): string => text.replace(/^\(?"?/, '').replace(/"?\)?$/, '');
+const unquote = (label: string): string => label.replaceAll(/^"|"$/g, '');
 
-const unescapeLiteral = (text: string, type: string): string =>
-  type === 'heredoc_template' ? text : text.replaceAll(/\\(["\\])/g, '$1').replaceAll('\\n', '\n');
+/** Matches the indentation that the lines of a `<<-` heredoc share. Blank lines keep theirs. */
+function matchIndentation(text: string): RegExp {
+  const widths = [...text.matchAll(/^[ \t]*(?=\S)/gm)].map(([spaces]) => spaces.length);
+  const width = widths.reduce((least, each) => Math.min(least, each), widths[0] ?? 0);
+  return new RegExp(`(?<=\\n)[ \\t]{${width}}(?![ \\t]*\\n)`, 'g');
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+
+const unescapeLiteral = (text: string, isHeredoc: boolean): string =>
+  text.replaceAll(/\$\$\{|%%\{|\\(?:u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|.)/g, (escape) => {
+    const rest = escape.slice(1);
+    if (!escape.startsWith('\\')) return rest;
+    if (isHeredoc) return escape;
+    return rest.length > 1 ? String.fromCodePoint(Number.parseInt(rest.slice(1), 16)) : (escapes[rest] ?? rest);
+  });
+
+/** The grammar reads `a ? 1 : b ? 2 : 3` as `(a ? 1 : b) ? 2 : 3`, so the chain is flattened to be grouped anew. */
+function listBranches(conditional: Parsed): readonly Parsed[] {
+  const reversed: Parsed[] = [];
+  for (let chain: Parsed | undefined = conditional; chain !== undefined;) {
+    const [condition, ...results]: readonly Parsed[] = listNamedChildren(chain);
+    // A conditional in parentheses starts with "(" instead.
+    chain = condition?.firstChild?.type === 'conditional' ? condition.firstChild : undefined;
+    reversed.push(...results.toReversed(), ...(chain === undefined && condition !== undefined ? [condition] : []));
+  }
+  return reversed.toReversed();
+}
 
 /**
  * Groups the children of an operation by operand. tree-sitter lists them flat, so each attribute access, index or splat
