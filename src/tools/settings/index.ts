@@ -168,7 +168,7 @@ const maxCachedEvaluations = 16;
 
 /**
  * Returns a function that selects queues and clients from the files. The files are evaluated once per environment,
- * however many queues are selected, and their order does not matter.
+ * however many queues are selected. Their order matters only among named Terraform variable files.
  */
 export function openSettings(files: readonly SettingsFile[], hashes = hashFiles(files)): SettingsSelector {
   const cache = new Cache<Promise<EvaluatedFiles>>(maxCachedEvaluations);

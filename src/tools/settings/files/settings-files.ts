@@ -156,7 +156,11 @@ async function openFiles(
     }
     const matches = cache.listFiles(path, io.cwd);
     if (matches.length === 0) faults.push(reportNoMatch(path));
-    for (const each of matches) if (filesByPath.get(each.path)?.isNamed !== true) filesByPath.set(each.path, each);
+    for (const each of matches) {
+      // Named files keep the order in which they were given, because a later variable file overrides an earlier one.
+      if (each.isNamed) filesByPath.delete(each.path);
+      if (filesByPath.get(each.path)?.isNamed !== true) filesByPath.set(each.path, each);
+    }
   }
   for (const path of overrides) if (!filesByPath.has(path)) filesByPath.set(path, { path, isNamed: false });
   const testFiles = findTestEnvironments([...filesByPath.keys()], tests);
@@ -207,7 +211,8 @@ async function openFiles(
  */
 export async function readSettingsFiles(operands: readonly string[], io: ReadContext): Promise<ReadOperands> {
   const parts = operands.map((operand) => ({ operand, ...splitOperand(operand, io.cwd) }));
-  const paths = [...new Set(parts.map(({ path }) => path))];
+  // A repeated path counts where it is last, as a repeated -var-file does.
+  const paths = [...new Set(parts.map(({ path }) => path).toReversed())].toReversed();
   const names = new Map(parts.flatMap(({ name, operand }) => (name === undefined ? [] : [[name, operand] as const])));
   const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];
   const tests = selected.filter(isTestEnvironment);
