@@ -42,6 +42,7 @@ test.each<[declaration: string, argument: string, expression: string, value: num
   ['', '{ a = 4 }', 'one(var.v[*].a)', 4],
   ['default = null', '', 'one(var.v[*].a)', null],
   ['type = object({ a = number })', '{ a = 1, b = 2 }', 'try(var.v.b, 70)', 70],
+  ['', 'toset(["a"])', 'lookup({ for k, n in var.v : k => 60 }, "a", 70)', 60],
   ['', '[[1, 2], [3]]', 'flatten([for n in var.v : [for n in n : n * 10]])[2]', 30],
 ])('with "%s" and the argument %s, %s is %s', async (declaration, argument, expression, value) => {
   expect(await evaluate(declaration, argument, expression)).toBe(value);
@@ -57,7 +58,7 @@ test.each<[argument: string, expression: string]>([
   ['[1, var.open]', 'length([for n in var.v : n if n > 0])'],
   ['[1, var.open]', 'length(flatten(var.v))'],
   ['[data.a.b.c]', 'length(flatten(var.v))'],
-  ['toset(["a"])', 'lookup({ for k, n in var.v : k => 60 }, "a", 70)'],
+  ['toset(["7", "10"])', '[for n in var.v : n][0]'],
 ])('with the argument %s, %s is not guessed', async (argument, expression) => {
   expect(await evaluate('', argument, expression)).toBe('unread');
 });
@@ -65,6 +66,8 @@ test.each<[argument: string, expression: string]>([
 test.each([
   ['[{ n = 7 }]', '', 'dead_letter_policy.value.n', 7],
   ['true ? [1] : []', '', '8', 8],
+  ['["9"]', '', 'dead_letter_policy.key + 5', 5],
+  ['toset(["9"])', '', 'dead_letter_policy.key', 9],
   ['{ a = 9 }', 'iterator = it', 'it.value', 9],
   ['{ n = 6 }[*]', '', 'dead_letter_policy.value.n', 6],
   ['false ? [1] : []', '', '8', undefined],

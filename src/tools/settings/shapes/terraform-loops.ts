@@ -6,15 +6,26 @@ import {
   listOf,
   mapping,
   type Node,
+  type Place,
   rejectFile,
   scalar,
   type SettingEntry,
   textOf,
 } from '../tree.ts';
 import { addCondition } from '../variables/defaults.ts';
-import { makeUncertain, pick, recordSources, unknownValue } from './terraform-operations.ts';
-
-type Resolve = (node: Node) => Node;
+import { recordSources } from './terraform-operations.ts';
+import {
+  isCollection,
+  isOpen,
+  isOrdered,
+  makeUncertain,
+  pick,
+  readKey,
+  type Resolve,
+  toBoolean,
+  toNumber,
+  unknownValue,
+} from './terraform-values.ts';
 
 /** One instance of a resource or module call. */
 export interface Instance {
@@ -42,19 +53,39 @@ function bind(node: Node, name: string, value: Node): Node {
   };
 }
 
-function bindIterator(body: Node, name: string, { key, value, place }: SettingEntry): Node {
+/** An item of a collection, with the key that a loop sees. */
+interface Item {
+  readonly key: Node;
+  readonly value: Node;
+  readonly place: Place;
+}
+
+function bindIterator(body: Node, name: string, { key, value, place }: Item): Node {
   const entries = [
-    { key: 'key', place, value: scalar(key, place) },
+    { key: 'key', place, value: key },
     { key: 'value', place, value },
   ];
   return bind(body, name, mapping(entries, place));
 }
 
-/** Undefined unless the collection is known. A set is read as a list, so a text is its own key. */
-function listItems(collection: Node | undefined): readonly SettingEntry[] | undefined {
-  if (collection?.kind === 'mapping') return collection.entries;
-  if (collection?.kind !== 'list') return undefined;
-  return collection.items.map((value, index) => ({ key: textOf(value) ?? String(index), place: value.place, value }));
+/** Undefined unless the collection is known. The key of an item is its index in a list, and itself in a set. */
+function listItems(collection: Node | undefined): readonly Item[] | undefined {
+  if (!isCollection(collection)) return undefined;
+  if (collection.kind === 'mapping')
+    return collection.entries.map(({ key, value, place }) => ({ key: scalar(key, place), value, place }));
+  return collection.items.map((value, index) => {
+    const { place } = value;
+    const position = collection.type === 'unordered' ? unknownValue(place) : scalar(index, place);
+    return { key: collection.type === 'set' ? value : position, value, place };
+  });
+}
+
+/** The instances of a `for_each`, by name. Terraform takes no list there, so one is taken for a set. */
+function nameItems(collection: Node | undefined): ReadonlyMap<string, Item> {
+  const isList = collection?.kind === 'list';
+  if (isList && collection.items.some(({ kind }) => kind === 'unresolved')) return new Map();
+  const items = listItems(isList ? { ...collection, type: 'set' } : collection) ?? [];
+  return new Map(items.map((item, index) => [textOf(item.key) ?? String(index), item]));
 }
 
 const omit = (body: Node, ...keys: readonly string[]): Node =>
@@ -79,17 +110,13 @@ function listCounted(body: Node, length: number): readonly Instance[] {
 export function listInstances(block: Node, resolve: Resolve): readonly Instance[] {
   const body = omit(block, 'depends_on');
   const [count, each] = [at(body, 'count'), at(body, 'for_each')];
-  if (count !== undefined) return listCounted(body, Number(textOf(resolve(count))));
+  if (count !== undefined) return listCounted(body, toNumber(resolve(count)) ?? 0);
   const collection = each && resolve(each);
-  const isNamed = collection?.kind !== 'list' || collection.items.every(({ kind }) => kind !== 'unresolved');
-  const items = (isNamed ? listItems(collection) : undefined) ?? [];
-  if (items.length > mostInstances) rejectFile(body.place, `has a for_each with more than ${mostInstances} entries`);
-  if (items.length === 0) return [{ body, unevaluated: collection }];
+  const items = nameItems(collection);
+  if (items.size > mostInstances) rejectFile(body.place, `has a for_each with more than ${mostInstances} entries`);
+  if (items.size === 0) return [{ body, unevaluated: collection }];
   const rest = omit(body, 'for_each');
-  return [...new Map(items.map((item) => [item.key, item])).values()].map((item) => ({
-    key: item.key,
-    body: bindIterator(rest, 'each', item),
-  }));
+  return [...items].map(([key, item]) => ({ key, body: bindIterator(rest, 'each', item) }));
 }
 
 /** The blocks that a `dynamic` block generates. */
@@ -97,7 +124,7 @@ export function expandDynamic(entry: SettingEntry, resolve: Resolve): readonly S
   const [block] = entry.key === 'dynamic' ? entriesOf(entry.value) : [];
   const [each, content, iterator] = ['for_each', 'content', 'iterator'].map((key) => at(block?.value, key));
   if (block === undefined || each === undefined || content === undefined) return [entry];
-  const [name = block.key] = iterator?.kind === 'expression' ? iterator.path : [];
+  const [name = block.key] = iterator?.kind === 'expression' ? iterator.path : [textOf(iterator)];
   const collection = resolve(each);
   const items = listItems(collection);
   if (items === undefined)
@@ -109,7 +136,7 @@ export function expandDynamic(entry: SettingEntry, resolve: Resolve): readonly S
   }));
 }
 
-const byKey = (one: SettingEntry, other: SettingEntry): number => (one.key < other.key ? -1 : 1);
+const byKey = (one: Item, other: Item): number => ((textOf(one.key) ?? '') < (textOf(other.key) ?? '') ? -1 : 1);
 
 /** Evaluates a `for` expression. If any key or condition is unknown, so is the whole result. */
 export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
@@ -120,27 +147,23 @@ export function evaluateLoop(loop: Expression, resolve: Resolve): Node {
     operands
       .slice(1)
       .map((part) => resolve(bind(keyName === undefined ? part : bind(part, keyName, key), valueName, value)));
-  // The key of a text is its index in a list and itself in a set, which are not told apart.
-  const listKey = ({ key, value }: SettingEntry): Node =>
-    collection.kind === 'list' && value.kind === 'scalar' ? unknownValue(place) : scalar(key, place);
+  const listed = isOpen(collection) ? undefined : listItems(collection);
   // Terraform goes through a map in the order of its keys.
-  const items = collection.kind === 'mapping' ? collection.entries.toSorted(byKey) : listItems(collection);
-  const rows = items?.map((item) => evaluate(listKey(item), item.value)) ?? [
+  const items = collection.kind === 'mapping' ? listed?.toSorted(byKey) : listed;
+  const rows = items?.map(({ key, value }) => evaluate(key, value)) ?? [
     evaluate(unknownValue(place), unknownValue(place)),
   ];
-  const kept = rows.filter(([condition]) => textOf(condition) !== 'false');
+  const kept = rows.filter(([condition]) => toBoolean(condition) !== false);
   const isMap = operands.length === 4;
-  const isKnown = ([condition, key]: readonly Node[]): boolean =>
-    textOf(condition) === 'true' && (!isMap || textOf(key) !== undefined);
-  if (items === undefined || !kept.every(isKnown))
-    return recordSources(loop, unknownValue(place), [collection, ...rows.flat()]);
+  // Terraform rejects a repeated key.
+  const keys = new Set(kept.flatMap(([, key]) => readKey(key) ?? []));
+  const isKnown = kept.every(([condition]) => toBoolean(condition)) && (!isMap || keys.size === kept.length);
+  if (items === undefined || !isKnown) return recordSources(loop, unknownValue(place), [collection, ...rows.flat()]);
   if (isMap)
     return mapping(
       kept.map(([, key, value = unknownValue(place)]) => ({ key: textOf(key) ?? '', place, value })),
       place,
     );
-  return listOf(
-    kept.map(([, item = unknownValue(place)]) => item),
-    place,
-  );
+  const results = kept.map(([, item = unknownValue(place)]) => item);
+  return { ...listOf(results, place), type: results.length === 0 || isOrdered(collection) ? undefined : 'unordered' };
 }

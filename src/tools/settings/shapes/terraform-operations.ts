@@ -1,13 +1,9 @@
-// The operators and functions of Terraform, on operands that are already evaluated. An `unresolved` node is a value
-// that the files do not determine, and a `resource` node is a reference to a resource or to one of its attributes.
+// The operations of Terraform, on operands that are already evaluated. A result is Terraform's own, or else unresolved.
 // `place` is the file and line of an expression, and `from` is where its value was written.
 import {
-  at,
   entriesOf,
   type Expression,
   findCommonValue,
-  listOf,
-  mapping,
   type Node,
   type Place,
   scalar,
@@ -15,38 +11,26 @@ import {
   traceUnresolved,
   unresolved,
 } from '../tree.ts';
-import { addCondition, inheritDefaults, mapScalars } from '../variables/defaults.ts';
-
-export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
-
-/** Whether a value is known not to exist, such as a missing key or a disabled resource. */
-const isAbsent = (node: Node): boolean =>
-  (node.kind === 'unresolved' || node.kind === 'resource') && node.isAbsent === true;
-
-export const unknownValue = (place: Place): Node => unresolved('an expression that only Terraform can evaluate', place);
-
-/** Moves a value to the place of a reference to it, and records where the value was written. */
-function relocate(node: Node, place: Place): Node {
-  if (node.kind === 'scalar') return { ...node, place, from: node.from ?? node.place, sources: [node] };
-  if (node.kind === 'unresolved') return { ...node, place, sources: [node] };
-  return node.kind === 'resource' ? { ...node, place } : node;
-}
-
-/** Looks up one key or index. `key` is undefined if it could not be evaluated. */
-function pickKey(node: Node, key: string | undefined, place: Place): Node {
-  if (node.kind === 'unresolved') return node;
-  if (node.kind === 'resource') return node.pick?.(key) ?? node;
-  if (key === undefined) return unknownValue(place);
-  const item = node.kind === 'list' ? node.items[Number(key)] : at(node, key);
-  return item ?? { ...unresolved('refers to a missing key', place), isAbsent: true };
-}
-
-/** The value that the keys lead to, through maps, lists, resources and modules. */
-export const pick = (root: Node, keys: readonly (string | undefined)[], place: Place): Node =>
-  relocate(
-    keys.reduce((node, key) => pickKey(node, key, place), root),
-    place,
-  );
+import { addCondition, inheritDefaults } from '../variables/defaults.ts';
+import { applyToCollections, evaluateSplat } from './terraform-collections.ts';
+import { calculate } from './terraform-operators.ts';
+import { evaluateTry } from './terraform-try.ts';
+import { convert, loosen, type Type, unify } from './terraform-types.ts';
+import {
+  absentValue,
+  isAbsent,
+  isCollection,
+  isNull,
+  isOpen,
+  isUnset,
+  makeUncertain,
+  pick,
+  readKey,
+  type Resolve,
+  toBoolean,
+  toText,
+  unknownValue,
+} from './terraform-values.ts';
 
 /**
  * Records in `sources` what a result was computed from, so that an edit to any of it can be detected. A scalar result
@@ -61,137 +45,96 @@ export function recordSources(expression: Expression, result: Node, operands: re
   return { ...result, sources: [operationOnly, ...(isCalculated ? [] : [result]), ...simpleOperands] };
 }
 
-export function applyOperation(expression: Expression, values: readonly Node[]): Node {
-  const { operation } = expression;
+export function applyOperation(expression: Expression, resolve: Resolve): Node {
+  const { operation, place } = expression;
+  const values = expression.operands.map(resolve);
   // A result inherits the variable defaults of the operands that decide it. For a choice, that is only the first
   // operand, and for `lookup` the map and the key. An operand that is returned keeps its own defaults.
   const isChoice = ['conditional', 'call coalesce', 'call try'].includes(operation);
   const decidingOperands = values.slice(0, isChoice ? 1 : operation === 'call lookup' ? 2 : undefined);
-  return recordSources(expression, inheritDefaults(apply(expression, values), decidingOperands), values);
+  const result = operation === 'call try' ? evaluateTry(expression, resolve) : apply(expression, values);
+  return recordSources(expression, inheritDefaults(result ?? unknownValue(place), decidingOperands), values);
 }
 
-const conversions = /^call (?:toset|tolist|tomap|jsonencode|tostring|tonumber|tobool)$/;
+const conversions: ReadonlyMap<string, Type> = new Map<string, Type>([
+  ['call tostring', { kind: 'string' }],
+  ['call tonumber', { kind: 'number' }],
+  ['call tobool', { kind: 'bool' }],
+  ['call tolist', { kind: 'list', element: { kind: 'any' } }],
+  ['call toset', { kind: 'set', element: { kind: 'any' } }],
+  ['call tomap', { kind: 'map', element: { kind: 'any' } }],
+]);
 
-function apply({ operation, place }: Expression, values: readonly Node[]): Node {
-  const [first = unknownValue(place), ...rest] = values;
-  if (operation === 'unknown') return unknownValue(place);
+/** The operations that can succeed although an operand fails. */
+const lenientOperations = /^(?:call can|operator &&|operator \|\|)$/;
+
+/** Undefined where Terraform would fail, or where its result is not certain. */
+function apply({ operation, place }: Expression, values: readonly Node[]): Node | undefined {
+  const [first, ...rest] = values;
+  if (operation === 'unknown' || first === undefined) return undefined;
   if (operation === 'conditional') return evaluateConditional(first, rest, place);
   if (operation === 'template') return fillTemplate(values, place);
-  // `try` and `coalesce` skip only values that are known to be missing, because an unresolved value may well be set.
-  if (operation === 'call try') return values.find((value) => !isAbsent(value)) ?? first;
-  if (operation === 'call coalesce')
-    return values.find((value) => !isAbsent(value) && !isNull(value) && textOf(value) !== '') ?? first;
-  if (conversions.test(operation)) return first;
+  if (operation === 'call coalesce') return coalesce(values, place);
   // Index a resource even if the index is unresolved, because such a reference represents all instances of a `count`.
-  if (operation === 'index' && first.kind === 'resource') return pick(first, rest.map(textOf), place);
+  if (operation === 'index' && first.kind === 'resource') return pick(first, rest.map(readKey), place);
   const unresolvedValue = values.find((value) => value.kind === 'unresolved');
-  if (unresolvedValue !== undefined) return pickCommonValue(operation, values, place) ?? { ...unresolvedValue, place };
-  if (operation === 'index') return pick(first, rest.map(textOf), place);
-  if (operation === 'splat') return isUnknownValue(first) ? first : evaluateSplat(first, rest, place);
-  const result = applyToLists(operation, values, place) ?? applyToMaps(operation, values, place);
-  if (result !== undefined) return result;
-  const value = values.every(({ kind }) => kind === 'scalar')
-    ? calculate(operation, values)
-    : compareWithEmpty(operation, values);
-  return value === undefined ? unknownValue(place) : scalar(value, place, findOrigin(values));
-}
-
-function evaluateConditional(condition: Node, [whenTrue, whenFalse]: readonly Node[], place: Place): Node {
-  const block = isNull(whenFalse) ? whenTrue : isNull(whenTrue) ? whenFalse : undefined;
-  if (condition.kind !== 'scalar' && block?.kind === 'mapping') return makeUncertain(block, condition);
-  if (condition.kind !== 'scalar')
-    return (
-      findCommonValue([whenTrue, whenFalse]) ??
-      (condition.kind === 'unresolved' ? { ...condition, place } : unknownValue(place))
-    );
-  const result = (String(condition.value) === 'true' ? whenTrue : whenFalse) ?? unknownValue(place);
-  return result.kind === 'mapping' ? addCondition(result, condition) : result;
-}
-
-/** Makes the values of a block with an unknown condition unresolved. Its references to resources are kept. */
-export const makeUncertain = (block: Node, condition: Node): Node =>
-  mapScalars(block, (leaf) =>
-    traceUnresolved(unresolved('depends on a condition that only Terraform can evaluate', leaf.place), [
-      condition,
-      leaf,
-    ]),
-  );
-
-/**
- * Whether a value is unknown. That includes a resource attribute other than an identifier such as its ARN: it gets its
- * value at deployment, and must not be treated as empty.
- */
-const isUnknownValue = (node: Node): boolean =>
-  node.kind === 'unresolved' || (node.kind === 'resource' && !node.isAddress);
-
-function evaluateSplat(root: Node, keys: readonly Node[], place: Place): Node {
-  const singleton = isNull(root) || isAbsent(root) ? [] : [root];
-  // A resource with `count` must be indexed before its attributes can be picked.
-  const items =
-    root.kind === 'list'
-      ? root.items
-      : singleton.map((each) => (hasInstances(each) ? pickKey(each, '0', place) : each));
-  return listOf(
-    items.map((item) => pick(item, keys.map(textOf), place)),
-    place,
-  );
-}
-
-const hasInstances = (node: Node): boolean => node.kind === 'resource' && node.isList === true;
-
-const flatten = (node: Node): readonly Node[] => (node.kind === 'list' ? node.items.flatMap(flatten) : [node]);
-
-function applyToLists(operation: string, values: readonly Node[], place: Place): Node | undefined {
-  const lists = values.flatMap((value) => (value.kind === 'list' ? [value.items] : []));
-  const [items] = lists;
-  if (items === undefined) return undefined;
-  const isAllLists = lists.length === values.length;
-  switch (operation) {
-    case 'call length':
-      return scalar(items.length, place);
-    case 'call element':
-      return items[Number(textOf(values[1])) % items.length];
-    case 'call one':
-      return items.length > 1 ? undefined : (items[0] ?? scalar(null, place));
-    case 'call join':
-      return items.length > 1 ? undefined : (items[0] ?? scalar('', place));
-    case 'call concat':
-      return isAllLists ? listOf(lists.flat(), place) : undefined;
-    case 'call flatten':
-      // An unknown item may be a list of any length.
-      return items.flatMap(flatten).some(isUnknownValue) ? undefined : listOf(items.flatMap(flatten), place);
-    default:
-      return undefined;
+  if (unresolvedValue !== undefined) {
+    const fails = values.some(isAbsent) && !lenientOperations.test(operation);
+    return pickCommonValue(operation, values, place) ?? { ...unresolvedValue, place, isAbsent: fails, isNull: false };
   }
+  const type = conversions.get(operation);
+  if (type !== undefined) return convert(first, type);
+  // The settings in an encoded value stay readable.
+  if (operation === 'call jsonencode') return isOpen(first) || first.kind === 'resource' ? first : encode(first);
+  if (operation === 'index') return pick(first, rest.map(readKey), place);
+  if (operation === 'splat') return evaluateSplat(first, rest.map(readKey), place);
+  const value = calculate(operation, values);
+  return value === undefined ? applyToCollections(operation, values, place) : scalar(value, place, findOrigin(values));
 }
 
-function applyToMaps(operation: string, values: readonly Node[], place: Place): Node | undefined {
-  const [first, key, fallback] = values;
-  if (values.slice(0, operation === 'call lookup' ? 2 : undefined).some(({ kind }) => kind === 'resource'))
-    return undefined;
-  if (operation === 'call lookup') return at(first, textOf(key) ?? '') ?? fallback;
-  if (operation === 'call length' && first?.kind === 'mapping') return scalar(first.entries.length, place);
-  if (operation !== 'call merge') return undefined;
-  return mapping([...new Map(values.flatMap(entriesOf).map((entry) => [entry.key, entry])).values()], place);
+const encode = (value: Node): Node | undefined => (isCollection(value) ? { ...value, type: 'json' } : undefined);
+
+function coalesce(values: readonly Node[], place: Place): Node | undefined {
+  const failure = values.find(isAbsent);
+  if (failure !== undefined) return failure;
+  const value = values.find((each) => !isUnset(each) && textOf(each) !== '');
+  if (value !== undefined) return unify(value, values);
+  // Terraform fails if every argument is null.
+  const [unset] = values.filter((each) => each.kind === 'unresolved');
+  if (unset !== undefined) return { ...unset, isNull: false };
+  return values.every(isNull) ? absentValue(place, 'every argument of coalesce is null') : undefined;
 }
 
-/**
- * Evaluates `==` and `!=` between null or "" and a value that is certainly set: a map, a list or a resource identifier.
- * Modules use such comparisons to test for optional arguments.
- */
-function compareWithEmpty(operation: string, values: readonly Node[]): boolean | undefined {
-  const isSet = (node: Node): boolean => (node.kind === 'resource' ? node.isAddress === true : node.kind !== 'scalar');
-  const isDifferent = values.some(isSet) && values.some((node) => isNull(node) || textOf(node) === '');
-  return isDifferent && /^operator [!=]=$/.test(operation) ? operation === 'operator !=' : undefined;
+function evaluateConditional(condition: Node, branches: readonly Node[], place: Place): Node | undefined {
+  const [whenTrue, whenFalse] = branches;
+  const isTrue = toBoolean(condition);
+  if (isTrue !== undefined) {
+    const [chosen, other] = isTrue ? branches : branches.toReversed();
+    const result = chosen && other && unify(chosen, [other]);
+    return result?.kind === 'mapping' ? addCondition(result, condition) : result;
+  }
+  const block = isNull(whenFalse) ? whenTrue : isNull(whenTrue) ? whenFalse : undefined;
+  if (block?.kind === 'mapping') return makeUncertain(block, condition);
+  if (condition.kind !== 'unresolved' && condition.kind !== 'resource') return undefined;
+  return (
+    findSameValue(branches) ?? (condition.kind === 'unresolved' ? { ...condition, place, isNull: false } : undefined)
+  );
+}
+
+/** The value that all outcomes share. They can still differ in their types. */
+function findSameValue(outcomes: readonly Node[]): Node | undefined {
+  const value = findCommonValue(outcomes);
+  return value && loosen(value, 'wider');
 }
 
 /** The result of a map lookup with an unresolved key, if every key would give the same value. */
 function pickCommonValue(operation: string, [map, key, ...rest]: readonly Node[], place: Place): Node | undefined {
+  if (key?.kind !== 'unresolved' || !isCollection(map) || isOpen(map)) return undefined;
   const outcomes = entriesOf(map).map(({ value }) => value);
-  if (key?.kind !== 'unresolved' || outcomes.length === 0) return undefined;
-  if (operation === 'call lookup') return findCommonValue([...outcomes, ...rest]);
+  if (outcomes.length === 0) return undefined;
+  if (operation === 'call lookup') return findSameValue([...outcomes, ...rest]);
   return operation === 'index'
-    ? findCommonValue(outcomes.map((each) => pick(each, rest.map(textOf), place)))
+    ? findSameValue(outcomes.map((each) => pick(each, rest.map(readKey), place)))
     : undefined;
 }
 
@@ -201,7 +144,7 @@ const findOrigin = (values: readonly Node[]): Place | undefined =>
 /**
  * Evaluates a string template. A resource is written as `<id>`, so that an ARN built from parts still names a queue.
  */
-function fillTemplate(values: readonly Node[], place: Place): Node {
+function fillTemplate(values: readonly Node[], place: Place): Node | undefined {
   const [only] = values;
   if (values.length === 1 && only !== undefined) return only;
   const unresolvedValues = values.filter((value) => value.kind === 'unresolved');
@@ -215,53 +158,7 @@ function fillTemplate(values: readonly Node[], place: Place): Node {
       ...(refersTo !== undefined && { refersTo }),
     };
   }
-  const text = values.map((value) => (value.kind === 'resource' ? `<${value.id}>` : (textOf(value) ?? ''))).join('');
-  return scalar(text, place, findOrigin(values));
-}
-
-function calculate(operation: string, values: readonly Node[]): number | boolean | undefined {
-  const numbers = values.map((value) => (value.kind === 'scalar' ? Number(value.value ?? Number.NaN) : Number.NaN));
-  const [left = Number.NaN, right = Number.NaN] = numbers;
-  const texts = values.map((value) => textOf(value));
-  const keepFinite = (value: number): number | undefined => (Number.isFinite(value) ? value : undefined);
-  switch (operation) {
-    case 'operator +':
-      return keepFinite(left + right);
-    case 'operator -':
-      return keepFinite(numbers.length === 1 ? -left : left - right);
-    case 'operator *':
-      return keepFinite(left * right);
-    case 'operator /':
-      return keepFinite(left / right);
-    case 'operator %':
-      return keepFinite(left % right);
-    case 'operator ==':
-      return texts[0] === texts[1];
-    case 'operator !=':
-      return texts[0] !== texts[1];
-    case 'operator >':
-      return left > right;
-    case 'operator <':
-      return left < right;
-    case 'operator >=':
-      return left >= right;
-    case 'operator <=':
-      return left <= right;
-    case 'operator &&':
-      return texts.every((text) => text === 'true');
-    case 'operator ||':
-      return texts.includes('true');
-    case 'operator !':
-      return texts[0] !== 'true';
-    case 'call max':
-      return keepFinite(Math.max(...numbers));
-    case 'call min':
-      return keepFinite(Math.min(...numbers));
-    case 'call ceil':
-      return keepFinite(Math.ceil(left));
-    case 'call floor':
-      return keepFinite(Math.floor(left));
-    default:
-      return undefined;
-  }
+  if (values.some(isAbsent)) return values.find(isAbsent);
+  const texts = values.map((value) => (value.kind === 'resource' ? `<${value.id}>` : toText(value)));
+  return texts.includes(undefined) ? undefined : scalar(texts.join(''), place, findOrigin(values));
 }

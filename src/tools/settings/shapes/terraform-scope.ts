@@ -12,14 +12,28 @@ import {
   scalar,
   type SettingEntry,
   textOf,
+  traceUnresolved,
   unresolved,
 } from '../tree.ts';
 import { addCondition, markDefault } from '../variables/defaults.ts';
 import { ResolutionCache } from './resolution-cache.ts';
 import { evaluateLoop, expandDynamic, type Instance, listInstances, mostInstances } from './terraform-loops.ts';
 import type { TerraformModule } from './terraform-modules.ts';
-import { applyOperation, isNull, pick, recordSources } from './terraform-operations.ts';
-import { fillOptional } from './terraform-types.ts';
+import { applyOperation, recordSources } from './terraform-operations.ts';
+import { convert, loosen, readType } from './terraform-types.ts';
+import {
+  absentValue,
+  isCollection,
+  isNull,
+  isUnset,
+  listValues,
+  makeUncertain,
+  pick,
+  type Resolve,
+  toBoolean,
+  toNumber,
+  unknownValue,
+} from './terraform-values.ts';
 import type { VariableFiles } from './terraform-variables.ts';
 
 /** The limit on nested evaluations, which include chains of references. */
@@ -139,10 +153,20 @@ export class TerraformScope {
   }
 
   #explainEmpty(body: Node): string | undefined {
-    const [count, each] = [at(body, 'count'), at(body, 'for_each')].map((node) => node && this.resolve(node));
-    if (textOf(count) === '0') return 'count is 0';
-    const entries = each?.kind === 'list' ? each.items : each?.kind === 'mapping' ? each.entries : undefined;
-    return entries?.length === 0 ? 'for_each is empty' : undefined;
+    if (this.#countInstances(body) !== 0) return undefined;
+    return at(body, 'count') ? 'count is 0' : at(body, 'for_each') ? 'for_each is empty' : 'enabled is false';
+  }
+
+  /** The number of instances of a block. Undefined if the files do not determine it. */
+  #countInstances(body: Node | undefined): number | undefined {
+    // Only OpenTofu has `enabled`.
+    const [count, each, enabled] = [at(body, 'count'), at(body, 'for_each'), at(body, 'lifecycle', 'enabled')].map(
+      (node) => node && this.resolve(node),
+    );
+    if (count !== undefined) return toNumber(count);
+    if (each !== undefined) return isCollection(each) ? listValues(each).length : undefined;
+    const isEnabled = enabled === undefined || toBoolean(enabled);
+    return isEnabled === undefined ? undefined : Number(isEnabled);
   }
 
   #evaluate(node: Node): Node {
@@ -150,13 +174,14 @@ export class TerraformScope {
     if (node.kind === 'expression') {
       if (node.operation === 'reference') return recordSources(node, this.#resolveReference(node), []);
       if (node.operation === 'for') return evaluateLoop(node, this.resolve);
-      return applyOperation(node, node.operands.map(this.resolve));
+      return applyOperation(node, this.resolve);
     }
-    const entries = entriesOf(node).flatMap((entry) => expandDynamic(entry, this.resolve));
-    return mapping(
-      entries.map((entry) => ({ ...entry, place: this.#locate(entry), value: this.resolve(entry.value) })),
-      node.place,
-    );
+    if (node.kind !== 'mapping') return node;
+    const entries = node.entries.flatMap((entry) => expandDynamic(entry, this.resolve));
+    return {
+      ...node,
+      entries: entries.map((entry) => ({ ...entry, place: this.#locate(entry), value: this.resolve(entry.value) })),
+    };
   }
 
   /**
@@ -204,16 +229,17 @@ export class TerraformScope {
     if (value !== undefined && (this.#call !== undefined || !isNull(value))) return pick(value, keys, place);
     const why =
       value === undefined ? 'has no default and is not set in these files' : 'is null unless the deployment sets it';
-    return { ...unresolved(`${name} ${why}`, place, [name]), isAbsent: value !== undefined };
+    const unset = { ...unresolved(`${name} ${why}`, place, [name]), isNull: value !== undefined };
+    return keys.length === 0 ? unset : pick(unset, keys, place);
   }
 
   #readVariable(name: string, declaration: Node | undefined): Node | undefined {
     const defaultEntry = entriesOf(declaration).findLast(({ key }) => key === 'default');
     const entry = this.#files.find(name, this.module, defaultEntry);
     if (entry === undefined) return undefined;
-    const value = this.resolve(entry.value);
-    const markedValue = entry === defaultEntry ? markDefault(value, 'terraform', name) : value;
-    return fillOptional(markedValue, at(declaration, 'type'), this.resolve);
+    const given = entry === defaultEntry ? undefined : this.resolve(entry.value);
+    const resolveDefault = (node: Node): Node => markDefault(this.resolve(node), 'terraform', name);
+    return assign(given, declaration, resolveDefault, this.resolve);
   }
 
   /** The value of a called module's variable. Only the call can set it: `.tfvars` files and `TF_VAR_` do not apply. */
@@ -221,16 +247,9 @@ export class TerraformScope {
     // Record the call as a source of the value, even of a default, because adding an argument there would change it.
     const traceCall = (node: Node): Node => addCondition(node, scalar(name, block.place));
     const resolveDefault = (node: Node): Node => traceCall(this.resolve(node));
-    const [argument, defaultValue] = [at(body, name), at(declaration, 'default')];
-    const argumentValue = argument && caller.resolve(argument);
-    const isIgnored =
-      argumentValue === undefined || (isNull(argumentValue) && textOf(at(declaration, 'nullable')) === 'false');
-    const value = isIgnored
-      ? defaultValue && resolveDefault(defaultValue)
-      : argumentValue.kind === 'scalar'
-        ? traceCall(argumentValue)
-        : argumentValue;
-    return value && fillOptional(value, at(declaration, 'type'), resolveDefault);
+    const argument = at(body, name);
+    const value = argument && caller.resolve(argument);
+    return assign(value?.kind === 'scalar' ? traceCall(value) : value, declaration, resolveDefault, resolveDefault);
   }
 
   /** The value of a reference to a resource or call. Several instances give a list (`count`) or a map (`for_each`). */
@@ -247,29 +266,32 @@ export class TerraformScope {
       return at(block.value, 'count') ? listOf(items, block.place) : mapping(entries, block.place);
     }
     const reference = describe(first);
-    return reference.kind === 'resource' && isRepeated(block?.value)
-      ? { ...reference, isList: true, pick: () => reference }
-      : reference;
+    if (reference.kind !== 'resource') return reference;
+    const count = this.#countInstances(block?.value);
+    if (!isRepeated(block?.value)) {
+      if (count === 0) return scalar(null, place);
+      return count === undefined ? doubt(reference) : reference;
+    }
+    const pickInstance = (key: string | undefined): Node => {
+      if (count === undefined) return key === undefined ? reference : doubt(reference);
+      const exists = key === undefined ? count > 0 : /^\d+$/.test(key) && Number(key) < count;
+      return exists ? reference : remove(reference);
+    };
+    return { ...reference, isList: true, count, pick: pickInstance };
   }
 
   /**
-   * A reference to one resource. An attribute that its block sets, such as `timeout`, evaluates to that value. Any
-   * other attribute evaluates to a reference to the resource.
+   * A reference to one resource. An attribute that its block sets, such as `timeout`, evaluates to that value, in a type
+   * that only the provider knows. Any other attribute evaluates to a reference to the resource.
    */
   #referToResource(id: string, body: Node | undefined, place: Place): Node {
-    const isAbsent = body !== undefined && this.explainDisabled(body) !== undefined;
-    const resource = { kind: 'resource', id, place, isAbsent } as const;
-    // `isAddress` promises a non-null identifier, which does not hold if the resource or a call has an unknown `count`.
-    const isCertain = [{ caller: this, body }, ...this.listCalls()].every(({ caller, body: blockBody }) => {
-      const count = at(blockBody, 'count');
-      return count === undefined || caller.resolve(count).kind === 'scalar';
-    });
+    const resource = { kind: 'resource', id, place } as const;
     const pickAttribute = (key = ''): Node => {
       const attribute = addressAttributes.has(key) ? undefined : at(body, key);
       const value = attribute && this.resolve(attribute);
-      return value === undefined || isNull(value)
-        ? { ...resource, isAddress: isCertain && addressAttributes.has(key) }
-        : value;
+      return value === undefined || isUnset(value)
+        ? { ...resource, isAddress: addressAttributes.has(key) }
+        : loosen(value, 'unknown');
     };
     return { ...resource, isAddress: true, pick: pickAttribute };
   }
@@ -281,11 +303,42 @@ export class TerraformScope {
       refersTo: id,
     };
     if (scope === undefined) return unresolvedValue;
-    const isAbsent = scope.explainDisabled(mapping([], place)) !== undefined;
     const pickOutput = (output = ''): Node => {
       const value = at(scope.module.blocks.get(`output.${output}`)?.value, 'value');
       return value === undefined ? unresolvedValue : scope.resolve(value);
     };
-    return { kind: 'resource', id, place, isAbsent, isAddress: true, pick: pickOutput };
+    return { kind: 'resource', id, place, isAddress: true, pick: pickOutput };
   }
+}
+
+/** The value of a variable: the given one or else its default, converted to the declared type. */
+function assign(
+  given: Node | undefined,
+  declaration: Node | undefined,
+  resolveDefault: Resolve,
+  resolveOptional: Resolve,
+): Node | undefined {
+  const defaultValue = at(declaration, 'default');
+  const isIgnored = given === undefined || (isUnset(given) && textOf(at(declaration, 'nullable')) === 'false');
+  const value = isIgnored ? defaultValue && resolveDefault(defaultValue) : given;
+  if (value === undefined) return undefined;
+  // The declaration can be in a file that was not passed.
+  if (declaration === undefined) return loosen(value, 'unknown');
+  const converted = convert(value, readType(at(declaration, 'type'), resolveOptional));
+  return converted ?? traceUnresolved(unknownValue(value.place), [value]);
+}
+
+/** An instance that may not exist. It still links resources, but has no certain value. */
+function doubt(instance: Node): Node {
+  if (instance.kind !== 'resource') return makeUncertain(instance, unknownValue(instance.place));
+  const { pick: pickPart } = instance;
+  return { ...instance, isAddress: false, ...(pickPart && { pick: (key) => doubt(pickPart(key)) }) };
+}
+
+/** An instance that does not exist. It still links resources, because the user can select a disabled one. */
+function remove(instance: Node): Node {
+  if (instance.kind !== 'resource')
+    return traceUnresolved(absentValue(instance.place, 'refers to an instance that does not exist'), [instance]);
+  const { pick: pickPart } = instance;
+  return { ...instance, isAbsent: true, isAddress: false, ...(pickPart && { pick: (key) => remove(pickPart(key)) }) };
 }
