@@ -3,10 +3,11 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { findRepository, isInRepository, resolveLinks } from '../../../files/repository.ts';
 import { listLocalSources } from '../collect.ts';
+import { isHidden, isModuleFile } from '../shapes/terraform-modules.ts';
 import type { SettingsFile } from '../syntax.ts';
 import { folderOf } from '../tree.ts';
 
-const isModuleFile = (path: string): boolean => /(?:^|[/\\])[^./\\][^/\\]*\.tf(?:\.json)?$/.test(path);
+const isLoaded = (name: string): boolean => isModuleFile(name) && !isHidden(name);
 
 /**
  * Resolves symbolic links, and returns undefined for a path outside the repository. Anyone who can open a pull request
@@ -25,7 +26,7 @@ function findRealPath(path: string, repository: string): string | undefined {
 function listModuleFiles(directory: string, repository: string): readonly string[] {
   try {
     return readdirSync(directory).filter(
-      (name) => isModuleFile(name) && statSync(findRealPath(join(directory, name), repository) ?? directory).isFile(),
+      (name) => isLoaded(name) && statSync(findRealPath(join(directory, name), repository) ?? directory).isFile(),
     );
   } catch {
     // The module's `source` is not a readable directory. The module call is later reported as not read.
@@ -46,7 +47,7 @@ export async function addLocalModules(
   open: FileOpener,
 ): Promise<readonly SettingsFile[]> {
   const all = new Map(files.map((file) => [file.name, file]));
-  const callers = files.filter(({ name }) => isModuleFile(name));
+  const callers = files.filter(({ name }) => isLoaded(name));
   if (callers.length === 0) return files;
   const locate = (folder: string): string => resolveLinks(resolve(cwd, folder));
   const given = [...new Set(callers.map(({ name }) => folderOf(name)))];

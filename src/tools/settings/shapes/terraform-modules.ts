@@ -32,6 +32,11 @@ export interface TerraformModule {
  */
 export type SourceResolver = (file: string, source: string) => string | undefined;
 
+export const isModuleFile = (file: string): boolean => /\.tf(?:\.json)?$/.test(file);
+
+/** Terraform ignores a module file whose name starts with a dot. It does load such a variable file. */
+export const isHidden = (file: string): boolean => /(?:^|\/)\.[^/]*$/.test(file) && isModuleFile(file);
+
 export const listBlocks = (node: Node, kind: string): readonly SettingEntry[] =>
   entriesOf(node)
     .filter(({ key }) => key === kind)
@@ -101,7 +106,9 @@ export function indexModules(
       callees.set(key, callee);
       height = Math.max(height, 1 + (heights.get(callee) ?? 0));
     }
-    const module = { folder, documents: own, blocks: new Map(own.flatMap(nameBlocks)), callees };
+    // Other tools, such as Terragrunt and Packer, keep locals and variables of their own in the same directory.
+    const moduleLast = own.toSorted((one, other) => Number(isModuleFile(one.file)) - Number(isModuleFile(other.file)));
+    const module = { folder, documents: own, blocks: new Map(moduleLast.flatMap(nameBlocks)), callees };
     modules.set(folder, module);
     heights.set(module, height);
     return module;

@@ -1,55 +1,63 @@
 // Terraform merges the blocks of override.tf and *_override.tf into those of the same name in their directory.
-import { at, entriesOf, folderOf, type Node, type TextDocument } from '../tree.ts';
+import { entriesOf, folderOf, type Node, type SettingEntry, type TextDocument } from '../tree.ts';
+import { labelCounts } from './terraform-json.ts';
+import { isModuleFile } from './terraform-modules.ts';
 
 export const isOverrideFile = (file: string): boolean => /(?:^|[/_])override\.tf(?:\.json)?$/.test(file);
 
-/** How many labels a block has before its arguments. */
-const labelCounts: ReadonlyMap<string, number> = new Map([
-  ['resource', 2],
-  ['module', 1],
-  ['variable', 1],
-  ['locals', 0],
-]);
+/** The arguments and nested blocks that override files set, by the address of their block and then by name. */
+type Overrides = Map<string, Map<string, readonly SettingEntry[]>>;
 
-/** An argument or nested block replaces all those of its name. A local value overrides only where it is declared. */
-function merge(base: Node, override: Node | undefined, labels: number, canAdd: boolean): Node {
-  if (base.kind !== 'mapping' || override === undefined) return base;
-  if (labels > 0) {
-    const entries = base.entries.map((entry) => ({
-      ...entry,
-      value: merge(entry.value, at(override, entry.key), labels - 1, canAdd),
-    }));
-    return { ...base, entries };
-  }
-  const own = entriesOf(override).filter(({ key }) => canAdd || at(base, key) !== undefined);
-  return { ...base, entries: [...base.entries.filter(({ key }) => at(override, key) === undefined), ...own] };
+/** A `dynamic` block counts as the blocks that it generates. */
+const nameEntry = ({ key, value }: SettingEntry): string =>
+  key === 'dynamic' ? (entriesOf(value)[0]?.key ?? key) : key;
+
+/** Replaces the body of each block of a file. */
+function mapBodies(node: Node, change: (body: Node, address: string) => Node, path: readonly string[] = []): Node {
+  const [kind] = path;
+  const labels = kind === undefined ? 0 : labelCounts.get(kind);
+  if (labels === undefined || node.kind !== 'mapping') return node;
+  if (path.length > labels) return change(node, `${folderOf(node.place.file)}\n${path.join('.')}`);
+  const entries = node.entries.map((entry) => ({
+    ...entry,
+    value: mapBodies(entry.value, change, [...path, entry.key]),
+  }));
+  return { ...node, entries };
 }
 
-function applyOverride(base: Node, override: Node): Node {
-  if (base.kind !== 'mapping') return base;
-  const entries = base.entries.map((entry) => {
-    const labels = labelCounts.get(entry.key);
-    const blocks = entriesOf(override).filter(({ key }) => key === entry.key && labels !== undefined);
-    const value = blocks.reduce(
-      (node, block) => merge(node, block.value, labels ?? 0, entry.key !== 'locals'),
-      entry.value,
-    );
-    return { ...entry, value };
-  });
-  return { ...base, entries };
+/** An argument or nested block replaces all those of its name, so the last file that has the name wins. */
+function indexOverrides(files: readonly TextDocument[]): Overrides {
+  const overrides: Overrides = new Map();
+  const record = (body: Node, address: string): Node => {
+    const own = new Map<string, SettingEntry[]>();
+    for (const entry of entriesOf(body)) own.set(nameEntry(entry), [...(own.get(nameEntry(entry)) ?? []), entry]);
+    const all = overrides.get(address) ?? new Map<string, readonly SettingEntry[]>();
+    for (const [name, entries] of own) all.set(name, entries);
+    overrides.set(address, all);
+    return body;
+  };
+  for (const { node } of files) mapBodies(node, record);
+  return overrides;
 }
 
-/** An override file without another file in its directory was given alone, and is read as it is. */
+/** An override file without another file of its module was given alone, and is read as it is. */
 export function mergeOverrides(documents: readonly TextDocument[]): readonly TextDocument[] {
-  const overrides = documents.filter(({ file }) => isOverrideFile(file));
-  const bases = documents.filter((document) => !overrides.includes(document));
-  const listNear = (all: readonly TextDocument[], { file }: TextDocument): readonly TextDocument[] =>
-    all.filter((other) => folderOf(other.file) === folderOf(file));
-  return [
-    ...bases.map((base) => ({
-      ...base,
-      node: listNear(overrides, base).reduce((node, override) => applyOverride(node, override.node), base.node),
-    })),
-    ...overrides.filter((override) => listNear(bases, override).length === 0),
-  ];
+  const isBase = ({ file }: TextDocument): boolean => isModuleFile(file) && !isOverrideFile(file);
+  const folders = new Set(documents.filter(isBase).map(({ file }) => folderOf(file)));
+  const isMerged = ({ file }: TextDocument): boolean => isOverrideFile(file) && folders.has(folderOf(file));
+  const overrides = indexOverrides(documents.filter(isMerged));
+  const merge = (body: Node, address: string): Node => {
+    const own = overrides.get(address);
+    if (own === undefined || body.kind !== 'mapping') return body;
+    // A local value overrides only where it is declared.
+    const entries = address.endsWith('\nlocals')
+      ? body.entries.flatMap((entry) => own.get(entry.key) ?? entry)
+      : [...body.entries.filter((entry) => !own.has(nameEntry(entry))), ...[...own.values()].flat()];
+    return { ...body, entries };
+  };
+  return documents
+    .filter((document) => !isMerged(document))
+    .map((document) =>
+      overrides.size > 0 && isBase(document) ? { ...document, node: mapBodies(document.node, merge) } : document,
+    );
 }

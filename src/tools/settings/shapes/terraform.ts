@@ -15,7 +15,8 @@ import {
 } from '../tree.ts';
 import { readResourceVariables } from './container-variables.ts';
 import { type RelevantBlocks, ModuleContents } from './terraform-contents.ts';
-import { indexModules, listRoots } from './terraform-modules.ts';
+import { convertJsonSyntax } from './terraform-json.ts';
+import { indexModules, isHidden, listRoots } from './terraform-modules.ts';
 import { type DeclaredSection, nameSections } from './terraform-names.ts';
 import { mergeOverrides } from './terraform-overrides.ts';
 import { EvaluationLimits, TerraformScope } from './terraform-scope.ts';
@@ -35,7 +36,7 @@ export interface TerraformResult {
   readonly sections: readonly SettingsSection[];
   /** A message for each call that seems to declare messaging resources, but whose source is not among the files. */
   readonly skipped: readonly Fault[];
-  /** The skipped calls that cannot be attributed to particular queues, and so may affect any queue. */
+  /** The skipped calls and embedded files that cannot be attributed to particular queues, and so may affect any. */
   readonly unread: readonly UnreadSetting[];
   /**
    * For each call in a root module that was not read completely, the reason, by the name of the call. Unlike `skipped`,
@@ -54,7 +55,10 @@ export function readTerraform(
   requested: readonly string[],
 ): TerraformResult {
   const byName = new Map(files.map((file) => [file.name, file]));
-  const modules = indexModules(mergeOverrides(documents), (file, source) => byName.get(file)?.modules?.get(source));
+  const loaded = documents
+    .filter(({ file }) => !isHidden(file) || byName.get(file)?.isNamed === true)
+    .map((each) => (each.file.endsWith('.tf.json') ? { ...each, node: convertJsonSyntax(each.node) } : each));
+  const modules = indexModules(mergeOverrides(loaded), (file, source) => byName.get(file)?.modules?.get(source));
   const explicitFiles = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
   const variables = new VariableFiles(modules, requested, explicitFiles);
   const [contents, effort] = [new ModuleContents(), new EvaluationLimits()];
@@ -130,7 +134,11 @@ function declareSections(
   );
   const clients = programs.flatMap((entry) =>
     disable(readResourceVariables(entry.value, entry.key, scope.resolve), scope.explainDisabled(entry.value)).map(
-      (section) => ({ section, scope, entry }),
+      (section) => ({
+        section,
+        scope,
+        entry,
+      }),
     ),
   );
   return [...resources, ...clients];
