@@ -20,7 +20,6 @@ import {
   applyEnvironments,
   findEnvironment,
   findNamedEnvironment,
-  findStage,
   isEnvironment,
   isForDevelopment,
   isStageName,
@@ -94,7 +93,7 @@ interface SourceFile {
 export type OnRead = (done: number, total: number) => void;
 
 /**
- * Extracts the sections of all files. The files are sorted by name, so the result does not depend on their order.
+ * Extracts the sections of all files. Their order matters only among named Terraform variable files.
  * @param names the queues, clients and environments that the user selected with `PATH#NAME`
  */
 export async function collect(
@@ -184,7 +183,7 @@ export async function collect(
   ];
   const unusedFiles = [
     ...environmentResult.unused.filter(({ file }) => mentionsSettings(contents.get(file) ?? '')),
-    ...terraform.variables.listUnused().map((file) => ({ file, name: findStage(file) })),
+    ...terraform.variables.listUnused(),
   ];
   const scanned = files.map(({ name }) => name).toSorted();
   return {

@@ -3,6 +3,7 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import type { SettingsFile } from './syntax.ts';
 import {
+  folderOf,
   itemsOf,
   type Node,
   type Place,
@@ -24,7 +25,7 @@ export const isForDevelopment = (name: string): boolean =>
   startsWithWord(`${development}|default|example|sample|template|dist`, name);
 
 /** Whether a name starts with a well-known stage, as `staging_orders` does. */
-const isStage = (name: string): boolean => startsWithWord(stages, name);
+export const isStage = (name: string): boolean => startsWithWord(stages, name);
 
 const stageName = new RegExp(`^${regionalStages}$`, 'i');
 
@@ -128,16 +129,33 @@ export function findEnvironment(file: string): FileEnvironment {
   };
 }
 
-/** The environment of a `.tfvars` file that Terraform does not load by itself: its name, or that of its folder. */
-export const findStage = (file: string): string =>
-  findEnvironment(file).name ?? /([^/]+?)(?:\/terraform)?\.tfvars(?:\.json)?$/.exec(file)?.[1] ?? file;
+/** Whether Terraform loads a variable file without `-var-file`, if the file is in the directory of the module. */
+export const isAutoLoaded = (file: string): boolean =>
+  /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
+
+/** Whether the name of a `.tfvars` file says that all environments use it. */
+export const isShared = (name: string): boolean => /^(?:common|shared|globals?|base|defaults|all)$/i.test(name);
+
+/**
+ * The environment of a `.tfvars` file that Terraform does not load by itself: its name, or that of its folder.
+ * @param module the directory of its module, whose name says nothing about the file
+ */
+export function findStage(file: string, module = folderOf(file)): string {
+  const path = file.replace(/\.json$/, '');
+  const folder = folderOf(file) === module ? undefined : findFolderEnvironment(path).name;
+  return findEnvironment(path).name ?? folder ?? /([^/]+?)(?:\/terraform)?\.tfvars$/.exec(path)?.[1] ?? file;
+}
 
 /** Passing the file of an environment by its path selects that environment, unless files of several are passed. */
 export function findNamedEnvironment(files: readonly Pick<SettingsFile, 'name' | 'isNamed'>[]): readonly string[] {
-  const environments = files.flatMap(({ name, isNamed }) => {
-    if (isNamed !== true) return [];
-    return /(?<!terraform|\.auto)\.tfvars/.test(name) ? findStage(name) : (findEnvironment(name).name ?? []);
-  });
+  const named = files.flatMap(({ name, isNamed }) => (isNamed === true ? name : []));
+  const isVariableFile = (name: string): boolean => name.includes('.tfvars') && !isAutoLoaded(name);
+  const own = named.filter(isVariableFile).map((name) => findStage(name));
+  // Terraform takes several variable files, of which the others are then no environments.
+  const environments = [
+    ...own.filter((name) => (own.some(isStage) ? isStage(name) : !isShared(name))),
+    ...named.flatMap((name) => (isVariableFile(name) ? [] : (findEnvironment(name).name ?? []))),
+  ];
   return new Set(environments).size === 1 ? environments.slice(0, 1) : [];
 }
 

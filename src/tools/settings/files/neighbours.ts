@@ -3,9 +3,9 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { decodeText } from '../../../files/text.ts';
-import { chooseEnvironment, findEnvironment, findStage } from '../environments.ts';
+import { chooseEnvironment, findEnvironment, findStage, isAutoLoaded, isStageName } from '../environments.ts';
+import { isHidden } from '../shapes/terraform-modules.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
-import { isAutoLoaded } from '../shapes/terraform-variables.ts';
 import { maxFileBytes } from '../tree.ts';
 import { nonConfigurationFiles } from './search.ts';
 
@@ -22,9 +22,11 @@ const findFormat = (name: string): string => extname(name).replace('.yml', '.yam
 /** Whether and when the file `name` overrides the file `named`, whose content is `text`. Undefined if it never does. */
 function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
   if (/\.tf(?:\.json)?$/.test(named)) {
-    if (isOverrideFile(name)) return {};
+    if (isOverrideFile(name)) return isHidden(name) ? undefined : {};
     if (!/\.tfvars(?:\.json)?$/.test(name)) return undefined;
-    return isAutoLoaded(name) ? {} : { environment: findStage(name) };
+    // A file whose name is no stage may be passed with that of any environment.
+    const stage = findStage(name);
+    return isAutoLoaded(name) || !isStageName(stage) ? {} : { environment: stage };
   }
   const [own, other] = [findEnvironment(named), findEnvironment(name)];
   if (/AWS::|"Microsoft\./.test(text))
