@@ -6,7 +6,7 @@ import { walkMappings, scalar, type SettingEntry, type TextDocument, textOf } fr
  * The keys that can hold an embedded configuration file in Terraform or CloudFormation. Other multi-line strings in
  * those languages can be scripts or policies, and are not parsed.
  */
-const configurationKeys =
+export const configurationKeys =
   /^(?:server_properties|properties_file_content|ServerProperties|data|Data)$|\.(?:properties|ya?ml|conf)$/;
 
 /** Parses the configuration files that are embedded as strings in other files, such as a ConfigMap or Helm values. */

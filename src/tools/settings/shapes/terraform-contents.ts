@@ -4,6 +4,7 @@ import { kindOfResource } from '../section.ts';
 import { at, entriesOf, type SettingEntry, textOf } from '../tree.ts';
 import { hasVariables } from './container-variables.ts';
 import { listBlocks, listResources, type TerraformModule } from './terraform-modules.ts';
+import { sharesVariables } from './terraform-programs.ts';
 
 const messagingWords =
   /sqs|queue|topic|kafka|msk|kinesis|pub_?-?sub|service_?-?bus|rabbit|jetstream|pulsar|event_?-?source|visibility_timeout/i;
@@ -46,6 +47,7 @@ export class ModuleContents {
       const words = [call.key, textOf(at(call.value, 'source')), ...entriesOf(call.value).map(({ key }) => key)];
       return isUnknown(call) && messagingWords.test(words.join(' '));
     };
+    const isShared = documents.some(sharesVariables);
     return {
       resources: documents.flatMap(({ node }) =>
         keepKnown([
@@ -53,8 +55,8 @@ export class ModuleContents {
           ...listBlocks(node, 'module').flatMap(listRegistryBlocks),
         ]),
       ),
-      programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(({ value }) =>
-        hasVariables(value),
+      programs: [...resources.map(({ entry }) => entry), ...calls, ...listAll('job')].filter(
+        ({ value }) => isShared || hasVariables(value),
       ),
       unreadCalls: calls.filter(isUnread),
       incompleteCalls: calls.flatMap((call) => {

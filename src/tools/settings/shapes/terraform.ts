@@ -13,12 +13,12 @@ import {
   type TextDocument,
   textOf,
 } from '../tree.ts';
-import { readResourceVariables } from './container-variables.ts';
 import { type RelevantBlocks, ModuleContents } from './terraform-contents.ts';
 import { convertJsonSyntax } from './terraform-json.ts';
 import { indexModules, isHidden, listRoots } from './terraform-modules.ts';
 import { type DeclaredSection, nameSections } from './terraform-names.ts';
 import { mergeOverrides } from './terraform-overrides.ts';
+import { listUnreadFiles, readProgram } from './terraform-programs.ts';
 import { EvaluationLimits, TerraformScope } from './terraform-scope.ts';
 import { assignUnread, reportUnread } from './terraform-unread.ts';
 import { VariableFiles } from './terraform-variables.ts';
@@ -76,7 +76,7 @@ export function readTerraform(
     variables,
     sections: nameSections(sections, (file) => byName.get(file)?.isFollowed === true),
     skipped: [...new Set(unreadCalls.map(({ block }) => block))].map(reportUnread),
-    unread: unattributedCalls,
+    unread: [...unattributedCalls, ...loaded.flatMap(listUnreadFiles)],
     incomplete: new Map(
       roots.flatMap((root) =>
         contents.list(root).incompleteCalls.map(([{ key }, call]) => [key, reportUnread(call)] as const),
@@ -133,13 +133,11 @@ function declareSections(
     }),
   );
   const clients = programs.flatMap((entry) =>
-    disable(readResourceVariables(entry.value, entry.key, scope.resolve), scope.explainDisabled(entry.value)).map(
-      (section) => ({
-        section,
-        scope,
-        entry,
-      }),
-    ),
+    disable(readProgram(entry, scope.resolve), scope.explainDisabled(entry.value)).map((section) => ({
+      section,
+      scope,
+      entry,
+    })),
   );
   return [...resources, ...clients];
 }
