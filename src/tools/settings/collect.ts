@@ -82,9 +82,7 @@ export interface Collection {
   readonly disabled: readonly string[];
 }
 
-interface SourceFile {
-  readonly bytes: Uint8Array;
-  readonly name: string;
+interface SourceFile extends SettingsFile {
   readonly text: string;
   readonly syntax: string;
 }
@@ -142,7 +140,11 @@ export async function collect(
     stageDocuments,
   );
   const overridableDocuments = new Set(listOverridable(stageDocuments, new Set(applications)));
-  const environmentResult = applyEnvironments([...overridableDocuments], selectedNames);
+  const environmentResult = applyEnvironments(
+    [...overridableDocuments],
+    selectedNames,
+    (file) => texts.get(file)?.isNamed === true,
+  );
   const documents = [
     ...stageDocuments.filter((document) => !overridableDocuments.has(document)),
     ...environmentResult.documents,

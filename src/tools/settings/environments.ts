@@ -133,7 +133,7 @@ export function findEnvironment(file: string): FileEnvironment {
 export const isAutoLoaded = (file: string): boolean =>
   /(?:^|\/)(?:terraform|[^/]*\.auto)\.tfvars(?:\.json)?$/.test(file);
 
-/** Whether the name of a `.tfvars` file says that all environments use it. */
+/** Whether the name of a file, such as `common` for `values-common.yaml`, says that all environments use it. */
 export const isShared = (name: string): boolean => /^(?:common|shared|globals?|base|defaults|all)$/i.test(name);
 
 /**
@@ -168,9 +168,13 @@ interface EnvironmentResult {
 }
 
 /** Merges each base file with the file of its selected environment, first by file name and then by directory. */
-export function applyEnvironments(documents: readonly TextDocument[], requested: readonly string[]): EnvironmentResult {
+export function applyEnvironments(
+  documents: readonly TextDocument[],
+  requested: readonly string[],
+  isNamed: (file: string) => boolean,
+): EnvironmentResult {
   const byName = groupByBase(documents, findEnvironment).map((group) =>
-    applyToGroup(group, requested, findEnvironment),
+    applyToGroup(group, requested, findEnvironment, isNamed),
   );
   const byFolder = groupByBase(
     byName.flatMap((each) => each.documents),
@@ -179,7 +183,7 @@ export function applyEnvironments(documents: readonly TextDocument[], requested:
     // If no other directory has the same file, `demo` or `dev` may be the project's name and not an environment.
     group.length === 1
       ? { documents: group, unused: [], names: [] }
-      : applyToGroup(group, requested, findFolderEnvironment),
+      : applyToGroup(group, requested, findFolderEnvironment, () => false),
   );
   return {
     documents: byFolder.flatMap((each) => each.documents),
@@ -207,33 +211,60 @@ function applyToGroup(
   group: readonly TextDocument[],
   requested: readonly string[],
   find: typeof findEnvironment,
+  isNamed: (file: string) => boolean,
 ): EnvironmentResult {
   const nameOf = ({ file }: TextDocument): string | undefined => find(file).name;
-  const available = group.flatMap((each) => nameOf(each) ?? []);
-  const names = [...available, ...listDeclared(group)];
-  const bases = group.filter((each) => nameOf(each) === undefined);
+  const shared = group.filter((each) => isShared(nameOf(each) ?? '') && !isDotnet(each));
+  const available = group.flatMap((each) => (shared.includes(each) ? [] : (nameOf(each) ?? [])));
+  const names = [...group.flatMap((each) => nameOf(each) ?? []), ...listDeclared(group)];
+  const bases = [...group.filter((each) => nameOf(each) === undefined), ...shared];
   // A single environment file without a base is read as it is, unless a stage is requested. Files such as
   // `values-kafka.yaml` that have no base and no well-known stage are not environments.
   const areUnrelated = bases.length === 0 && !available.some(isStage);
-  if (available.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
+  if (available.length + shared.length === 0 || areUnrelated || (group.length === 1 && !requested.some(isStage)))
     return { documents: group, unused: [], names };
   const { active, possible } = chooseEnvironment(available, requested, listDeclared(group));
   const filesOf = (environments: readonly string[]): TextDocument[] =>
     group.filter((each) => environments.some((name) => isSameEnvironment(nameOf(each) ?? '', name)));
   const layers = [...bases, ...filesOf(active)];
-  const used = [...layers, ...filesOf(possible)];
+  const companions = group.filter(
+    (each) => !layers.includes(each) && mayAccompany(each.file, nameOf(each) ?? '', active, isNamed(each.file)),
+  );
+  const used = [...layers, ...filesOf(possible), ...companions];
   const unused = group.flatMap((each) => (used.includes(each) ? [] : { file: each.file, name: nameOf(each) ?? '' }));
   const [first] = used;
   if (first === undefined) return { documents: [], unused, names };
   const combine = (all: readonly TextDocument[]): Node =>
     all.map(({ node }) => node).reduce((base, overriding) => override(base, overriding, isDotnet(first)));
-  if (possible.length === 0) return { documents: [{ ...first, node: combine(layers) }], unused, names };
+  if (used.length === layers.length) return { documents: [{ ...first, node: combine(layers) }], unused, names };
   const outcomes = [
     ...(layers.length > 0 ? [{ name: undefined, node: combine(layers) }] : []),
     ...filesOf(possible).map((each) => ({ name: nameOf(each), node: combine([...layers, each]) })),
+    // A file that was only found lies under that of the environment.
+    ...companions.map((each) => ({
+      name: nameOf(each),
+      node: combine(isNamed(each.file) ? [...layers, each] : [...bases, each, ...filesOf(active)]),
+    })),
   ];
-  return { documents: [{ ...first, node: keepCommonValues(outcomes) ?? first.node }], unused, names };
+  const markUnknown = companions.length === 0 ? markEnvironmentDependent : markFileDependent;
+  return { documents: [{ ...first, node: keepCommonValues(outcomes, markUnknown) ?? first.node }], unused, names };
 }
+
+/**
+ * Whether a file may be deployed together with that of the active stage. Helm takes several values files, such as
+ * `values-eu.yaml` with `values-prod.yaml`. In other formats, only passing the file suggests that.
+ */
+const mayAccompany = (file: string, name: string, active: readonly string[], isNamed: boolean): boolean =>
+  active.some(isStage) &&
+  (isNamed
+    ? !isStage(name) || active.some((stage) => name.startsWith(stage))
+    : /(?:^|\/)values[^/]*$/.test(file) && !isStage(name) && !isForDevelopment(name));
+
+const markFileDependent: typeof markEnvironmentDependent = (name, _source, place) =>
+  unresolved(
+    `depends on whether and when the file for ${quoteForShell(name)} is deployed with that of the environment`,
+    place,
+  );
 
 /**
  * Merges an override into a base value. .NET compares keys case-insensitively and merges lists by index. In other
@@ -264,7 +295,10 @@ interface Outcome {
 }
 
 /** Keeps the values that are the same in every possible environment, and makes the others unresolved. */
-function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
+function keepCommonValues(
+  outcomes: readonly Outcome[],
+  markUnknown: typeof markEnvironmentDependent,
+): Node | undefined {
   const nodes = outcomes.flatMap(({ node }) => node ?? []);
   const [first] = nodes;
   if (first === undefined) return undefined;
@@ -275,7 +309,10 @@ function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
       lists.toReversed().flatMap((list) => list.map((entry) => [entry.key, entry] as const)),
     );
     const entries = [...firstEntries.values()].map((entry) => {
-      const value = keepCommonValues(outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })));
+      const value = keepCommonValues(
+        outcomes.map(({ name }, index) => ({ name, node: byKey[index]?.get(entry.key) })),
+        markUnknown,
+      );
       // In a `{ name, value }` pair, the name is kept, so that the variable is recognized and its value is reported.
       const isLabel = entry.key === 'name' && value?.kind === 'unresolved';
       return isLabel || value === undefined ? entry : { ...entry, value };
@@ -288,7 +325,10 @@ function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
   ) {
     const length = Math.max(...nodes.map((node) => itemsOf(node).length));
     const items = Array.from({ length }, (_, index) =>
-      keepCommonValues(outcomes.map(({ name, node }) => ({ name, node: itemsOf(node)[index] }))),
+      keepCommonValues(
+        outcomes.map(({ name, node }) => ({ name, node: itemsOf(node)[index] })),
+        markUnknown,
+      ),
     );
     return { ...first, items: items.flatMap((item) => item ?? []) };
   }
@@ -296,8 +336,5 @@ function keepCommonValues(outcomes: readonly Outcome[]): Node | undefined {
   if (!outcomes.some(differs)) return first;
   const environmentOutcomes = outcomes.filter(({ name, node }) => name !== undefined && node !== undefined);
   const other = environmentOutcomes.find(differs) ?? environmentOutcomes[0];
-  return traceUnresolved(
-    markEnvironmentDependent(other?.name ?? '', other?.node?.place ?? first.place, first.place),
-    nodes,
-  );
+  return traceUnresolved(markUnknown(other?.name ?? '', other?.node?.place ?? first.place, first.place), nodes);
 }

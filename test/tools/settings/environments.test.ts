@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readSettings } from '../../../src/library/settings.ts';
+import { runWith } from './write-files.ts';
 import { folderWith } from '../../cli/folder.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -116,4 +117,23 @@ test.each(['qa', 'stage'])('a variable named stage is not suggested in place of 
   const cwd = folderWith(serviceOf('dev', custom, '"${self:custom.n.${self:custom.Stage}}"'));
   const { questions } = (await readSettings('.', { cwd })).document;
   expect(questions).toMatchObject([{ why: expect.stringContaining(`#${other} `) }]);
+});
+
+test.each([
+  [['.env.common', '.env.prod'], /SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS.* 77 /],
+  [['.env.prod', '.env.eu'], /Not read: .*the file for eu is deployed/],
+])('%j passed together do not lose the file that is no stage', async (names, expected) => {
+  const write = (name: string): string =>
+    `SPRING_KAFKA_CONSUMER_${name === '.env.prod' ? 'GROUP_ID=a' : 'MAX_POLL_RECORDS=77'}\n`;
+  const files = Object.fromEntries(names.map((name) => [name, write(name)]));
+  expect((await runWith(files, `settings ${names.join(' ')}`)).text).toMatch(expected);
+});
+
+test('a variable file in JSON is read although its name looks like a test', async () => {
+  const files = {
+    'main.tf':
+      'variable "r" { default = 60 }\nresource "aws_sqs_queue" "q" {\n  message_retention_seconds = var.r\n}\n',
+    'test-a.auto.tfvars.json': '{"r": 7200}',
+  };
+  expect((await runWith(files, 'settings .')).text).toContain(' 2 h ');
 });

@@ -39,6 +39,16 @@ export const commonCharts: readonly (readonly [name: string, files: Files, reten
   ['if eq', writeChart(either('eq .Values.a "prod"'), 'a: prod'), 7000],
   ['if and', writeChart(either('and .Values.a (not .Values.b)'), 'a: 1\nb: 1'), 9000],
   ['if in production', writeChart(either('.Values.a'), 'a: false', { 'values-prod.yaml': 'a: true' }), 7000],
+  [
+    'shared values',
+    writeChart(withDefault, 'ms: 1', { 'values-common.yaml': 'ms: 9000', 'values-prod.yaml': 'a: 1' }),
+    9000,
+  ],
+  [
+    'production over shared values',
+    writeChart(withDefault, '', { 'values-common.yaml': 'ms: 1', 'values-prod.yaml': 'ms: 9000' }),
+    9000,
+  ],
   ['a false if without else', writeChart(guarded('if .Values.a'), 'a: false'), undefined],
   ['with on an empty value', writeChart(guarded('with .Values.a'), 'a: ""'), undefined],
   ['an unused define', writeChart(guarded('define "x"'), ''), undefined],
@@ -94,6 +104,10 @@ export const rareCharts: readonly (readonly [name: string, files: Files])[] = [
   [
     'an inserted spec',
     template(`${topicHead}{{ toYaml .Values.a | indent 2 }}\n`, 'a: { config: { retention.ms: 9000 } }'),
+  ],
+  [
+    'values of a region',
+    writeChart(withDefault, 'ms: 1', { 'values-eu.yaml': 'ms: 9000', 'values-prod.yaml': 'a: 1' }),
   ],
   ['a number with a leading zero', writeChart('retention.ms: {{ .Values.ms }}', 'ms: 07000')],
   [

@@ -27,7 +27,7 @@ export function classifyCopy(path: string, exists: (path: string) => boolean): s
   if (/(?<!\/(?:modules|services|apps|charts))\/(?:[._]?(?:backups?|bak|old)|[^/]+\.(?:bak|old|orig))\//i.test(path))
     return 'a backup';
   // Terraform and migration tools load such files whatever their names are.
-  if (/\.tf$|\/V?\d[^/]*\.sql$/.test(path)) return undefined;
+  if (/\.(?:tf|auto\.tfvars)(?:\.json)?$|\/V?\d[^/]*\.sql$/.test(path)) return undefined;
   if (exampleName.test(path)) return 'an example';
   if (backupName.test(path) || leftovers.test(path)) return 'a backup';
   return besideOriginal.find(([, ending]) => ending.test(path) && exists(path.replace(ending, '')))?.[0];

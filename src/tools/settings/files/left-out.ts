@@ -83,7 +83,8 @@ export function leaveOut(
   isForTests: boolean,
 ): Fault[] | undefined {
   const path = `/${relativePath.replaceAll('\\', '/')}`;
-  if (/\.(?:sql|ddl)$/i.test(name) || (/\.tf(?:vars)?$/i.test(name) && !fixtures.test(path))) return undefined;
+  if (/\.(?:sql|ddl)$/i.test(name) || (/\.tf(?:vars)?(?:\.json)?$/i.test(name) && !fixtures.test(path)))
+    return undefined;
   const text = decodeForSearch(bytes);
   const what =
     notDeployed.find(([, pattern]) => pattern.test(path))?.[0] ??

@@ -3,7 +3,7 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { decodeText } from '../../../files/text.ts';
-import { chooseEnvironment, findEnvironment, findStage, isAutoLoaded, isStageName } from '../environments.ts';
+import { chooseEnvironment, findEnvironment, findStage, isAutoLoaded, isShared, isStageName } from '../environments.ts';
 import { isHidden } from '../shapes/terraform-modules.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { maxFileBytes } from '../tree.ts';
@@ -36,6 +36,7 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   if (/^(?:apiVersion|services?):|"apiVersion"/m.test(text)) return undefined;
   const isSameFormat = /^(?:application|\.env)\b/.test(named) || findFormat(named) === findFormat(name);
   if (own.name !== undefined || other.name === undefined || other.base !== own.base || !isSameFormat) return undefined;
+  if (isShared(other.name)) return {};
   const active = /profiles\W+(?:active|include)\b(.*)/.exec(text)?.[1] ?? '';
   return { environment: other.name, isDeclared: active.split(/[^\w-]+/).includes(other.name) };
 }

@@ -49,7 +49,8 @@ const testDirectories = [
 
 /** In Terraform, a directory named `test` is usually a deployed environment. */
 const isTestFile = (path: string): boolean =>
-  !/\.tf(?:vars)?$/.test(path) && testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
+  !/\.tf(?:vars)?(?:\.json)?$/.test(path) &&
+  testDirectories.some((pattern) => pattern.test(`/${path.replaceAll(sep, '/')}`));
 
 /** A directory with more files than this is probably a mistake, such as the root of a disk. */
 const maxFiles = 200_000;

@@ -18,7 +18,7 @@ import { addCondition, inheritDefaults } from '../variables/defaults.ts';
 import { createValueFinder, evaluateAction, onlyHelm, traceAction, type ValueFinder } from './helm-pipeline.ts';
 import { markerPattern, type MaskedTemplate, maskTemplate } from './helm-template.ts';
 
-type Texts = ReadonlyMap<string, { readonly text: string; readonly syntax: string }>;
+type Texts = ReadonlyMap<string, { readonly text: string; readonly syntax: string; readonly isNamed?: boolean }>;
 
 /** A template as YAML, and the function that completes each document that is parsed from it. */
 export interface Template {
@@ -60,7 +60,11 @@ async function readChartValues(name: string, texts: Texts, environments: readonl
         const nodes = await readSyntax(syntax, masked.text, file);
         documents.push(...nodes.map((node) => ({ file, syntax, node: resolveNode(node, context) })));
       }
-      const roots = applyEnvironments(documents, environments).documents.map(({ node }) => node);
+      const roots = applyEnvironments(
+        documents,
+        environments,
+        (file) => texts.get(file)?.isNamed === true,
+      ).documents.map(({ node }) => node);
       return mapping(roots.toReversed().flatMap(entriesOf), { file: name, line: 1 });
     }
     if (folder === '' || folder === '/') return undefined;

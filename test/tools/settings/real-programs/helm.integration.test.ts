@@ -11,8 +11,8 @@ import { type Comparison, expectExactOrUnread, unread } from './comparison.ts';
 /** Returns nothing for a chart that Helm rejects. */
 async function compare(name: string, files: Files, mustBeExact = false): Promise<Comparison[]> {
   const cwd = folderWith(files);
-  const production = 'values-prod.yaml' in files ? ['--values', 'values-prod.yaml'] : [];
-  const helm = spawnSync(programPath('helm'), ['template', '.', ...production], {
+  const overrides = Object.keys(files).filter((file) => file.startsWith('values-'));
+  const helm = spawnSync(programPath('helm'), ['template', '.', ...overrides.map((file) => `--values=${file}`)], {
     cwd,
     encoding: 'utf8',
     env: { HOME: cwd },
