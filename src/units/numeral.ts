@@ -36,7 +36,7 @@ const MAX_EXPONENT = 9999;
 
 /**
  * Parses a number that the tokenizer has matched.
- * - A comma separates thousands before exactly three digits, and is a decimal comma otherwise.
+ * - A comma separates thousands before exactly three digits, unless it follows a lone zero. Any other is a decimal comma.
  * - Spaces and apostrophes separate groups of three digits. Underscores separate groups of any size.
  * - A dot is the decimal point, unless a decimal comma or another dot shows that it separates thousands.
  */
@@ -48,7 +48,7 @@ export function readNumeral(text: string): Numeral | AmbiguousNumeral {
   const dotMatch = DOT_FRACTION.exec(digitText);
   if (dotMatch !== null) return { mantissa: buildMantissa(dotMatch[1], dotMatch[2]), exponent };
   const commaMatch = COMMA_FRACTION.exec(digitText);
-  if (commaMatch?.[2] !== undefined && commaMatch[2].length !== 3)
+  if (commaMatch?.[2] !== undefined && (commaMatch[2].length !== 3 || commaMatch[1] === '0'))
     return { mantissa: buildMantissa(commaMatch[1], commaMatch[2]), exponent };
   if (GROUPED_BY_DOTS.test(digitText)) return { mantissa: buildMantissa(digitText), exponent };
   return interpretBothWays(digitText, text.slice(digitText.length));

@@ -77,7 +77,6 @@ const TWO_READINGS: readonly Row[] = [
   ['1.234,5.6', 'msg', '"1.234,5.6" is ambiguous: 123456 or 12345.6', undefined],
   ['1.234,567', 'msg', '"1.234,567" is ambiguous: 1234567 or 1234.567', '1234.567'],
   ['1234,567/s', 'msg/s', /ambiguous: 1234567 or 1234.567$/, '1234.567/s'],
-  ['0,123', 'share', '"0,123" is ambiguous: 123 or 0.123', '0.123'],
   ['1.000 msg/s', 'msg/s', '"1.000 msg/s" is ambiguous: 1000 or 1.000', undefined],
   ['20.500/s', 'msg/s', '"20.500/s" is ambiguous: 20500 or 20.500', undefined],
   ['1.250 rows', 'row', /ambiguous: 1250 or 1.250$/, undefined],
