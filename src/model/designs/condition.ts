@@ -98,7 +98,7 @@ export function sourceIsALog({ profile }: DesignContext): Condition {
     id: 'source-is-a-log',
     text: 'The source is a partitioned log.',
     ...unless(
-      choice(profile, 'source.kind') === 'log' ? undefined : because('source.kind'),
+      choice(profile, 'source.kind') === 'log' ? undefined : 'it is a queue',
       isSourceUnknown(profile) ? 'the files name no broker; set source.system' : undefined,
     ),
   };

@@ -39,7 +39,7 @@ export const idempotentProducer: Design = {
       ...unless(
         choice(context.profile, 'source.kind') === 'log' || flag(context.profile, 'producer.idempotent') === true
           ? undefined
-          : 'source.kind is {source.kind}',
+          : 'the source is a queue',
         explainMissingIdempotence(context),
       ),
     },

@@ -18,11 +18,11 @@ const obstacles: Readonly<Record<string, readonly string[]>> = {
   'no known support in the source': [
     'source-is-a-log',
     'single-owner',
-    'consumer-can-seek',
     'source-has-transactions',
     'broker-offers-it',
     'broker-has-a-window',
   ],
+  'not in a serverless function': ['consumer-can-seek'],
   'no known support at the provider': ['provider-has-keys'],
   'messages are not processed in order': ['commits-in-order'],
   'the cluster can fail over': ['stays-on-one-log'],

@@ -44,7 +44,7 @@ const breaks: Readonly<Record<string, readonly [change: Given, names: string]>> 
   'loss-is-acceptable': [{ 'effect.harm': 'financial' }, '--impact is financial'],
   'effect-is-idempotent': [{ 'effect.kind': 'append' }, '--effect is append'],
   'effect-is-transactional': [{ 'effect.transactional': 'no' }, 'effect.transactional is no'],
-  'source-is-a-log': [{ 'source.kind': 'queue' }, 'source.kind is queue'],
+  'source-is-a-log': [{ 'source.kind': 'queue' }, '(it is a queue)'],
   'store-has-partitions': [{ 'inbox.store': 'mongodb' }, 'MongoDB'],
   'source-has-transactions': [{ 'source.system': 'kinesis' }, 'Kinesis'],
   'no-silent-offset-reset': [{ 'consumer.offsetReset': 'latest' }, 'consumer.offsetReset is latest'],

@@ -92,7 +92,7 @@ const window: readonly RuleCase[] = [
     rule: 'design.unsuitable',
     speaks: { design: 'stored-offsets' },
     silent: { ...log, design: 'stored-offsets' },
-    says: 'source.kind is queue',
+    says: 'a partitioned log (it is a queue)',
   },
   {
     rule: 'design.keys-in-another-store',

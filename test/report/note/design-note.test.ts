@@ -65,6 +65,13 @@ it('names the designs that do not apply in one sentence, without the names of in
   expect(section).not.toMatch(/--|[a-z]\.[a-z]/);
 });
 
+it('blames the function, not the source, if stored offsets need a consumer that can seek', async () => {
+  const flags = '--source kinesis --database postgres --throughput 800/s --set consumer.framework=lambda';
+  expect(readSection(await writeNote(flags), 'Alternatives')).toContain(
+    '; stored offsets (not in a serverless function)',
+  );
+});
+
 it('derives the disk from the size, an outage and the peak', async () => {
   const flags = '--throughput 1000/s --row-size 100B --design offsets --resend-window 1h --peak 3x';
   // An outage of 1 h takes another hour to drain at twice the rate.
