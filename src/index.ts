@@ -3,7 +3,7 @@ import { type JsonSchema, jsonSchemaOf } from './documents/json-schema.ts';
 import { planSchema } from './documents/plan.ts';
 import { profileSources, readProfile } from './files/profile-files.ts';
 import { pageAsset } from './generated/page-asset.ts';
-import type { Plan } from './model/index.ts';
+import { type Plan, spellFigure } from './model/index.ts';
 import type { Profile } from './model/inputs.ts';
 import {
   loadProfile as load,
@@ -161,7 +161,7 @@ export function explain(
   options: TextOptions & { readonly full?: boolean } = {},
 ): string | undefined {
   rejectFormerPath('id', id);
-  return renderExplanation(plan, id, terminalLayoutOf(options), options.full);
+  return renderExplanation(plan, spellFigure(id), terminalLayoutOf(options), options.full);
 }
 
 function toProfileText(text: string | undefined): ProfileText | undefined {

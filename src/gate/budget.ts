@@ -4,7 +4,7 @@
 import { isOperatorNode, type MathNode } from 'mathjs/number';
 import type { BudgetLevel } from '../model/index.ts';
 import type { Origin } from '../model/inputs.ts';
-import { findClosestMatch, type Unit } from '../units/index.ts';
+import { findClosestMatch, findWord, type Unit } from '../units/index.ts';
 import {
   compileWithFormerUnits,
   type InputResolver,
@@ -207,7 +207,7 @@ function buildBaselineBudget(
 
 function parseLevel(text: string | undefined): BudgetLevel {
   if (text === undefined) return 'failure';
-  const level = budgetLevels.find((candidate) => candidate === text.trim());
+  const level = findWord(text.trim(), budgetLevels);
   if (level !== undefined) return level;
   const suggestion = findClosestMatch(text, budgetLevels);
   return rejectExpression(`unknown level "${text}"`, {

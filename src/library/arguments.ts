@@ -1,15 +1,18 @@
 // Run-time checks for JavaScript callers, whom the types do not protect.
 import { InputError } from '../errors/input-error.ts';
 import { inputAt, inputPaths, type QuantityInput } from '../model/inputs.ts';
-import { findClosestMatch } from '../units/index.ts';
+import { findClosestMatch, findWord } from '../units/index.ts';
 
-export function requireOneOf(
+/** Returns the known word that `given` spells in any letter case. */
+export function requireOneOf<Word extends string>(
   place: string,
-  given: string,
-  known: readonly string[],
+  given: unknown,
+  known: readonly Word[],
   expected = `one of ${known.join(', ')}`,
-): void {
-  if (!known.includes(given)) throw unknownValue(place, given, known, expected);
+): Word {
+  const word = findWord(String(given), known);
+  if (word === undefined) throw unknownValue(place, given, known, expected);
+  return word;
 }
 
 export function requireQuantityInput(place: string, path: string): QuantityInput {

@@ -40,7 +40,7 @@ export async function check(
   plan: Plan,
   { budgets = [], baseline, failOn = checkLevel }: CheckOptions = {},
 ): Promise<CheckResult> {
-  requireOneOf('failOn', failOn, failOnLevels);
+  const policy = choosePolicy(requireOneOf('failOn', failOn, failOnLevels));
   const { BudgetParser, buildFleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
   const parser = new BudgetParser();
   const given = parser.parseStatements(
@@ -58,7 +58,7 @@ export async function check(
     base === undefined ? noBaseline : { kind: 'plan', ...base },
     parser.listReplaced(plan.profile),
   );
-  const options = { policy: choosePolicy(failOn), fill: fillRounded };
+  const options = { policy, fill: fillRounded };
   const { profileDocument } = await import('../report/fleet/csv-json.ts');
   return profileDocument(
     buildFleetRow(plan.profile.name ?? 'profile', judged.plan, judged.gate, options, judged.protection),

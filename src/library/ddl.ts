@@ -8,10 +8,8 @@ import { findOwningLibrary } from '../model/inputs.ts';
 import { listDesignProblems, requirePossible } from '../report/plan/design-problems.ts';
 import { requireOneOf } from './arguments.ts';
 
-function checkArguments(plan: Plan, target: DdlTarget | undefined): void {
-  if (target !== undefined) requireOneOf('target', target, ddlTargets);
-  requirePossible(plan, 'design');
-}
+const readTarget = (target: DdlTarget | undefined): DdlTarget | undefined =>
+  target === undefined ? undefined : requireOneOf('target', target, ddlTargets);
 
 /**
  * Returns the plan adapted to the target store, and the problems to list at the top of the script. For a short script
@@ -22,7 +20,7 @@ function prepare(
   target: DdlTarget | undefined,
   options: DdlOptions,
 ): { printed: Plan; problems: readonly string[] } {
-  checkArguments(plan, target);
+  requirePossible(plan, 'design');
   const { printed, judged } = adaptPlan(plan, target, options);
   const problems = [...listDesignProblems(judged), ...explainUpgrade(printed, options)];
   const [first] = problems;
@@ -35,7 +33,8 @@ function prepare(
  * Returns the plan's design as one script for a store, by default the one in the profile.
  * @throws InputError for an unknown target, an invalid schema name or a design that this workload cannot use.
  */
-export function renderDdl(stated: Plan, target?: DdlTarget, options: DdlOptions = {}): string {
+export function renderDdl(stated: Plan, store?: DdlTarget, options: DdlOptions = {}): string {
+  const target = readTarget(store);
   const plan = planToBuild(stated);
   const { printed, problems } = prepare(plan, target, options);
   const sides = listSides(printed);
@@ -57,7 +56,8 @@ export function renderDdl(stated: Plan, target?: DdlTarget, options: DdlOptions 
  * Returns the files of `ddl --directory`: a schema and named queries for each database, and Prometheus alert rules.
  * @throws InputError like `renderDdl`.
  */
-export function renderDdlFiles(stated: Plan, target?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
+export function renderDdlFiles(stated: Plan, store?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
+  const target = readTarget(store);
   const plan = planToBuild(stated);
   const { printed, problems } = prepare(plan, target, options);
   return [

@@ -55,8 +55,8 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);
   if (points > maxSweepCells) reject('vary', `${points} points exceed the limit of ${maxSweepCells}. Use fewer steps`);
   const known = headlineSheetFor(profile).figures.map(({ id }) => id);
-  for (const id of show ?? []) requireOneOf('show', id, known, 'a metric of this plan');
-  return sweepDocument(sweepProfile(profile, axes, show), version);
+  const ids = show?.map((id) => requireOneOf('show', id, known, 'a metric of this plan'));
+  return sweepDocument(sweepProfile(profile, axes, ids), version);
 }
 
 function createAxis(profile: Profile, options: SweepRange, index: number): SweepAxis {
@@ -69,8 +69,7 @@ function createAxis(profile: Profile, options: SweepRange, index: number): Sweep
     profile.inputs.get(path)?.range ?? reject(`${place}.range`, 'must have two different ends, such as 1h..30d');
   if (!Number.isInteger(steps) || steps < 2 || steps > maxSweepCells)
     reject(`${place}.steps`, `must be an integer from 2 to ${maxSweepCells}`);
-  const scale = options.scale ?? chooseDefaultScale(low, high);
-  requireOneOf(`${place}.scale`, scale, sweepScales);
+  const scale = requireOneOf(`${place}.scale`, options.scale ?? chooseDefaultScale(low, high), sweepScales);
   if (scale === 'log' && low === 0) reject(`${place}.scale`, 'a log scale cannot start at 0. Use linear');
   return { path, linked, label, unit, scale, values: listSweepSteps(low, high, steps, scale, whole) };
 }

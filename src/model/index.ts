@@ -5,7 +5,6 @@ export { holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, sharesCache } from './cost/headline.ts';
-export { findInstance } from './inputs/prices.ts';
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
 export { commitRule } from './delivery/commits.ts';

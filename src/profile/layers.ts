@@ -1,4 +1,4 @@
-import { findClosestMatch } from '../units/index.ts';
+import { findClosestMatch, findWord } from '../units/index.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
@@ -82,8 +82,8 @@ export function listFromPaths({ layers }: Chain): readonly MetadataEntry[] {
 
 /** Reads a preset and its bases. An unknown name is reported as an error in `--preset`. */
 export function readPresetChain(name: string, sources: ProfileSources): Chain {
-  const text = sources.preset(name);
-  if (text !== undefined) return readChain({ name, text, preset: true }, sources);
+  const preset = findPreset(name, sources);
+  if (preset !== undefined) return readChain(preset, sources);
   const names = sources.presetNames();
   const unknown = describeUnknownPreset(
     name,
@@ -94,6 +94,12 @@ export function readPresetChain(name: string, sources: ProfileSources): Chain {
   // A URL also contains slashes, but must not be reported as a profile file.
   const isFile = looksLikeFile(name) && !name.includes('://');
   return { layers: [], fileCount: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
+}
+
+function findPreset(typed: string, sources: ProfileSources): Link | undefined {
+  const name = findWord(typed, sources.presetNames()) ?? typed;
+  const text = sources.preset(name);
+  return text === undefined ? undefined : { name, text, preset: true };
 }
 
 const looksLikeFile = (name: string): boolean => /[/\\]|\.(?:ya?ml|json)$/i.test(name);
@@ -198,8 +204,8 @@ function followExtends(heading: MetadataEntry, from: Link, visited: readonly Lin
 
 function resolveBase(heading: MetadataEntry, from: Link, sources: ProfileSources): Link {
   const { text: target } = heading;
-  const preset = sources.preset(target);
-  if (preset !== undefined) return { name: target, text: preset, preset: true };
+  const preset = findPreset(target, sources);
+  if (preset !== undefined) return preset;
   if (from.preset || !looksLikeFile(target)) {
     throw new InputError([
       describeUnknownPreset(target, sources.presetNames(), locationOf(heading), 'extends: payments-ledger'),

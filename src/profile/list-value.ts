@@ -1,14 +1,17 @@
 import {
   type Column,
+  columnDefaults,
   columnTypes,
+  indexKinds,
   inputAt,
   isVariable,
   parseSqlType,
   type QuantityListInput,
   type RecordListInput,
+  valuePatterns,
 } from '../model/inputs.ts';
 import { ruleCatalogue, type SqlType } from '../model/index.ts';
-import { findClosestMatch } from '../units/index.ts';
+import { findClosestMatch, findWord } from '../units/index.ts';
 import { suggestPaths } from './suggestions.ts';
 import {
   acceptValue,
@@ -70,6 +73,19 @@ export function readRecords(
   });
 }
 
+/** The fields of a declared column or index that take a word from a fixed list. */
+export const tableFieldWords: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
+  ['values', valuePatterns],
+  ['default', columnDefaults],
+  ['kind', indexKinds],
+]);
+
+/** Parses the columns, indexes or overrides of a declared table. `findTableFaults` validates their fields. */
+export const readTableParts = (declaration: RecordListInput, tree: Tree): ValueResult<Records> =>
+  readRecords(declaration, tree, undefined, (key, node) =>
+    readText({}, { ...node, value: findWord(String(node.value), tableFieldWords.get(key) ?? []) ?? node.value }),
+  );
+
 /** Parses `budgets`. A plain string is short for `{expression: ...}`. */
 export function readBudgets(declaration: RecordListInput, tree: Tree): ValueResult<Records> {
   const expand = (value: Tree): Tree =>
@@ -93,7 +109,9 @@ export function readAcceptances(declaration: RecordListInput, tree: Tree): Value
 function readRuleId(node: Scalar): ValueResult<string> {
   const result = readText({}, node);
   const ids = ruleCatalogue.map(({ id }) => id);
-  if (!result.ok || ids.includes(result.value)) return result;
+  if (!result.ok) return result;
+  const id = findWord(result.value, ids);
+  if (id !== undefined) return acceptValue(id, id);
   return rejectValue({
     ...positionOf(node),
     given: result.value,

@@ -119,8 +119,8 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   if (faults.length > 0) throw new InputError(faults);
   const emptyProfileFaults = rejectEmptyProfile(merged);
   if (emptyProfileFaults.length > 0) throw new InputError(emptyProfileFaults);
-  const { store, ...prices } = resolvePricing(merged, sources, request.base);
-  if (store !== undefined) merged.set(store.path, store);
+  const { statements = [], ...prices } = resolvePricing(merged, sources, request.base);
+  for (const statement of statements) merged.set(statement.path, statement);
   const namedSystems = withTypedNames(systems.named, request.flags ?? []);
   const [, ...replacedBudgets] = statedLayers.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];

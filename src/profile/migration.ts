@@ -40,7 +40,7 @@ export const migratePath = (path: string): string => byOldPath.get(path)?.to ?? 
 
 /** Returns the current spelling of a value, given its old or current path. */
 export const migrateValue = (path: string, value: string): string =>
-  byCurrentPath.get(migratePath(path))?.values?.get(value.trim()) ?? value;
+  byCurrentPath.get(migratePath(path))?.values?.get(value.trim().toLowerCase()) ?? value;
 
 /** Returns the name that an input had in an earlier release, if it moved. */
 export const findFormerPath = (path: string): string | undefined => byCurrentPath.get(path)?.from;

@@ -27,12 +27,15 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
   const [short, path] = [findShortName(key), resolveKey(key)];
   if (short?.name === 'window' && text.trim().toLowerCase() === 'forever') return keptForever;
   // `store: pg` means what `database: pg` does.
-  const store = path.endsWith('.store') && !findStore(text) ? findSpelledStore(text) : undefined;
+  const store = path.endsWith('.store') ? spellStore(text) : undefined;
   if (store !== undefined) return { path, text: store };
   const input = short && inputAt(path);
   const word = input?.kind === 'choice' ? findChoice(text.trim(), input) : undefined;
   return resolveSystemAlias({ path, text: word ?? migrateValue(path, text) });
 }
+
+const spellStore = (name: string): string | undefined =>
+  findStore(name) ? name.toLowerCase() : findSpelledStore(name);
 
 /**
  * Whether, under this design, the short name `window` also sets the window of the dedup table. The path `inbox.window`

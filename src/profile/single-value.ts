@@ -4,6 +4,7 @@ import {
   isRangeText,
   suggestRange,
   findClosestMatch,
+  findWord,
   parseQuantity,
   parseRange,
   printExact,
@@ -136,7 +137,8 @@ function checkNumber(value: number, { unit, positive, whole }: NumberRules, node
 
 export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueResult<string> {
   const word = String(node.value).trim();
-  if (choices.includes(word)) return acceptValue(word, word);
+  const choice = findWord(word, choices);
+  if (choice !== undefined) return acceptValue(choice, choice);
   const intended = findClosestMatch(word, [...choices, ...Object.keys(synonyms)]);
   return rejectValue({
     ...positionOf(node),

@@ -1,15 +1,7 @@
 import type { Fault } from '../errors/input-error.ts';
 import type { Fields } from '../model/index.ts';
-import {
-  columnDefaults,
-  indexKinds,
-  listRecords,
-  parseField,
-  parseIndexParts,
-  parseSqlType,
-  type TableSection,
-  valuePatterns,
-} from '../model/inputs.ts';
+import { listRecords, parseField, parseIndexParts, parseSqlType, type TableSection } from '../model/inputs.ts';
+import { tableFieldWords } from './list-value.ts';
 import type { Layer } from './merge.ts';
 import { locationOf } from './provenance.ts';
 
@@ -36,9 +28,7 @@ function checkTable(merged: Layer, role: TableSection): Fault[] {
     length: [(text) => parseField(text, 'B') !== undefined, 'a size such as 200 B'],
     nulls: fraction,
     rows: fraction,
-    values: oneOf(valuePatterns),
-    default: oneOf(columnDefaults),
-    kind: oneOf(indexKinds),
+    ...Object.fromEntries([...tableFieldWords].map(([field, words]) => [field, oneOf(words)])),
   };
   return ['columns', 'indexes', 'overrides', 'key'].flatMap((part) => {
     const statement = merged.get(`${role}.table.${part}`);

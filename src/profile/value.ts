@@ -32,6 +32,7 @@ import {
   readColumns,
   readQuantities,
   readRecords,
+  readTableParts,
   readTexts,
   readTies,
   tiesExpected,
@@ -62,6 +63,7 @@ export function readValue(path: string, declaration: InputDeclaration, tree: Tre
       return readTies(tree);
     default:
       if (path === 'budgets') return readBudgets(declaration, tree);
+      if (path.includes('.table.')) return readTableParts(declaration, tree);
       return path === 'accept' ? readAcceptances(declaration, tree) : readRecords(declaration, tree);
   }
 }

@@ -176,6 +176,15 @@ export const EXPECTATIONS: Readonly<Record<Unit, Expectation>> = {
 };
 
 /**
+ * Returns the word of a fixed list that `text` spells in any letter case. An exact match wins, because a list can have
+ * names that users chose, which may differ only in case.
+ */
+export function findWord<Word extends string>(text: string, words: readonly Word[]): Word | undefined {
+  const lowerCase = text.toLowerCase();
+  return words.find((word) => word === text) ?? words.find((word) => word.toLowerCase() === lowerCase);
+}
+
+/**
  * Returns the candidate that the user most likely meant by `text`, or undefined if none is similar.
  *
  * A candidate is similar if its edit distance, ignoring case, is at most a third of the longer string's length. Words

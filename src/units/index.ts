@@ -7,7 +7,7 @@ export {
   printEstimates,
   printExtreme,
 } from './estimate.ts';
-export { findClosestMatch } from './expectation.ts';
+export { findClosestMatch, findWord } from './expectation.ts';
 export { parseQuantity } from './parse.ts';
 export { printExact, printTogether } from './print-exact.ts';
 export { type PrintedQuantity, printInParts, printQuantity, printSignificant, unitOfColumn } from './print.ts';

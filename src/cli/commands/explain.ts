@@ -47,7 +47,7 @@ export const explain = command({
   ],
   run: (args, io) => {
     const id = args.FIGURE && spellFigure(args.FIGURE);
-    const rule = ruleCatalogue.find((candidate) => candidate.id === id);
+    const rule = ruleCatalogue.find((candidate) => candidate.id === id?.toLowerCase());
     if (rule !== undefined)
       return runReport({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
     const hasProfile =

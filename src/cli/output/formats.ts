@@ -250,4 +250,4 @@ export async function loadRenderer<Kind extends DocumentKind>(
 
 /** Whether an `--output` value is written as `FORMAT=FILE`. */
 export const hasFormatPrefix = (kind: DocumentKind, argument: string): boolean =>
-  listFormatNames(kind).some((name) => argument.startsWith(`${name}=`));
+  listFormatNames(kind).some((name) => argument.toLowerCase().startsWith(`${name}=`));

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { InputError } from '../../errors/input-error.ts';
+import { findWord } from '../../units/index.ts';
 import type { Io } from '../io.ts';
 import { describeUnknownValue } from '../parsing/faults.ts';
 import { type DocumentKind, listFormatNames, formatOfFile } from './formats.ts';
@@ -34,8 +35,9 @@ function readTarget(kind: DocumentKind, argument: string): Target {
   const formatName = argument.slice(0, Math.max(equals, 0));
   const file = argument.slice(equals + 1);
   if (equals > 0 && file !== '') {
-    if (!names.includes(formatName)) throw new InputError([describeUnknownValue('--output', formatName, names)]);
-    return { format: formatName, file };
+    const named = findWord(formatName, names);
+    if (named === undefined) throw new InputError([describeUnknownValue('--output', formatName, names)]);
+    return { format: named, file };
   }
   const format = equals < 0 ? formatOfFile(kind, file) : undefined;
   if (format !== undefined) return { format, file };

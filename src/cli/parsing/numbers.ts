@@ -2,9 +2,8 @@ import { quoteForShell } from '../../errors/shell-word.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { headlineSheetFor } from '../../model/explore.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
+import { findWord, parseQuantity, printQuantity, type Unit } from '../../units/index.ts';
 import { expectedMetric, suggestMetric } from '../../profile/metric-suggestions.ts';
-import { spellFigure } from '../../model/index.ts';
 
 /** A flag that takes a number with a unit. The inclusive bounds are in base units, such as seconds or bytes. */
 interface QuantityFlag {
@@ -54,7 +53,7 @@ export function readMetricList(
       text
         .split(/[\s,]+/)
         .filter((word) => word !== '')
-        .map(spellFigure),
+        .map((word) => findWord(word, knownIds) ?? word),
     ),
   ];
   const faults = ids.filter((id) => !knownIds.includes(id)).map((id) => describeUnknownMetric(flag, id, knownIds));

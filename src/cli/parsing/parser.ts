@@ -76,6 +76,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
     .middleware((args) => {
       unescapePositionals(args);
       rejectEmptyValues(args, command);
+      resolvePositionalChoices(args, command);
       givenFlags = resolveRepeatedFlags(args, words, command.flags, io);
     }, true)
     .fail((message: string | undefined, error: Error | undefined) => {
@@ -171,6 +172,13 @@ function rejectEmptyValues(args: Readonly<Record<string, unknown>>, { flags, pos
     if (flag.type === 'boolean' || args[name] === undefined) continue;
     const values = [args[name]].flat().map(String);
     if (values.some((value) => value.trim() === '')) throw new InputError([describeMissingValue(name, flag)]);
+  }
+}
+
+function resolvePositionalChoices(args: Record<string, unknown>, { positionals }: Command): void {
+  for (const [name, positional] of Object.entries(positionals)) {
+    const value = args[name];
+    if (typeof value === 'string') args[name] = findChoice(value, positional) ?? value;
   }
 }
 

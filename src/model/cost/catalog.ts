@@ -1,6 +1,6 @@
 import { InputError } from '../../errors/input-error.ts';
 import { listPriceFiles } from '../../generated/prices.ts';
-import { findClosestMatch } from '../../units/index.ts';
+import { findClosestMatch, findWord } from '../../units/index.ts';
 import type { PriceEntry, PriceSource, ServiceEntry } from '../inputs/price-file.ts';
 import { type BillingModel, GiB, type Instance, type Price, type Service } from '../inputs/prices.ts';
 import { findStore } from '../stores/index.ts';
@@ -33,15 +33,16 @@ export function buildCatalog(own?: PriceSource): readonly Service[] {
   const stacks = new Map<string, readonly Layer[]>();
   return layers.flatMap((first) => {
     if (stacks.has(first.id)) return [];
-    const parent = first.entry.extends;
+    const known = [...stacks.keys()];
+    const parent = first.entry.extends && (findWord(first.entry.extends, known) ?? first.entry.extends);
     const inherited =
       parent === undefined
         ? []
         : (stacks.get(parent) ?? reject(first, ['extends'], `"${parent}" is not a built-in or earlier service`));
     const stack = [...inherited, ...layers.filter(({ id }) => id === first.id)];
-    const service = mergeService(first, stack, own, [...stacks.keys()]);
+    const service = mergeService(first, stack, own, known);
     stacks.set(first.id, stack);
-    return [service];
+    return [{ ...service, ...(parent !== undefined && { extends: parent }) }];
   });
 }
 
@@ -60,7 +61,7 @@ function mergeService(first: Layer, stack: readonly Layer[], own: PriceSource | 
     (below, { entry }) => ({ ...below, ...entry, rules: { ...below.rules, ...entry.rules } }),
     {},
   );
-  const { billing, stores, baseInstance, note, rules = {}, discount = own?.content.discount ?? 0 } = merged;
+  const { billing, stores, note, rules = {}, discount = own?.content.discount ?? 0 } = merged;
   const last = stack.at(-1) ?? first;
   if (billing === undefined || stores === undefined) {
     const meant = findClosestMatch(first.id, known);
@@ -78,16 +79,17 @@ function mergeService(first: Layer, stack: readonly Layer[], own: PriceSource | 
     ),
   );
   const instances = mergeInstances(stack, prices, discount);
-  if (baseInstance !== undefined && !instances.some(({ name }) => name === baseInstance)) {
-    reject(last, ['baseInstance'], `"${baseInstance}" is not among the instances`);
-  }
+  const sizes = instances.map(({ name }) => name);
+  const baseInstance =
+    merged.baseInstance &&
+    (findWord(merged.baseInstance, sizes) ??
+      reject(last, ['baseInstance'], `"${merged.baseInstance}" is not among the instances`));
   const region = stack.findLast(({ file }) => file.content.region !== undefined)?.file.content.region;
   return {
     id: first.id,
     name: last.entry.name ?? first.entry.name ?? first.id,
     provider: first.file.content.provider ?? 'custom',
     ...(region !== undefined && { region }),
-    ...(first.entry.extends !== undefined && { extends: first.entry.extends }),
     billing,
     stores,
     hoursPerMonth: own?.content.hoursPerMonth ?? defaultHours,

@@ -1,4 +1,4 @@
-import type { Unit } from '../../units/index.ts';
+import { findWord, type Unit } from '../../units/index.ts';
 
 /** An input applies only while the choice at `path` is one of `is`. */
 export interface Applicability {
@@ -129,8 +129,10 @@ interface Vocabulary {
   readonly printedAs?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Resolves a choice, a synonym or a printed name such as `offsets + dedup table` to the choice that it means. */
+/** Resolves a choice, a synonym or a printed name such as `offsets + dedup table`, in any letter case, to its choice. */
 export function findChoice(text: string, { choices = [], synonyms, printedAs }: Vocabulary): string | undefined {
-  const word = printedAs === undefined ? text : text.toLowerCase().replaceAll(/[\s+]+/g, '-');
-  return choices.includes(word) ? word : new Map(Object.entries({ ...synonyms, ...printedAs })).get(word);
+  const meanings = new Map(Object.entries({ ...synonyms, ...printedAs }));
+  const typed = printedAs === undefined ? text : text.replaceAll(/[\s+]+/g, '-');
+  const word = findWord(typed, [...choices.map(String), ...meanings.keys()]);
+  return word === undefined || choices.includes(word) ? word : meanings.get(word);
 }

@@ -15,7 +15,7 @@ export const dedupSettingsRules: readonly SettingsRule[] = [
     why: 'SQS rejects the combination or runs the queue at normal throughput.',
     applies: ({ profile }) =>
       flag(profile, 'source.groupThroughput') === true &&
-      text(profile, 'producer.brokerWindowScope') !== 'message group',
+      text(profile, 'producer.brokerWindowScope')?.toLowerCase() !== 'message group',
     message:
       '{subject source.groupThroughput} is per message group, but the deduplication scope is not. High throughput mode requires both.',
     inputs: ['source.groupThroughput', 'producer.brokerWindowScope'],

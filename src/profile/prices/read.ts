@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { createPriceSchema, type PriceSource } from '../../model/inputs.ts';
+import { findStore } from '../../model/index.ts';
+import { billingModels, createPriceSchema, type PriceSource } from '../../model/inputs.ts';
+import { findWord } from '../../units/index.ts';
 import { FaultList } from '../fault-list.ts';
 import type { ProfileText } from '../layers.ts';
 import { fileProvenance } from '../provenance.ts';
@@ -21,7 +23,7 @@ export function readPriceFile({ name, text }: ProfileText): PriceSource {
     message,
   });
   if (tree.kind !== 'mapping') throw new InputError([faultAt([], 'must be a mapping, such as "discount: 0.2"')]);
-  const result = v.safeParse(createPriceSchema(), toValue(tree));
+  const result = v.safeParse(createPriceSchema(), toValue(tree, []));
   if (result.success) return { name, content: result.output, faultAt };
   throw new InputError(
     result.issues.map((issue) => faultAt(issue.path?.map(({ key }) => String(key)) ?? [], describeIssue(issue))),
@@ -40,12 +42,22 @@ const descend = (tree: Tree, key: string): Tree =>
 /**
  * Converts the YAML tree to plain values for validation. The tree keeps scalars as written, so numbers are parsed here.
  */
-function toValue(tree: Tree): unknown {
+function toValue(tree: Tree, path: readonly string[]): unknown {
   if (tree.kind === 'empty') return null;
-  if (tree.kind === 'list') return tree.items.map(toValue);
-  if (tree.kind === 'mapping') return Object.fromEntries(tree.entries.map(({ key, value }) => [key, toValue(value)]));
+  if (tree.kind === 'list') return tree.items.map((item) => toValue(item, path));
+  if (tree.kind === 'mapping')
+    return Object.fromEntries(tree.entries.map(({ key, value }) => [key, toValue(value, [...path, key])]));
   const written = String(tree.value);
   if (written.trim() !== '' && Number.isFinite(Number(written))) return Number(written);
   // Escapes in a quoted string must not reach the terminal.
-  return written.replaceAll(/[\p{Cc}\p{Cf}]/gu, ' ');
+  return spellValue(written.replaceAll(/[\p{Cc}\p{Cf}]/gu, ' '), path);
+}
+
+/** Gives a value from a fixed list the letter case that the schema has. */
+function spellValue(text: string, path: readonly string[]): string {
+  const [key, section] = path.toReversed();
+  if (key === 'currency') return text.toUpperCase();
+  if (key === 'stores') return findStore(text) ? text.toLowerCase() : text;
+  if (key === 'billing') return findWord(text, billingModels) ?? text;
+  return key === 'hourly' || section === 'prices' ? (findWord(text, ['unknown']) ?? text) : text;
 }

@@ -1,7 +1,7 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
-import { buildCatalog, findInstance, findProductService, findServiceFor, selectService } from '../../model/index.ts';
+import { buildCatalog, findProductService, findServiceFor, selectService } from '../../model/index.ts';
 import { isDatabaseServer, type Profile, type Service } from '../../model/inputs.ts';
-import { findClosestMatch } from '../../units/index.ts';
+import { findClosestMatch, findWord } from '../../units/index.ts';
 import type { ProfileSources, ProfileText } from '../layers.ts';
 import type { Layer } from '../merge.ts';
 import { defaultProvenance, locationOf } from '../provenance.ts';
@@ -9,8 +9,8 @@ import type { Statement } from '../statement.ts';
 import { readPriceFile } from './read.ts';
 
 interface ResolvedPricing extends Pick<Profile, 'pricing' | 'priceFile'> {
-  /** The dedup store, where it follows from the service. */
-  readonly store?: Statement;
+  /** The names of the service and the instance as the price list spells them, and a dedup store that follows from them. */
+  readonly statements?: readonly Statement[];
 }
 
 /** A fleet usually shares one price file, or has none. */
@@ -32,13 +32,12 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   if (named === undefined) return { ...(priceFile && { priceFile }) };
   // `cost.service` names either a service (`family`: that service and those that extend it) or a provider (`compared`:
   // all its services).
-  const family = catalog.filter((service) => service.id === named.value || service.extends === named.value);
-  const compared = family.length > 0 ? [] : catalog.filter(({ provider }) => provider === named.value);
+  const names = [...new Set(catalog.flatMap(({ provider, id }) => [provider, id]))];
+  const name = findWord(named.written, names) ?? named.written;
+  const family = catalog.filter((service) => service.id === name || service.extends === name);
+  const compared = family.length > 0 ? [] : catalog.filter(({ provider }) => provider === name);
   const [first] = [...family, ...compared];
-  if (first === undefined) {
-    const names = [...new Set(catalog.flatMap(({ provider, id }) => [provider, id]))];
-    throw new InputError([unknownName(named, 'service', names)]);
-  }
+  if (first === undefined) throw new InputError([unknownName(named, 'service', names)]);
   const [store, database] = [merged.get('inbox.store'), merged.get('effect.system')];
   const ofDatabase = findProductService(compared, database?.alias);
   const select = ({ written }: Statement): Service | undefined =>
@@ -53,8 +52,9 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
   const outbox = merged.get('outbox.store');
   const ofOutbox = outbox && isDatabaseServer(first) ? select(outbox) : undefined;
   const service = matching ?? ofOutbox ?? first;
-  checkInstance(merged.get('cost.existing.instance'), service);
+  const instance = resolveInstance(merged.get('cost.existing.instance'), service);
   return {
+    statements: [respell(named, name), ...instance, ...(matching === undefined ? [defaultStoreOf(service)] : [])],
     pricing: {
       service,
       family,
@@ -64,7 +64,6 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
       place: named.place,
     },
     ...(priceFile && { priceFile }),
-    ...(matching === undefined && { store: defaultStoreOf(service) }),
   };
 }
 
@@ -108,9 +107,14 @@ function defaultStoreOf({ stores: [store = ''] }: Service): Statement {
   };
 }
 
-function checkInstance(instance: Statement | undefined, service: Service): void {
-  if (instance === undefined || !isDatabaseServer(service) || findInstance(service, instance.written)) return;
+const respell = (statement: Statement, name: string): Statement => ({ ...statement, value: name, written: name });
+
+function resolveInstance(instance: Statement | undefined, service: Service): readonly Statement[] {
+  if (instance === undefined) return [];
   const names = service.instances.map(({ name }) => name);
+  const listed = findWord(instance.written, [...names, ...names.map((name) => name.replace(/^db\./, ''))]);
+  if (listed !== undefined) return [respell(instance, listed)];
+  if (!isDatabaseServer(service)) return [];
   const entry = `services: {${service.id}: {instances: {${instance.written}: {memoryGiB: GIB, vcpu: COUNT, iops: IOPS, hourly: USD}}}}`;
   const expected = `a listed size, from ${names[0]} to ${names.at(-1)}, or one that you add with this line in a --prices file: ${entry}`;
   throw new InputError([{ ...unknownName(instance, `${service.id} instance`, names), expected }]);

@@ -10,6 +10,7 @@ import { InputError } from '../../../errors/input-error.ts';
 import { plan as createPlan, type Plan, planToBuild } from '../../../model/index.ts';
 import { choice, findOwningLibrary } from '../../../model/inputs.ts';
 import { requirePossible } from '../../../report/plan/design-problems.ts';
+import { findWord } from '../../../units/index.ts';
 import { describeUnknownValue } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
@@ -66,7 +67,7 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
 }
 
 function readCause(word: string, isLog: boolean): CauseName {
-  const name = causeNames.find((known) => known === word);
+  const name = findWord(word, causeNames);
   if (name === undefined) throw new InputError([describeUnknownValue('--cause', word, causeNames)]);
   if (isLog || !causes[name].needsLog) return name;
   throw new InputError([
