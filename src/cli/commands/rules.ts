@@ -1,14 +1,21 @@
-import { ruleCatalogue as catalogue, type RuleDescription } from '../../model/index.ts';
-import { InputError } from '../../errors/input-error.ts';
+import { ruleCatalogue, type RuleDescription } from '../../model/index.ts';
 import { command } from '../command.ts';
-import { describeUnknownValue } from '../parsing/faults.ts';
+import { type Catalogue, selectEntry } from '../parsing/catalogue-entry.ts';
 import { reportFlags } from '../flags.ts';
 import { runReport } from '../report-steps.ts';
+
+const catalogue: Catalogue<RuleDescription> = {
+  command: 'rules',
+  noun: 'rule id',
+  example: 'window.not-covered',
+  names: ruleCatalogue.map(({ id }) => id),
+  find: (name) => ruleCatalogue.find(({ id }) => id === name),
+};
 
 /** `dedup-planner rules`: lists the rules that produce findings, or shows one. */
 export const rules = command({
   positionals: {
-    show: { type: 'string', describe: 'Print one rule instead of listing them', choices: ['show'] },
+    show: { type: 'string', describe: 'Optional before ID' },
     ID: { type: 'string', describe: 'The rule to print' },
   },
   flags: reportFlags('rules'),
@@ -20,27 +27,10 @@ export const rules = command({
     runReport(
       {
         document: 'rules',
-        read: () => (show === undefined ? catalogue : getRule(id)),
+        read: () => selectEntry(catalogue, show, id) ?? ruleCatalogue,
         compute: (selection) => selection,
       },
       args,
       io,
     ),
 });
-
-function getRule(id: string | undefined): RuleDescription {
-  const ids = catalogue.map((rule) => rule.id);
-  if (id === undefined) {
-    throw new InputError([
-      {
-        place: 'rules show',
-        message: 'missing rule id',
-        expected: `one of ${ids.join(', ')}`,
-        example: 'dedup-planner rules show window.not-covered',
-      },
-    ]);
-  }
-  const rule = catalogue.find((candidate) => candidate.id === id);
-  if (rule === undefined) throw new InputError([describeUnknownValue('rules show', id, ids)]);
-  return rule;
-}

@@ -2,15 +2,24 @@ import { InputError } from '../../errors/input-error.ts';
 import { listSystemsNamed } from '../../profile/system-names.ts';
 import { applyRequirements, findSystem, listSystems, type System, systemIds } from '../../systems/index.ts';
 import { command } from '../command.ts';
+import { type Catalogue, selectEntry } from '../parsing/catalogue-entry.ts';
 import { describeUnknownValue } from '../parsing/faults.ts';
 import { reportFlags } from '../flags.ts';
 import { runReport } from '../report-steps.ts';
 import { listMeanings } from '../../model/inputs.ts';
 
+const catalogue: Catalogue<System> = {
+  command: 'systems',
+  noun: 'system name',
+  example: 'kafka',
+  names: systemIds,
+  find: findNamedSystem,
+};
+
 /** `dedup-planner systems`: lists the supported brokers, databases and frameworks, or shows the facts about one. */
 export const systems = command({
   positionals: {
-    show: { type: 'string', describe: 'Print one system instead of listing them', choices: ['show'] },
+    show: { type: 'string', describe: 'Optional before NAME' },
     NAME: { type: 'string', describe: 'The system to print' },
   },
   flags: reportFlags('systems'),
@@ -23,7 +32,7 @@ export const systems = command({
     runReport(
       {
         document: 'systems',
-        read: () => (show === undefined ? listSystems() : getSystem(id)),
+        read: () => selectEntry(catalogue, show, id) ?? listSystems(),
         compute: (selection) => selection,
       },
       args,
@@ -31,20 +40,14 @@ export const systems = command({
     ),
 });
 
-function getSystem(id: string | undefined): System {
-  if (id === undefined) {
-    throw new InputError([
-      {
-        place: 'systems show',
-        message: 'missing system name',
-        expected: `one of ${systemIds.join(', ')}`,
-        example: 'dedup-planner systems show kafka',
-      },
-    ]);
-  }
+/** @throws InputError for a name that can mean several systems. */
+function findNamedSystem(id: string): System | undefined {
   const system = findSystem(listSystemsNamed(id)[0] ?? id);
-  const choices = listMeanings(id)[0]?.question?.choices ?? systemIds;
-  if (system === undefined) throw new InputError([describeUnknownValue('systems show', id, choices)]);
+  if (system === undefined) {
+    const choices = listMeanings(id)[0]?.question?.choices;
+    if (choices === undefined) return undefined;
+    throw new InputError([describeUnknownValue('systems show', id, choices)]);
+  }
   // The name may be a product that shares a catalogue entry with others. If so, apply that product's own requirements.
   const product = listMeanings(id).find((each) => each.system === system.id);
   return product ? applyRequirements(system, product) : system;

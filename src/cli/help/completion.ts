@@ -110,13 +110,17 @@ function completePositional(
 ): readonly string[] {
   // The FIGURE argument of `explain` is a metric, an input or a rule.
   if (name === 'FIGURE') return [...new Set([...listMetricIds(), ...shortKeys, ...ruleCatalogue.map(({ id }) => id)])];
-  if (command === 'presets' && name === 'show') return [name, ...presetNames()];
-  if (command === 'presets') return first === 'show' ? presetNames() : [];
-  if (command === 'systems' && name === 'NAME')
-    return [...new Set(roles.flatMap((role) => listKnownValues(`${role}.system`)))];
-  if (name === 'ID') return ruleCatalogue.map(({ id }) => id);
+  if (name === 'show') return [name, ...listEntryNames(command)];
+  if (name === 'NAME' || name === 'ID') return first === 'show' ? listEntryNames(command) : [];
   if (name === 'INPUT') return inputKeys.filter((key) => inputAt(resolveKey(key))?.kind === 'quantity');
   return choices.map(String);
+}
+
+/** The names that `presets`, `rules` or `systems` can show. */
+function listEntryNames(command: string | undefined): readonly string[] {
+  if (command === 'presets') return presetNames();
+  if (command === 'rules') return ruleCatalogue.map(({ id }) => id);
+  return [...new Set(roles.flatMap((role) => listKnownValues(`${role}.system`)))];
 }
 
 function listUnusedFlags({ flags }: Command, before: readonly string[]): readonly string[] {

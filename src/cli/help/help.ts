@@ -112,7 +112,7 @@ function listValueShorthands(flags: Flags): Row[] {
 export const measureWidth = ({ columns }: OutputStream): number => Math.max(40, Math.min(columns || 80, 120));
 
 function describePositional({ describe, choices = [] }: Positional): string {
-  return choices.length > 1 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
+  return choices.length > 0 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
 }
 
 function describeFlag(name: string, { describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {

@@ -50,9 +50,7 @@ export function describeRejection(
     const value = args[key];
     if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) return [];
     if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
-    return choices.length === 1
-      ? describeMissingSubcommand(key, value, invocation)
-      : describeUnknownValue(name, value, choices.map(String));
+    return describeUnknownValue(name, value, choices.map(String));
   });
   const faults = [...unknownFlagErrors, ...invalidChoiceErrors];
   return faults.length > 0 ? faults : [describeExtraArgument(message, args, invocation)];
@@ -94,18 +92,6 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
     ...describeUnknownValue(`--${name}`, value, choices.map(String)),
     ...(meanings.length > 0 && { expected: meanings.map(([word, meaning]) => `${word}: ${meaning}`).join('; ') }),
     ...(suggestion !== undefined && { suggestion }),
-  };
-}
-
-/** The error for a missing subcommand, as in `systems kafka` instead of `systems show kafka`. */
-function describeMissingSubcommand(subcommand: string, value: string, { name, line, command }: Invocation): Fault {
-  const [example = ''] = command.examples.at(1) ?? [];
-  const correctedCommand = value === 'list' ? name : `${name} ${subcommand} ${quoteForShell(value)}`;
-  return {
-    suggestion: `dedup-planner ${correctedCommand}`,
-    ...describeUnknownValue(name, value, [subcommand]),
-    expected: line,
-    example: `dedup-planner ${example}`,
   };
 }
 

@@ -103,7 +103,9 @@ describe('rules', () => {
   test.each([
     [['rules', 'show', 'window.not-coverd'], 'did you mean window.not-covered?'],
     [['rules', 'show'], 'missing rule id'],
-    [['rules', 'list'], 'expected rules [show] [ID]\n  for example: dedup-planner rules show window.not-covered'],
+    [['rules', 'list'], 'did you mean dedup-planner rules?'],
+    [['rules', 'window.not-coverd'], 'did you mean window.not-covered?'],
+    [['rules', 'window.not-covered', 'inputs.not-used'], 'unexpected argument "inputs.not-used"'],
     [['rules', 'shw'], 'did you mean show?'],
   ])('%j is a usage error', async (argv, words) => {
     const { code, stderr } = await runInMemory(argv);
@@ -113,7 +115,9 @@ describe('rules', () => {
 });
 
 test('completion offers systems, rules, numeric inputs and metrics', async () => {
-  expect(await complete(['systems', ''])).toEqual(['show']);
+  expect(await complete(['systems', 'sh'])).toContain('show');
+  expect(await complete(['systems', 'sqs-f'])).toEqual(['sqs-fifo', 'sqs-fifo-high-throughput']);
+  expect(await complete(['systems', 'kafka', ''])).toEqual([]);
   expect(await complete(['systems', 'show', 'sqs-f'])).toEqual(['sqs-fifo', 'sqs-fifo-high-throughput']);
   expect(await complete(['rules', 'show', 'key.r'])).toEqual(['key.random-per-attempt']);
   expect(await complete(['solve', 'inbox.win'])).toEqual(['inbox.window']);

@@ -42,7 +42,7 @@ test.each([
   ['presets sqs-to-postgre', 'sqs-to-postgres'],
   ['presets shwo telemetry', 'show'],
   ['presets list', 'dedup-planner presets'],
-  ['systems kafka', 'dedup-planner systems show kafka'],
+  ['systems kafak', 'kafka'],
   ['explain window.not-coverd', 'window.not-covered'],
 ])('%s suggests %s', async (line, suggestion) => {
   expect(findSuggestion(await reject(line))).toBe(suggestion);
