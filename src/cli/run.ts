@@ -4,6 +4,7 @@ import { version } from '../version.ts';
 import { completionRequest } from './command.ts';
 import type { Io } from './io.ts';
 import { findCommandName, printHelpOrVersion, runCommand, withDefaultCommand } from './parsing/parser.ts';
+import { restoreHyphens } from './parsing/shorthands.ts';
 import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
 
@@ -13,7 +14,7 @@ import { EnvironmentError } from '../errors/environment-error.ts';
  */
 export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
   try {
-    return await dispatch(argv, io);
+    return await dispatch(restoreHyphens(argv), io);
   } catch (error) {
     if (error instanceof InputError) {
       io.stderr.write(`${error.message}\n`);

@@ -37,6 +37,18 @@ export function expandShorthand(word: string, flags: Flags): string {
   return `--${found.flag}${found.value === undefined ? word.slice(found.spelling.length) : `=${found.value}`}`;
 }
 
+/** Word processors and web pages turn the hyphens of a flag into dashes or minus signs. */
+const dashes = /[\u2010-\u2015\u2212]/g;
+const pastedFlag = /^[-\u2010-\u2015\u2212]{1,2}([A-Za-z][^=\s]*)(?==|$)/;
+
+/** Restores the hyphens of pasted flags, such as `–window`. Arguments after `--` are file names, and are kept. */
+export function restoreHyphens(argv: readonly string[]): readonly string[] {
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  const restore = (flag: string, name: string): string =>
+    flag.search(dashes) < 0 ? flag : `${name.length === 1 ? '-' : '--'}${name.replaceAll(dashes, '-')}`;
+  return argv.map((word, index) => (index < end ? word.replace(pastedFlag, restore) : word));
+}
+
 /** Gives a switch its value if none follows it, so that the next word can be a profile. */
 export const completeSwitches = (words: readonly string[], flags: Flags): readonly string[] =>
   words.map((word, index) =>

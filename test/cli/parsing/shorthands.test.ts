@@ -13,6 +13,12 @@ test.each([
   [`${plan} --json --format json`, `${plan} --format json`],
   [`${plan} --format md`, `${plan} --format markdown`],
   [`${plan} -v`, `${plan} --full`],
+  // As a word processor or a web page changes them.
+  [`${plan} –window 3d`, `${plan} --window 3d`],
+  [`${plan} —window=3d —json`, `${plan} --window=3d --json`],
+  [`${plan} –-retry‑rate 1% –v`, `${plan} --retry-rate 1% -v`],
+  ['−−preset small-webhooks', plan],
+  ['—help', '--help'],
   [`${plan} --no-color`, `${plan} --color never`],
   ['systems --json', 'systems --format json'],
   ['presets sqs-to-postgres', 'presets show sqs-to-postgres'],
@@ -38,6 +44,8 @@ test.each(['-o plan.json', '-o=plan.json'])('%s writes the file', async (flag) =
 test.each([
   ['plan --json=true', '--json: takes no value'],
   ['plan -- -o', '-o: cannot be read'],
+  ['plan -- –window', '–window: cannot be read'],
+  ['plan –windw 3d', 'did you mean --window?'],
   // Printing the version would pass a check that never ran.
   ['check -v', '-v: unknown option for check'],
 ])('%s is an error', async (line, message) => {
