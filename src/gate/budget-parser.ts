@@ -106,7 +106,7 @@ export function extractBudgetStatements(text: ProfileText): LocatedStatement[] {
   const faults = new FaultList();
   const tree = readYaml(text.text, provenance, faults, budgetFileFormat);
   const list = tree && isUnrelatedFile(tree) ? undefined : tree && findBudgetList(tree);
-  const statements = list && readStatements(list, 'budgets', provenance, faults);
+  const statements = list?.kind === 'empty' ? undefined : list && readStatements(list, 'budgets', provenance, faults);
   const value = statements?.byPath.get('budgets')?.value;
   const errors = faults.inOrder();
   if (tree !== undefined && list === undefined) errors.push(createNoBudgetsFault(text.name));

@@ -59,7 +59,7 @@ export function parseFlagValue(
 ): Tree | undefined {
   const trimmed = text.trim();
   if (trimmed === '') return { kind: 'empty' };
-  const isScalar = declaration !== undefined && SCALAR_KINDS.has(declaration.kind);
+  const isScalar = declaration !== undefined && !isListInput(declaration);
   if (!isScalar && /^[[{]/.test(trimmed)) {
     const tree = readYaml(trimmed, provenance, faults);
     return tree && withoutPositions(tree);
@@ -68,7 +68,8 @@ export function parseFlagValue(
   return { kind: 'list', items: trimmed.split(ITEM_SEPARATOR).map((item) => scalar(item)) };
 }
 
-const SCALAR_KINDS: ReadonlySet<string> = new Set(['quantity', 'choice', 'switch', 'text']);
+export const isListInput = ({ kind }: InputDeclaration): boolean =>
+  !['quantity', 'choice', 'switch', 'text'].includes(kind);
 
 /**
  * A comma that separates items: before a space, or after a unit (`30s,5min`). The one in `1,5 h` is a decimal comma.

@@ -3,6 +3,8 @@ import { ruleCatalogue } from '../model/index.ts';
 import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import { exampleOf, describeExpected, listKnownValues, acceptsPlainNumber } from './value.ts';
+import { isListInput } from './input-tree.ts';
+import { schemaKey } from './keys.ts';
 import { migrations } from './migration.ts';
 import { listSpellings, shortNames } from './short-names.ts';
 
@@ -14,6 +16,10 @@ type Schema = v.GenericSchema<unknown, unknown>;
  */
 export function buildProfileSchema(): Schema {
   const root = new Section();
+  root.set(
+    [schemaKey],
+    annotate(v.string(), { title: 'schema', description: 'The path of this schema, for editors.' }),
+  );
   root.set(['name'], annotate(v.string(), { title: 'name', description: 'The name shown in reports.' }));
   root.set(
     ['description'],
@@ -71,7 +77,10 @@ class Section {
     const existing = this.#keys.get(key);
     if (rest.length === 0) {
       // A short name such as `source` is also a section.
-      this.#keys.set(key, existing instanceof Section ? v.union([existing.shape(), shape]) : shape);
+      this.#keys.set(
+        key,
+        existing instanceof Section ? v.union([allowEmptied(existing.shape(), 'object'), shape]) : shape,
+      );
       return;
     }
     const section = existing instanceof Section ? existing : new Section();
@@ -90,7 +99,8 @@ class Section {
   #partShape(key: string, part: Schema | Section): Schema {
     if (!(part instanceof Section)) return part;
     // A composite dedup key is written as a list of columns in place of the `key` section.
-    return key === 'key' ? v.union([part.shape(), columnsSchema()]) : part.shape();
+    const section = allowEmptied(part.shape(), 'object');
+    return key === 'key' ? v.union([section, columnsSchema()]) : section;
   }
 }
 
@@ -108,10 +118,11 @@ function annotate(shape: Schema, { title, description, examples, default: value 
 
 function inputSchema(path: string, declaration: InputDeclaration): Schema {
   const { label, note } = declaration;
-  return annotate(valueSchema(path, declaration), {
+  const shape = valueSchema(path, declaration);
+  return annotate(isListInput(declaration) ? allowEmptied(shape, 'array') : shape, {
     title: label,
     description: `${note} Expected: ${describeExpected(declaration)}.`,
-    ...('example' in declaration && !isListKind(declaration) && { examples: examplesOf(path, declaration) }),
+    ...('example' in declaration && !isListInput(declaration) && { examples: examplesOf(path, declaration) }),
     ...('default' in declaration &&
       declaration.default !== undefined &&
       declaration.defaultVaries !== true && { default: declaration.default }),
@@ -124,8 +135,9 @@ function examplesOf(path: string, declaration: InputDeclaration): readonly unkno
   return knownValues.length > 0 ? knownValues : [exampleOf(declaration)];
 }
 
-const isListKind = ({ kind }: InputDeclaration): boolean =>
-  ['quantities', 'texts', 'columns', 'records', 'ties'].includes(kind);
+/** A section or list whose entries are all commented out is null in YAML. */
+const allowEmptied = (shape: Schema, type: 'object' | 'array'): Schema =>
+  v.pipe(shape, v.metadata({ type: [type, 'null'] }));
 
 /** A quantity is a string such as `7 d`. If the unit is optional, a number is accepted too. */
 const quantitySchema = (isUnitOptional: boolean): Schema =>
@@ -198,7 +210,7 @@ export function profileJsonSchema(): Readonly<Record<string, unknown>> {
  */
 function exposeSection(part: JsonSchema | boolean): JsonSchema | boolean {
   const [section, value] = typeof part === 'object' ? (part.anyOf ?? []) : [];
-  if (typeof section !== 'object' || section.type !== 'object' || value === undefined) return part;
+  if (typeof section !== 'object' || section.properties === undefined || value === undefined) return part;
   const { type, ...keys } = section;
   return { ...keys, anyOf: [{ type }, value] };
 }

@@ -8,6 +8,9 @@ export type MetadataKey = (typeof METADATA_KEYS)[number];
 
 export const isMetadataKey = (key: string): key is MetadataKey => METADATA_KEYS.some((heading) => heading === key);
 
+/** The key under which editors look for the JSON Schema of a file. The loader ignores it. */
+export const schemaKey = '$schema';
+
 /** The path of every section, which is a key that contains other keys: `workload`, `inbox`, `inbox.key`. */
 export const sections: ReadonlySet<string> = new Set(inputPaths.flatMap(listParentSections));
 

@@ -86,8 +86,9 @@ export const readTableParts = (declaration: RecordListInput, tree: Tree): ValueR
     readText({}, { ...node, value: findWord(String(node.value), tableFieldWords.get(key) ?? []) ?? node.value }),
   );
 
-/** Parses `budgets`. A plain string is short for `{expression: ...}`. */
+/** Parses `budgets`, which may be empty. A plain string is short for `{expression: ...}`. */
 export function readBudgets(declaration: RecordListInput, tree: Tree): ValueResult<Records> {
+  if (tree.kind === 'list' && tree.items.length === 0) return acceptValue([], printTree(tree));
   const expand = (value: Tree): Tree =>
     value.kind === 'scalar'
       ? { kind: 'mapping', entries: [{ key: 'expression', value }], ...positionOf(value) }

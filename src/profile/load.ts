@@ -46,7 +46,7 @@ import { resolvePricing } from './prices/resolve.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { outranksWindow, settleShortNames } from './short-values.ts';
 import { resolveKey } from './short-names.ts';
-import { sections } from './keys.ts';
+import { schemaKey, sections } from './keys.ts';
 import type { Statement } from './statement.ts';
 
 /** An input that was read from a configuration file of the service. */
@@ -257,13 +257,15 @@ export function isProfile(text: ProfileText): boolean {
   const { byPath, metadata } = readStatements(tree, '', provenance, faults);
   // A full path such as `inbox.window` identifies a profile. A short name such as `window` is weaker evidence.
   const hasPath = [...byPath.values()].some(({ short }) => short === undefined || short.name === short.path);
-  // Linters and compilers also have a list under `extends`, so a list identifies a profile only if there are no errors.
+  // Linters and compilers also have a list under `extends`, often with nothing else but `$schema`. A list therefore
+  // identifies a profile only without that key and without errors.
   const bases = metadata.get('extends') ?? [];
-  const isList =
-    tree.kind === 'mapping' && tree.entries.some(({ key, value }) => key === 'extends' && value.kind === 'list');
-  if (hasPath || (bases.length > 0 && (!isList || faults.inOrder().length === 0))) return true;
+  const entries = tree.kind === 'mapping' ? tree.entries : [];
+  const isList = entries.some(({ key, value }) => key === 'extends' && value.kind === 'list');
+  const mayBeForeign = faults.inOrder().length > 0 || entries.some(({ key }) => key === schemaKey);
+  if (hasPath || (bases.length > 0 && !(isList && mayBeForeign))) return true;
   // Other tools also have keys like `database`, so short names count only if they make up most of the file's keys.
-  const keys = tree.kind === 'mapping' ? tree.entries.filter(({ key }) => !metadata.has(key)) : [];
+  const keys = entries.filter(({ key }) => !metadata.has(key) && key !== schemaKey);
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 

@@ -8,6 +8,7 @@ import {
   isMetadataKey,
   isProfileKey,
   keysOf,
+  schemaKey,
   sections,
   splitAtKnownSection,
 } from './keys.ts';
@@ -22,6 +23,7 @@ import { describeRepeat, resolveAssignment } from './short-values.ts';
 import { nameKey, writeArguments } from './input-names.ts';
 import { readRate } from './peak-rate.ts';
 import { readMultiple } from './preset-capacities.ts';
+import { isListInput } from './input-tree.ts';
 import type { Statement } from './statement.ts';
 
 /** The value of a metadata key (`name`, `description`, `extends` or `from`), or one item if the value is a list. */
@@ -45,9 +47,12 @@ export interface Statements {
  */
 export function readStatements(tree: Tree, path: string, provenance: Provenance, faults: FaultList): Statements {
   const reader = new StatementReader(provenance, faults);
-  reader.read(tree, path);
+  reader.read(path === '' ? omitSchemaKey(tree) : tree, path);
   return reader.statements();
 }
+
+const omitSchemaKey = (tree: Tree): Tree =>
+  tree.kind === 'mapping' ? { ...tree, entries: tree.entries.filter(({ key }) => key !== schemaKey) } : tree;
 
 const metadataFormats: Readonly<Record<MetadataKey, { expected: string; example: string; takesList?: true }>> = {
   name: { expected: 'a name', example: 'payments-ledger' },
@@ -125,7 +130,7 @@ class StatementReader {
     const isWholePath = section === '' && inputAt(migratePath(key)) !== undefined;
     if (key.includes('.') && !isWholePath) this.#rejectDottedKey(path, key, keyPosition, value);
     else if (key === '') this.#rejectUnknownKey(path, keyPosition, value);
-    else this.read(value, path, keyPosition);
+    else if (!isEmptied(value, path)) this.read(value, path, keyPosition);
   }
 
   #rejectDottedKey(path: string, key: string, keyPosition: SourcePosition | undefined, value: Tree): void {
@@ -285,6 +290,18 @@ class StatementReader {
       };
     });
   }
+}
+
+/**
+ * Whether a file has a section or list whose entries were all deleted or commented out, which counts as not written.
+ * `source`, `effect` and `cost` also take a single value, which must not go missing unnoticed, so they count only if a
+ * comment shows that they were sections.
+ */
+function isEmptied(value: Tree, path: string): boolean {
+  if (value.kind !== 'empty' || value.position === undefined) return false;
+  if (sections.has(path)) return findShortName(path) === undefined || value.hasCommentedKey === true;
+  const declaration = inputAt(migratePath(path));
+  return declaration !== undefined && isListInput(declaration);
 }
 
 /** The current path of a key, and its value with the id of a system in place of an alias. */

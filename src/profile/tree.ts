@@ -18,6 +18,8 @@ export interface Scalar {
 /** A key without a value. */
 export interface Empty {
   readonly kind: 'empty';
+  /** Whether a comment with a key, such as `# kind: log`, stands in place of the value. */
+  readonly hasCommentedKey?: boolean;
   readonly position?: SourcePosition;
 }
 

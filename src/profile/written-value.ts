@@ -107,12 +107,15 @@ function writeAt(file: string, text: string, keys: readonly string[], update: Wr
       sectionStart = text.indexOf('\n', isScalar(key) && key.range ? key.range[1] : 0) + 1;
       continue;
     }
-    // The key exists, but has no value.
+    // The key exists, but has no value, or a spelled-out null that must go.
     const at = isScalar(key) && key.range ? text.indexOf(':', key.range[0]) + 1 : text.length;
+    const after = text.slice(at).replace(/^ *(?:null|Null|NULL|~)/, '');
+    if (map.flow === true && isScalar(value) && value.value === null)
+      return writeAt(file, `${text.slice(0, at)} ${rest.length > 1 ? '{}' : '""'}${after}`, keys, update);
     const indent = isScalar(key) && key.range ? indentAt(text, key.range[0]) + 2 : 2;
     const below =
       rest.length === 1 ? ` ${printValueWithComment(update)}` : `\n${printNestedKeys(rest.slice(1), update, indent)}`;
-    return text.slice(0, at) + below + text.slice(at);
+    return text.slice(0, at) + below + after;
   }
   throw new InputError([
     {

@@ -9,7 +9,7 @@ export function violations(schema: Schema, value: unknown, path = '$'): string[]
     if (IGNORED.has(keyword)) return [];
     switch (keyword) {
       case 'type':
-        return typeOf(value) === rule ? [] : [path];
+        return [rule].flat().includes(typeOf(value)) ? [] : [path];
       case 'enum':
         return isList(rule) && rule.includes(value) ? [] : [path];
       case 'pattern':

@@ -43,7 +43,7 @@ const descend = (tree: Tree, key: string): Tree =>
  * Converts the YAML tree to plain values for validation. The tree keeps scalars as written, so numbers are parsed here.
  */
 function toValue(tree: Tree, path: readonly string[]): unknown {
-  if (tree.kind === 'empty') return null;
+  if (tree.kind === 'empty') return isSection(path) ? {} : null;
   if (tree.kind === 'list') return tree.items.map((item) => toValue(item, path));
   if (tree.kind === 'mapping')
     return Object.fromEntries(tree.entries.map(({ key, value }) => [key, toValue(value, [...path, key])]));
@@ -52,6 +52,12 @@ function toValue(tree: Tree, path: readonly string[]): unknown {
   // Escapes in a quoted string must not reach the terminal.
   return spellValue(written.replaceAll(/[\p{Cc}\p{Cf}]/gu, ' '), path);
 }
+
+/** Whether a key holds a mapping, which is empty if all its entries are commented out. */
+const isSection = ([top, _service, key = '', ...rest]: readonly string[]): boolean =>
+  top === 'services' &&
+  ['', 'prices', 'rules', 'instances'].includes(key) &&
+  rest.length <= Number(key === 'instances');
 
 /** Gives a value from a fixed list the letter case that the schema has. */
 function spellValue(text: string, path: readonly string[]): string {
