@@ -59,8 +59,9 @@ export function parseStore(
     addressArguments[place];
   const createError = (message: string): InputError =>
     new InputError([{ place, message, expected: `${expected}; percent-encode special characters in the password` }]);
-  if (text === 'pglite') return { kind: 'pglite', url: text, label: 'PGlite, in this process', secrets: [] };
-  if (text.startsWith('sqlite:') && takes.includes('sqlite')) {
+  if (text.toLowerCase() === 'pglite')
+    return { kind: 'pglite', url: 'pglite', label: 'PGlite, in this process', secrets: [] };
+  if (/^sqlite:/i.test(text) && takes.includes('sqlite')) {
     const file = text.slice('sqlite:'.length);
     if (file !== '') return { kind: 'sqlite', url: file, label: text, secrets: [] };
   }

@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type CommandEntry, commands } from '../../../src/cli/commands/index.ts';
+import { parseStore } from '../../../src/tools/connections/store-url.ts';
+import { parseBroker } from '../../../src/tools/drill/brokers/address.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
 
@@ -57,4 +59,10 @@ test('drill reads --cause in capitals', async () => {
   // Both causes are read before the number of crashes, whose error ends the run.
   const { stderr } = await runInMemory('drill --preset payments-ledger --cause KILL,Zombie --crashes 0'.split(' '));
   expect(stderr).toMatch(/^--crashes:/);
+});
+
+test('the built-in broker and database have any letter case', () => {
+  expect(parseBroker('Embedded')).toEqual(parseBroker('embedded'));
+  expect(parseStore('PGlite', {})).toEqual(parseStore('pglite', {}));
+  expect(parseStore('SQLite:Orders.db', {})).toMatchObject({ kind: 'sqlite', url: 'Orders.db' });
 });

@@ -93,7 +93,7 @@ export function splitBootstrapList(text: string): { readonly first: string; read
 
 /** @throws InputError, which quotes only the scheme and parameter names, because the rest may be a password. */
 export function parseBroker(text: string): BrokerAddress {
-  if (text === 'embedded') return embedded;
+  if (text.toLowerCase() === 'embedded') return embedded;
   const scheme = /^[a-z][a-z0-9+.-]*:/i.exec(text)?.[0].toLowerCase() ?? reject('the broker has no scheme');
   const { kind, port, secure = false } = schemes[scheme] ?? reject(`unsupported URL scheme "${scheme}"`);
   const { first, others } = splitBootstrapList(text);
