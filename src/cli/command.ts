@@ -40,7 +40,14 @@ export interface Flag extends Options {
   readonly printedAs?: Readonly<Record<string, string>>;
   /** The allowed items, for a flag that takes a comma-separated list. */
   readonly listItems?: readonly string[];
+  /** What else the command line must have for the flag to take effect. */
+  readonly needs?: { readonly text: string; readonly isMet: (args: Arguments) => boolean };
+  /** The flag changes no result. Where it has no effect, a note says so, and the run does not fail. */
+  readonly isHarmless?: true;
 }
+
+/** The values of flags and positionals, by name. */
+export type Arguments = Readonly<Record<string, unknown>>;
 
 /** A positional argument. All are declared optional to yargs, so that each command reports a missing one itself. */
 export interface Positional extends PositionalOptions {
@@ -65,6 +72,17 @@ export interface OrderedArguments {
   readonly givenFlags?: readonly GivenFlag[];
 }
 
+/** One way to run a command, such as `measure --clean`. Any argument that the mode does not take is an error. */
+export interface Mode<Args = Arguments> {
+  /** Completes "does not apply to". */
+  readonly name: string;
+  readonly takes: Readonly<Record<string, Flag | Positional>>;
+  /** The first mode that the arguments select applies. The last one needs no test. */
+  isSelected?(args: Args, io: Io): boolean;
+  /** Other arguments get a note instead of an error, because the user does not choose this mode knowingly. */
+  readonly ignoresOthers?: true;
+}
+
 interface CommandHelp {
   /** Example command lines without the program name, each with a description. */
   readonly examples: readonly (readonly [line: string, purpose: string])[];
@@ -76,13 +94,16 @@ interface CommandHelp {
 export interface Command extends CommandHelp {
   readonly positionals: Positionals;
   readonly flags: Flags;
+  /** Without modes, a command takes all its arguments. */
+  readonly modes?: readonly Mode[];
   /** Runs the command. The arguments have the types that `flags` and `positionals` declare. */
-  run(args: Readonly<Record<string, unknown>>, io: Io): ExitCode | Promise<ExitCode>;
+  run(args: Arguments, io: Io): ExitCode | Promise<ExitCode>;
 }
 
 interface TypedCommand<F extends Flags, P extends Positionals> extends CommandHelp {
   readonly positionals: P;
   readonly flags: F;
+  readonly modes?: readonly Mode<Readonly<InferredOptionTypes<F & P>>>[];
   readonly run: (args: Readonly<InferredOptionTypes<F & P>> & OrderedArguments, io: Io) => ExitCode | Promise<ExitCode>;
 }
 

@@ -267,6 +267,18 @@ export const forceFlag = {
   },
 } as const satisfies Record<string, Flag>;
 
+/** `--force` for a command that writes a file only on request. */
+const overwriteFlag = {
+  force: {
+    ...forceFlag.force,
+    needs: {
+      text: 'a file to write',
+      isMet: ({ output, write, directory }) => (output ?? write ?? directory) !== undefined,
+    },
+    isHarmless: true,
+  },
+} as const satisfies Record<string, Flag>;
+
 const layoutFlags = {
   color: {
     type: 'string',
@@ -275,18 +287,20 @@ const layoutFlags = {
     example: 'never',
     defaultDescription: 'auto',
     choices: colorChoices,
+    isHarmless: true,
   },
   width: {
     type: 'string',
     group: 'Output',
     describe: 'Text width in columns, at least 40 (default: the terminal width, or 80).',
     example: '100',
+    isHarmless: true,
   },
 } as const satisfies Record<string, Flag>;
 
 /** The output flags of a command that writes one report. `kind` determines the choices of `--format`. */
 export function reportFlags(kind: DocumentKind) {
-  return { ...formatFlag(kind), ...outputFlag, ...forceFlag, ...layoutFlags };
+  return { ...formatFlag(kind), ...outputFlag, ...overwriteFlag, ...layoutFlags };
 }
 
 /** Like `reportFlags`, but `--output` is repeatable, and its files are written in addition to standard output. */
@@ -298,7 +312,7 @@ export function multiReportFlags(kind: DocumentKind) {
     describe: 'Also write a report to a file, as FORMAT=FILE or a FILE whose extension selects the format. Repeatable.',
     example: 'junit=report.xml',
   } as const satisfies Flag;
-  return { ...formatFlag(kind), output, ...forceFlag, ...layoutFlags };
+  return { ...formatFlag(kind), output, ...overwriteFlag, ...layoutFlags };
 }
 
 /** `--full`, which prints the long report instead of the one-screen summary. */
@@ -308,6 +322,7 @@ export const fullFlag = {
     group: 'Output',
     describe: 'Print the summary, then reasons, alternatives, delays, load, all findings and inputs.',
     brief: 'Add reasons, alternatives and all findings',
+    isHarmless: true,
   },
 } as const satisfies Record<string, Flag>;
 
@@ -319,7 +334,7 @@ export const outputFlags = {
     describe: 'Write to this file instead of standard output.',
     example: 'dedup.sql',
   },
-  ...forceFlag,
+  ...overwriteFlag,
 } as const satisfies Record<string, Flag>;
 
 function formatFlag(kind: DocumentKind) {

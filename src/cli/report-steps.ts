@@ -11,6 +11,7 @@ import {
 } from './output/formats.ts';
 import { escapeCiCommands, type Io } from './io.ts';
 import { openOutput, type Output, type LayoutArguments, readLayout } from './output/output.ts';
+import { printIgnored } from './parsing/modes.ts';
 import { type ExitCode, exitCodes, type Verdict } from './verdict.ts';
 
 /** The flags shared by every command that prints a report. */
@@ -61,7 +62,22 @@ export async function runReport<Kind extends DocumentKind, Input>(
       output.isStandardOutput ? escapeForLog(text, format) : (formats[format]?.sign?.(text, { kind, format }) ?? text),
     );
   }
+  for (const note of describeIgnoredFlags(args, targets)) io.stderr.write(`${note}\n`);
   return printVerdict((await verdict?.(document, input)) ?? { code: exitCodes.fine }, io);
+}
+
+/** Notes on the flags that the formats of the outputs leave without effect. Any format satisfies `--color never`. */
+function describeIgnoredFlags(
+  { format, width, color }: ReportArguments,
+  targets: readonly ReportTarget[],
+): readonly string[] {
+  const hasText = targets.some((target) => formats[target.format]?.isForTerminal);
+  const isFormatUnused = format !== undefined && targets.every((target) => target.format !== format);
+  return [
+    isFormatUnused && printIgnored('--format', '--output names another format'),
+    !hasText && width !== undefined && printIgnored('--width', 'needs --format text'),
+    !hasText && color === 'always' && printIgnored('--color', 'needs --format text'),
+  ].filter((note) => note !== false);
 }
 
 /**

@@ -49,6 +49,10 @@ export function searchNames(query: string, options: SearchOptions = {}): SearchM
     .toSorted((left, right) => isNamed(right) - isNamed(left));
 }
 
+/** The input or metric with exactly this id, as the result of a search. */
+export const findById = (id: string): SearchMatch[] =>
+  loadIndex().flatMap(({ match }) => (match.id === id ? match : []));
+
 /** Returns the ids of the best matches only, for "did you mean". */
 export function suggestByMeaning(query: string, options: SearchOptions): string[] {
   const ranked = rankEntries(query, options);

@@ -57,7 +57,7 @@ test.each([
   ['--preset service-bus-to-sql --upgrade', /--upgrade: applies only to PostgreSQL, MySQL and Redis/],
   ['--source sqs --database redis --throughput 10/s --upgrade', /installed dedup window is unknown.*Set --window/s],
   ['--preset payments-ledger --for oracle', /--for/],
-  ['--preset payments-ledger --directory a --output b.sql', /cannot be combined with --output/],
+  ['--preset payments-ledger --directory a --output b.sql', /--output: does not apply to --directory/],
 ])('ddl %s is an input error', async (flags, message) => {
   const outcome = await run(flags);
   expect(outcome).toMatchObject({ code: 2, stdout: '' });

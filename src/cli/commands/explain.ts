@@ -3,41 +3,67 @@ import { resolve } from 'node:path';
 import { InputError } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
-import { headlineIds, isHeadlineId, listKnownFigures, plan, ruleCatalogue, spellFigure } from '../../model/index.ts';
+import {
+  headlineIds,
+  isHeadlineId,
+  listKnownFigures,
+  plan,
+  ruleCatalogue,
+  type RuleDescription,
+  spellFigure,
+} from '../../model/index.ts';
 import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
-import { searchNames } from '../../profile/search.ts';
+import { findById, searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import { rejectFormerPath } from '../../profile/migration.ts';
-import { command } from '../command.ts';
-import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
+import { command, type Flags, type Positionals } from '../command.ts';
+import { costFlags, profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
+import type { Io } from '../io.ts';
+import { everyInput, noteIgnoredFlags } from '../profile/ignored-flags.ts';
 import { loadProfileFromArguments, defaultProfileFile } from '../profile/profile-arguments.ts';
 import { runReport } from '../report-steps.ts';
-import { findShortName, shortNames } from '../../profile/short-names.ts';
+import { findShortName, readSourceKind, resolveKey, shortNames } from '../../profile/short-names.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
 const inputFlags = { ...serviceFlags, ...profileFlags };
+const outputFlags = reportFlags('explain');
+
+const figurePositional = {
+  FIGURE: {
+    type: 'string',
+    describe:
+      'A headline figure (size, window, rows, cost), a metric id, an input, a rule id, or words to search for. Omit it to list all metrics.',
+  },
+} as const satisfies Positionals;
+
+const fullFlag = {
+  full: {
+    type: 'boolean',
+    group: 'Output',
+    describe: 'Print every formula and input instead of the short calculation.',
+  },
+} as const satisfies Flags;
+
+const lookupArguments = { ...figurePositional, ...outputFlags };
+const planArguments = { ...lookupArguments, ...profilePositional, ...inputFlags };
 
 /** `dedup-planner explain`: traces one value of a plan, or searches inputs and metrics by keyword. */
 export const explain = command({
-  positionals: {
-    FIGURE: {
-      type: 'string',
-      describe:
-        'A headline figure (size, window, rows, cost), a metric id, an input, a rule id, or words to search for. Omit it to list all metrics.',
+  positionals: { ...figurePositional, ...profilePositional },
+  flags: { ...inputFlags, ...fullFlag, ...outputFlags },
+  modes: [
+    { name: 'a rule', isSelected: (args) => findRule(args) !== undefined, takes: lookupArguments, ignoresOthers: true },
+    { name: 'a search', isSelected: isSearch, takes: lookupArguments, ignoresOthers: true },
+    {
+      name: 'the list of metrics',
+      isSelected: ({ FIGURE }) => FIGURE === undefined,
+      takes: planArguments,
+      ignoresOthers: true,
     },
-    ...profilePositional,
-  },
-  flags: {
-    ...inputFlags,
-    full: {
-      type: 'boolean',
-      group: 'Output',
-      describe: 'Print every formula and input instead of the short calculation.',
-    },
-    ...reportFlags('explain'),
-  },
+    { name: 'a metric or input', takes: { ...planArguments, ...fullFlag } },
+  ],
   examples: [
     ['explain size --preset payments-ledger', 'Show how the size in the summary is computed'],
     ['explain inbox.bytes --preset payments-ledger', 'Show how the inbox size is computed'],
@@ -47,33 +73,23 @@ export const explain = command({
   ],
   run: (args, io) => {
     const id = args.FIGURE && spellFigure(args.FIGURE);
-    const rule = ruleCatalogue.find((candidate) => candidate.id === id?.toLowerCase());
+    const rule = findRule(args);
     if (rule !== undefined)
       return runReport({ document: 'rules', read: () => rule, compute: (shown) => shown }, args, io);
-    const hasProfile =
-      Object.entries(args).some(
-        ([name, value]) =>
-          value !== undefined && (name === 'PROFILE' || (name in inputFlags && name !== 'cost' && name !== 'prices')),
-      ) || existsSync(resolve(io.cwd, defaultProfileFile));
-    // Short names, such as `size` or `throughput`, are explained only if there is a profile to plan. Otherwise they are
-    // words to search for.
-    const isShortName = hasProfile && id !== undefined && (isHeadlineId(id) || findShortName(id) !== undefined);
-    if (
-      id !== undefined &&
-      !isShortName &&
-      inputAt(id) === undefined &&
-      !listKnownFigures().has(id) &&
-      !costFigure.test(id)
-    ) {
+    if (id !== undefined && isSearch(args, io))
       return runReport({ document: 'search', read: () => id, compute: search }, args, io);
-    }
     return runReport(
       {
         document: 'explain',
         read: () => loadProfileFromArguments(args, io),
         compute: (profile) => {
-          if (id !== undefined && !isShortName) requireInProfile(id, profile);
-          return { plan: plan(profile), id, full: args.full };
+          if (id !== undefined && !isShortName(id)) requireInProfile(id, profile);
+          const planned = plan(profile);
+          const subject = id && resolveKey(id, readSourceKind(profile));
+          // The explanation of an input says itself whether that input is ignored.
+          const unused = planned.unused.filter(({ input }) => input !== subject);
+          noteIgnoredFlags([{ ...planned, unused }], io, subject === undefined ? everyInput : [subject]);
+          return { plan: planned, id, full: args.full };
         },
       },
       args,
@@ -85,6 +101,28 @@ export const explain = command({
 /** Matches the ids of cost metrics. This includes `price.*`, which exist only once `--cost` names a cloud service. */
 const costFigure = /^(?:cost|provision|price|billing)\.\w+$/;
 
+interface FigureArgument {
+  readonly FIGURE: string | undefined;
+}
+
+const findRule = ({ FIGURE }: FigureArgument): RuleDescription | undefined =>
+  ruleCatalogue.find(({ id }) => id === FIGURE?.toLowerCase());
+
+const isShortName = (id: string): boolean => isHeadlineId(id) || findShortName(id) !== undefined;
+
+const isKnownId = (id: string): boolean => inputAt(id) !== undefined || listKnownFigures().has(id);
+
+/** Whether FIGURE is looked up instead of computed: it names no metric or input, or there is no profile to plan. */
+function isSearch(args: FigureArgument, { cwd }: Io): boolean {
+  if (args.FIGURE === undefined) return false;
+  const id = spellFigure(args.FIGURE);
+  const hasProfile =
+    Object.entries(args).some(
+      ([name, value]) => value !== undefined && (name === 'PROFILE' || (name in inputFlags && !(name in costFlags))),
+    ) || existsSync(resolve(cwd, defaultProfileFile));
+  return !costFigure.test(id) && !(hasProfile && (isShortName(id) || isKnownId(id)));
+}
+
 function search(query: string): SearchResult {
   rejectFormerPath('explain', query);
   if (/\.(?:ya?ml|json)$/i.test(query)) {
@@ -93,9 +131,9 @@ function search(query: string): SearchResult {
       { place: 'explain', message, example: `dedup-planner explain size ${quoteForShell(query)}` },
     ]);
   }
-  // A query that looks like an id is not searched for, so that a mistyped id in a script is an error.
+  // A query that looks like an id must match exactly, so that a mistyped id in a script is an error.
   const looksLikeId = query.includes('.') && !sections.has(query);
-  const matches = looksLikeId ? [] : searchNames(query);
+  const matches = looksLikeId ? findById(query) : searchNames(query);
   if (matches.length > 0) return { query, matches };
   const suggestion = suggestId(query, [
     ...headlineIds,

@@ -5,16 +5,18 @@ import { calibrateRowSize, type Calibration, writeRowSize } from '../../tools/me
 import { compare } from '../../tools/measure/comparison.ts';
 import { defaultLimits, type Limits } from '../../tools/connections/driver.ts';
 import { withoutRowSize } from '../../tools/measure/estimate.ts';
-import { prepareTable, selectTable } from '../../tools/measure/table.ts';
+import { type MeasuredTable, prepareTable, selectTable } from '../../tools/measure/table.ts';
 import { configure, findStatedLayout } from '../../model/index.ts';
-import type { Profile } from '../../model/inputs.ts';
+import { inputPaths, type Profile } from '../../model/inputs.ts';
 import { parseStore } from '../../tools/connections/store-url.ts';
-import { command } from '../command.ts';
+import { command, type Flag, type Flags, type Positionals } from '../command.ts';
 import { readProfile } from '../../files/profile-files.ts';
 import { keyFlags, profileFlags, profilePositional, reportFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
+import { printIgnored } from '../parsing/modes.ts';
 import { readQuantity } from '../parsing/numbers.ts';
 import { openOutput } from '../output/output.ts';
+import { noteIgnoredFlags } from '../profile/ignored-flags.ts';
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { createCancelSignal, Progress } from '../output/progress.ts';
 import { runReport } from '../report-steps.ts';
@@ -40,71 +42,93 @@ const describesOnlyInbox = ({ inputs }: Profile): boolean =>
     kind === 'flag' ? path.startsWith('inbox.') : ['program', 'system', 'default'].includes(kind),
   );
 
+const positionals = {
+  PROFILE: { ...profilePositional.PROFILE, describe: 'Profile whose dedup table is measured' },
+} as const satisfies Positionals;
+
+const storeFlags = {
+  store: {
+    type: 'string',
+    group: 'Store',
+    describe: 'Database to measure: pglite, postgres://…, mysql://…, redis://…, valkey://… or sqlite:FILE.',
+    example: 'postgres://user@localhost/app',
+    defaultDescription: 'pglite',
+  },
+  timeout: {
+    type: 'string',
+    group: 'Store',
+    describe: 'Statement timeout. The connection timeout is the same, up to 10 s.',
+    example: '5min',
+    defaultDescription: '2min',
+    needs: {
+      text: 'a server in --store',
+      isMet: ({ store }) => typeof store === 'string' && !/^(?:pglite|sqlite)/i.test(store),
+    },
+  },
+  clean: {
+    type: 'boolean',
+    group: 'Store',
+    describe: 'Remove the test data of interrupted runs instead of measuring.',
+  },
+} as const satisfies Flags;
+
+const needsChurn: NonNullable<Flag['needs']> = {
+  text: '--churn above 0',
+  isMet: ({ churn = 0 }) => Number(churn) !== 0,
+};
+
+const loadFlags = {
+  ...keyFlags,
+  rows: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Number of rows to load. With random keys, bytes per row vary by a few percent with this number.',
+    example: '1M',
+    defaultDescription: '200,000',
+  },
+  churn: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Number of times to replace all rows after loading, to measure the steady state.',
+    example: '3',
+    defaultDescription: '0',
+  },
+  'delete-batch': {
+    type: 'string',
+    group: 'Load',
+    describe: 'Fraction of the rows that each cleanup deletes during --churn.',
+    unit: 'share',
+    example: '1 in 24',
+    defaultDescription: '1 in 24',
+    needs: needsChurn,
+  },
+  vacuum: {
+    type: 'string',
+    group: 'Load',
+    describe: 'When to vacuum during --churn: after each batch, or at 20% dead rows like autovacuum.',
+    example: 'autovacuum',
+    defaultDescription: vacuumModes[0],
+    choices: vacuumModes,
+    needs: needsChurn,
+  },
+  ...profileFlags,
+  write: {
+    type: 'string',
+    group: 'Output',
+    describe: 'Set row-size in this profile to the planned row size, scaled by measured ÷ estimated.',
+    example: 'service.yaml',
+  },
+  ...reportFlags('measure'),
+} as const satisfies Flags;
+
 /** `dedup-planner measure`: loads test rows into a database, and compares the bytes per row with the estimate. */
 export const measure = command({
-  positionals: {
-    PROFILE: { ...profilePositional.PROFILE, describe: 'Profile whose dedup table is measured' },
-  },
-  flags: {
-    store: {
-      type: 'string',
-      group: 'Store',
-      describe: 'Database to measure: pglite, postgres://…, mysql://…, redis://…, valkey://… or sqlite:FILE.',
-      example: 'postgres://user@localhost/app',
-      defaultDescription: 'pglite',
-    },
-    timeout: {
-      type: 'string',
-      group: 'Store',
-      describe: 'Statement timeout. The connection timeout is the same, up to 10 s.',
-      example: '5min',
-      defaultDescription: '2min',
-    },
-    clean: {
-      type: 'boolean',
-      group: 'Store',
-      describe: 'Remove the test data of interrupted runs instead of measuring.',
-    },
-    ...keyFlags,
-    rows: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Number of rows to load. With random keys, bytes per row vary by a few percent with this number.',
-      example: '1M',
-      defaultDescription: '200,000',
-    },
-    churn: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Number of times to replace all rows after loading, to measure the steady state.',
-      example: '3',
-      defaultDescription: '0',
-    },
-    'delete-batch': {
-      type: 'string',
-      group: 'Load',
-      describe: 'Fraction of the rows that each cleanup deletes during --churn.',
-      unit: 'share',
-      example: '1 in 24',
-      defaultDescription: '1 in 24',
-    },
-    vacuum: {
-      type: 'string',
-      group: 'Load',
-      describe: 'When to vacuum during --churn: after each batch, or at 20% dead rows like autovacuum.',
-      example: 'autovacuum',
-      defaultDescription: vacuumModes[0],
-      choices: vacuumModes,
-    },
-    ...profileFlags,
-    write: {
-      type: 'string',
-      group: 'Output',
-      describe: 'Set row-size in this profile to the planned row size, scaled by measured ÷ estimated.',
-      example: 'service.yaml',
-    },
-    ...reportFlags('measure'),
-  },
+  positionals,
+  flags: { ...storeFlags, ...loadFlags },
+  modes: [
+    { name: '--clean', isSelected: (args) => args.clean === true, takes: storeFlags },
+    { name: 'a measurement', takes: { ...positionals, ...storeFlags, ...loadFlags } },
+  ],
   examples: [
     ['measure --key-type uuid --order random', 'measure in PGlite, without a server'],
     ['measure --store postgres://app@localhost/app --order ascending --streams 24 --rows 1M', 'measure on a server'],
@@ -135,6 +159,8 @@ export const measure = command({
           const spec = describesOnlyInbox(statedProfile) ? findStatedLayout(profile) : selectTable(profile);
           const table = prepareTable(profile, spec, store.kind);
           const load = readLoad(args);
+          noteIgnoredFlags([table.profile], io, tableInputs);
+          noteIgnoredOrder(args, table, io);
           const request = {
             address: store,
             shape: table.shape,
@@ -157,6 +183,24 @@ export const measure = command({
     );
   },
 });
+
+/** The inputs that shape the measured rows, even if the plan has no table for them. */
+const tableInputs = inputPaths.filter((path) => path.startsWith('inbox.') || path === 'workload.handlers');
+
+/** Random keys form no sequences. In a declared table, `--streams` also counts the values of a partition column. */
+function noteIgnoredOrder(
+  { streams, jitter }: Readonly<Record<'streams' | 'jitter', string | undefined>>,
+  { shape }: MeasuredTable,
+  io: Io,
+): void {
+  if (shape.order !== 'random') return;
+  const flags = [
+    streams !== undefined && shape.name !== 'inbox.table' && '--streams',
+    jitter !== undefined && '--jitter',
+  ];
+  for (const flag of flags.filter((each) => each !== false))
+    io.stderr.write(`${printIgnored(flag, 'needs --order ascending or time-ordered')}\n`);
+}
 
 type Request = Omit<MeasureRequest, 'signal' | 'onProgress'>;
 

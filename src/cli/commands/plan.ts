@@ -1,6 +1,6 @@
 import type { Profile } from '../../model/inputs.ts';
 import { listObjections, plan as planOf } from '../../model/index.ts';
-import { withUncertainty } from '../../model/explore.ts';
+import { drawsOf, withUncertainty } from '../../model/explore.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Invocation } from '../../report/answer/next.ts';
 import { command, type OrderedArguments } from '../command.ts';
@@ -8,15 +8,17 @@ import {
   budgetFlags,
   gateFlag,
   fullFlag,
+  outputFlags,
   profileFlags,
   profilePositional,
   reportFlags,
   samplingFlags,
   serviceFlags,
 } from '../flags.ts';
+import { printIgnored } from '../parsing/modes.ts';
 import { readSampling } from '../parsing/whole-numbers.ts';
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
-import { reportOrSave } from '../output/plan-outputs.ts';
+import { reportOrSave, savesOnlyProfile } from '../output/plan-outputs.ts';
 import { decidePlanVerdict } from '../gate/plan-verdict.ts';
 
 const outputFlag = {
@@ -63,6 +65,14 @@ export const plan = command({
     ...inputFlags,
     ...planFlags,
   },
+  modes: [
+    {
+      name: 'saving a profile',
+      isSelected: savesOnlyProfile,
+      takes: { ...profilePositional, ...inputFlags, ...samplingFlags, ...budgetFlags, ...outputFlags, ...gateFlag },
+    },
+    { name: 'a report', takes: { ...profilePositional, ...inputFlags, ...planFlags } },
+  ],
   examples: [
     ['plan --source kafka --database postgres --throughput 2000/s', 'Plan from flags alone'],
     ['plan --preset payments-ledger --window 24h', 'Override one value of a preset'],
@@ -94,6 +104,10 @@ export const plan = command({
           const checkBudgets = hasBudgets(args, profile)
             ? await (await import('../gate/budgets.ts')).prepareBudgetCheck(args, io, profile)
             : undefined;
+          for (const name of ['samples', 'seed'] as const) {
+            if (args[name] !== undefined && drawsOf(profile).length === 0)
+              io.stderr.write(`${printIgnored(`--${name}`, 'needs an input that is a range')}\n`);
+          }
           return { profile, sampling, checkBudgets, formats };
         },
         compute: ({ profile, sampling, checkBudgets, formats }) => {

@@ -4,6 +4,7 @@ import { InputError } from '../../profile/index.ts';
 import { command } from '../command.ts';
 import { readMetricList } from '../parsing/numbers.ts';
 import { profileFlags, profilePositional, reportFlags, samplingFlags, serviceFlags } from '../flags.ts';
+import { noteIgnoredFlags } from '../profile/ignored-flags.ts';
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { runReport } from '../report-steps.ts';
 import { readSampling } from '../parsing/whole-numbers.ts';
@@ -52,7 +53,9 @@ export const sensitivity = command({
           const profile = await loadProfileFromArguments(args, io);
           // A draw is one random variable: an input with a range, or a group of such inputs that vary together.
           if (drawsOf(profile).length === 0) throw createNoRangeError();
-          return { profile, sampling, requestedMetrics: readMetricList('--of', args.of, profile) };
+          const requestedMetrics = readMetricList('--of', args.of, profile);
+          noteIgnoredFlags([profile], io, requestedMetrics);
+          return { profile, sampling, requestedMetrics };
         },
         compute: ({ profile, sampling, requestedMetrics }) => {
           if (requestedMetrics !== undefined) return sensitivityOf(profile, requestedMetrics, sampling);

@@ -1,9 +1,10 @@
-import { inputAt, inputPaths } from '../../model/inputs.ts';
+import { inputAt, inputPaths, withValues } from '../../model/inputs.ts';
 import { readCondition, solveKey } from '../../gate/index.ts';
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { suggestId, suggestPaths } from '../../profile/suggestions.ts';
 import { command } from '../command.ts';
 import { profileFlags, profilePositional, reportFlags, serviceFlags } from '../flags.ts';
+import { noteIgnoredFlags } from '../profile/ignored-flags.ts';
 import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
 import { runReport } from '../report-steps.ts';
 import { exitCodes } from '../verdict.ts';
@@ -55,6 +56,10 @@ export const solve = command({
         },
         compute: ({ profile, input, condition }) => {
           const solution = solveKey(profile, input, condition);
+          // An input that the plan ignores today can matter at the limit.
+          const limits = solution.intervals.flatMap(({ from, to }) => [from ?? [], to ?? []].flat());
+          const profiles = [profile, ...limits.map(({ value }) => withValues(profile, { [solution.input]: value }))];
+          noteIgnoredFlags(profiles, io, [solution.input, ...[...condition.figures.values()].map(({ id }) => id)]);
           return { solution, figureUnit: solution.constraint.unit ?? '1', profile };
         },
         verdict: ({ solution }) => ({

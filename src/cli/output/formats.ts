@@ -66,6 +66,8 @@ export interface Format {
    * format whose signature does not name the report, or that has no place for one, needs a pattern in `contents.ts`.
    */
   readonly sign?: (text: string, report: Report) => string;
+  /** Whether `--width` and `--color` apply. */
+  readonly isForTerminal?: true;
   /** For each kind of document that supports this format, a function that loads its renderer on demand. */
   readonly renderers: { readonly [Kind in DocumentKind]?: () => Promise<Renderer<Documents[Kind]>> };
 }
@@ -78,6 +80,7 @@ export const formats: Readonly<Record<string, Format>> = {
   text: {
     purpose: 'for a terminal',
     extensions: ['txt'],
+    isForTerminal: true,
     sign: signText,
     renderers: {
       plan: async () => renderPlanText,
@@ -159,6 +162,7 @@ export const formats: Readonly<Record<string, Format>> = {
   chart: {
     purpose: 'for a plot in the terminal',
     extensions: [],
+    isForTerminal: true,
     sign: signText,
     renderers: { sweep: async () => (await import('../../report/explore/sweep/index.ts')).sweepFormats.chart },
   },

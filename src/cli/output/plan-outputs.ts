@@ -9,6 +9,12 @@ type PlanSteps<Input> = Required<Omit<ReportSteps<'plan', Input>, 'checkReplacem
 
 const isProfile = (argument: string): boolean => /\.ya?ml$/i.test(argument) && !hasFormatPrefix('plan', argument);
 
+/** Whether the only output is a profile, so that no report is printed. */
+export function savesOnlyProfile({ output = [], format }: Pick<SaveArguments, 'output' | 'format'>): boolean {
+  const files = [...new Set([output].flat())];
+  return files.length === 1 && format === undefined && files.every(isProfile);
+}
+
 /**
  * Runs `plan` and writes its outputs. A single `--output` replaces standard output. With several, the report still goes
  * to standard output as well. An output that is a YAML file receives the profile instead of a report.
@@ -26,8 +32,7 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
     rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);
     return runReport(await addProfileSaving(steps, profiles, args, io), { ...args, output }, io);
   }
-  const [output] = files;
-  if (args.format !== undefined || !isProfile(output ?? '')) return runReport(steps, { ...args, output }, io);
+  if (!savesOnlyProfile(args)) return runReport(steps, { ...args, output: files[0] }, io);
   const { read, compute, verdict } = await addProfileSaving(steps, files, args, io);
   const input = await read([]);
   return printVerdict(await verdict(await compute(input), input), io);

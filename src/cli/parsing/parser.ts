@@ -7,6 +7,7 @@ import type { Command, Flags, GivenFlag } from '../command.ts';
 import { commands, type CommandName, type CommandEntry } from '../commands/index.ts';
 import { describeMissingValue } from './faults.ts';
 import type { Io } from '../io.ts';
+import { checkArguments } from './modes.ts';
 import { keepLast } from './repeated-flags.ts';
 import { completeSwitches, expandShorthand } from './shorthands.ts';
 import type { ExitCode } from '../verdict.ts';
@@ -64,6 +65,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
       summary,
       (inner) => declareArguments(inner, command),
       async (args) => {
+        const ignored = checkArguments(command, args, io);
         // Notes say how numbers without a unit were interpreted (0.05 as 5%). They are omitted when JSON goes to
         // standard output, because a program reads it and the JSON has both the text and the parsed value of each
         // input.
@@ -71,6 +73,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
         const isForProgram = args['format'] === 'json' && !isRedirected;
         if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
         code = await command.run({ ...args, givenFlags }, io);
+        for (const note of ignored) io.stderr.write(`${note}\n`);
       },
     )
     .middleware((args) => {

@@ -13,6 +13,7 @@ import type { OrderedArguments } from '../command.ts';
 import { profileSources, readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readInputFlags } from '../flags.ts';
 import type { Io } from '../io.ts';
+import { printIgnored } from '../parsing/modes.ts';
 import { describeInherited } from './inherited-values.ts';
 import { resolveFlags } from './native-settings.ts';
 import { mayBeSameInput } from '../../profile/short-names.ts';
@@ -53,14 +54,15 @@ export async function loadProfileFromArguments(
   const file = args.PROFILE ?? (preset === undefined ? findDefaultProfile(io) : undefined);
   const text = file === undefined ? undefined : await readProfileText(file, io);
   const request: ProfileRequest = {
-    flags: collectFlagValues(args, flags),
+    flags: collectFlagValues(args, flags, io),
     ...(text === undefined ? {} : { profile: text }),
     ...(preset === undefined ? {} : { preset }),
     ...(values === undefined || [file, preset, from].some((each) => each !== undefined) ? {} : { values }),
   };
   const sources = profileSources(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
-  const settings = await configuration.selectVariant(request, from ?? (args.table && []));
+  const settings = await configuration.selectVariant(request);
+  await configuration.rejectUnusedTables();
   if (!printsIgnored) configuration.noteIgnoredQueues(settings);
   const resolvedRequest = await resolveFlags(
     {
@@ -105,8 +107,11 @@ async function readProfileText(file: string, io: Io): Promise<ProfileText> {
 }
 
 /** The profile values from all flags. If `--vary` names an input, any other flag for that input is dropped. */
-function collectFlagValues(args: ProfileArguments, commandFlags: readonly FlagValue[]): readonly FlagValue[] {
+function collectFlagValues(args: ProfileArguments, commandFlags: readonly FlagValue[], io: Io): readonly FlagValue[] {
   const isVaried = ({ path }: FlagValue): boolean =>
     commandFlags.some((other) => other.flag === '--vary' && mayBeSameInput(other.path, path));
-  return [...readInputFlags(args).filter((flag) => !isVaried(flag)), ...commandFlags];
+  const given = readInputFlags(args);
+  for (const { flag, path } of given.filter(isVaried))
+    io.stderr.write(`${printIgnored(flag === '--set' ? `--set ${path}` : flag, '--vary sets this input')}\n`);
+  return [...given.filter((flag) => !isVaried(flag)), ...commandFlags];
 }

@@ -57,6 +57,11 @@ export class Configuration {
     return this.#reader.read(operands, request, this.#sources);
   }
 
+  /** @throws InputError if `--table` was given, but neither `--from` nor any profile has named files to read it from. */
+  async rejectUnusedTables(): Promise<void> {
+    if (this.#args.table !== undefined && this.#reader === undefined) await this.read([]);
+  }
+
   /** Lists every variant that can apply to a profile. Empty if neither the profile nor the operands name any files. */
   async listVariants(request: ProfileRequest, operands = this.#args.from ?? []): Promise<readonly SettingsVariant[]> {
     const fromKey = this.#findFromKey(request);
@@ -74,7 +79,8 @@ export class Configuration {
   }
 
   /** Selects the one variant to use for a single plan. Undefined if no configuration files are named. */
-  async selectVariant(request: ProfileRequest, from = this.#args.from): Promise<SettingsVariant | undefined> {
+  async selectVariant(request: ProfileRequest): Promise<SettingsVariant | undefined> {
+    const { from } = this.#args;
     const fromKey = this.#findFromKey(request);
     if ((fromKey ?? from) === undefined) return undefined;
     const settingsFiles = await this.read(from ?? [], request);

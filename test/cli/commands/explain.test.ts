@@ -43,6 +43,17 @@ test('explain WORD searches inputs and metrics without a profile', async () => {
   expect(JSON.parse(json.stdout)).toHaveProperty('matches.0.id', 'source.lease');
 });
 
+test.each([
+  ['consumer.drainRate', 'while draining a backlog'],
+  ['inbox.bytes', 'The size in the steady state'],
+])('explain %s describes it without a profile', async (id, words) => {
+  const { code, stdout } = await runInMemory(['explain', id, '--format=json']);
+  expect(code).toBe(0);
+  expect(JSON.parse(stdout)).toHaveProperty('matches', [
+    expect.objectContaining({ id, note: expect.stringContaining(words) }),
+  ]);
+});
+
 test.each(['zebra', 'inbox.byte', '?'])('explain %s is an error', async (query) => {
   expect(await runInMemory(['explain', query])).toMatchObject({ code: 2, stdout: '' });
 });

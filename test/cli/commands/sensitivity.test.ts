@@ -18,7 +18,10 @@ describe('plan with ranges', () => {
 
   test('--samples and --seed have no effect if no input is a range', async () => {
     const once = await runInMemory(['plan', ...preset, '--format', 'json']);
-    expect(await runInMemory(['plan', ...preset, '--format', 'json', '--samples', '500', '--seed', '9'])).toEqual(once);
+    expect(await runInMemory(['plan', ...preset, '--format', 'json', '--samples', '500', '--seed', '9'])).toEqual({
+      ...once,
+      stderr: ['--samples', '--seed'].map((flag) => `Ignored: ${flag} (needs an input that is a range).\n`).join(''),
+    });
   });
 
   test('inputs listed under ties are sampled together', async () => {

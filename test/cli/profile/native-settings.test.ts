@@ -33,7 +33,7 @@ test.each([
   ['FifoQueue=true --source=sqs', 'FifoQueue=true implies source = sqs-fifo'],
   ['FifoQueue=true --source=sqs-fifo-high-throughput', 'FifoQueue=true sets no input'],
 ])('%s prints a one-line note on how it was read', async (line, note) => {
-  expect(await runPlan(`${line} --samples=100`)).toMatchObject({ code: 0, stderr: `${note}\n` });
+  expect(await runPlan(line)).toMatchObject({ code: 0, stderr: `${note}\n` });
 });
 
 test.each([

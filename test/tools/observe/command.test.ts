@@ -133,8 +133,6 @@ test('writes a valid retry rate when duplicates outnumber messages', async () =>
 
 test.each([
   ['a table and a file', ['postgres:///shop', 'events.csv', '--table', 'events']],
-  ['a file and a result', ['events.csv', '--summary', 'summary.csv']],
-  ['a file and the name of a table', ['events.csv', '--table', 'events']],
   ['nothing', []],
 ])('rejects %s as the source', async (_name, argv) => {
   const { code, stderr } = await runInMemory(['observe', ...argv, ...columns]);

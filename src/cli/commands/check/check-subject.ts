@@ -32,6 +32,7 @@ import { type BaselineSource, markInvalid, renewCounterpart } from './baseline.t
 import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
+import type { IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
 import { type Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import type { Subject } from './subjects.ts';
@@ -50,6 +51,7 @@ export interface Checker {
   readonly flags: readonly FlagValue[];
   /** Notes on how broker and client settings were interpreted. A set, because most profiles repeat the same notes. */
   readonly notes: Set<string>;
+  readonly ignoredFlags: IgnoredFlags;
   readonly baseline: BaselineSource;
   readonly configuration: Configuration;
   /** Options for building each subject's row of the report, including which findings fail the run. */
@@ -127,6 +129,7 @@ async function checkVariant(
       how(planned, [...checker.budgets, ...own], baseline, checker.budgetParser.listReplaced(planned.profile));
     const budgets = checker.budgetParser.parseProfile(planned.profile, text);
     const first = judge(budgets);
+    checker.ignoredFlags.add(planned, [...checker.budgets, ...budgets].flatMap(listMetrics));
     // Finding the source line and the fix of a budget is extra work, so it is done only if a budget is exceeded.
     const judged =
       first.gate.worst === undefined
@@ -153,6 +156,8 @@ async function checkVariant(
     return { row: reportError(error, subject, checker.io) };
   }
 }
+
+const listMetrics = ({ figures }: Budget): readonly string[] => [...figures.values()].map(({ id }) => id);
 
 const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { budgetParser }: Checker): readonly Budget[] | undefined =>
   readEarlierBudgets(() => budgetParser.parseProfile(profile, undefined));

@@ -12,13 +12,15 @@ import {
 import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, omitUndefined } from '../../../report/template.ts';
+import { printIgnored } from '../../parsing/modes.ts';
+import { IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { Configuration } from '../../profile/settings-files.ts';
 import { compareBudgetFile } from './baseline-budgets.ts';
 import { listRemovedFiles, wasProfile } from './baseline-directory.ts';
 import { openBaseline } from './baseline.ts';
 import { readBudgetArguments } from '../../gate/budgets.ts';
 import { type Checker, checkSubject, type SubjectResult, toVersion, wasInvalid } from './check-subject.ts';
-import { command } from '../../command.ts';
+import { type Arguments, command } from '../../command.ts';
 import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, multiReportFlags, setFlag } from '../../flags.ts';
 import { Progress } from '../../output/progress.ts';
 import { runReport } from '../../report-steps.ts';
@@ -104,6 +106,7 @@ export const check = command({
             sources,
             budgetParser,
             notes: new Set(describeSkipped(args.PROFILE ?? [], io.cwd)),
+            ignoredFlags: new IgnoredFlags(),
             budgets,
             flags,
             baseline,
@@ -131,6 +134,8 @@ export const check = command({
             checker,
           );
           const fleet = summarizeFleet([...faults.map((fault) => buildErrorRow(fault.place, [fault])), ...rows]);
+          // An invalid profile might have used the flags.
+          if (fleet.totals.statuses.error === 0) await reportUnusedFlags({ ...args }, checker);
           if (args.baseline === undefined) return fleet;
           const invalidProfiles = new Set(
             rows.filter(({ status }) => status === 'error').map(({ profile }) => profile),
@@ -151,6 +156,17 @@ export const check = command({
       io,
     ),
 });
+
+/** The flags that have no effect on a service whose settings are checked without a plan. */
+const planningFlags = ['set', 'cost', 'prices', 'budget', 'budgets'];
+
+async function reportUnusedFlags(args: Arguments, { configuration, ignoredFlags, io }: Checker): Promise<void> {
+  await configuration.rejectUnusedTables();
+  ignoredFlags.print(io);
+  if (ignoredFlags.hasPlans) return;
+  for (const name of planningFlags.filter((each) => args[each] !== undefined))
+    io.stderr.write(`${printIgnored(`--${name}`, 'needs a profile, or --set throughput=RATE')}\n`);
+}
 
 const listFiles = (subjects: readonly Subject[]): readonly string[] =>
   subjects.flatMap(({ member }) => (member?.kind === 'file' ? member.name : []));

@@ -6,11 +6,12 @@ import { type DirectoryDiff, plan, type PlanSnapshot } from '../../../model/inde
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { labelSource } from '../../../tools/connections/database-url.ts';
-import { command } from '../../command.ts';
+import { command, type Flags, type Positionals } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
 import { costFlags, fromFlag, fullFlag, type CostArguments, readCostFlags, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+import { everyInput, IgnoredFlags } from '../../profile/ignored-flags.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { runReport } from '../../report-steps.ts';
@@ -18,29 +19,41 @@ import { exitCodes, type Verdict } from '../../verdict.ts';
 
 const example = 'dedup-planner diff main.json service.yaml';
 
+const positionals = {
+  BASE: {
+    type: 'string',
+    describe: 'A profile, a directory of profiles, preset:NAME, a plan saved as JSON, or - for standard input',
+  },
+  HEAD: {
+    type: 'string',
+    describe: 'The plan or directory to compare with BASE. With --from, defaults to BASE with those settings applied.',
+  },
+} as const satisfies Positionals;
+
+const sharedFlags = { ...fromFlag, ...costFlags, ...reportFlags('diff') };
+
+const flags = {
+  ...sharedFlags,
+  full: {
+    ...fullFlag.full,
+    describe: 'Also print every finding, input and metric that differs between two plans.',
+    brief: 'Print every change',
+  },
+} as const satisfies Flags;
+
 /** `dedup-planner diff`: compares two plans, or two directories of profiles. BASE is the old version, HEAD the new. */
 export const diff = command({
-  positionals: {
-    BASE: {
-      type: 'string',
-      describe: 'A profile, a directory of profiles, preset:NAME, a plan saved as JSON, or - for standard input',
+  positionals,
+  flags,
+  modes: [
+    {
+      name: 'two directories',
+      isSelected: ({ BASE, HEAD }, io) =>
+        [BASE, HEAD].every((operand) => operand !== undefined && isDirectory(operand, io)),
+      takes: { ...positionals, ...sharedFlags },
     },
-    HEAD: {
-      type: 'string',
-      describe:
-        'The plan or directory to compare with BASE. With --from, defaults to BASE with those settings applied.',
-    },
-  },
-  flags: {
-    ...fromFlag,
-    ...costFlags,
-    ...reportFlags('diff'),
-    full: {
-      ...fullFlag.full,
-      describe: 'Also print every finding, input and metric that differs between two plans.',
-      brief: 'Print every change',
-    },
-  },
+    { name: 'two plans', takes: { ...positionals, ...flags } },
+  ],
   examples: [
     ['diff preset:payments-ledger service.yaml', 'Compare your profile with a preset'],
     ['diff main.json service.yaml --format markdown', 'Compare a saved plan with the current profile'],
@@ -49,8 +62,8 @@ export const diff = command({
   ],
   run: ({ BASE: base, HEAD: head, ...args }, io) => {
     if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
-      const read = async (): Promise<DirectoryDiff> =>
-        diffDirectories(base, head, await createParser(args, io, true), io);
+      const read = (): Promise<DirectoryDiff> =>
+        readOperands(args, io, true, (parse) => diffDirectories(base, head, parse, io));
       return runReport(
         { document: 'changes', read, compute: (changes) => changes, verdict: judgeDirectories },
         args,
@@ -83,14 +96,15 @@ const isDirectory = (operand: string, { cwd }: Io): boolean =>
   operand !== '-' && statSync(resolve(cwd, operand), { throwIfNoEntry: false })?.isDirectory() === true;
 
 /**
- * Returns a function that turns a profile, preset or saved plan into a plan snapshot. `--from`, `--cost` and `--prices`
- * apply to both BASE and HEAD.
+ * Calls `read` with a function that turns a profile, preset or saved plan into a plan snapshot, and then reports the
+ * flags that none of them used. `--from`, `--cost` and `--prices` apply to both BASE and HEAD.
  */
-async function createParser(
+async function readOperands<Result>(
   args: DiffArguments,
   io: Io,
-  isDirectoryDiff = false,
-): Promise<(text: OperandText) => Promise<PlanSnapshot>> {
+  isDirectoryDiff: boolean,
+  read: (parse: (text: OperandText) => Promise<PlanSnapshot>) => Promise<Result>,
+): Promise<Result> {
   const sources = createCachedSources(io.cwd, io.filesRead);
   const configuration = new Configuration(args, io, sources);
   // Read `--from` up front, so that an error in it is reported once instead of once per profile.
@@ -107,7 +121,15 @@ async function createParser(
       return variant;
     },
   };
-  return (text) => parseOperand(text, options);
+  const ignoredFlags = new IgnoredFlags();
+  const result = await read(async (text) => {
+    const snapshot = await parseOperand(text, options);
+    if (options.prices.length > 0) ignoredFlags.add(snapshot.profile, everyInput);
+    return snapshot;
+  });
+  await configuration.rejectUnusedTables();
+  ignoredFlags.print(io);
+  return result;
 }
 
 async function readPlans(
@@ -121,14 +143,19 @@ async function readPlans(
   if (directory !== undefined) throw new InputError([describeSingleDirectory(directory)]);
   if (base === '-' && head === '-') throw new InputError([doubleStdinError]);
   if (head !== undefined) {
-    const parse = await createParser(args, io);
-    return readBoth([base, head], async (operand) => parse(await readOperandText(operand, io)));
+    const plans = await readOperands(args, io, false, (parse) =>
+      readBoth([base, head], async (operand) => parse(await readOperandText(operand, io))),
+    );
+    if (args.from !== undefined && plans.base.savedBy !== undefined && plans.head.savedBy !== undefined)
+      throw new InputError([savedPlansError]);
+    return plans;
   }
   if (args.from === undefined) throw new InputError([describeMissingArguments(false)]);
   // Without HEAD, compare BASE as written against BASE with the `--from` settings applied on top.
-  const parse = await createParser({ ...args, from: undefined, table: undefined }, io);
   const text = await readOperandText(base, io);
-  const basePlan = await parse(text);
+  const basePlan = await readOperands({ ...args, from: undefined, table: undefined }, io, false, (parse) =>
+    parse(text),
+  );
   const sources = createCachedSources(io.cwd, io.filesRead);
   // The systems that BASE names determine which settings apply. Only a saved JSON plan has `savedBy`.
   const baseRequest =
@@ -180,6 +207,12 @@ function describeMissingArguments(areBothMissing: boolean): Fault {
     example,
   };
 }
+
+const savedPlansError: Fault = {
+  place: '--from',
+  message: 'does not apply to two saved plans, which already have their inputs',
+  expected: '--from only with a profile, a preset or a single saved plan',
+};
 
 const doubleStdinError: Fault = {
   place: 'dedup-planner diff',

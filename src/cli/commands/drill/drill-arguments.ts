@@ -14,6 +14,7 @@ import { findWord } from '../../../units/index.ts';
 import { describeUnknownValue } from '../../parsing/faults.ts';
 import type { Io } from '../../io.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
+import { everyInput, noteIgnoredFlags } from '../../profile/ignored-flags.ts';
 import { type ProfileArguments, loadProfileFromArguments } from '../../profile/profile-arguments.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 
@@ -43,6 +44,7 @@ export async function readDrillRequest(args: DrillArguments, servers: Servers, i
   const isLog = choice(profile, 'source.kind') === 'log';
   checkBrokerKind(servers.broker, isLog);
   const plan = planToBuild(createPlan(profile, { comparison: false }));
+  noteIgnoredFlags([plan], io, everyInput);
   // Stored offsets alone make no promise about resends, so those are injected only if the profile has them.
   const storesKeys = listStatements(plan, servers).some((name) => name === 'remember' || name === 'claim');
   const hasResends = (plan.figures.get('duplicates.upstreamResend')?.value ?? 0) > 0;

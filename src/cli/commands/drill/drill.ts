@@ -9,7 +9,7 @@ import { createdAt } from '../../../tools/connections/scratch-name.ts';
 import { parseStore } from '../../../tools/connections/store-url.ts';
 import { hasFailed, renderCrash, renderDrillHeader, renderDrillSummary } from '../../../tools/drill/report.ts';
 import { version } from '../../../version.ts';
-import { command } from '../../command.ts';
+import { command, type Flags } from '../../command.ts';
 import { type DrillArguments, readDrillRequest } from './drill-arguments.ts';
 import { writeRepeatCommand } from './drill-repeat.ts';
 import { profileFlags, profilePositional, reportFlags, workloadFlags } from '../../flags.ts';
@@ -19,69 +19,78 @@ import { StatusLine, createCancelSignal } from '../../output/progress.ts';
 import { printVerdict, runReport, type ReportSteps } from '../../report-steps.ts';
 import { type ExitCode, exitCodes, type Verdict } from '../../verdict.ts';
 
+const serverFlags = {
+  broker: {
+    type: 'string',
+    group: 'Servers',
+    describe:
+      'Broker URL: amqp:// (RabbitMQ), nats:// (JetStream), redis:// (Streams) or kafka://. For TLS: amqps://, tls://, rediss:// or kafkas://. "embedded" simulates a broker.',
+    example: 'nats://127.0.0.1:4222',
+    defaultDescription: 'embedded',
+  },
+  database: {
+    type: 'string',
+    group: 'Servers',
+    describe: 'Database URL: postgres:// or mysql://. "pglite" runs PostgreSQL in this process.',
+    example: 'postgres://user@localhost/app',
+    defaultDescription: 'pglite',
+  },
+  clean: {
+    type: 'boolean',
+    group: 'Servers',
+    describe: 'Remove what killed drills left on these servers, then exit.',
+  },
+} as const satisfies Flags;
+
+const loadFlags = {
+  crashes: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Number of faults to inject with the design. Without dedup, each cause is sampled at least 8 times.',
+    example: '30',
+    defaultDescription: '16',
+  },
+  cause: {
+    type: 'string',
+    group: 'Load',
+    describe: `Faults to inject, separated by commas: ${causeNames.join(', ')}.`,
+    example: 'kill,zombie',
+    defaultDescription: 'all that apply',
+    listItems: causeNames,
+  },
+  seed: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Random seed for the causes and the fault times.',
+    example: '7',
+    defaultDescription: 'random',
+  },
+  rate: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Maximum publish rate over all queues. The workload is scaled to it.',
+    example: '500/s',
+    defaultDescription: '160/s',
+  },
+  rows: {
+    type: 'string',
+    group: 'Load',
+    describe: 'Maximum number of messages to publish.',
+    example: '100k',
+    defaultDescription: '40,000',
+  },
+  ...workloadFlags,
+  ...profileFlags,
+  ...reportFlags('drill'),
+} as const satisfies Flags;
+
 export const drill = command({
   positionals: profilePositional,
-  flags: {
-    broker: {
-      type: 'string',
-      group: 'Servers',
-      describe:
-        'Broker URL: amqp:// (RabbitMQ), nats:// (JetStream), redis:// (Streams) or kafka://. For TLS: amqps://, tls://, rediss:// or kafkas://. "embedded" simulates a broker.',
-      example: 'nats://127.0.0.1:4222',
-      defaultDescription: 'embedded',
-    },
-    database: {
-      type: 'string',
-      group: 'Servers',
-      describe: 'Database URL: postgres:// or mysql://. "pglite" runs PostgreSQL in this process.',
-      example: 'postgres://user@localhost/app',
-      defaultDescription: 'pglite',
-    },
-    clean: {
-      type: 'boolean',
-      group: 'Servers',
-      describe: 'Remove what killed drills left on these servers, then exit.',
-    },
-    crashes: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Number of faults to inject with the design. Without dedup, each cause is sampled at least 8 times.',
-      example: '30',
-      defaultDescription: '16',
-    },
-    cause: {
-      type: 'string',
-      group: 'Load',
-      describe: `Faults to inject, separated by commas: ${causeNames.join(', ')}.`,
-      example: 'kill,zombie',
-      defaultDescription: 'all that apply',
-      listItems: causeNames,
-    },
-    seed: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Random seed for the causes and the fault times.',
-      example: '7',
-      defaultDescription: 'random',
-    },
-    rate: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Maximum publish rate over all queues. The workload is scaled to it.',
-      example: '500/s',
-      defaultDescription: '160/s',
-    },
-    rows: {
-      type: 'string',
-      group: 'Load',
-      describe: 'Maximum number of messages to publish.',
-      example: '100k',
-      defaultDescription: '40,000',
-    },
-    ...workloadFlags,
-    ...profileFlags,
-    ...reportFlags('drill'),
-  },
+  flags: { ...serverFlags, ...loadFlags },
+  modes: [
+    { name: '--clean', isSelected: (args) => args.clean === true, takes: serverFlags },
+    { name: 'a drill', takes: { ...profilePositional, ...serverFlags, ...loadFlags } },
+  ],
   examples: [
     ['drill --preset payments-ledger', 'test the design and its SQL without servers'],
     [

@@ -20,8 +20,6 @@ export interface LogArguments {
   readonly timeout?: string | undefined;
   readonly sql?: string | undefined;
   readonly summary?: string | undefined;
-  readonly 'count-repeats'?: boolean | undefined;
-  readonly 'fail-on'?: string | undefined;
 }
 
 /** Whether an argument is a PostgreSQL URL rather than a file. */
@@ -30,54 +28,13 @@ export const isPostgresUrl = (operand: string): boolean => /^postgres(?:ql)?:/i.
 /**
  * Validates the choice of source and returns the LOG arguments, which are empty with `--sql` or `--summary`. A run
  * reads exactly one source: files, one PostgreSQL table, or the saved result of the `--sql` query.
- * @throws InputError if there is no source, if LOG is combined with another, or if a flag does not apply to it.
+ * @throws InputError if there is no source, or if a URL is combined with another log.
  */
-export function readLogOperands({
-  LOG = [],
-  table,
-  sql,
-  summary,
-  where,
-  'date-order': dateOrder,
-}: LogArguments): readonly string[] {
-  const urls = LOG.filter(isPostgresUrl);
-  const sourceFlag = sql === undefined ? (summary === undefined ? undefined : '--summary') : '--sql';
-  if (sourceFlag === undefined && LOG.length === 0) throw createSourceError('no event log given');
-  if (sourceFlag !== undefined && LOG.length > 0)
-    throw createSourceError(`${sourceFlag} cannot be combined with a log argument`);
-  if (urls.length > 0 && LOG.length > 1)
+export function readLogOperands({ LOG = [], sql, summary }: LogArguments): readonly string[] {
+  if ((sql ?? summary) === undefined && LOG.length === 0) throw createSourceError('no event log given');
+  if (LOG.some(isPostgresUrl) && LOG.length > 1)
     throw createSourceError('a PostgreSQL URL cannot be combined with another log');
-  if (table !== undefined && urls.length === 0 && sql === undefined) {
-    throw createSourceError('--table requires a postgres://… URL or --sql');
-  }
-  if (dateOrder !== undefined && (sourceFlag !== undefined || urls.length > 0)) {
-    throw createSourceError('--date-order applies only to files');
-  }
-  if (where !== undefined && summary !== undefined) {
-    throw new InputError([
-      {
-        place: '--where',
-        message: 'cannot filter a summary',
-        expected: '--where with --sql, when the query is printed',
-      },
-    ]);
-  }
   return LOG;
-}
-
-/**
- * Rejects the flags that affect only the report. `--sql` prints a query and no report, so a CI job with `--fail-on`
- * would pass without checking anything.
- */
-export function rejectReportFlags(args: LogArguments): void {
-  const faults = (['count-repeats', 'fail-on'] as const)
-    .filter((flag) => args[flag] !== undefined)
-    .map((flag) => ({
-      place: `--${flag}`,
-      message: 'does not apply to --sql',
-      expected: `--${flag} with --summary, when the result is read`,
-    }));
-  if (faults.length > 0) throw new InputError(faults);
 }
 
 const createSourceError = (message: string): InputError =>

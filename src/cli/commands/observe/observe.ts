@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { dateOrders, splitColumnLists } from '../../../tools/observe/columns.ts';
+import { splitColumnLists } from '../../../tools/observe/columns.ts';
 import { printCount } from '../../../tools/observe/notes.ts';
 import { countRepeatsSetAside, listSkipped } from '../../../tools/observe/set-aside.ts';
 import { type SummaryWithNotes, standardWindows } from '../../../tools/observe/summary.ts';
-import { findQueryDialect, dialectNames } from '../../../tools/observe/dialects.ts';
+import { findQueryDialect } from '../../../tools/observe/dialects.ts';
 import { resolveTimeZone } from '../../../tools/observe/time-zone.ts';
 import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/estimate.ts';
 import { profileValues } from '../../../tools/observe/profile-values.ts';
@@ -16,11 +16,10 @@ import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
 import { writeValue } from '../../../profile/written-value.ts';
 import { decodeText } from '../../../files/text.ts';
 import { version } from '../../../version.ts';
-import { command, type Flag } from '../../command.ts';
+import { command } from '../../command.ts';
 import { readBoundedBytes, readBoundedStream } from '../../../files/bounded-bytes.ts';
 import { nameKey } from '../../../profile/input-names.ts';
 import { recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
-import { failOnFlag, reportFlags } from '../../flags.ts';
 import type { Io } from '../../io.ts';
 import {
   readColumnFlags,
@@ -28,18 +27,15 @@ import {
   type LogArguments,
   readLogOperands,
   requireFlag,
-  rejectReportFlags,
   parseSampleFlag,
 } from './log-arguments.ts';
+import { logPositional, observeFlags, observeModes } from './log-flags.ts';
 import { readQuantity } from '../../parsing/numbers.ts';
 import { openOutput } from '../../output/output.ts';
 import { createCancelSignal, ProgressBar } from '../../output/progress.ts';
 import { runReport } from '../../report-steps.ts';
 import { decidePlanVerdict } from '../../gate/plan-verdict.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
-
-const logFlag = (describe: string, example: string) =>
-  ({ type: 'string', group: 'Log', describe, example }) as const satisfies Flag;
 
 /** The upper bound of `--window`: ten years, in seconds. */
 const maxWindowSeconds = 10 * 365 * 86_400;
@@ -52,79 +48,9 @@ const maxMemoryBytes = 1e12;
  * a summary of counts. Alternatively, `--sql` prints the aggregation query, and `--summary` reads its result.
  */
 export const observe = command({
-  positionals: {
-    LOG: {
-      type: 'string',
-      array: true,
-      describe:
-        'Files, directories or globs (Parquet, CSV, JSON, logfmt or Kafka console output; plain, gzip or zstd), - for standard input, or postgres://… with --table',
-    },
-  },
-  flags: {
-    key: {
-      ...logFlag(
-        'Column or dotted path that identifies a message. For a composite key, repeat the flag or use commas.',
-        'event_id',
-      ),
-      array: true,
-    },
-    time: {
-      ...logFlag("Column or dotted path with the arrival time. For separate columns, use 'date,time'.", 'received_at'),
-      array: true,
-    },
-    partition: logFlag(
-      'Partition or shard column. With --offset, separates redeliveries from producer resends.',
-      'partition',
-    ),
-    offset: logFlag('Offset or sequence number column.', 'offset'),
-    where: {
-      ...logFlag(
-        'Count only records with FIELD=TEXT, FIELD!=TEXT, FIELD~TEXT (contains) or FIELD!~TEXT. Repeat the flag for several conditions.',
-        'msg=received',
-      ),
-      array: true,
-    },
-    window: logFlag('Dedup window to evaluate in addition to the standard ones.', '24h'),
-    'count-repeats': {
-      type: 'boolean',
-      group: 'Log',
-      describe:
-        'Count every repeat of a key as a duplicate. By default, repeats that look like scheduled jobs or lie far from the rest of the log are set aside.',
-    },
-    table: logFlag('Table name for postgres://… and --sql, optionally schema-qualified.', 'events'),
-    zone: logFlag('Time zone for timestamps without a UTC offset (default: UTC).', 'Europe/Berlin'),
-    encoding: {
-      ...logFlag('Encoding of text files without a byte order mark.', 'windows-1252'),
-      defaultDescription: 'utf-8',
-    },
-    'date-order': {
-      ...logFlag('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
-      choices: dateOrders,
-    },
-    sample: logFlag('Sample this fraction of keys, with all their events.', '1/64'),
-    memory: {
-      ...logFlag('Memory target. Larger logs spill to disk.', '4GB'),
-      defaultDescription: '1GB',
-    },
-    timeout: { ...logFlag('Statement timeout for PostgreSQL.', '1h'), defaultDescription: '10min' },
-    sql: {
-      ...logFlag('Print the summary query for this engine instead of reading a log.', 'trino'),
-      choices: dialectNames,
-    },
-    summary: logFlag('Read the result of the --sql query as CSV or JSON; - reads standard input.', 'summary.csv'),
-    write: {
-      type: 'string',
-      group: 'Output',
-      describe: 'Save the measured values to this profile.',
-      example: 'service.yaml',
-    },
-    ...reportFlags('observe'),
-    'fail-on': {
-      ...failOnFlag['fail-on'],
-      describe:
-        'Exit with 1 on a finding of this level or above. Requires --window. A duplicate or set-aside repeat later than the window is a failure.',
-    },
-  },
+  positionals: logPositional,
+  flags: observeFlags,
+  modes: observeModes,
   examples: [
     ["observe 'events/*.parquet' --key event_id --time received_at", 'read Parquet files'],
     ['observe topic.json --key headers.ce_id --time ts', 'read kcat -J output, keyed by a header'],
@@ -152,12 +78,9 @@ export const observe = command({
     );
     const options = { windows, sample };
     if (args.sql !== undefined) {
-      rejectReportFlags(args);
       const dialect = findQueryDialect(args.sql);
       if (dialect === undefined) throw new Error(`unknown SQL engine ${args.sql}`);
       const table = requireFlag('table', args.table, 'the table that holds the log', 'events');
-      if (args.zone !== undefined)
-        io.stderr.write('--zone has no effect with --sql. Convert local timestamps in a view.\n');
       const output = openOutput(args.output, io, args);
       output.write(`${summaryQuery(table, splitColumnLists(readColumnFlags(args, false)), options, dialect)}\n`);
       return exitCodes.fine;

@@ -113,14 +113,6 @@ export function buildAxes(
   defaultSteps: readonly number[],
 ) {
   const ranges = inputs.filter(({ listValues }) => listValues === undefined);
-  if (ranges.length === 0 && (requestedSteps ?? scale) !== undefined) {
-    const place = requestedSteps === undefined ? '--scale' : '--steps';
-    throw createError({
-      place,
-      message: 'applies only to a range, but --vary lists its values',
-      expected: `a range, or no ${place}`,
-    });
-  }
   const steps = parseSteps(requestedSteps, ranges.length);
   const axes = inputs.map((input, index) =>
     buildAxis(profile, input, steps?.[ranges.indexOf(input)] ?? defaultSteps[index] ?? 2, scale),
