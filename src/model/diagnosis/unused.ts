@@ -8,6 +8,7 @@ import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { withDerivedInputs } from '../evaluation/input-values.ts';
 import { inputAt } from '../inputs/index.ts';
+import { isDatabaseServer } from '../inputs/prices.ts';
 import {
   applies,
   readOptionalChoice,
@@ -176,8 +177,12 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (path === 'consumer.framework')
     return readOptionalChoice(profile, path) === 'lambda' || readOptionalChoice(profile, 'source.kind') !== 'log';
   if (path === 'inbox.window') return hasOneWindow(profile);
-  // If this input names a cache node, it decides which cost metric is the headline figure.
-  if (path === 'cost.existing.instance') return findStatedNode(profile) !== undefined;
+  // If this input names a database server or a cache node, it decides which cost metric is the headline figure.
+  if (path === 'cost.existing.instance')
+    return (
+      (profile.pricing !== undefined && isDatabaseServer(profile.pricing.service)) ||
+      findStatedNode(profile) !== undefined
+    );
   // The code that `ddl` prints depends on `source.pushes`, which decides how a handler replies. If cleanup deletes
   // rows, that code also uses the batch, interval and vacuum inputs below.
   if (path === 'source.pushes') return true;

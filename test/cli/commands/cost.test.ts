@@ -71,3 +71,9 @@ test('JSON has the vCPUs and IOPS of the chosen size', async () => {
     figures: { 'billing.instanceVcpus': { value: 2 }, 'billing.instanceIops': { value: 3600 } },
   });
 });
+
+test('an existing instance is not called ignored if it is the size that the plan would buy', async () => {
+  const { stdout } = await run('plan team/day.yaml --set cost.existing.instance=db.r6g.large');
+  expect(stdout).toContain('$46.35');
+  expect(stdout).not.toContain('Ignored');
+});
