@@ -65,6 +65,28 @@ function dropReplacedDefaults({ evaluations }: Alternative): readonly SectionEva
   });
 }
 
+/**
+ * Removes the values of the packaged lines whose setting a deployment sets too. Ranking by input is not enough, because
+ * a value such as `enable.auto.commit=false` sets no input.
+ */
+function dropReplacedLines(evaluations: readonly SectionEvaluation[]): readonly SectionEvaluation[] {
+  const deployed = evaluations.filter(({ section }) => rankSection(section) === ranks.deployment);
+  const inputs = new Set(deployed.flatMap(({ values }) => values.map(({ input }) => input)));
+  const settings = new Set(deployed.flatMap(({ section }) => section.lines.flatMap(({ setting }) => setting ?? [])));
+  return evaluations.map((own) => {
+    if (settings.size === 0 || rankSection(own.section) !== ranks.application) return own;
+    const places = new Set(
+      own.section.lines.flatMap(({ setting, place }) => (setting && settings.has(setting) ? place : [])),
+    );
+    return {
+      ...own,
+      values: own.values.filter(
+        ({ input, place, isDefault }) => isDefault === true || inputs.has(input) || !places.has(place),
+      ),
+    };
+  });
+}
+
 /** The combined settings of the selected queues, clients and servers. */
 export interface Merged {
   readonly values: ReadonlyMap<SettingInput, ReadValue>;
@@ -85,7 +107,7 @@ export interface Merged {
  */
 export function merge(alternatives: readonly Alternative[]): Merged {
   const byInput = new Map<SettingInput, { value: ReadValue; rank: number }[]>();
-  const evaluations = alternatives.flatMap(dropReplacedDefaults);
+  const evaluations = alternatives.map(dropReplacedDefaults).flatMap(dropReplacedLines);
   // Neither a default nor the setting of a server may replace a value that is unlimited or unknown.
   const unknownInputs = new Set(
     evaluations
