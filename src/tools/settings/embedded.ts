@@ -1,6 +1,8 @@
 import { isCloudFormationTemplate } from './shapes/cloudformation.ts';
+import { isStandardFile } from './shapes/spring-files.ts';
+import { isSpringJson } from './shapes/spring-launch.ts';
 import { mentionsSettings, readSyntax, detectSyntax } from './syntax.ts';
-import { walkMappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
+import { at, walkMappings, scalar, type SettingEntry, type TextDocument, textOf } from './tree.ts';
 
 /**
  * The keys that can hold an embedded configuration file in Terraform or CloudFormation. Other multi-line strings in
@@ -14,15 +16,19 @@ export async function parseEmbeddedFiles(documents: readonly TextDocument[]): Pr
   const embeddedFiles: TextDocument[] = [];
   for (const { file, node, syntax: outerSyntax } of documents) {
     const allowedKeys = outerSyntax === 'hcl' || isCloudFormationTemplate(node) ? configurationKeys : undefined;
-    for (const [{ entries }] of walkMappings(node)) {
-      for (const { key, place, value } of entries.flatMap(expandAssignments)) {
-        if (allowedKeys?.test(key) === false) continue;
+    const holder = textOf(at(node, 'metadata', 'name'));
+    for (const [body] of walkMappings(node)) {
+      for (const { key, place, value } of body.entries.flatMap(expandAssignments)) {
+        // `SPRING_APPLICATION_JSON` is read with the other variables, because it overrides them.
+        const variable = key === 'value' ? (textOf(at(body, 'name')) ?? key) : key;
+        if (allowedKeys?.test(key) === false || isSpringJson(variable)) continue;
         const text = value.kind === 'scalar' ? String(value.value) : '';
-        const syntax = text.includes('\n') && mentionsSettings(text) ? detectSyntax(key, text) : undefined;
+        const isFile = isStandardFile(key) || (text.includes('\n') && mentionsSettings(text));
+        const syntax = isFile ? detectSyntax(key, text) : undefined;
         if (syntax === undefined) continue;
         // The leading newlines make the line numbers match those of the outer file.
         const nodes = await readSyntax(syntax, `${'\n'.repeat(place.line)}${text}`, file);
-        embeddedFiles.push(...nodes.map((each) => ({ file, syntax, node: each, embedded: key })));
+        embeddedFiles.push(...nodes.map((each) => ({ file, syntax, node: each, embedded: key, holder })));
       }
     }
   }

@@ -202,7 +202,7 @@ function findOverridden({ kind }: SettingsSection, setting: Setting, lines: read
   if (last === undefined || setting.combine === 'least' || kind.part === 'function') return [];
   const because = `overridden at ${last.place.file}:${last.place.line}`;
   return lines
-    .filter((line) => line !== last && line.label === last.label)
+    .filter((line) => line !== last && (line.label === last.label || line.name === last.name))
     .map(({ label, place }) => ({ setting: label, place, because, isSetting: false }));
 }
 

@@ -211,7 +211,7 @@ function listLeaves(body: SettingMapping, parentPath: readonly string[]): Leaf[]
 }
 
 /** Parses a string that holds a JSON object, as environment variables and policies do. Other nodes are unchanged. */
-function parseEmbeddedJson(node: Node): Node {
+export function parseEmbeddedJson(node: Node): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !/^\s*\{[\s\S]*\}\s*$/.test(node.value)) return node;
   try {
     return inheritDefaults(convertJsonValue(JSON.parse(node.value), node.place, 0), [node]);

@@ -269,6 +269,8 @@ export interface TextDocument {
   readonly node: Node;
   /** For a file that is embedded in another, such as an `application.yml` in a ConfigMap: the embedded file's name. */
   readonly embedded?: string;
+  /** For an embedded file: the name of the Kubernetes resource that holds it. */
+  readonly holder?: string | undefined;
   /** Set if the document is not deployed. It is the reason, worded as a clause for use in a message. */
   readonly disabled?: string | undefined;
 }

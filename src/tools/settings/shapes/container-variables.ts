@@ -1,17 +1,9 @@
 // Finds settings in environment variables. A section is the group of settings of one client or server.
 import type { SettingsSection } from '../section.ts';
-import { at, entriesOf, type SettingEntry, type SettingMapping, mapping, type Node, textOf } from '../tree.ts';
+import { at, entriesOf, type SettingEntry, mapping, type Node, textOf } from '../tree.ts';
 import { findFlatSections } from './flat.ts';
-import { readSpringVariables } from './spring.ts';
-
-/** The sections in the environment variables of the container `name`, for any deployment tool. */
-export const readVariableSections = (
-  variables: SettingMapping,
-  name: string | undefined,
-): readonly SettingsSection[] => [
-  ...readSpringVariables(variables).map((section) => ({ ...section, container: name })),
-  ...findFlatSections(variables, { name }),
-];
+import { createLaunch } from './spring-launch.ts';
+import { readLaunchSections } from './spring.ts';
 
 const isVariableName = (name: string | undefined): name is string => /^[A-Z][A-Z0-9]*_[A-Z0-9_-]+$/.test(name ?? '');
 
@@ -19,7 +11,7 @@ const isVariableName = (name: string | undefined): name is string => /^[A-Z][A-Z
  * Finds the environment variables at any depth of a resource, such as an ECS task, a function, an App Service or a
  * Nomad job. They are map keys or name and value pairs, and are recognized by a name in UPPER_SNAKE_CASE.
  */
-function findVariables(node: Node): readonly SettingEntry[] {
+export function findVariables(node: Node): readonly SettingEntry[] {
   if (node.kind === 'list') return node.items.flatMap(findVariables);
   if (node.kind === 'expression') return node.operands.flatMap(findVariables);
   const name = textOf(at(node, 'name') ?? at(node, 'Name'));
@@ -37,5 +29,9 @@ export function readResourceVariables(
   resolve: (node: Node) => Node,
 ): readonly SettingsSection[] {
   if (!hasVariables(body)) return [];
-  return readVariableSections(mapping(findVariables(resolve(body)), body.place), name);
+  const variables = findVariables(resolve(body));
+  return [
+    ...readLaunchSections({ ...createLaunch(body.place.file, variables), container: name }),
+    ...findFlatSections(mapping(variables, body.place), { name }),
+  ];
 }

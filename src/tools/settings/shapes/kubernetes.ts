@@ -1,9 +1,12 @@
 // Reads Kubernetes manifests and Compose files into sections. A section holds the settings of one queue, client or
 // server. Its `kind.part` is its role in a plan, such as `source`, `consumer` or `store`.
+import { posix } from 'node:path';
 import { kindById, kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import {
   at,
   entriesOf,
+  folderOf,
+  listOf,
   type SettingEntry,
   itemsOf,
   type SettingMapping,
@@ -16,11 +19,29 @@ import {
   traceUnresolved,
   unresolved,
 } from '../tree.ts';
-import { readFallback } from '../variables/defaults.ts';
-import { readVariableSections } from './container-variables.ts';
-import { findFlatSections } from './flat.ts';
+import { inheritDefaults, readFallback } from '../variables/defaults.ts';
+import { findFlatSections, isSpringKey } from './flat.ts';
 import { substitutePlaceholders } from './placeholders.ts';
-import { readSpringVariables } from './spring.ts';
+
+/** What a container is started with. */
+export interface Container {
+  /** The name of the workload or Compose service. */
+  readonly name: string | undefined;
+  /** The names of the container itself, of its image and of its build context. */
+  readonly aliases: readonly string[];
+  readonly platform: 'kubernetes' | 'none';
+  /** A later variable replaces an earlier one of the same name. */
+  readonly variables: readonly SettingEntry[];
+  /** The entry point and the arguments. A part that is not a list is still to be split into words. */
+  readonly command: readonly Node[];
+  /** The ConfigMaps and files that it takes all variables from. */
+  readonly sources: readonly Node[];
+  readonly unread: readonly UnreadSetting[];
+}
+
+/** The last segment of each path or image, without a tag. */
+const listAliases = (nodes: readonly (Node | undefined)[]): readonly string[] =>
+  nodes.flatMap((node) => textOf(node)?.split('/').findLast(Boolean)?.split(/[:@]/)[0] ?? []);
 
 export const isKubernetes = (document: Node): boolean =>
   textOf(at(document, 'apiVersion')) !== undefined && textOf(at(document, 'kind')) !== undefined;
@@ -41,14 +62,79 @@ export function readKubernetesSections(
   const spec = at(node, 'spec');
   if (kind !== undefined && spec?.kind === 'mapping') return readCustomResource(kind.id, node, spec, name);
   const containers = [...walkMappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
-  return [...containers, ...readSpringVariables(readSingleLineData(node)), ...findFlatSections(node, { name })];
+  return [...containers, ...findFlatSections(omitSpringData(node), { name })];
 }
 
-/** The single-line entries of a ConfigMap, which are read as variables. Multi-line entries are embedded files. */
-const readSingleLineData = (node: Node): SettingMapping => {
-  const entries = entriesOf(at(node, 'data')).filter(({ value }) => !(textOf(value) ?? '').includes('\n'));
-  return mapping(entries, node.place);
-};
+/** The Spring properties in a ConfigMap are read with their application. */
+const omitSpringData = (node: Node): Node =>
+  mapping(
+    entriesOf(node).map((entry) => {
+      if (entry.key !== 'data') return entry;
+      return {
+        ...entry,
+        value: mapping(
+          entriesOf(entry.value).filter(({ key }) => !isSpringKey(key)),
+          entry.value.place,
+        ),
+      };
+    }),
+    node.place,
+  );
+
+/** The containers of a workload. `siblings` are searched for the ConfigMaps that they refer to. */
+export function listPodContainers({ node }: TextDocument, siblings: readonly TextDocument[]): readonly Container[] {
+  return [...walkMappings(node)].flatMap(([body, path]) => {
+    const isContainer =
+      path.at(-1) === 'containers' || ['env', 'envFrom'].some((key) => at(body, key)?.kind === 'list');
+    // An init container has ended before the application starts.
+    if (!isContainer || path.includes('initContainers')) return [];
+    const configMaps = itemsOf(at(body, 'envFrom')).flatMap((item) => {
+      const reference = at(item, 'configMapRef');
+      const source = reference && findConfigMap(reference, siblings);
+      return source === undefined ? [] : { source, prefix: textOf(at(item, 'prefix')) ?? '' };
+    });
+    const variables = new Map<string, SettingEntry>();
+    for (const { source, prefix } of configMaps)
+      for (const entry of entriesOf(at(source, 'data')))
+        variables.set(prefix + entry.key, { ...entry, key: prefix + entry.key });
+    for (const entry of itemsOf(at(body, 'env')).flatMap((item) => readEnvItem(item, siblings)))
+      variables.set(entry.key, { ...entry, value: expandReferences(entry.value, variables) });
+    const words = [at(body, 'command'), at(body, 'args')].flatMap(itemsOf);
+    return {
+      name: textOf(at(node, 'metadata', 'name')),
+      aliases: listAliases([at(body, 'name'), at(body, 'image')]),
+      platform: 'kubernetes',
+      variables: [...variables.values()],
+      command: [
+        listOf(
+          words.map((word) => expandReferences(word, variables)),
+          body.place,
+        ),
+      ],
+      sources: configMaps.map(({ source }) => source),
+      unread: listMissingConfigMaps(body, siblings),
+    };
+  });
+}
+
+/** In characters. It keeps a chain of references from doubling a value at each step. */
+const maxReferenceLength = 10_000;
+
+/** Expands `$(NAME)`. Like Kubernetes, it leaves a reference to an unknown variable as it is. */
+function expandReferences(node: Node, variables: ReadonlyMap<string, SettingEntry>): Node {
+  if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('$(')) return node;
+  const used: Node[] = [];
+  let length = 0;
+  const value = node.value.replaceAll(/(?<!\$)\$\(([\w.-]+)\)/g, (reference, name: string) => {
+    const variable = variables.get(name)?.value;
+    const text = textOf(variable) ?? reference;
+    length += text.length;
+    if (variable === undefined || length > maxReferenceLength) return reference;
+    used.push(variable);
+    return text;
+  });
+  return inheritDefaults({ ...node, value }, used);
+}
 
 function readContainerSections(
   body: SettingMapping,
@@ -65,7 +151,7 @@ function readContainerSections(
   const command = { kind: 'list', items: words, place: words[0]?.place ?? body.place } as const;
   const missingConfigMaps = listMissingConfigMaps(body, siblings);
   return [
-    ...readVariableSections(variables, name).map((section) =>
+    ...findFlatSections(variables, { name }).map((section) =>
       section.kind.part === 'store'
         ? section
         : { ...section, unread: [...(section.unread ?? []), ...missingConfigMaps] },
@@ -171,15 +257,12 @@ export function readComposeSections(
 ): readonly SettingsSection[] {
   return entriesOf(at(node, 'services')).flatMap(({ key: service, value }): readonly SettingsSection[] => {
     const variables = at(value, 'environment');
-    const entries = variables?.kind === 'list' ? variables.items.flatMap(parseAssignment) : entriesOf(variables);
-    const expandedEntries = entries.map((entry) => ({
-      ...entry,
-      value: expandComposeVariables(entry.value, environment),
-    }));
     const command = at(value, 'command');
     const image = textOf(at(value, 'image')) ?? '';
     return [
-      ...readVariableSections(mapping(expandedEntries, variables?.place ?? value.place), service),
+      ...findFlatSections(mapping(readEnvironment(variables, environment), variables?.place ?? value.place), {
+        name: service,
+      }),
       ...(command === undefined
         ? []
         : findFlatSections(mapping(parseArguments(command, image), command.place), { name: service })),
@@ -187,15 +270,61 @@ export function readComposeSections(
   });
 }
 
-function parseAssignment(item: Node): SettingEntry[] {
-  const text = textOf(item) ?? '';
-  const equals = text.indexOf('=');
-  if (equals <= 0) return [];
-  return [{ key: text.slice(0, equals), place: item.place, value: scalar(text.slice(equals + 1), item.place) }];
+/**
+ * The services of a Compose file.
+ * @param variableFiles the parsed files of variables, by name
+ * @param contents all files that were read, by name
+ */
+export function listComposeContainers(
+  { file, node }: TextDocument,
+  variableFiles: ReadonlyMap<string, Node>,
+  contents: ReadonlyMap<string, string>,
+): readonly Container[] {
+  const environment = new Map(entriesOf(variableFiles.get(`${folderOf(file)}.env`)).map((entry) => [entry.key, entry]));
+  const expand = (part: Node): Node =>
+    part.kind === 'list' ? { ...part, items: part.items.map(expand) } : expandComposeVariables(part, environment);
+  return entriesOf(at(node, 'services')).map(({ key: name, value: service }) => {
+    const references = itemsOf(at(service, 'env_file')).map((item) => ({
+      item,
+      path: posix.join(folderOf(file), textOf(at(item, 'path') ?? item) ?? ''),
+    }));
+    const sources = references.flatMap(({ path }) => variableFiles.get(path) ?? []);
+    // A variable without a value is passed on from the shell that runs Compose.
+    const own = readEnvironment(at(service, 'environment'), environment).map((entry) => {
+      const { key, value, place } = entry;
+      if (value.kind !== 'scalar' || value.value !== null) return entry;
+      return environment.get(key) ?? { ...entry, value: unresolved('comes from the environment', place, [key]) };
+    });
+    return {
+      name,
+      aliases: listAliases([at(service, 'image'), at(service, 'build', 'context') ?? at(service, 'build')]),
+      platform: 'none',
+      variables: [...sources.flatMap(entriesOf).map((entry) => ({ ...entry, value: expand(entry.value) })), ...own],
+      command: [at(service, 'entrypoint'), at(service, 'command')].flatMap((part) => (part ? expand(part) : [])),
+      sources,
+      unread: references
+        .filter(({ path }) => !contents.has(path))
+        .map(({ item }) => ({ setting: 'env_file', place: item.place, node: item, reason: 'its file was not read' })),
+    };
+  });
+}
+
+const readEnvironment = (
+  variables: Node | undefined,
+  environment: ReadonlyMap<string, SettingEntry>,
+): readonly SettingEntry[] =>
+  (variables?.kind === 'list' ? variables.items.flatMap(parseAssignment) : entriesOf(variables)).map((entry) => ({
+    ...entry,
+    value: expandComposeVariables(entry.value, environment),
+  }));
+
+export function parseAssignment(item: Node): SettingEntry[] {
+  const [, key, value = null] = /^([^=]+)(?:=(.*))?$/s.exec(textOf(item) ?? '') ?? [];
+  return key === undefined ? [] : [{ key, place: item.place, value: scalar(value, item.place) }];
 }
 
 /** Expands `${X}`, `${X:-default}` and `${X-default}` from the `.env` file next to the Compose file. */
-function expandComposeVariables(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
+export function expandComposeVariables(node: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;
   return substitutePlaceholders(
     node.value,

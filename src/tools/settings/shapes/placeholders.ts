@@ -1,14 +1,15 @@
 // Expands `${name}` placeholders in configuration values. If a value cannot be expanded, the result is an `unresolved`
 // node with the reason. `traceUnresolved` attaches the text that it came from, so that an edit there can be detected.
-import { type Node, type Place, scalar, type SettingEntry, textOf, traceUnresolved, unresolved } from '../tree.ts';
+import { type Node, type Place, scalar, textOf, traceUnresolved, unresolved } from '../tree.ts';
 import { inheritDefaults, markDefault, readFallback } from '../variables/defaults.ts';
+import type { PropertyLookup } from './spring-properties.ts';
 
 /** Limits the substitutions in one value, so that a circular reference ends. */
 const maxDepth = 20;
 
 /** Expands Spring's `${key:default}` placeholders from the application's other properties, or else from the default. */
-export function expandSpringValue(node: Node, values: ReadonlyMap<string, SettingEntry>): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => expandSpringValue(item, values)) };
+export function expandSpringValue(node: Node, lookUp: PropertyLookup): Node {
+  if (node.kind === 'list') return { ...node, items: node.items.map((item) => expandSpringValue(item, lookUp)) };
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return node;
   if (/^@[\w.-]+@$/.test(node.value))
     return traceUnresolved(unresolved(`${node.value} is substituted at build time`, node.place), [node]);
@@ -18,13 +19,13 @@ export function expandSpringValue(node: Node, values: ReadonlyMap<string, Settin
     node.place,
     (name, fallback, depth) => {
       if (name.startsWith('random.')) return scalar(`<${name}>`, node.place);
-      const entry = values.get(name);
+      const entry = lookUp(name);
       if (entry?.value.kind === 'unresolved') return entry.value;
-      const text = textOf(entry?.value);
-      if (entry !== undefined && text !== undefined && depth < maxDepth) {
+      if (entry?.value.kind === 'scalar') {
+        if (depth >= maxDepth) return undefined;
         // An environment variable can override a packaged property, so record the value as that variable's default.
         return markDefault(
-          scalar(text, entry.value.place, entry.place),
+          inheritDefaults(scalar(textOf(entry.value) ?? '', entry.value.place, entry.place), [entry.value]),
           'environment',
           name.toUpperCase().replaceAll(/[.-]/g, '_'),
         );

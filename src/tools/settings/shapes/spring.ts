@@ -1,35 +1,26 @@
 // Reads Spring Boot configuration into sections. A section holds the settings of one client, such as a Kafka listener,
 // and its `lines` are its keys with their values. In this file, "profile" always means a Spring profile.
 import { disable } from '../disabled.ts';
+import { serializeValue } from '../environments.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import {
   kindById,
   type Line,
   markPartial,
+  safeName,
   type SettingsSection,
   sectionOf,
   findSettingByName,
   type UnreadSetting,
 } from '../section.ts';
-import {
-  at,
-  entriesOf,
-  folderOf,
-  itemsOf,
-  mapping,
-  type Node,
-  type Place,
-  normalizeSettingName,
-  type SettingEntry,
-  type SettingMapping,
-  type TextDocument,
-  textOf,
-} from '../tree.ts';
+import { at, mapping, type Place, normalizeSettingName, type SettingMapping, textOf } from '../tree.ts';
 import { findNearestSetting } from '../misspelled.ts';
 import { identifyKafkaClient, findFlatSections, isSpringKey, findPrefixedSections } from './flat.ts';
 import { addOwnRetries } from './own-retries.ts';
-import { expandSpringValue } from './placeholders.ts';
-import { collectProfiles, type SpringDocument, resolveActiveValues } from './spring-profiles.ts';
+import { type Application, assignLaunches } from './spring-applications.ts';
+import { resolveEnvironment, resolveLaunch, type SpringEnvironment } from './spring-environment.ts';
+import { isForSpring, type Launch, selectsFiles } from './spring-launch.ts';
+import { identifyName, type Property, reportProperty } from './spring-properties.ts';
 
 const kindIds = [
   'spring-kafka-consumer',
@@ -39,47 +30,114 @@ const kindIds = [
   'service-bus-processor',
 ];
 
-/** Whether a document configures a Spring Boot application. */
-export const isSpring = (document: Node): boolean =>
-  at(document, 'spring') !== undefined || entriesOf(document).some(({ key }) => key.startsWith('spring.'));
-
-/**
- * The sections of the Spring Boot applications among the documents.
- * @param requested the environments that the user selected
- * @param profiles the profiles that containers are started with, if the files show them
- */
-export function readSpringSections(
-  documents: readonly TextDocument[],
-  requested: readonly string[],
-  profiles: readonly string[],
-): readonly SettingsSection[] {
-  return groupApplications(documents).flatMap(({ documents: ownDocuments, isDeployed, name, disabled }) => {
-    const values = resolveActiveValues(ownDocuments, requested, profiles);
-    const repeated = ownDocuments.flatMap((document) =>
-      document.repeated.filter(({ key }) => document.values.get(key) === values.get(key)),
-    );
-    const resolvedEntries = [...repeated, ...values.values()].map((entry) => ({
-      ...entry,
-      value: expandSpringValue(entry.value, values),
-    }));
-    const place: Place = resolvedEntries[0]?.place ?? { file: ownDocuments[0]?.file ?? '', line: 1 };
-    const body = mapping(resolvedEntries, place);
-    const sections = addOwnRetries(addCustomKeySections(buildSections(body, labelOf, name), body, name), body).map(
-      (section) => markPartial(section, lacksImport(values, ownDocuments)),
-    );
-    return disable(isDeployed ? sections.map(markDeployed) : sections, disabled);
-  });
+export interface SpringReading {
+  readonly sections: readonly SettingsSection[];
+  /** What was not read of an application that connects to a broker, but has no section to report it. */
+  readonly unread: readonly UnreadSetting[];
 }
 
-/** Whether an application needs a file that is not among its documents. */
-const lacksImport = (values: ReadonlyMap<string, SettingEntry>, documents: readonly SpringDocument[]): boolean =>
-  [...values.values()]
-    .filter(({ key }) => key.startsWith('spring.config.import'))
-    .flatMap(({ value }) => itemsOf(value).flatMap((item) => (textOf(item) ?? '?').split(/, */)))
-    .some(
-      (path) =>
-        !path.startsWith('optional:') && !documents.some(({ file }) => file.endsWith(path.replace(/.*[:/]/, ''))),
+/** How many containers are considered one by one for an application. With more, the cost would be quadratic. */
+const maxContainers = 32;
+
+/**
+ * The sections of Spring Boot applications, with what their launches pass to them.
+ * @param requested the environments that the user selected
+ */
+export function readSpring(
+  applications: readonly Application[],
+  launches: readonly Launch[],
+  requested: readonly string[],
+): SpringReading {
+  const assigned = assignLaunches(applications, launches);
+  const unassigned = assigned.get(undefined) ?? [];
+  const shared = listSharedSelections(unassigned);
+  const readings = applications.map((application) => {
+    const own = assigned.get(application) ?? [];
+    return readApplication(application, own.some(isForSpring) ? own : [...own, ...shared], requested);
+  });
+  return {
+    sections: [...readings.flatMap(({ sections }) => sections), ...unassigned.flatMap(readLaunchSections)],
+    unread: readings.length === 1 ? readings.flatMap(({ unread }) => unread) : [],
+  };
+}
+
+/**
+ * Reduces the launches whose application is unknown to their choice of files. It may apply to any application, because
+ * services often share their profiles, as through the values of one chart.
+ */
+function listSharedSelections(launches: readonly Launch[]): readonly Launch[] {
+  const selections = new Map<string, Launch>();
+  for (const { file, properties, possible: others, unread, disabled } of launches) {
+    const possible = [...properties, ...others].filter(selectsFiles);
+    const id = possible.map(({ key, value }) => key + serializeValue(value)).join();
+    if (possible.length > 0 && disabled === undefined)
+      selections.set(id, { file, properties: [], possible, variables: new Map(), unread });
+  }
+  const all = [...selections.values()];
+  const reason = 'it is unknown which application it is for. Pass one service at a time';
+  return all.length <= maxContainers
+    ? all
+    : all.slice(0, 1).map((first) => ({
+        ...first,
+        unread: first.possible.map((property) => reportProperty(property, reason)),
+      }));
+}
+
+/** The sections in a launch alone, whose application may have further settings. */
+export const readLaunchSections = (launch: Launch): readonly SettingsSection[] =>
+  disable(
+    isForSpring(launch)
+      ? buildSections(resolveLaunch(launch), undefined).map((section) => ({
+          ...markDeployed(section),
+          container: launch.container,
+        }))
+      : [],
+    launch.disabled,
+  );
+
+const clientKey = /^spring\.(?:kafka|rabbitmq|pulsar|cloud\.(?:stream|azure\.servicebus|aws\.sqs|gcp\.pubsub))\./;
+
+function readApplication(
+  application: Application,
+  launches: readonly Launch[],
+  requested: readonly string[],
+): SpringReading {
+  const read = (own: readonly Launch[]): SpringReading => {
+    const environment = resolveEnvironment(application, own, requested);
+    const { name, isDeployed, disabled } = application;
+    const body = toBody(environment);
+    const sections = addOwnRetries(addCustomKeySections(buildSections(environment, name), body, name), body).map(
+      (section) => addUnread(section, environment.unread),
     );
+    const isConnected = disabled === undefined && environment.properties.some(({ key }) => clientKey.test(key));
+    return {
+      sections: disable(isDeployed ? sections.map(markDeployed) : sections, disabled),
+      unread: sections.length === 0 && isConnected ? environment.unread : [],
+    };
+  };
+  const configuring = launches.filter(({ container }) => container !== undefined).flatMap(readLaunchSections);
+  const containers = [...new Set(configuring.flatMap(({ container }) => container ?? []))];
+  const kinds = new Set(configuring.map(({ kind }) => kind));
+  if (containers.length < 2 || containers.length > maxContainers) return read(launches);
+  // Containers that configure clients themselves are separate consumers and producers.
+  const sections = containers.flatMap((container) =>
+    read(launches.filter((launch) => (launch.container ?? container) === container)).sections.map((section) => {
+      // A binding has a name of its own.
+      if (!kinds.has(section.kind) || section.kind.id === 'spring-cloud-stream') return section;
+      const own = configuring.find((each) => each.container === container && each.kind === section.kind);
+      return { ...section, name: own?.name ?? safeName(container) ?? section.kind.id };
+    }),
+  );
+  return { sections, unread: [] };
+}
+
+const toBody = ({ replaced, properties }: SpringEnvironment): SettingMapping =>
+  mapping([...replaced, ...properties], (replaced[0] ?? properties[0])?.place ?? { file: '', line: 1 });
+
+function addUnread(section: SettingsSection, unread: readonly UnreadSetting[]): SettingsSection {
+  if (unread.length === 0) return section;
+  return markPartial({ ...section, unread: [...new Set([...(section.unread ?? []), ...unread])] }, true);
+}
 
 /**
  * Adds the clients that an application creates itself from custom keys, such as `kafka.consumer.max.poll.records`. If
@@ -134,100 +192,6 @@ const isSameClient = ({ kind }: SettingsSection, { kind: customKind }: SettingsS
     ? kind.id === `spring-${customKind.id}`
     : kind.part === customKind.part && customKind.impliedInputs === undefined);
 
-/** Every profile for which one of the applications has a document. */
-export const listSpringProfiles = (documents: readonly TextDocument[]): readonly string[] => [
-  ...new Set(groupApplications(documents).flatMap(({ documents: ownDocuments }) => [...collectProfiles(ownDocuments)])),
-];
-
-interface Application {
-  /** The file name if applications share a directory, or the directory name if the documents span directories. */
-  readonly name?: string;
-  readonly documents: readonly SpringDocument[];
-  /** The files are mounted at deployment, as from a ConfigMap, instead of being packaged with the application. */
-  readonly isDeployed: boolean;
-  /** Why the configuration is not deployed, such as a false Helm condition. */
-  readonly disabled: string | undefined;
-}
-
-/** Groups documents into applications by directory. Files embedded in a ConfigMap are grouped by their manifest. */
-function groupApplications(documents: readonly TextDocument[]): readonly Application[] {
-  const folders = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const { file, embedded, disabled = '' } = document;
-    // Spring Boot also loads `resources/config/`, whose files override those of the application in `resources/`.
-    const folder =
-      embedded === undefined ? folderOf(file).replace(/(?<=\/resources\/)config\/$/, '') : `${file}#${disabled}`;
-    folders.set(folder, [...(folders.get(folder) ?? []), document]);
-  }
-  return [...folders].flatMap(([folder, folderDocuments]) =>
-    splitApplications(folderDocuments).map((application) => ({
-      ...application,
-      ...(folders.size > 1 && application.name === undefined && nameServiceByFolder(folder)),
-    })),
-  );
-}
-
-/** Names a service after its directory, ignoring `src/main/resources`. Used if the service does not name itself. */
-function nameServiceByFolder(folder: string): { readonly name: string } | undefined {
-  const name = /([^/#]+)\/$/.exec(folder.replace(/(?:src\/main\/)?resources\/$/, ''))?.[1];
-  return name === undefined ? undefined : { name };
-}
-
-/**
- * Splits one directory into applications. A Spring Cloud Config repository has `orders.yml` and `orders-prod.yml` next
- * to the files of other applications. `application.yml`, `bootstrap.yml` and imported files apply to all of them.
- */
-function splitApplications(documents: readonly TextDocument[]): readonly Application[] {
-  const stems = new Set(documents.map(stemOf));
-  const parsedDocuments = documents.map((document) => {
-    const stem = stemOf(document);
-    const base = ['application', 'bootstrap', ...stems].find((name) => stem.startsWith(`${name}-`));
-    const entries = flattenKeys(document.node, []);
-    const values = new Map(entries.map((entry) => [entry.key, entry]));
-    const repeated = entries.filter((entry) => values.get(entry.key) !== entry);
-    const profile = base === undefined ? undefined : stem.slice(base.length + 1);
-    return { name: base ?? stem, document: { file: document.file, values, repeated, profile } };
-  });
-  const imports = parsedDocuments.map(({ document }) =>
-    JSON.stringify(document.values.get('spring.config.import')?.value ?? ''),
-  );
-  const isShared = (name: string): boolean =>
-    ['application', 'bootstrap'].includes(name) || imports.some((text) => text.includes(`${name}.`));
-  const names = [...new Set(parsedDocuments.map(({ name }) => name))].filter((name) => !isShared(name));
-  const isDeployed = documents[0]?.embedded !== undefined;
-  return (names.length === 0 ? [''] : names).map((name): Application => {
-    const ownDocuments = parsedDocuments
-      .filter((each) => each.name === name || isShared(each.name))
-      .map(({ document }) => document);
-    return {
-      documents: [
-        ...ownDocuments.filter(isBase).toSorted(byExtension),
-        ...ownDocuments.filter((each) => !isBase(each)).toSorted(byExtension),
-      ],
-      isDeployed,
-      disabled: documents[0]?.disabled,
-      ...(names.length > 1 && { name }),
-    };
-  });
-}
-
-const stemOf = ({ file, embedded = file }: TextDocument): string =>
-  embedded.slice(embedded.lastIndexOf('/') + 1).replace(/\.(?:(?:ya?ml|properties)\.)?[^.]*$/, '');
-
-/** The sections in a container's Spring environment variables, such as `SPRING_KAFKA_CONSUMER_MAX_POLL_RECORDS`. */
-export function readSpringVariables(variables: SettingMapping): readonly SettingsSection[] {
-  const names = new Map<string, string>();
-  const entries = variables.entries.flatMap((entry): SettingEntry[] => {
-    if (!/^SPRING_[A-Z0-9_-]+$/.test(entry.key)) return [];
-    const key = entry.key.toLowerCase().replaceAll('_', '.');
-    names.set(key, entry.key);
-    return [{ ...entry, key }];
-  });
-  if (entries.length === 0) return [];
-  const label = (path: readonly string[]): string => names.get(path.join('.')) ?? '';
-  return buildSections(mapping(entries, variables.place), label).map(markDeployed);
-}
-
 /** Keys that show a listener exists, even if all its relevant settings are defaults. */
 const listenerKeys: Readonly<Record<string, RegExp>> = {
   'spring-rabbitmq': /^spring\.rabbitmq\.listener\./,
@@ -261,11 +225,27 @@ function suggestSpelling(line: Line, kind: SettingsKind): Line {
 
 const markDeployed = (section: SettingsSection): SettingsSection => ({ ...section, isDeployed: true });
 
-function buildSections(
-  body: SettingMapping,
-  label: (path: readonly string[]) => string,
-  fallback?: string,
-): readonly SettingsSection[] {
+/**
+ * Keys that reach the same setting of a Kafka client, from the lowest precedence to the highest. The more specific key
+ * wins, whichever source it comes from.
+ */
+const clientKeyOrder: readonly RegExp[] = [
+  /^spring\.(?:kafka\.properties|cloud\.stream\.kafka\.binder\.configuration)\./,
+  /^spring\.cloud\.stream\.(?:kafka\.binder|default)\./,
+  /^(?!.*\.(?:properties|configuration)\.)/,
+  /^/,
+];
+
+function buildSections(environment: SpringEnvironment, fallback: string | undefined): readonly SettingsSection[] {
+  const body = toBody(environment);
+  const replaced = new Set(environment.replaced.map(({ place }) => place));
+  const properties = new Map([...environment.replaced, ...environment.properties].map((each) => [each.place, each]));
+  const relabel = (line: Line): Line => {
+    const property = properties.get(line.place);
+    return property?.isVariable === true ? { ...line, label: property.written } : line;
+  };
+  const rank = ({ place }: { readonly place: Place }): number =>
+    clientKeyOrder.findIndex((pattern) => pattern.test(properties.get(place)?.key ?? ''));
   const nameKeys = ['spring.kafka.consumer.group-id', 'spring.kafka.consumer.group.id', 'spring.application.name'];
   const name = nameKeys.map((key) => textOf(at(body, key))).find((text) => text !== undefined) ?? fallback;
   const springBody = { ...body, entries: body.entries.filter(({ key }) => key.startsWith('spring.')) };
@@ -278,9 +258,12 @@ function buildSections(
   return [...sections, ...bindings].flatMap(([id, source]): SettingsSection[] => {
     const kind = kindById(id);
     if (kind === undefined) return [];
-    const section = sectionOf(kind, source.body, { name: source.name, label, client: source.client });
-    const settingLines = section.lines
-      .map((line) => flagMisplaced(line, kind) ?? suggestSpelling(line, kind))
+    const section = sectionOf(kind, source.body, { name: source.name, label: labelOf, client: source.client });
+    const lines = section.lines
+      .filter(({ setting, place }) => setting !== undefined || !replaced.has(place))
+      .map(relabel);
+    const settingLines = lines
+      .map((line) => flagMisplaced(line, properties.get(line.place), kind) ?? suggestSpelling(line, kind))
       .filter(({ setting, belongs }) => setting !== undefined || belongs !== undefined)
       .filter(
         ({ name: settingName, label: displayName, node }) =>
@@ -288,7 +271,7 @@ function buildSections(
       );
     // Keep the unknown keys of this client. `sectionOf` strips the client's own prefixes, so a key that still starts
     // with `spring.` belongs to something else, unless it is one of the listener's keys.
-    const otherLines = section.lines.filter(
+    const otherLines = lines.filter(
       ({ setting, name: key }) =>
         setting === undefined && (!key.startsWith('spring.') || listenerKeys[id]?.test(key) === true),
     );
@@ -300,7 +283,6 @@ function buildSections(
           : listenerKeys[id];
     const first = settingLines[0] ?? source.body.entries.find(({ key }) => declaration?.test(key));
     if (first === undefined) return [];
-    const unread = listRemoteImports(springBody);
     // A binding also gets settings from keys that are not read as its own. Without a listener, Spring Kafka's keys are
     // such keys, and the binder has its own defaults for the rest.
     const isPartial =
@@ -309,23 +291,11 @@ function buildSections(
         : id === 'spring-kafka-consumer' &&
           bindings.length > 0 &&
           !body.entries.some(({ key }) => separateListenerKey.test(key));
-    return [markPartial({ ...section, lines: settingLines, otherLines, unread, place: first.place }, isPartial)];
+    const orderedLines = settingLines.toSorted((left, right) => rank(left) - rank(right));
+    const built = { ...section, lines: orderedLines, otherLines, place: first.place };
+    return [addUnread(markPartial(built, isPartial), environment.unread)];
   });
 }
-
-/** Reports imports from a configuration server as unread, because the server overrides the packaged files. */
-const listRemoteImports = ({ entries }: SettingMapping): readonly UnreadSetting[] =>
-  entries
-    .filter(({ key }) => key.startsWith('spring.config.import'))
-    .filter(({ value }) =>
-      itemsOf(value).some((item) => /(?:configserver|consul|nacos|zookeeper|parameterstore):/.test(textOf(item) ?? '')),
-    )
-    .map(({ key, place, value }) => ({
-      setting: key,
-      place,
-      node: value,
-      reason: 'a configuration server can override any setting',
-    }));
 
 /** The keys of each Spring Cloud Stream input binding, together with the binder and default keys that all share. */
 function listInputBindings(
@@ -351,60 +321,33 @@ function listInputBindings(
 }
 
 /**
- * Detects a Kafka client setting outside `properties` that Spring Boot has no property for, and so silently ignores.
- * Returns the line with the correct key in `belongs`, or undefined if the key is not misplaced.
+ * Detects a Kafka client setting that is silently ignored: outside `properties` if Spring Boot has no property of that
+ * name, and inside if the client spells it differently. Returns the line with the correct key in `belongs`, or
+ * undefined if the key is not misplaced.
  */
-function flagMisplaced(line: Line, kind: SettingsKind): Line | undefined {
+function flagMisplaced(line: Line, property: Property | undefined, kind: SettingsKind): Line | undefined {
   const { directKeys, groups = [] } = kind;
-  const { label, name } = line;
-  const clientRole = /^spring[._]kafka[._](consumer|producer)[._]/i.exec(label)?.[1]?.toLowerCase();
+  const { name } = line;
+  const [, clientRole, inside] = /^spring\.kafka\.(consumer|producer)\.(properties\.)?/.exec(property?.key ?? '') ?? [];
   if (directKeys === undefined || clientRole === undefined || !groups.includes(`spring.kafka.${clientRole}`))
     return undefined;
-  if (
-    /[._]properties[._[]/i.test(label) ||
-    directKeys.some((each) => normalizeSettingName(each) === normalizeSettingName(name))
-  )
-    return undefined;
+  // The underscores of a variable stand for dots and dashes alike.
+  const identify = property?.isVariable === true ? normalizeSettingName : identifyName;
+  const isValid =
+    inside === undefined
+      ? directKeys.some((each) => identify(each) === identify(name))
+      : line.setting === undefined || /^[a-z.]+$/.test(name);
+  if (isValid) return undefined;
   // The key may omit the `.ms` suffix of the client's setting.
   const intendedSetting = line.setting ?? findSettingByName(kind, `${name}.ms`);
   if (intendedSetting === undefined) return undefined;
-  const clientKey = intendedSetting.names.find((each) => each.includes('.')) ?? name;
+  const clientName = intendedSetting.names.find((each) => each.includes('.')) ?? name;
   const { setting: _, ...rest } = line;
-  return { ...rest, setting: undefined, belongs: `spring.kafka.${clientRole}.properties[${clientKey}]` };
+  return { ...rest, setting: undefined, belongs: `spring.kafka.${clientRole}.properties[${clientName}]` };
 }
-
-// Sorts `.properties` files last, because they override the YAML files of the same directory.
-const byExtension = (left: SpringDocument, right: SpringDocument): number =>
-  Number(left.file.endsWith('.properties')) - Number(right.file.endsWith('.properties'));
-
-const isBase = ({ profile }: SpringDocument): boolean => profile === undefined;
 
 /** The key as reports show it: the part after `properties`, which is the Kafka client's name, or else the full path. */
 function labelOf(path: readonly string[]): string {
   const fullPath = path.join('.');
   return /\.properties\.(.+)$/.exec(fullPath)?.[1] ?? fullPath;
-}
-
-/** Flattens nested keys to dotted paths, in kebab-case and without brackets. */
-function flattenKeys(node: Node, parentKeys: readonly string[]): SettingEntry[] {
-  return entriesOf(node).flatMap(({ key, place, value }): SettingEntry[] => {
-    const path = [...parentKeys, canonicalizeKey(key, parentKeys)];
-    if (value.kind === 'mapping') return flattenKeys(value, path);
-    return [{ key: path.join('.'), place, value }];
-  });
-}
-
-function canonicalizeKey(key: string, parentKeys: readonly string[]): string {
-  // `properties[a.b]` is `properties.a.b`, and `[a.b]` alone is `a.b`.
-  const unbracketedKey = key.replaceAll(/(.?)\[([^\]]*)\]/g, (_all, before: string, name: string) =>
-    before === '' || before === '.' ? `${before}${name}` : `${before}.${name}`,
-  );
-  // Keys under `properties` are the Kafka client's own names, so they keep their spelling.
-  if (parentKeys.includes('properties') || parentKeys.join('.').includes('.properties')) return unbracketedKey;
-  const [springPart, ...rest] = unbracketedKey.split('.properties.');
-  const kebabCase = (springPart ?? '')
-    .replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2')
-    .replaceAll('_', '-')
-    .toLowerCase();
-  return [kebabCase, ...rest].join('.properties.');
 }
