@@ -40,8 +40,11 @@ import {
   listServiceStages,
   readServerlessSections,
 } from './shapes/serverless.ts';
-import { findDeployedProfiles } from './shapes/spring-profiles.ts';
-import { isSpring, listSpringProfiles, readSpringSections, readSpringVariables } from './shapes/spring.ts';
+import { findApplications } from './shapes/spring-applications.ts';
+import { findLaunches } from './shapes/spring-deployments.ts';
+import { findPlaceholderUsers, findSpringFiles } from './shapes/spring-files.ts';
+import { listProfiles } from './shapes/spring-profiles.ts';
+import { readSpring } from './shapes/spring.ts';
 import { applyStages } from './stages.ts';
 import {
   mentionsSettings,
@@ -135,11 +138,9 @@ export async function collect(
     allDocuments.filter(({ file }) => !includedContent.files.has(file)),
     selectedNames,
   );
-  const applications = listApplicationDocuments(
-    stageDocuments.filter((document) => !isTerraform(document) && isSpring(document.node)),
-    stageDocuments,
-  );
-  const overridableDocuments = new Set(listOverridable(stageDocuments, new Set(applications)));
+  const applications = findApplications(stageDocuments.filter((document) => !isTerraform(document)));
+  const springDocuments = new Set(applications.flatMap((each) => each.documents.map(({ origin }) => origin)));
+  const overridableDocuments = new Set(listOverridable(stageDocuments, springDocuments));
   const environmentResult = applyEnvironments(
     [...overridableDocuments],
     selectedNames,
@@ -152,7 +153,7 @@ export async function collect(
   const terraform = readTerraform(documents.filter(isTerraform), files, selectedNames);
   const profiles = [
     ...new Set([
-      ...listSpringProfiles(applications),
+      ...applications.flatMap(listProfiles),
       ...environmentResult.names,
       ...stages,
       ...documents.flatMap(({ node }) => (isServerless(node) ? listServiceStages(node) : [])),
@@ -160,10 +161,12 @@ export async function collect(
     ]),
   ];
   const selectedEnvironments = selectedNames.filter((name) => isEnvironment(name, profiles));
+  const otherDocuments = documents.filter((document) => !springDocuments.has(document));
+  const spring = readSpring(applications, findLaunches(otherDocuments, contents), selectedEnvironments);
   const namedSections = nameContainers([
-    ...readSpringSections(applications, selectedEnvironments, findDeployedProfiles(documents)),
+    ...spring.sections,
     ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
-    ...(await extractSections(documents, texts, selectedNames, faults)),
+    ...(await extractSections(otherDocuments, texts, selectedNames, faults)),
   ]);
   const declaredSections = disableOutputTopics(namedSections, documents);
   const { sections: enabledSections, skipped: disabled } = skipDisabled(declaredSections, names);
@@ -206,6 +209,7 @@ export async function collect(
     ],
     unread: [
       ...terraform.unread,
+      ...spring.unread,
       ...documents.flatMap(({ file, node }) =>
         isServerless(node) ? listMissingParts(node, (path) => texts.has(resolveRelativePath(path, file))) : [],
       ),
@@ -316,10 +320,14 @@ function selectRelevantFiles(texts: readonly SourceFile[]): readonly SourceFile[
   const withConfigMaps = new Set(
     [...relevant].flatMap(({ name, text }) => (/configMap(?:Key)?Ref/.test(text) ? folderOf(name) : [])),
   );
+  const isSpringFile = findSpringFiles([...relevant].map(({ text }) => text));
+  const namesPlaceholder = findPlaceholderUsers(texts.flatMap(({ name, text }) => (isSpringFile(name) ? text : [])));
   const isSupportingFile = ({ name, text, syntax }: SourceFile): boolean =>
     (usesTerraform && isTerraform({ file: name, syntax })) ||
     (usesHelm && /(?:^|\/)values[^/]*\.ya?ml$/.test(name)) ||
     (withConfigMaps.has(folderOf(name)) && /\bkind"?: *["']?ConfigMap\b/.test(text)) ||
+    isSpringFile(name) ||
+    ((syntax === 'yaml' || syntax === 'env') && namesPlaceholder(text)) ||
     bases.has(findEnvironment(name).base) ||
     (folders.has(folderOf(name)) &&
       (syntax === 'env' || (syntax === 'json' && /ParameterKey|"Parameters"|deploymentParameters\.json/.test(text))));
@@ -399,20 +407,6 @@ function groupByFolder(documents: readonly TextDocument[]): ReadonlyMap<string, 
 }
 
 /**
- * Returns all documents of the files that have a Spring document. The document for a Spring profile may have no
- * `spring` key of its own, and is recognized only by being in such a file.
- */
-function listApplicationDocuments(
-  spring: readonly TextDocument[],
-  documents: readonly TextDocument[],
-): readonly TextDocument[] {
-  const files = new Set(spring.map(toFileKey));
-  return documents.filter((document) => files.has(toFileKey(document)));
-}
-
-const toFileKey = ({ file, embedded = '' }: TextDocument): string => `${file}#${embedded}`;
-
-/**
  * Detects the format of a document and extracts its sections.
  * @param documents all documents in the same directory
  * @param includedContent the files that Serverless Framework configurations include, by name
@@ -433,17 +427,13 @@ function extractDocumentSections(
     );
   if (isCompose(node)) return readComposeSections(document, indexEnvVariables(documents));
   if (isRabbitmqDefinitions(node)) return readDefinitionSections(node);
-  if (isSpring(node) || isOwnProfile(node)) return [];
+  if (isOwnProfile(node)) return [];
   const host = findHostSection(document);
   if (host !== undefined) return [host];
   if (isArmTemplate(node)) return readArmSections(document, documents);
   if (isKubernetes(node)) return readKubernetesSections(document, documents);
   if (readParameterFile(node).length > 0 && documents.some((other) => isCloudFormationTemplate(other.node))) return [];
-  const spring = document.syntax === 'env' && node.kind === 'mapping' ? readSpringVariables(node) : [];
-  return [
-    ...spring,
-    ...findFlatSections(node, { client: detectKafkaClient(document), environment: indexEnvVariables(documents) }),
-  ];
+  return findFlatSections(node, { client: detectKafkaClient(document), environment: indexEnvVariables(documents) });
 }
 
 /**
