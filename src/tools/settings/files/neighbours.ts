@@ -8,13 +8,12 @@ import { isHidden } from '../shapes/terraform-modules.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { maxFileBytes } from '../tree.ts';
 import { nonConfigurationFiles } from './search.ts';
+import { isSpringBase, listSpringNeighbours } from './spring-neighbours.ts';
 
 /** A file that can override another one, and the environment in which it does. */
 export interface Neighbour {
   readonly path: string;
   readonly environment?: string | undefined;
-  /** The named file activates that environment itself, as Spring profiles do. */
-  readonly isDeclared?: boolean;
 }
 
 const findFormat = (name: string): string => extname(name).replace('.yml', '.yaml');
@@ -36,9 +35,7 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   if (/^(?:apiVersion|services?):|"apiVersion"/m.test(text)) return undefined;
   const isSameFormat = /^(?:application|\.env)\b/.test(named) || findFormat(named) === findFormat(name);
   if (own.name !== undefined || other.name === undefined || other.base !== own.base || !isSameFormat) return undefined;
-  if (isShared(other.name)) return {};
-  const active = /profiles\W+(?:active|include)\b(.*)/.exec(text)?.[1] ?? '';
-  return { environment: other.name, isDeclared: active.split(/[^\w-]+/).includes(other.name) };
+  return isShared(other.name) ? {} : { environment: other.name };
 }
 
 /**
@@ -50,6 +47,7 @@ export function listNeighbours(path: string): readonly Neighbour[] {
     const status = lstatSync(path);
     if (!status.isFile() || status.size > maxFileBytes) return [];
     const text = decodeText(readFileSync(path));
+    if (isSpringBase(path, text)) return listSpringNeighbours(path).map((each) => ({ path: each }));
     return readdirSync(dirname(path), { withFileTypes: true })
       .filter((entry) => entry.isFile() && !nonConfigurationFiles.test(entry.name))
       .flatMap(({ name }) => {
@@ -69,8 +67,6 @@ export function selectNeighbours(all: readonly Neighbour[], requested: readonly 
     requested,
   );
   return all
-    .filter(
-      ({ environment, isDeclared }) => environment === undefined || isDeclared === true || active.includes(environment),
-    )
+    .filter(({ environment }) => environment === undefined || active.includes(environment))
     .map(({ path }) => path);
 }
