@@ -36,9 +36,8 @@ export class ConfigData {
   readonly #application: Application;
   readonly #platform: string | undefined;
   readonly #roots: readonly Contributor[];
-  /** Spring loads a file once, at its first import. The value is the doubt about that import. */
-  readonly #loaded = new Map<SpringDocument, Doubt | undefined>();
-  readonly #reloaded = new Set<SpringDocument>();
+  /** Spring loads a file once, at its first import. `doubt` is set until an import is certain. */
+  readonly #loaded = new Map<SpringDocument, { readonly importer: Contributor; readonly doubt: Doubt | undefined }>();
   readonly #unread = new Map<Property, UnreadSetting>();
   #profiles: Profiles | undefined;
 
@@ -110,7 +109,7 @@ export class ConfigData {
       document === undefined
         ? [locations]
         : files.listImports(document, classPath).map((each) => this.#follow(each, depth));
-    return groups.toReversed().flatMap((group) => this.#loadGroup(group, doubt));
+    return groups.toReversed().flatMap((group) => this.#loadGroup(group, contributor, doubt));
   }
 
   #follow({ property, location, canBeAbsent }: Import, depth: number): readonly Location[] {
@@ -123,7 +122,11 @@ export class ConfigData {
   }
 
   /** Within a group, a later profile wins, then a later location. Any profile wins over the plain files. */
-  #loadGroup(locations: readonly Location[], inherited: Doubt | undefined): readonly Contributor[] {
+  #loadGroup(
+    locations: readonly Location[],
+    importer: Contributor,
+    inherited: Doubt | undefined,
+  ): readonly Contributor[] {
     const { files } = this.#application;
     const ranks = this.#profiles?.ranks;
     const variants = locations
@@ -142,17 +145,14 @@ export class ConfigData {
       }),
     ];
     return found.toReversed().flatMap((each): Contributor[] => {
-      if (!this.#loaded.has(each.document)) {
-        this.#loaded.set(each.document, each.doubt);
-        return [{ ...each, firstPass: [], secondPass: [] }];
-      }
-      // If the first import may not happen, this one may.
-      const doubt = this.#loaded.get(each.document);
-      if (doubt === undefined || this.#reloaded.has(each.document)) return [];
-      if (each.doubt === undefined) this.#reloaded.add(each.document);
-      return [
-        { document: { ...each.document, find: hideImports(each.document) }, doubt, firstPass: [], secondPass: [] },
-      ];
+      const first = this.#loaded.get(each.document);
+      if (first !== undefined && (first.doubt === undefined || first.importer === importer)) return [];
+      this.#loaded.set(each.document, { importer, doubt: each.doubt });
+      // The first import may not happen, so the document may be at either position.
+      const imports = first && each.document.find('spring.config.import');
+      if (imports === undefined) return [{ ...each, doubt: first?.doubt ?? each.doubt, firstPass: [], secondPass: [] }];
+      this.#unread.set(imports, reportProperty(imports, 'its precedence depends on the profile or cloud platform'));
+      return [];
     });
   }
 
@@ -179,9 +179,3 @@ export class ConfigData {
     return profile === undefined ? conditionDoubt : doubtProfile(profile);
   }
 }
-
-/** The imports of a document that is loaded a second time were already followed. */
-const hideImports =
-  ({ find }: SpringDocument): SpringDocument['find'] =>
-  (name) =>
-    name === 'spring.config.import' ? undefined : find(name);

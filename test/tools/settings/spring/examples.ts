@@ -125,6 +125,19 @@ const ofFiles: readonly Example[] = [
     ...rare(packaged('a configuration tree', 7, imports('optional:configtree:./etc/') + set(1))),
     start: { mounted: { [`etc/${key}`]: '7' } },
   },
+  rare(
+    packaged(
+      'a file that two imports may load',
+      7,
+      `${active('eu') + imports('kafka.yml')}---\n${imports('shared.yml')}spring.config.activate.on-cloud-platform: heroku`,
+      {
+        'application-eu.yml': set(3),
+        'shared.yml': imports('kafka.yml'),
+        'kafka.yml': set(6),
+        'kafka-eu.yml': set(7),
+      },
+    ),
+  ),
   rare(packaged('a file that nothing imports', 1, set(1), { 'kafka.yml': set(6) })),
   packaged('an empty value over a number', undefined, active('eu') + set(1), { 'application-eu.yml': set('') }),
   packaged('camel case over kebab case', 7, active('eu') + set(1), {
