@@ -132,7 +132,7 @@ function weaken(launch: Launch, omitsSettings: boolean): Launch {
   const rest = all.filter(
     (each) => !choosesProfiles(each) && (!omitsSettings || selectsFiles(each) || !each.key.startsWith('spring.')),
   );
-  return { ...launch, properties: all.filter(choosesProfiles), possible: rest };
+  return { ...launch, properties: all.filter(choosesProfiles), spellings: [], possible: rest };
 }
 
 /** A container can replace the variables and the command of its image. */

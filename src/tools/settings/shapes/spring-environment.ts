@@ -45,6 +45,7 @@ function listLaunchSources(launches: readonly Launch[], files: readonly Property
   const known = [...files, ...launches].flatMap(({ properties }) => properties.filter(({ isVariable }) => !isVariable));
   const spell = createSpeller(known.map(({ key }) => key));
   return [
+    ...launches.map(({ spellings = [] }): PropertySource => ({ properties: spellings })),
     ...launches.map(({ properties }): PropertySource => ({ properties })),
     ...launches.slice(0, -1).map(({ properties }) => ({ properties, doubt: launchDoubt })),
     ...launches.map(toPossibleSource),

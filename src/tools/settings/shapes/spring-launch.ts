@@ -31,6 +31,8 @@ export interface Launch {
   readonly platform?: 'kubernetes' | 'none';
   /** The properties that the application receives, each from its highest source. */
   readonly properties: readonly Property[];
+  /** The JVM options, JSON and arguments, from the lowest up. A placeholder can name a spelling that lost. */
+  readonly spellings?: readonly Property[];
   /** The properties that the application receives only if a script or template passes them on. */
   readonly possible: readonly Property[];
   /** All environment variables, by normalized name. */
@@ -212,6 +214,7 @@ export function createLaunch(
   return {
     file,
     properties,
+    spellings: higher.flat().filter(({ key }) => !key.startsWith('spring.')),
     possible,
     variables: new Map(variables.map((entry) => [normalizeSettingName(entry.key), entry])),
     unread: [

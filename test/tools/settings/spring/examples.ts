@@ -212,6 +212,12 @@ const starts: readonly (readonly [name: string, value: number, files: Files, sta
       arguments: ['--spring.profiles.include=shared'],
     },
   ],
+  [
+    'the spelling that a placeholder names',
+    7,
+    inResources({ 'application.yml': `${set('${app.pollSize}')}app.pollSize: 1` }),
+    { options: ['-Dapp.pollSize=7'], arguments: ['--app.poll-size=8'] },
+  ],
   ['a profile through a placeholder', 3, withPlaceholders, { environment: { PROFILE: 'eu' } }],
   ['an argument for a placeholder', 8, withPlaceholders, { arguments: ['--app.size=8'] }],
 ];
