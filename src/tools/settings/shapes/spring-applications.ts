@@ -16,7 +16,7 @@ import { isForSpring, type Launch } from './spring-launch.ts';
 import { identifyName } from './spring-properties.ts';
 
 /** Whether a document configures a Spring Boot application. */
-export const isSpring = (document: Node): boolean =>
+const isSpring = (document: Node): boolean =>
   at(document, 'spring') !== undefined || entriesOf(document).some(({ key }) => key.startsWith('spring.'));
 
 export interface Application {
