@@ -86,8 +86,11 @@ const syntaxes: Readonly<Record<string, Syntax>> = {
   },
   json: {
     title: 'JSON',
-    isUnmistakable: ({ content }) =>
-      /^\[?\s*[{[]/.test(content) && !content.startsWith('{{') && !/^\[[\w .-]+\]\s*\n/.test(content),
+    isUnmistakable: ({ content, extension }) =>
+      !/^ya?ml$/.test(extension) &&
+      /^\[?\s*[{[]/.test(content) &&
+      !content.startsWith('{{') &&
+      !/^\[[\w .-]+\]\s*\n/.test(content),
     read: async (text, file) => (await import('./readers/json.ts')).readJson(text, file),
   },
   redis: {

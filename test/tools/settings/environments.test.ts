@@ -137,3 +137,13 @@ test('a variable file in JSON is read although its name looks like a test', asyn
   };
   expect((await runWith(files, 'settings .')).text).toContain(' 2 h ');
 });
+
+test.each([
+  {
+    'application-prod.properties': 'spring.kafka.consumer.group-id=a\n',
+    'application.properties': 'spring.kafka.consumer.max-poll-records=77\n',
+  },
+  { 'consumer-prod.properties': 'group.id=a\n', 'consumer.properties': 'max.poll.records=77\n' },
+])('the named file of an environment is read on top of its base: %#', async (files) => {
+  expect((await runWith(files, `settings ${Object.keys(files)[0]}`)).text).toContain(' 77 ');
+});

@@ -100,3 +100,8 @@ test.each([
 ])('the INI file %j has %j', async (text, expected) => {
   expect(toValue((await readSyntax('ini', text, 'a.ini'))[0])).toEqual(expected);
 });
+
+test('a YAML file that starts with a flow mapping is not taken for JSON', async () => {
+  const { faults, layer } = await read('application.yml', '{}\n---\nspring.kafka.consumer.max-poll-records: 77\n');
+  expect([faults, layer.get('consumer.fetch')?.value]).toEqual([[], 77]);
+});

@@ -1,5 +1,5 @@
-// Finds the files that override a configuration file in the same directory, such as `application-prod.yml` for
-// `application.yml`. They are deployed together with the file that the user named, so they are read too.
+// Finds the files in the same directory that override a configuration file or lie under it, such as `values-prod.yaml` for
+// `values.yaml`. They are deployed together with the file that the user named, so they are read too.
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { decodeText } from '../../../files/text.ts';
@@ -7,8 +7,9 @@ import { chooseEnvironment, findEnvironment, findStage, isAutoLoaded, isShared, 
 import { isHidden } from '../shapes/terraform-modules.ts';
 import { isOverrideFile } from '../shapes/terraform-overrides.ts';
 import { maxFileBytes } from '../tree.ts';
+import { classifyCopy } from './copies.ts';
 import { nonConfigurationFiles } from './search.ts';
-import { isSpringBase, listSpringNeighbours } from './spring-neighbours.ts';
+import { isSpringFile, listSpringNeighbours } from './spring-neighbours.ts';
 
 /** A file that can override another one, and the environment in which it does. */
 export interface Neighbour {
@@ -18,7 +19,7 @@ export interface Neighbour {
 
 const findFormat = (name: string): string => extname(name).replace('.yml', '.yaml');
 
-/** Whether and when the file `name` overrides the file `named`, whose content is `text`. Undefined if it never does. */
+/** When the file `name` is deployed with the file `named`, whose content is `text`. Undefined if it never is. */
 function describeNeighbour(named: string, text: string, name: string): Omit<Neighbour, 'path'> | undefined {
   if (/\.tf(?:\.json)?$/.test(named)) {
     if (isOverrideFile(name)) return isHidden(name) ? undefined : {};
@@ -34,8 +35,12 @@ function describeNeighbour(named: string, text: string, name: string): Omit<Neig
   // override. Reading both would only produce conflicts.
   if (/^(?:apiVersion|services?):|"apiVersion"/m.test(text)) return undefined;
   const isSameFormat = /^(?:application|\.env)\b/.test(named) || findFormat(named) === findFormat(name);
-  if (own.name !== undefined || other.name === undefined || other.base !== own.base || !isSameFormat) return undefined;
-  return isShared(other.name) ? {} : { environment: other.name };
+  const isCopy = classifyCopy(`/${named}`, () => true) !== undefined;
+  if (name === named || isCopy || other.base !== own.base || !isSameFormat) return undefined;
+  // The file of an environment is deployed on top of its base, but not with that of another environment.
+  if (other.name === undefined) return own.name === undefined ? undefined : {};
+  if (isShared(other.name)) return {};
+  return own.name === undefined ? { environment: other.name } : undefined;
 }
 
 /**
@@ -47,7 +52,7 @@ export function listNeighbours(path: string): readonly Neighbour[] {
     const status = lstatSync(path);
     if (!status.isFile() || status.size > maxFileBytes) return [];
     const text = decodeText(readFileSync(path));
-    if (isSpringBase(path, text)) return listSpringNeighbours(path).map((each) => ({ path: each }));
+    if (isSpringFile(path, text)) return listSpringNeighbours(path).map((each) => ({ path: each }));
     return readdirSync(dirname(path), { withFileTypes: true })
       .filter((entry) => entry.isFile() && !nonConfigurationFiles.test(entry.name))
       .flatMap(({ name }) => {

@@ -6,8 +6,8 @@ import { decodeText } from '../../../files/text.ts';
 import { findSpringFiles, listMentionedFiles } from '../shapes/spring-files.ts';
 import { maxFileBytes } from '../tree.ts';
 
-export const isSpringBase = (path: string, text: string): boolean =>
-  /^application\.(?:ya?ml|properties)$/.test(basename(path)) && /^\s*spring[.:]/m.test(text);
+export const isSpringFile = (path: string, text: string): boolean =>
+  /^application(?:-.+)?\.(?:ya?ml|properties)$/.test(basename(path)) && /^\s*spring[.:]/m.test(text);
 
 /**
  * The files of every profile and format, and those that they import. Which of them apply is known only once all are

@@ -1,4 +1,5 @@
 // Reads Helm templates without running Helm. A value that only Helm could compute becomes unresolved.
+import { Cache } from '../cache.ts';
 import { applyEnvironments, findEnvironment } from '../environments.ts';
 import { readSyntax } from '../syntax.ts';
 import {
@@ -34,7 +35,12 @@ export async function openTemplate(
   environments: readonly string[],
 ): Promise<Template> {
   if (!text.includes('{{')) return { text, resolve: (document) => document };
-  const findValue = createValueFinder(await readChartValues(file, texts, environments));
+  const [chart, cache] = [findChart(file, texts), chartValues.get(texts) ?? new Cache<Promise<ValueFinder>>()];
+  chartValues.set(texts, cache);
+  const findValue =
+    chart === undefined
+      ? noValues
+      : await cache.get([chart, environments], () => readValues(chart, texts, environments));
   const masked = maskTemplate(text, findValue, file);
   return {
     text: masked.text,
@@ -47,28 +53,32 @@ export async function openTemplate(
   };
 }
 
-/** The values of the nearest chart in or above the directory of a template, with the selected environment applied. */
-async function readChartValues(name: string, texts: Texts, environments: readonly string[]): Promise<Node | undefined> {
-  for (let folder = folderOf(name); ; folder = folderOf(folder.slice(0, -1))) {
-    if (['values.yaml', 'values.yml', 'Chart.yaml'].some((base) => texts.has(folder + base))) {
-      const documents: TextDocument[] = [];
-      for (const [file, { text, syntax }] of texts) {
-        if (syntax !== 'yaml' || !file.startsWith(folder) || findEnvironment(file).base !== `/${folder}`) continue;
-        // A value can be a template itself, which only `tpl` evaluates.
-        const masked = maskTemplate(text, createValueFinder(undefined), file);
-        const context = { ...masked, findValue: createValueFinder(undefined), isDisabled: false };
-        const nodes = await readSyntax(syntax, masked.text, file);
-        documents.push(...nodes.map((node) => ({ file, syntax, node: resolveNode(node, context) })));
-      }
-      const roots = applyEnvironments(
-        documents,
-        environments,
-        (file) => texts.get(file)?.isNamed === true,
-      ).documents.map(({ node }) => node);
-      return mapping(roots.toReversed().flatMap(entriesOf), { file: name, line: 1 });
-    }
+/** The directory of the nearest chart in or above that of a template. */
+function findChart(file: string, texts: Texts): string | undefined {
+  for (let folder = folderOf(file); ; folder = folderOf(folder.slice(0, -1))) {
+    if (['values.yaml', 'values.yml', 'Chart.yaml'].some((base) => texts.has(folder + base))) return folder;
     if (folder === '' || folder === '/') return undefined;
   }
+}
+
+const noValues = createValueFinder(undefined);
+
+/** The templates of a chart share its values. */
+const chartValues = new WeakMap<Texts, Cache<Promise<ValueFinder>>>();
+
+/** The values of a chart, with the selected environment applied. */
+async function readValues(chart: string, texts: Texts, environments: readonly string[]): Promise<ValueFinder> {
+  const documents: TextDocument[] = [];
+  for (const [file, { text, syntax }] of texts) {
+    if (syntax !== 'yaml' || !file.startsWith(chart) || findEnvironment(file).base !== `/${chart}`) continue;
+    // A value can be a template itself, which only `tpl` evaluates.
+    const context = { ...maskTemplate(text, noValues, file), findValue: noValues, isDisabled: false };
+    const nodes = await readSyntax(syntax, context.text, file);
+    documents.push(...nodes.map((node) => ({ file, syntax, node: resolveNode(node, context) })));
+  }
+  const applied = applyEnvironments(documents, environments, (file) => texts.get(file)?.isNamed === true).documents;
+  const entries = applied.toReversed().flatMap(({ node }) => entriesOf(node));
+  return createValueFinder(mapping(entries, { file: chart, line: 1 }));
 }
 
 interface Context extends MaskedTemplate {

@@ -1,7 +1,14 @@
 // Reads Kubernetes manifests and Compose files into sections. A section holds the settings of one queue, client or
 // server. Its `kind.part` is its role in a plan, such as `source`, `consumer` or `store`.
 import { posix } from 'node:path';
-import { kindById, kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
+import {
+  kindById,
+  kindOfResource,
+  markPartial,
+  type SettingsSection,
+  sectionOf,
+  type UnreadSetting,
+} from '../section.ts';
 import {
   at,
   entriesOf,
@@ -60,7 +67,8 @@ export function readKubernetesSections(
   const name = textOf(at(node, 'metadata', 'name'));
   const kind = kindOfResource(`${group}/${type}`);
   const spec = at(node, 'spec');
-  if (kind !== undefined && spec?.kind === 'mapping') return readCustomResource(kind.id, node, spec, name);
+  if (kind !== undefined && (spec?.kind === 'mapping' || spec?.kind === 'unresolved'))
+    return readCustomResource(kind.id, node, mapping(entriesOf(spec), spec.place), name);
   const containers = [...walkMappings(node)].flatMap(([body]) => readContainerSections(body, name, siblings));
   return [...containers, ...findFlatSections(omitSpringData(node), { name })];
 }
@@ -193,7 +201,16 @@ function readCustomResource(
     ['kafka-connector', 'kafka-connect'].includes(id) && config !== undefined
       ? findFlatSections(config, { name, client: 'kafka-connect' })
       : [];
-  return [section, ...clientSections.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer')];
+  // A template can insert all of `spec`, or a part of it.
+  const unread = entriesOf(node).flatMap(({ key, place: keyPlace, value }) =>
+    key === 'spec' && value.kind === 'unresolved'
+      ? { setting: key, place: keyPlace, node: value, reason: value.why }
+      : [],
+  );
+  return [
+    markPartial({ ...section, unread }, unread.length > 0),
+    ...clientSections.filter(({ kind: { part } }) => part === 'producer' || part === 'consumer'),
+  ];
 }
 
 /** Reads one item of a container's `env`. A `valueFrom` is unresolved unless its ConfigMap is among `siblings`. */
