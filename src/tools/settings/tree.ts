@@ -36,7 +36,7 @@ export interface SettingScalar {
    * that environment is not the deployed one.
    */
   readonly otherwise?: Node;
-  /** Terraform may hold the value in another type, such as `"1"` for 1. For null, the type is not known. */
+  /** Terraform may hold the value in another type, such as `"1"` for 1. For null, false means a number. */
   readonly isLoose?: boolean;
 }
 

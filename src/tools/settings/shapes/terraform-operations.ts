@@ -15,7 +15,7 @@ import { addCondition, inheritDefaults } from '../variables/defaults.ts';
 import { applyToCollections, evaluateSplat } from './terraform-collections.ts';
 import { calculate } from './terraform-operators.ts';
 import { evaluateTry } from './terraform-try.ts';
-import { convert, loosen, type Type, unify } from './terraform-types.ts';
+import { convert, loosen, shareType, type Type } from './terraform-types.ts';
 import {
   absentValue,
   isAbsent,
@@ -59,7 +59,6 @@ export function applyOperation(expression: Expression, resolve: Resolve): Node {
 const conversions: ReadonlyMap<string, Type> = new Map<string, Type>([
   ['call tostring', { kind: 'string' }],
   ['call tonumber', { kind: 'number' }],
-  ['call tobool', { kind: 'bool' }],
   ['call tolist', { kind: 'list', element: { kind: 'any' } }],
   ['call toset', { kind: 'set', element: { kind: 'any' } }],
   ['call tomap', { kind: 'map', element: { kind: 'any' } }],
@@ -95,10 +94,8 @@ function apply({ operation, place }: Expression, values: readonly Node[]): Node 
 const encode = (value: Node): Node | undefined => (isCollection(value) ? { ...value, type: 'json' } : undefined);
 
 function coalesce(values: readonly Node[], place: Place): Node | undefined {
-  const failure = values.find(isAbsent);
-  if (failure !== undefined) return failure;
   const value = values.find((each) => !isUnset(each) && textOf(each) !== '');
-  if (value !== undefined) return unify(value, values);
+  if (value !== undefined) return shareType(value, values);
   // Terraform fails if every argument is null.
   const [unset] = values.filter((each) => each.kind === 'unresolved');
   if (unset !== undefined) return { ...unset, isNull: false };
@@ -110,7 +107,7 @@ function evaluateConditional(condition: Node, branches: readonly Node[], place: 
   const isTrue = toBoolean(condition);
   if (isTrue !== undefined) {
     const [chosen, other] = isTrue ? branches : branches.toReversed();
-    const result = chosen && other && unify(chosen, [other]);
+    const result = chosen && other && shareType(chosen, [other]);
     return result?.kind === 'mapping' ? addCondition(result, condition) : result;
   }
   const block = isNull(whenFalse) ? whenTrue : isNull(whenTrue) ? whenFalse : undefined;
@@ -124,7 +121,7 @@ function evaluateConditional(condition: Node, branches: readonly Node[], place: 
 /** The value that all outcomes share. They can still differ in their types. */
 function findSameValue(outcomes: readonly Node[]): Node | undefined {
   const value = findCommonValue(outcomes);
-  return value && loosen(value, 'wider');
+  return value && loosen(value);
 }
 
 /** The result of a map lookup with an unresolved key, if every key would give the same value. */

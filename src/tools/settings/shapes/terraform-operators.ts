@@ -3,9 +3,18 @@
 import { type Node, type SettingScalar, textOf } from '../tree.ts';
 import { isNull, isUnknown, readKey, toBoolean, toNumber } from './terraform-values.ts';
 
-/** Terraform calculates with 512 bits. A double gives the same results for integers and for fractions such as 0.25. */
-const isExact = (value: number): boolean =>
-  Number.isInteger(value * 64) && Math.abs(value) < (Number.isInteger(value) ? 2 ** 46 : 2 ** 20);
+const arithmetic = new Map<string, (numbers: readonly number[]) => number | boolean>([
+  ['operator +', ([left = 0, right = 0]) => left + right],
+  ['operator -', ([left = 0, right]) => (right === undefined ? -left : left - right)],
+  ['operator *', ([left = 0, right = 0]) => left * right],
+  ['operator /', ([left = 0, right = 0]) => (left % right === 0 ? left / right : Number.NaN)],
+  ['operator >', ([left = 0, right = 0]) => left > right],
+  ['operator <', ([left = 0, right = 0]) => left < right],
+  ['operator >=', ([left = 0, right = 0]) => left >= right],
+  ['operator <=', ([left = 0, right = 0]) => left <= right],
+  ['call max', (numbers) => numbers.reduce((most, each) => Math.max(most, each))],
+  ['call min', (numbers) => numbers.reduce((least, each) => Math.min(least, each))],
+]);
 
 export function calculate(operation: string, values: readonly Node[]): number | boolean | undefined {
   const [left, right] = values;
@@ -15,64 +24,16 @@ export function calculate(operation: string, values: readonly Node[]): number | 
   }
   const truths = values.flatMap((value) => toBoolean(value) ?? []);
   if (truths.length === values.length) return applyLogic(operation, truths);
-  const numbers = values.flatMap((value) => toNumber(value) ?? []);
-  if (numbers.length < values.length) return undefined;
-  return applyOrder(operation, numbers) ?? (numbers.every(isExact) ? applyArithmetic(operation, numbers) : undefined);
+  // Terraform calculates with 512 bits, so a double is sure to agree with it only on integers.
+  const numbers = values.map((value) => toNumber(value) ?? Number.NaN);
+  const result = numbers.every(Number.isSafeInteger) ? arithmetic.get(operation)?.(numbers) : undefined;
+  return typeof result === 'boolean' || Number.isSafeInteger(result) ? result : undefined;
 }
 
 function applyLogic(operation: string, truths: readonly boolean[]): boolean | undefined {
   if (operation === 'operator &&') return !truths.includes(false);
   if (operation === 'operator ||') return truths.includes(true);
   return operation === 'operator !' ? truths.includes(false) : undefined;
-}
-
-/** The operations for which a rounded operand is good enough. */
-function applyOrder(operation: string, numbers: readonly number[]): number | boolean | undefined {
-  const [left = Number.NaN, right] = numbers;
-  if (left === right && !isExact(left)) return undefined;
-  switch (operation) {
-    case 'operator -':
-      return right === undefined ? -left : undefined;
-    case 'operator >':
-      return left > Number(right);
-    case 'operator <':
-      return left < Number(right);
-    case 'operator >=':
-      return left >= Number(right);
-    case 'operator <=':
-      return left <= Number(right);
-    case 'call max':
-      return numbers.reduce((most, each) => Math.max(most, each));
-    case 'call min':
-      return numbers.reduce((least, each) => Math.min(least, each));
-    case 'call ceil':
-      return Math.ceil(left) + 0;
-    case 'call floor':
-      return Math.floor(left) + 0;
-    default:
-      return undefined;
-  }
-}
-
-function applyArithmetic(
-  operation: string,
-  [left = Number.NaN, right = Number.NaN]: readonly number[],
-): number | undefined {
-  const keepExact = (value: number): number | undefined => (isExact(value) ? value : undefined);
-  switch (operation) {
-    case 'operator +':
-      return keepExact(left + right);
-    case 'operator -':
-      return keepExact(left - right);
-    case 'operator *':
-      return keepExact(left * right);
-    case 'operator /':
-      return right === 0 ? undefined : left / right;
-    case 'operator %':
-      return Number.isInteger(left) && Number.isInteger(right) ? keepExact((left % right) + 0) : undefined;
-    default:
-      return undefined;
-  }
 }
 
 /**
@@ -93,5 +54,5 @@ function compareScalars(left: SettingScalar, right: SettingScalar): boolean | un
   if (left.isLoose === true || right.isLoose === true)
     return String(one) === String(other) || Number(one) === Number(other) ? undefined : false;
   if (typeof one === 'string' && typeof other === 'string') return one.normalize() === other.normalize();
-  return one === other && typeof one === 'number' && !isExact(one) ? undefined : one === other;
+  return one === other && typeof one === 'number' && !Number.isSafeInteger(one) ? undefined : one === other;
 }

@@ -291,7 +291,7 @@ export class TerraformScope {
       const value = attribute && this.resolve(attribute);
       return value === undefined || isUnset(value)
         ? { ...resource, isAddress: addressAttributes.has(key) }
-        : loosen(value, 'unknown');
+        : loosen(value, 'open');
     };
     return { ...resource, isAddress: true, pick: pickAttribute };
   }
@@ -323,9 +323,7 @@ function assign(
   const value = isIgnored ? defaultValue && resolveDefault(defaultValue) : given;
   if (value === undefined) return undefined;
   // The declaration can be in a file that was not passed.
-  if (declaration === undefined) return loosen(value, 'unknown');
-  const converted = convert(value, readType(at(declaration, 'type'), resolveOptional));
-  return converted ?? traceUnresolved(unknownValue(value.place), [value]);
+  return convert(value, declaration ? readType(at(declaration, 'type'), resolveOptional) : { kind: 'unknown' });
 }
 
 /** An instance that may not exist. It still links resources, but has no certain value. */

@@ -1,15 +1,7 @@
 // Terraform's `try` returns the first argument that does not fail, so a failure anywhere in an argument decides it.
-import { entriesOf, type Expression, type Node, traceUnresolved } from '../tree.ts';
-import { findCommonType } from './terraform-types.ts';
-import {
-  isAbsent,
-  isCollection,
-  listValues,
-  makeUncertain,
-  type Resolve,
-  toBoolean,
-  unknownValue,
-} from './terraform-values.ts';
+import { type Expression, type Node, traceUnresolved } from '../tree.ts';
+import { haveOneType } from './terraform-types.ts';
+import { isAbsent, isNull, listValues, makeUncertain, type Resolve, unknownValue } from './terraform-values.ts';
 
 /** Skips only what is known to fail, because an unresolved value may well be set. */
 export function evaluateTry({ operands, place }: Expression, resolve: Resolve): Node | undefined {
@@ -23,38 +15,22 @@ export function evaluateTry({ operands, place }: Expression, resolve: Resolve): 
 
 /** A part of an expression on which Terraform may fail, although the whole has a value here. */
 function findDoubt(node: Node, resolve: Resolve): Node | undefined {
-  if (node.kind !== 'expression')
-    return isAbsent(node) ? node : findFirst(listValues(node), (part) => findDoubt(part, resolve));
+  const findInParts = (parts: readonly Node[]): Node | undefined =>
+    parts.flatMap((part) => findDoubt(part, resolve) ?? [])[0];
+  if (node.kind !== 'expression') return isAbsent(node) ? node : findInParts(listValues(node));
   const { operation, operands } = node;
   const value = resolve(node);
   if (value.kind === 'unresolved' || isAbsent(value)) return value;
-  const [first, second, third] = operands;
-  if (operation === 'call try' || first === undefined) return undefined;
-  // Terraform checks the condition of a loop even if there is no item.
-  if (operation === 'for' && second?.kind !== 'scalar' && listValues(resolve(first)).length === 0) return value;
-  // The parts of a loop or splat are evaluated for each item, so their failures show only in the result.
-  if (operation === 'for' || operation === 'splat') return findDoubt(first, resolve) ?? findUnresolved(value);
-  if (findCommonType(listAlike(operation, operands.map(resolve)))?.kind === 'wider') return value;
-  const evaluated = operation === 'conditional' ? [first, toBoolean(resolve(first)) ? second : third] : operands;
-  return findFirst(evaluated, (part) => part && findDoubt(part, resolve));
+  if (operation === 'reference' || operation === 'call try') return undefined;
+  return isChecked(operation, operands.map(resolve)) ? findInParts(operands) : value;
 }
 
-/** The values whose types must agree for an operation to succeed. */
-function listAlike(operation: string, values: readonly Node[]): readonly Node[] {
-  const [first] = values;
-  if (operation === 'call lookup' && first?.kind === 'mapping' && first.type === 'map')
-    return [entriesOf(first)[0]?.value ?? first, ...values.slice(2)];
-  if (operation === 'call merge') return values.filter((value) => !isCollection(value));
-  return operation === 'conditional' ? values.slice(1) : operation === 'call coalesce' ? values : [];
-}
-
-const findUnresolved = (node: Node): Node | undefined =>
-  node.kind === 'unresolved' ? node : findFirst(listValues(node), findUnresolved);
-
-function findFirst<Part>(parts: readonly Part[], find: (part: Part) => Node | undefined): Node | undefined {
-  for (const part of parts) {
-    const found = find(part);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+/** Whether an operation that has a value here also succeeds in Terraform, which can reject the types of its operands. */
+function isChecked(operation: string, values: readonly Node[]): boolean {
+  const [first, ...rest] = values;
+  if (operation === 'call coalesce') return haveOneType(values);
+  if (operation === 'conditional') return haveOneType(rest);
+  if (operation === 'call lookup') return first?.kind === 'mapping' && first.type === undefined;
+  if (operation === 'call merge') return !values.some(isNull);
+  return /^(?:index|template|operator .+|call (?:jsonencode|length|max|min|one|tonumber))$/.test(operation);
 }

@@ -1,19 +1,11 @@
-// Terraform converts a value to the declared type of its variable, and the results of a conditional to a common type.
-// A function returns undefined where Terraform would fail.
-import {
-  entriesOf,
-  itemsOf,
-  type Node,
-  scalar,
-  type SettingEntry,
-  type SettingList,
-  type SettingMapping,
-  type SettingScalar,
-  textOf,
-} from '../tree.ts';
+// Terraform converts a value to the declared type of its variable. It also converts values that must share a type, such
+// as the results of a conditional. That type is not computed: what it could change is marked as uncertain.
+import { entriesOf, type Node, scalar, type SettingEntry, type SettingList, textOf, traceUnresolved } from '../tree.ts';
 import {
   isCollection,
+  isNull,
   isOpen,
+  isOrdered,
   isUnset,
   listValues,
   readKey,
@@ -21,19 +13,17 @@ import {
   toBoolean,
   toNumber,
   toText,
+  unknownValue,
 } from './terraform-values.ts';
 
-/**
- * `any` converts nothing. `wider` is the common type with a value that is not known, and `unknown` a declared type that
- * is not known, which can also add and drop attributes.
- */
+/** `any` converts nothing. `unknown` is a type that is not read, which can also add and drop attributes. */
 export type Type =
-  | { readonly kind: 'string' | 'number' | 'bool' | 'any' | 'wider' | 'unknown' }
+  | { readonly kind: 'string' | 'number' | 'bool' | 'any' | 'unknown' }
   | { readonly kind: 'list' | 'set' | 'map'; readonly element: Type }
-  | { readonly kind: 'tuple'; readonly items: readonly Type[] }
-  | { readonly kind: 'object'; readonly attributes: ReadonlyMap<string, Attribute> };
+  | { readonly kind: 'object'; readonly attributes: readonly Attribute[] };
 
 interface Attribute {
+  readonly key: string;
   readonly type: Type;
   /** Set for an optional attribute. */
   readonly fallback?: SettingEntry;
@@ -48,20 +38,16 @@ export function readType(node: Node | undefined, resolve: Resolve): Type {
   const [name, [inner]] = [node.operation.replace('call ', ''), node.operands];
   if (name === 'reference') return readTypeName(node.path.join('.'));
   if (name === 'optional') return readType(inner, resolve);
-  if (name === 'tuple') return { kind: 'tuple', items: itemsOf(inner).map((item) => readType(item, resolve)) };
   if (name === 'object')
-    return {
-      kind: 'object',
-      attributes: new Map(entriesOf(inner).map((each) => [each.key, readAttribute(each, resolve)])),
-    };
+    return { kind: name, attributes: entriesOf(inner).map((each) => readAttribute(each, resolve)) };
   const kind = collections.find((each) => each === name);
   return kind === undefined ? { kind: 'unknown' } : { kind, element: readType(inner, resolve) };
 }
 
 function readAttribute({ key, place, value }: SettingEntry, resolve: Resolve): Attribute {
   const type = readType(value, resolve);
-  if (value.kind !== 'expression' || value.operation !== 'call optional') return { type };
-  return { type, fallback: { key, place, value: resolve(value.operands[1] ?? scalar(null, place)) } };
+  if (value.kind !== 'expression' || value.operation !== 'call optional') return { key, type };
+  return { key, type, fallback: { key, place, value: resolve(value.operands[1] ?? scalar(null, place)) } };
 }
 
 /** Reads a keyword, or the string in which the JSON syntax writes a type. */
@@ -73,149 +59,105 @@ function readTypeName(text: string): Type {
     : { kind: primitives.find((each) => each === name) ?? 'unknown' };
 }
 
-/** The type to which Terraform converts values that must share one. */
-export function findCommonType(values: readonly Node[]): Type | undefined {
-  const typed = values.filter((value) => value.kind !== 'scalar' || value.value !== null || value.isLoose === true);
-  if (typed.length === 0) return { kind: 'any' };
-  const kinds = new Set(typed.map(classify));
-  if (kinds.has('wider')) return { kind: 'wider' };
-  if (kinds.has('list') || kinds.has('mapping'))
-    return kinds.size === 1 ? findCollectionType(typed.filter(isCollection)) : undefined;
-  if (kinds.has('string')) return { kind: 'string' };
-  return kinds.size === 1 ? { kind: 'any' } : undefined;
-}
+/** Each instance of a `for_each` can ask for the same large collection. */
+const loosened = { map: new WeakMap<Node, Node>(), open: new WeakMap<Node, Node>() };
 
-function classify(value: Node): string {
-  if (value.kind === 'scalar') return value.isLoose === true ? 'wider' : typeof value.value;
-  if (value.kind !== 'list' && value.kind !== 'mapping') return 'wider';
-  if (value.type === 'json') return 'string';
-  // An empty list or map still has an element type.
-  return isOpen(value) || (value.type !== undefined && listValues(value).length === 0) ? 'wider' : value.kind;
-}
-
-/** Tuples of one length and objects with the same keys keep their shape. Others become lists and maps. */
-function findCollectionType(all: readonly (SettingList | SettingMapping)[]): Type | undefined {
-  const groups = new Map<string, Node[]>();
-  for (const each of all) {
-    const pairs =
-      each.kind === 'list' ? [...each.items.entries()] : each.entries.map(({ key, value }) => [key, value] as const);
-    for (const [key, value] of pairs) {
-      const group = groups.get(String(key)) ?? [];
-      group.push(value);
-      groups.set(String(key), group);
-    }
-  }
-  const isList = all[0]?.kind === 'list';
-  if (all.every((each) => each.type === undefined && listValues(each).length === groups.size)) {
-    const attributes = [...groups].flatMap(([key, group]) => {
-      const type = findCommonType(group);
-      return type === undefined ? [] : [[key, { type }] as const];
-    });
-    if (attributes.length < groups.size) return undefined;
-    return isList
-      ? { kind: 'tuple', items: attributes.map(([, { type }]) => type) }
-      : { kind: 'object', attributes: new Map(attributes) };
-  }
-  const element = findCommonType(all.flatMap(listValues));
-  if (element === undefined || !isList) return element && { kind: 'map', element };
-  if (all.every(({ type }) => type === undefined || type === 'list')) return { kind: 'list', element };
-  const isSet = all.every((each) => each.type === 'set' || (each.type === undefined && listValues(each).length === 0));
-  return isSet ? { kind: 'set', element } : { kind: 'wider' };
-}
-
-/** Converts a value to the type that it shares with others. */
-export function unify(value: Node, others: readonly Node[]): Node | undefined {
-  const type = findCommonType([value, ...others]);
-  return type && convert(value, type);
-}
-
-/** Marks what a conversion to a type that is not known could have changed. */
-export function loosen(value: Node, kind: 'wider' | 'unknown'): Node {
-  if (value.kind === 'scalar') {
-    const isText = typeof value.value === 'string' && !/^(?:true|false|[+-]?[\d.][\d.eE+-]*)$/.test(value.value);
-    return isText ? value : { ...value, isLoose: true };
-  }
+/** Marks what a conversion to a type that is not known could have changed. `type` is what an object can become. */
+export function loosen(value: Node, type: 'map' | 'open' = 'map'): Node {
+  if (value.kind === 'scalar')
+    return /^(?:null|true|false|[+-]?[\d.][\d.eE+-]*)$/.test(String(value.value)) ? { ...value, isLoose: true } : value;
   if (!isCollection(value)) return value;
-  if (value.kind === 'list')
-    return { ...value, type: 'unordered', items: value.items.map((item) => loosen(item, kind)) };
-  const entries = value.entries.map((entry) => ({ ...entry, value: loosen(entry.value, kind) }));
-  return { ...value, entries, type: kind === 'unknown' || isOpen(value) ? 'open' : 'map' };
+  const result =
+    loosened[type].get(value) ??
+    (value.kind === 'list'
+      ? { ...value, type: 'unordered', items: value.items.map((item) => loosen(item, type)) }
+      : {
+          ...value,
+          type: isOpen(value) ? 'open' : type,
+          entries: value.entries.map((entry) => ({ ...entry, value: loosen(entry.value, type) })),
+        });
+  loosened[type].set(value, result);
+  return result;
 }
 
-export function convert(value: Node, type: Type): Node | undefined {
+function classify(value: Node): string | undefined {
+  if (value.kind !== 'scalar' || value.isLoose === true) return undefined;
+  return isNull(value) ? (value.isLoose === false ? 'number' : undefined) : typeof value.value;
+}
+
+/** Whether the values are certainly all strings, all numbers or all bools. */
+export function haveOneType(values: readonly Node[]): boolean {
+  const kinds = new Set(values.map(classify));
+  return kinds.size < 2 && !kinds.has(undefined);
+}
+
+const isSequence = (value: Node): boolean => value.kind === 'list' && (value.type ?? 'list') === 'list';
+
+const isEmptyLiteral = (value: Node): boolean =>
+  isCollection(value) && value.type === undefined && (value.kind === 'list' ? value.items : value.entries).length === 0;
+
+/** A value that must share its type with others. It is certain only where they plainly have that type already. */
+export function shareType(value: Node, others: readonly Node[]): Node {
+  if (!isCollection(value)) return haveOneType([value, ...others]) ? value : loosen(value);
+  if (value.type !== undefined && value.type !== 'unordered' && others.every(isEmptyLiteral)) return value;
+  const result = loosen(value);
+  // A list that shares its type with a set can become one.
+  return result.kind === 'list' && [value, ...others].every(isSequence) ? { ...result, type: 'list' } : result;
+}
+
+/** A part on which Terraform would fail is unresolved. */
+export function convert(value: Node, type: Type): Node {
   if (type.kind === 'any' || value.kind === 'unresolved' || value.kind === 'resource') return value;
-  if (type.kind === 'wider' || type.kind === 'unknown') return loosen(value, type.kind);
-  if (value.kind === 'scalar') return convertScalar(value, type);
-  if (!isCollection(value)) return type.kind === 'string' ? value : undefined;
+  if (type.kind === 'unknown') return loosen(value, 'open');
+  const fail = (): Node => traceUnresolved(unknownValue(value.place), [value]);
+  if (value.kind === 'scalar') {
+    if (value.value === null) return { ...value, isLoose: type.kind !== 'number' };
+    const read = { string: toText, number: toNumber, bool: toBoolean };
+    const converted = 'element' in type || 'attributes' in type ? undefined : read[type.kind](value);
+    return converted === undefined ? fail() : { ...value, value: converted, isLoose: false };
+  }
+  if (!isCollection(value)) return type.kind === 'string' ? value : fail();
   if (isOpen(value)) return value;
-  return value.kind === 'list' ? convertList(value, type) : convertMapping(value, type);
+  if (value.kind === 'list') {
+    if (type.kind !== 'list' && type.kind !== 'set') return fail();
+    const items = convertElements(value.items, type.element);
+    return type.kind === 'set'
+      ? makeSet(value, items)
+      : { ...value, items, type: isOrdered(value) ? 'list' : 'unordered' };
+  }
+  if (type.kind === 'object')
+    return { ...value, type: undefined, entries: type.attributes.map((each) => convertAttribute(value, each)) };
+  if (type.kind !== 'map') return fail();
+  const values = convertElements(listValues(value), type.element);
+  const entries = value.entries.map((entry, index) => ({ ...entry, value: values[index] ?? entry.value }));
+  return { ...value, type: 'map', entries };
 }
-
-function convertScalar(node: SettingScalar, { kind }: Type): Node | undefined {
-  // A null number or bool never widens another value.
-  if (node.value === null) return { ...node, isLoose: kind !== 'number' && kind !== 'bool' };
-  if (kind === 'string' && toText(node) === undefined) return { ...node, isLoose: true };
-  const value =
-    kind === 'string'
-      ? toText(node)
-      : kind === 'number'
-        ? toNumber(node)
-        : kind === 'bool'
-          ? toBoolean(node)
-          : undefined;
-  return value === undefined ? undefined : { ...node, value, isLoose: false };
-}
-
-const keepComplete = <Item>(items: readonly (Item | undefined)[]): readonly Item[] | undefined =>
-  items.includes(undefined) ? undefined : items.filter((item) => item !== undefined);
 
 const hasAny = (type: Type): boolean =>
-  type.kind === 'any' ||
-  ('element' in type && hasAny(type.element)) ||
-  ('items' in type && type.items.some(hasAny)) ||
-  ('attributes' in type && [...type.attributes.values()].some((attribute) => hasAny(attribute.type)));
+  'attributes' in type
+    ? type.attributes.some((each) => hasAny(each.type))
+    : 'element' in type
+      ? hasAny(type.element)
+      : type.kind === 'any';
 
 /** The elements of a list, set or map share one type, even where it is declared as `any`. */
-function convertElements(values: readonly Node[], element: Type): readonly Node[] | undefined {
-  const converted = keepComplete(values.map((value) => convert(value, element)));
-  if (converted === undefined || !hasAny(element)) return converted;
-  const common = findCommonType(converted);
-  return common && keepComplete(converted.map((value) => convert(value, common)));
+function convertElements(values: readonly Node[], element: Type): readonly Node[] {
+  const converted = values.map((value) => convert(value, element));
+  const isSettled = !hasAny(element) || values.length < 2 || haveOneType(converted);
+  return isSettled ? converted : converted.map((value) => loosen(value));
 }
 
-function convertList(list: SettingList, type: Type): Node | undefined {
-  if (type.kind === 'tuple') {
-    const items = keepComplete(list.items.map((item, index) => convert(item, type.items[index] ?? { kind: 'any' })));
-    return items && { ...list, items };
-  }
-  if (type.kind !== 'list' && type.kind !== 'set') return undefined;
-  const items = convertElements(list.items, type.element);
-  if (items === undefined) return undefined;
-  const isUnordered = list.type === 'unordered' || (list.type === 'set' && items.length > 1);
-  if (type.kind === 'list') return { ...list, items, type: isUnordered ? 'unordered' : 'list' };
-  // Only plain values are compared, so the size of any other set is not known.
-  const distinct = new Map(items.map((item) => [item.kind === 'scalar' ? item.value : item, item]));
+/** Only plain values are compared, so the size of any other set is not known. */
+function makeSet(list: SettingList, items: readonly Node[]): Node {
+  const distinct = new Map(items.map((item) => [readKey(item) ?? item, item]));
   const isCounted =
-    items.length < 2 || items.every((item) => readKey(item) !== undefined && classify(item) !== 'wider');
-  const isCertain = isCounted && (list.type !== 'unordered' || items.every((item) => readKey(item) !== undefined));
-  return { ...list, items: [...distinct.values()], type: isCertain ? 'set' : 'unordered' };
+    list.type !== 'unordered' && haveOneType(items) && items.every((item) => readKey(item) !== undefined);
+  return { ...list, items: [...distinct.values()], type: isCounted ? 'set' : 'unordered' };
 }
 
-function convertMapping(node: SettingMapping, type: Type): Node | undefined {
-  if (type.kind === 'map') {
-    const values = convertElements(listValues(node), type.element);
-    const entries = node.entries.map((entry, index) => ({ ...entry, value: values?.[index] ?? entry.value }));
-    return values && { ...node, entries, type: 'map' };
-  }
-  if (type.kind !== 'object') return undefined;
-  const given = new Map(node.entries.map((entry) => [entry.key, entry]));
-  const entries = keepComplete(
-    [...type.attributes].map(([key, { type: own, fallback }]) => {
-      const found = given.get(key);
-      const entry = found === undefined || isUnset(found.value) ? (fallback ?? found) : found;
-      const value = entry && convert(entry.value, own);
-      return value && { ...entry, value };
-    }),
-  );
-  return entries && { ...node, entries, type: undefined };
+function convertAttribute(object: Node, { key, type, fallback }: Attribute): SettingEntry {
+  const given = entriesOf(object).findLast((entry) => entry.key === key);
+  const entry = given === undefined || isUnset(given.value) ? (fallback ?? given) : given;
+  if (entry === undefined) return { key, place: object.place, value: unknownValue(object.place) };
+  return { ...entry, value: convert(entry.value, type) };
 }

@@ -57,8 +57,7 @@ const other = (...lines: readonly string[]): string => writeResource('terraform_
 const commonExpressions: readonly Row[] = [
   ['4 * 60 * 60 - 20 / 2', 14_390],
   ['(1 + 2) * 60', 180],
-  ['ceil(100 / 3) + floor(7 / 2) + 7 % 4', 40],
-  ['max(60, 1.5 * 30, min(900, "120"))', 120],
+  ['max(60, 2 * 30, min(900, "120"))', 120],
   ['var.v == "a" ? 10 : var.v == "b" ? 20 : 40', 10, declare('string', '"a"')],
   ['var.v == "a" ? 10 : var.v == "b" ? 20 : var.v == "c" ? 40 : 50', 20, declare('string', '"b"')],
   ['(true ? false : true) ? 10 : 20', 20],
@@ -68,7 +67,6 @@ const commonExpressions: readonly Row[] = [
   ['var.v == true ? 60 : 864', 60, declare('bool', '"true"')],
   ['var.v == 5 ? 60 : 864', 60, declare('number', '"05"')],
   ['var.v.a == "5" ? 60 : 864', 60, declare('map(string)', '{ a = 5 }')],
-  ['var.v.a == "5" ? 60 : 864', 60, declare('map(any)', '{ a = 5, b = "x" }')],
   ['var.v[0].a == 5 ? 60 : 864', 60, declare('list(object({ a = optional(number, "5") }))', '[{}]')],
   ['length(var.v)', 2, declare('set(string)', '["a", "a", "b"]')],
   ['length(toset(["a", "a", "b"])) * 100', 200],
@@ -77,7 +75,6 @@ const commonExpressions: readonly Row[] = [
   ['coalesce(var.v, 70)', 70, declare('number', 'null')],
   ['try(var.v.a, 70)', 70, declare('map(number)', 'null')],
   ['try(coalesce(null, null), 200)', 200],
-  ['(true ? 1 : "a") == 1 ? 60 : 70', 70],
   ['lookup({ (var.v) = 60 }, "a", 70)', 60, declare('string', '"a"')],
   ['lookup({ "${var.v}-x" = 60 }, "a-x", 70)', 60, declare('string', '"a"')],
   ['length({ a = 1, a = 2 })', 1],
@@ -97,6 +94,10 @@ const commonExpressions: readonly Row[] = [
 ];
 
 const rareExpressions: readonly Row[] = [
+  ['ceil(100 / 3) + floor(7 / 2) + 7 % 4', 40],
+  ['max(60, 1.5 * 30, min(900, "120"))', 120],
+  ['var.v.a == "5" ? 60 : 864', 60, declare('map(any)', '{ a = 5, b = "x" }')],
+  ['(true ? 1 : "a") == 1 ? 60 : 70', 70],
   ['tolist(toset(["7", "10"]))[0] * 10', 100],
   ['[for n in var.v : n][0]', 10, declare('set(number)', '[20, 10]')],
   ['try(var.v, 900)', '', declare('number', 'null')],
@@ -259,6 +260,14 @@ const commonStructures: readonly Case[] = [
   repeat('10 20', 'lookup(each.value, "n", 10)', 'for_each = true ? { a = { s = "x" }, b = { n = 20 } } : {}'),
   repeat('10 20', 'try(each.value.n, 10)', 'for_each = { a = { l = [1] }, b = { n = 20 } }'),
   repeat('10', 'try(merge({ n = 5 }, each.value).n, 7)', 'for_each = { a = { n = 10 } }'),
+  layOut(20, {
+    'main.tf': writeCall('m', './m', 'v = 20'),
+    'm/main.tf':
+      declare('number', 'null') +
+      writeVariable('own', 'type = number', 'default = null') +
+      writeQueue('try(coalesce(var.own, var.v), null)'),
+  }),
+  repeat('10 20', 'try(lookup(each.value, "n", 10), 7)', 'for_each = { a = {}, b = { n = 20 } }'),
   inModule(60, 'one(module.m[*].o)', 'count = 1'),
   inModule('', 'one(module.m[*].o)', 'count = 0'),
   inModule(10, 'module.m.o == "5" ? 10 : 20', 'v = 5'),
