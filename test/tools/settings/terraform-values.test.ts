@@ -32,3 +32,11 @@ test('the variable files in the `from` of a profile apply in their order', async
   const { values } = (await readSettings([], { cwd, profile: 'p.yaml' })).document;
   expect(values).toContainEqual(expect.objectContaining({ input: 'source.retention', value: 20 }));
 });
+
+// Evaluating the loop for each instance would exceed the limit on evaluated values.
+test('a part of a block that does not use `each` is evaluated once', async () => {
+  const names = JSON.stringify(Array.from({ length: 1500 }, (_, index) => `q${index}`));
+  const queue = writeQueue('length([for name in var.v : name])', 'for_each = toset(var.v)');
+  const files = { 'main.tf': writeVariable('v', `default = ${names}`) + queue };
+  expect(await readRetentions({ name: '', files, paths: ['.#q.q7'] })).toBe('1500');
+});

@@ -18,6 +18,7 @@ import {
   isCollection,
   isOpen,
   isOrdered,
+  listValues,
   makeUncertain,
   pick,
   readKey,
@@ -38,14 +39,20 @@ export interface Instance {
 
 export const mostInstances = 10_000;
 
-/** Replaces the references that start with a name. */
+function usesName(node: Node, name: string): boolean {
+  if (node.kind === 'expression' && node.path[0] === name) return true;
+  return (node.kind === 'expression' ? node.operands : listValues(node)).some((part) => usesName(part, name));
+}
+
+/** Replaces the references that start with a name. A part without any stays the same node, and so is evaluated once. */
 function bind(node: Node, name: string, value: Node): Node {
+  if (!usesName(node, name)) return node;
   if (node.kind === 'list') return { ...node, items: node.items.map((item) => bind(item, name, value)) };
   if (node.kind === 'mapping')
     return { ...node, entries: node.entries.map((entry) => ({ ...entry, value: bind(entry.value, name, value) })) };
   if (node.kind !== 'expression') return node;
   const { operation, path, operands, place } = node;
-  if (operation === 'reference') return path[0] === name ? pick(value, path.slice(1), place) : node;
+  if (operation === 'reference') return pick(value, path.slice(1), place);
   const isShadowed = operation === 'for' && path.includes(name);
   return {
     ...node,
@@ -91,14 +98,9 @@ function nameItems(collection: Node | undefined): ReadonlyMap<string, Item> {
 const omit = (body: Node, ...keys: readonly string[]): Node =>
   body.kind === 'mapping' ? { ...body, entries: body.entries.filter(({ key }) => !keys.includes(key)) } : body;
 
-function usesIndex(node: Node): boolean {
-  if (node.kind === 'expression') return node.path[0] === 'count' || node.operands.some(usesIndex);
-  return (node.kind === 'list' ? node.items : entriesOf(node).map(({ value }) => value)).some(usesIndex);
-}
-
 /** Instances that do not use `count.index` are all the same. */
 function listCounted(body: Node, length: number): readonly Instance[] {
-  if (!(length >= 1 && length <= mostInstances) || !usesIndex(body)) return [{ body }];
+  if (!(length >= 1 && length <= mostInstances) || !usesName(body, 'count')) return [{ body }];
   const { place } = body;
   return Array.from({ length }, (_, index) => ({
     ...(length > 1 && { key: String(index) }),
