@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { decodeText } from '../../files/text.ts';
 import { expandOperand, findMatches } from '../../files/operands.ts';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
@@ -73,7 +74,7 @@ function expandToMembers(
  */
 function isAlertFile(path: string): boolean {
   try {
-    return basename(path) === 'alerts.yaml' && readFileSync(path, 'utf8').startsWith('# dedup-planner checksum ');
+    return basename(path) === 'alerts.yaml' && decodeText(readFileSync(path)).startsWith('# dedup-planner checksum ');
   } catch {
     return false;
   }
