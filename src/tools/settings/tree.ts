@@ -56,6 +56,8 @@ export interface SettingEntry {
   /** The location of the key. */
   readonly place: Place;
   readonly value: Node;
+  /** The value is, or is within, a top-level block with a YAML anchor. Such a block is there to be repeated. */
+  readonly isTemplate?: true;
 }
 
 export interface SettingMapping {

@@ -26,6 +26,15 @@ test.each([
   expect(dead).toEqual([]);
 });
 
+test.each([
+  ['    consumer:\n      group-id: orders\n', 500],
+  ['    client-id: orders\n', 10],
+])('a merge into spring.kafka, followed by %j, gives max-poll-records %s', async (own, records) => {
+  const text = `base: &base\n  consumer:\n    max-poll-records: 10\nspring:\n  kafka:\n    <<: *base\n${own}`;
+  const { layer } = await read('application.yaml', text);
+  expect([layer.get('consumer.offsetReset')?.value, layer.get('consumer.fetch')?.value]).toEqual(['latest', records]);
+});
+
 test('an alias without an anchor is rejected at its line', async () => {
   const { faults } = await read('queue.yaml', queue('MessageRetentionPeriod: *ten_days'));
   expect(faults).toMatchObject([{ place: 'queue.yaml:8', message: expect.stringContaining('anchor') }]);

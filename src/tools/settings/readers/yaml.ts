@@ -136,6 +136,7 @@ class TreeBuilder {
         key: isScalar(name) ? String(typeof name.value === 'symbol' ? name.source : name.value) : '',
         place,
         value: isNode(value) ? this.convertNode(value, depth + 1) : scalar(null, place),
+        ...(depth === 0 && isMap(value) && value.anchor !== undefined && { isTemplate: true }),
       };
     });
   }

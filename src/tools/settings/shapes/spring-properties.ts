@@ -70,10 +70,12 @@ export function listProperties(node: Node): readonly Property[] {
 }
 
 function flatten(node: Node, parentKeys: readonly string[], parentName: string): readonly Property[] {
-  return entriesOf(node).flatMap(({ key, place, value }): readonly Property[] => {
+  return entriesOf(node).flatMap(({ key, place, value, isTemplate }): readonly Property[] => {
     const path = [...parentKeys, canonicalizeKey(key, parentKeys)];
     const written = parentName === '' || key.startsWith('[') ? `${parentName}${key}` : `${parentName}.${key}`;
-    return value.kind === 'mapping' ? flatten(value, path, written) : [{ key: path.join('.'), written, place, value }];
+    if (value.kind !== 'mapping') return [{ key: path.join('.'), written, place, value }];
+    const properties = flatten(value, path, written);
+    return isTemplate ? properties.map((each) => ({ ...each, isTemplate })) : properties;
   });
 }
 

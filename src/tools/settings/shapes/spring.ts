@@ -13,7 +13,15 @@ import {
   findSettingByName,
   type UnreadSetting,
 } from '../section.ts';
-import { at, mapping, type Place, normalizeSettingName, type SettingMapping, textOf } from '../tree.ts';
+import {
+  at,
+  mapping,
+  type Place,
+  normalizeSettingName,
+  type SettingEntry,
+  type SettingMapping,
+  textOf,
+} from '../tree.ts';
 import { findNearestSetting } from '../misspelled.ts';
 import { identifyKafkaClient, findFlatSections, isSpringKey, findPrefixedSections } from './flat.ts';
 import { addOwnRetries } from './own-retries.ts';
@@ -145,9 +153,13 @@ function addUnread(section: SettingsSection, unread: readonly UnreadSetting[]): 
  */
 function addCustomKeySections(
   sections: readonly SettingsSection[],
-  body: SettingMapping,
+  all: SettingMapping,
   name: string | undefined,
 ): readonly SettingsSection[] {
+  // A template for Spring's own keys configures no client where it stands.
+  const isOwn = ({ key, isTemplate }: SettingEntry): boolean =>
+    !isTemplate || isSpringKey(key) || sections.length === 0;
+  const body = { ...all, entries: all.entries.filter(isOwn) };
   const client = identifyKafkaClient(body) ?? 'java';
   // Spring Kafka may run a client that custom keys configure, and then changes some of its defaults.
   const context = { client: client === 'java' ? 'framework' : client, name };
