@@ -149,7 +149,7 @@ class TreeBuilder {
     if (isMap(node)) return { kind: 'mapping', entries: this.#convertEntries(node), position };
     if (isSeq(node)) return { kind: 'list', items: node.items.map((item) => this.#convertItem(item)), position };
     if (isScalar(node) && !isEmptyScalar(node)) return scalar(readSourceText(node), position);
-    return { kind: 'empty', position, ...(/^[\s#]*[a-z]\w*:/m.test(node.comment ?? '') && { hasCommentedKey: true }) };
+    return { kind: 'empty', position, ...(/^[ \t#]*[a-z]\w*:/m.test(node.comment ?? '') && { hasCommentedKey: true }) };
   }
 
   /** `[a: 1]` is a list of one-key mappings, which the parser gives as bare pairs. */
