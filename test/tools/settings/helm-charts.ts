@@ -8,7 +8,7 @@ export const writeChart = (config: string, values: string, others: Files = {}): 
   ...others,
 });
 
-export const topicHead = 'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata:\n  name: orders\nspec:\n';
+const topicHead = 'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata:\n  name: orders\nspec:\n';
 
 /** The topic's `retention.ms` as we read it, or undefined if we take it to be absent. */
 export async function readRetention(files: Files): Promise<number | 'not read' | undefined> {

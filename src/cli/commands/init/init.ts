@@ -46,7 +46,7 @@ export const init = command({
       isStandardOutput ? '\n' : `\nWrote ${file}.${hasRate ? ` To print its plan again: ${planCommand}` : ''}\n\n`,
     );
     // If the profile went to standard output, print the plan to standard error, so that the output stays valid YAML.
-    const planIo = isStandardOutput ? { ...io, stdin: Readable.from([text]), stdout: io.stderr } : io;
+    const planIo = isStandardOutput ? { ...io, stdin: Readable.from([Buffer.from(text)]), stdout: io.stderr } : io;
     if (hasRate) return plan.run({ PROFILE: file }, planIo);
     const profile = loadProfile({ profile: { name: file, text } }, sources);
     planIo.stdout.write(renderWithoutRate(profile, planCommand, readLayout({}, planIo, openOutput(undefined, planIo))));
