@@ -193,6 +193,16 @@ it.each([
   expect(planQuickly({ ...service, ...values }).figures.get('duplicates.total')?.value).toBeCloseTo(count);
 });
 
+// A poll of 1,000 records must finish within 5 min.
+it.each([
+  ['250ms', []],
+  ['400ms', ['consumer.poll-interval-below-work']],
+])('judges the default poll of Kafka Streams at %s per message', (time, rules) => {
+  const service = { source: 'kafka-streams', database: 'postgres', throughput: '2/s', 'processing-time': time };
+  const failures = listProblems(planQuickly(service)).filter(({ level }) => level === 'failure');
+  expect(failures.map(({ rule }) => rule)).toEqual(rules);
+});
+
 it('shortens the commit interval of Kafka Streams with the fix, so that it fits the transaction timeout', () => {
   const { corrected } = planQuickly({
     source: 'kafka-streams',

@@ -351,6 +351,7 @@ systems:
             value: 100 ms
             fact: commit-interval
             onlyWhen: { path: practices.streamsGuarantee, is: [exactly-once, removed] }
+        - { path: consumer.fetch, value: 1000 msg, fact: poll-records }
         - { path: consumer.assignment, value: cooperative, fact: cooperative-tasks }
         - *topic-defaults
         - { path: consumer.pollInterval, value: 5 min, fact: poll-interval }
@@ -397,6 +398,7 @@ systems:
         because: by default a crash republishes up to 30 s of output
     facts:
       - official kafka:
+          poll-records: Kafka Streams overrides the consumer's default with max.poll.records = 1000.
           poll-interval: A stream thread that does not poll for max.poll.interval.ms = 300000 loses its tasks.
           guarantee-setting: >-
             processing.guarantee defaults to at_least_once. The only exactly-once value still supported is
