@@ -96,7 +96,8 @@ test.each([...sampleCases(amounts, 13), ...sampleCases(switches, 5)])(
     const fromFile = await planFile(reader, { [setting]: text }, service);
     const { design, safe, problems } = summarizeVerdict(fromFile);
     // A file also shows what it omits, so the flags state the defaults that the files of a client or store can warn of.
-    const omitted = ['consumer.offsetReset', 'practices.progress', 'inbox.idleTransactionTimeout'].flatMap((path) => {
+    const paths = ['consumer.offsetReset', 'practices.progress', 'inbox.idleTransactionTimeout', 'inbox.eviction'];
+    const omitted = paths.flatMap((path) => {
       const input = fromFile.profile.inputs.get(path);
       return input !== undefined && isOmitted(input) ? `${path}=${input.written.replace(' ', '')}` : [];
     });
