@@ -128,10 +128,10 @@ test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
     expect(fixes.join()).toContain(sample.file);
     const entries = regressions.map((rule) => `{ rule: ${rule}, reason: The deployment sets it. }`);
     const accepted = await review(sample.files, addToProfile(head, `accept: [${entries.join()}]`));
-    // Some samples are unsafe in the baseline too.
-    const unchanged = await review(sample.files, sample.files);
+    // The plan can fail without any change: some samples are unsafe, and an unread delivery limit counts as none.
+    const unchanged = await review(head, head);
     expect(accepted.regressions).toEqual([]);
-    expect(accepted.code).toBeLessThanOrEqual(unchanged.code);
+    expect(accepted.code).toBe(unchanged.code);
   },
 );
 
