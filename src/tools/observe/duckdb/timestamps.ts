@@ -62,9 +62,11 @@ const isoPattern = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?`;
 
 /** Splits a timestamp at its time of day. Unix `date` and Java print the year last. */
 const partsPattern = String.raw`(?i)^\[?(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?(.+?)(?:T|[ ,@:_]+|,? at )(\d\d?:\d\d)(?:(:\d\d)(?:[.,:](\d+))?)? ?([AP]M\b|[AP]\. ?M\.)? ?([A-Z+-].*?)??( \d{4})?\]?$`;
+/** A single plain space does not match, because each replacement costs a search. */
+const unusualSpacePattern = String.raw`[\s\x{a0}\x{202f}]{2,}|[\t\n\f\r\x{a0}\x{202f}]`;
 const basicIsoPattern = String.raw`^(\d{8})[T _-](\d\d)(\d\d)(\d\d)`;
 /** Oracle, Db2 and some Nordic locales write the time of day with dots. A date must precede it. */
-const dottedClockPattern = String.raw`^(.*\d)[.,]?(?: klo| kl\.)?[ T-](\d\d?)\.(\d\d)\.(\d\d)\b`;
+const dottedClockPattern = String.raw`(\d)[.,]?(?: klo| kl\.)?[ T-](\d\d?)\.(\d\d)\.(\d\d)\b`;
 const offsetPattern = String.raw`^(?:GMT|UTC)? ?([+-])(\d\d?):?(\d\d)?(?:$|[ \[])`;
 
 /** Punctuation in a date is normalized to slashes first. */
@@ -76,7 +78,7 @@ const dateFormats = ['%d/%b/%y', '%b/%d/%Y', '%B/%d/%Y', '%d/%b/%Y', '%d/%B/%Y',
  */
 function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
   const matches = (pattern: string): string => `regexp_full_match(raw_time, '${pattern}')`;
-  const spaced = String.raw`trim(regexp_replace(raw_time, '[\s\x{a0}\x{202f}]+', ' ', 'g'))`;
+  const spaced = `trim(regexp_replace(raw_time, '${unusualSpacePattern}', ' ', 'g'))`;
   const normalized = [basicIsoPattern, dottedClockPattern].reduce(
     (text, pattern) => String.raw`regexp_replace(${text}, '${pattern}', '\1 \2:\3:\4')`,
     spaced,
