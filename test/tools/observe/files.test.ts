@@ -206,6 +206,13 @@ test.each(sampleCases(notable, 3))('adds a note for %s', async (_name, files, no
   expect(notes.join(' ')).toContain(note);
 });
 
+test('keeps the order of a sorted log that is large enough to be read in parallel', async () => {
+  const lines = Array.from({ length: 700_000 }, (_, index) => `secret-${index},${iso(start + index * 200)}`);
+  const { events: count, notes } = await observed({ 'a.csv': `event_id,received_at\n${lines.join('\n')}\n` });
+  expect(count).toBe(lines.length);
+  expect(notes.join(' ')).not.toContain('jump back');
+});
+
 test.each([
   ['a missing column', { 'a.csv': csv(iso, 'event_idd,received_at') }, [], 'there is no column "event_id"'],
   ['an ambiguous date', { 'a.csv': csv(() => '01/02/2026 10:00') }, [], 'the dates are ambiguous'],

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { listLiteral } from '../../../src/tools/observe/duckdb/session.ts';
-import { addTimestamp } from '../../../src/tools/observe/duckdb/timestamps.ts';
+import { addTimestamp, zoneNamesStatement } from '../../../src/tools/observe/duckdb/timestamps.ts';
 import { queryDuckDb } from './reference-log.ts';
 
 async function expectParsed(texts: readonly string[], instant: string | null, zone?: string): Promise<void> {
   const relation = addTimestamp(`(SELECT unnest(${listLiteral(texts)}) AS raw_time)`, 'VARCHAR', { zone });
-  const rows = await queryDuckDb(`SELECT raw_time, t FROM ${relation}`);
+  const rows = await queryDuckDb(`${zoneNamesStatement}; SELECT raw_time, t FROM ${relation}`);
   const parsed = rows.map(({ raw_time: text, t }) => [text, t === null ? null : new Date(Number(t)).toISOString()]);
   expect(Object.fromEntries(parsed)).toEqual(Object.fromEntries(texts.map((text) => [text, instant])));
 }

@@ -7,7 +7,7 @@ import { selectMatches } from '../row-filter.ts';
 import { recordStatus } from './record-status.ts';
 import { openScan, type Scan, type ScanField } from './scan.ts';
 import { listLiteral, type Session } from './session.ts';
-import { addTimestamp, numericType, type TimeOptions } from './timestamps.ts';
+import { addTimestamp, numericType, type TimeOptions, zoneNamesStatement } from './timestamps.ts';
 
 /**
  * A relation with one row per record: `k` (key), `t` (epoch milliseconds), `raw_time`, `status`, and `p` and `o`
@@ -61,6 +61,7 @@ export async function selectEvents(
   const dateOrder = timeSamples.some((text) => numericDate.test(text))
     ? await inferDateOrder(session, raw, columns.dateOrder)
     : undefined;
+  await session.query(zoneNamesStatement);
   const relation = `(SELECT k, t, p, o, raw_time, CAST(CASE
       WHEN is_malformed THEN ${recordStatus.malformed}
       WHEN NOT is_match THEN ${recordStatus.filtered}

@@ -13,7 +13,17 @@ export interface TimeOptions {
 
 export const numericType = /^U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?$|^(?:DOUBLE|DECIMAL.*)$/;
 
-/** Parses the column `raw_time` into `t` (epoch milliseconds, or NULL) and `time_status`. */
+/**
+ * DuckDB fails the whole query on an unknown zone, so names are looked up first. Its short names are abbreviations.
+ * A subquery in place of the variable would become a join, which loses the order of the records.
+ */
+export const zoneNamesStatement = `SET VARIABLE zone_names =
+  (SELECT MAP(list(upper(name)), list(name)) FROM pg_timezone_names() WHERE length(name) > 4)`;
+
+/**
+ * Parses the column `raw_time` into `t` (epoch milliseconds, or NULL) and `time_status`. The session must have run
+ * `zoneNamesStatement`.
+ */
 export function addTimestamp(relation: string, type: string, options: TimeOptions): string {
   const { zone } = options;
   if (type === 'TIMESTAMP WITH TIME ZONE')
@@ -118,9 +128,6 @@ function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
       WHEN number IS NOT NULL THEN ${convertNumber(zone)}
       WHEN offset_minutes IS NOT NULL THEN epoch_ms(wall_clock) - offset_minutes * 60000
       WHEN time_status = ${recordStatus.local} THEN ${convertLocal('wall_clock', zone)}
-      WHEN zone_text <> '' THEN epoch_ms(timezone(${zoneNames}[upper(zone_text)], wall_clock)) END AS t`,
+      WHEN zone_text <> '' THEN epoch_ms(timezone(getvariable('zone_names')[upper(zone_text)], wall_clock)) END AS t`,
   ];
 }
-
-/** DuckDB fails the whole query on an unknown zone, so names are looked up first. Its short names are abbreviations. */
-const zoneNames = '(SELECT MAP(list(upper(name)), list(name)) FROM pg_timezone_names() WHERE length(name) > 4)';
