@@ -3,7 +3,7 @@
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { type Fault, InputError } from '../../profile/index.ts';
 import { Cache } from './cache.ts';
-import { entriesOf, folderOf, type Node, type TextDocument } from './tree.ts';
+import { entriesOf, folderOf, groupByFolder, type Node, type TextDocument } from './tree.ts';
 import { isResource } from './absent.ts';
 import { markPartial, type SettingsSection, type UnreadSetting } from './section.ts';
 import { disable, skipDisabled } from './disabled.ts';
@@ -393,17 +393,6 @@ async function extractSections(
     sections.push(...disable(documentSections, document.disabled));
   }
   return sections;
-}
-
-function groupByFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
-  const folders = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const folder = folderOf(document.file);
-    const siblings = folders.get(folder) ?? [];
-    siblings.push(document);
-    folders.set(folder, siblings);
-  }
-  return folders;
 }
 
 /**

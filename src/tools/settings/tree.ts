@@ -189,6 +189,8 @@ export const textOf = (node: Node | undefined): string | undefined =>
 export const entriesOf = (node: Node | undefined): readonly SettingEntry[] =>
   node?.kind === 'mapping' ? node.entries : [];
 
+export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
+
 /** Keeps one entry for each key, with its last value. */
 export const keepLastEntries = (entries: readonly SettingEntry[]): readonly SettingEntry[] => [
   ...new Map(entries.map((entry) => [entry.key, entry])).values(),
@@ -285,3 +287,14 @@ export const findCommonValue = ([first, ...others]: readonly (Node | undefined)[
 
 export const isEmpty = (node: Node): boolean =>
   itemsOf(node).every((item) => item.kind === 'scalar' && (item.value ?? '') === '');
+
+export function groupByFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
+  const folders = new Map<string, TextDocument[]>();
+  for (const document of documents) {
+    const folder = folderOf(document.file);
+    const siblings = folders.get(folder) ?? [];
+    siblings.push(document);
+    folders.set(folder, siblings);
+  }
+  return folders;
+}

@@ -1,6 +1,7 @@
 // Evaluates the pipeline of one Helm action from the chart's values. It knows only functions whose result is exact.
 import {
   entriesOf,
+  isNull,
   type Node,
   type Place,
   scalar,
@@ -35,8 +36,6 @@ export function createValueFinder(values: Node | undefined): ValueFinder {
 
 /** Helm reads YAML 1.1, where these words are booleans unless they are quoted. The tree does not record quotes. */
 const [mayBeFalse, mayBeBoolean] = [/^(?:no?|off)$/i, /^(?:no?|off|y|yes|on)$/i];
-
-const isNull = (node: Node): boolean => node.kind === 'scalar' && node.value === null;
 
 /** Whether `if` takes a value for true, and `default` keeps it. Undefined if that is unknown. */
 export function isTrue(node: Node | undefined): boolean | undefined {

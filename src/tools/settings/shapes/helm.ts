@@ -5,6 +5,7 @@ import { readSyntax } from '../syntax.ts';
 import {
   entriesOf,
   folderOf,
+  isNull,
   itemsOf,
   listOf,
   mapping,
@@ -137,7 +138,7 @@ function resolveEntries(entries: readonly SettingEntry[], context: Context): rea
       ...entry,
       value: traceAction(unresolved(why, place), sources.join('\n'), context.findValue, conditions),
     };
-    return value.kind === 'scalar' && value.value === null ? [inserted] : [inserted, resolved];
+    return isNull(value) ? [inserted] : [inserted, resolved];
   });
 }
 

@@ -3,6 +3,7 @@ import {
   at,
   entriesOf,
   folderOf,
+  groupByFolder,
   mapping,
   type Node,
   scalar,
@@ -25,7 +26,6 @@ import {
   type Container,
 } from './kubernetes.ts';
 import { isOwnProfile } from './own-profile.ts';
-import { append } from './spring-files.ts';
 import { createLaunch, isForSpring, type Launch, selectsFiles, splitWords, toWord } from './spring-launch.ts';
 
 /** `documents` are those that belong to no application, and `contents` has the text of every file by name. */
@@ -33,8 +33,7 @@ export function findLaunches(
   documents: readonly TextDocument[],
   contents: ReadonlyMap<string, string>,
 ): readonly Launch[] {
-  const folders = new Map<string, TextDocument[]>();
-  for (const document of documents) append(folders, folderOf(document.file), document);
+  const folders = groupByFolder(documents);
   const variableFiles = new Map(
     documents.flatMap(({ file, syntax, node }) => (syntax === 'env' ? [[file, node]] : [])),
   );

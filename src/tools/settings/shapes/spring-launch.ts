@@ -1,7 +1,9 @@
 // A launch is what a deployment passes to a Spring Boot application: environment variables and a command line.
 import { parseEmbeddedJson, type UnreadSetting } from '../section.ts';
 import {
+  isNull,
   itemsOf,
+  keepLastEntries,
   listOf,
   mapping,
   type Node,
@@ -151,7 +153,7 @@ function parseJson({ value, place }: SettingEntry): readonly Property[] | undefi
   const node = parseEmbeddedJson(value);
   if (node.kind !== 'mapping') return node.kind === 'scalar' && (node.value ?? '') === '' ? [] : undefined;
   return listProperties(node)
-    .filter((property) => property.value.kind !== 'scalar' || property.value.value !== null)
+    .filter((property) => !isNull(property.value))
     .map((property) => ({ ...property, place: { ...place } }));
 }
 
@@ -180,7 +182,7 @@ export function createLaunch(
   command: readonly Word[] = [],
   otherWords: readonly Word[] = [],
 ): Launch {
-  const variables = [...new Map(environment.map((entry) => [entry.key, entry])).values()];
+  const variables = keepLastEntries(environment);
   const findVariables = (names: readonly string[]): readonly SettingEntry[] =>
     names.flatMap((name) => variables.find(({ key }) => key === name) ?? []);
   const listWords = (entries: readonly SettingEntry[]): readonly Word[] =>

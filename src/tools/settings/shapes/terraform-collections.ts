@@ -3,6 +3,7 @@
 import {
   at,
   entriesOf,
+  isNull,
   itemsOf,
   keepLastEntries,
   listOf,
@@ -16,7 +17,6 @@ import { convert, loosen } from './terraform-types.ts';
 import {
   findOnlyReference,
   isCollection,
-  isNull,
   isOpen,
   isOrdered,
   isUnknown,

@@ -1,7 +1,7 @@
 // The operators of Terraform and its functions on numbers. Each returns undefined where Terraform would fail, or where
 // its result is not certain.
-import { type Node, type SettingScalar, textOf } from '../tree.ts';
-import { isNull, isUnknown, readKey, toBoolean, toNumber } from './terraform-values.ts';
+import { isNull, type Node, type SettingScalar, textOf } from '../tree.ts';
+import { isUnknown, readKey, toBoolean, toNumber } from './terraform-values.ts';
 
 const arithmetic = new Map<string, (numbers: readonly number[]) => number | boolean>([
   ['operator +', ([left = 0, right = 0]) => left + right],

@@ -4,6 +4,7 @@ import {
   at,
   entriesOf,
   type Expression,
+  isNull,
   listOf,
   mapping,
   type Node,
@@ -24,7 +25,6 @@ import { convert, loosen, readType } from './terraform-types.ts';
 import {
   absentValue,
   isCollection,
-  isNull,
   isUnset,
   listValues,
   makeUncertain,

@@ -1,7 +1,7 @@
 // Terraform's `try` returns the first argument that does not fail, so a failure anywhere in an argument decides it.
-import { type Expression, type Node, traceUnresolved } from '../tree.ts';
+import { type Expression, isNull, type Node, traceUnresolved } from '../tree.ts';
 import { haveOneType } from './terraform-types.ts';
-import { isAbsent, isNull, listValues, makeUncertain, type Resolve, unknownValue } from './terraform-values.ts';
+import { isAbsent, listValues, makeUncertain, type Resolve, unknownValue } from './terraform-values.ts';
 
 /** Skips only what is known to fail, because an unresolved value may well be set. */
 export function evaluateTry({ operands, place }: Expression, resolve: Resolve): Node | undefined {

@@ -1,9 +1,17 @@
 // Terraform converts a value to the declared type of its variable. It also converts values that must share a type, such
 // as the results of a conditional. That type is not computed: what it could change is marked as uncertain.
-import { entriesOf, type Node, scalar, type SettingEntry, type SettingList, textOf, traceUnresolved } from '../tree.ts';
+import {
+  entriesOf,
+  isNull,
+  type Node,
+  scalar,
+  type SettingEntry,
+  type SettingList,
+  textOf,
+  traceUnresolved,
+} from '../tree.ts';
 import {
   isCollection,
-  isNull,
   isOpen,
   isOrdered,
   isUnset,

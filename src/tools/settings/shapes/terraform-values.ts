@@ -4,6 +4,7 @@
 import {
   at,
   entriesOf,
+  isNull,
   type Node,
   type Place,
   type SettingList,
@@ -16,8 +17,6 @@ import { mapScalars } from '../variables/defaults.ts';
 
 /** Evaluates a node in the scope of one module. */
 export type Resolve = (node: Node) => Node;
-
-export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
 
 /** Whether the files give null, even if a deployment can still set the value. */
 export const isUnset = (node: Node): boolean => isNull(node) || (node.kind === 'unresolved' && node.isNull === true);
