@@ -7,6 +7,7 @@ export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, sharesCache } from './cost/headline.ts';
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
+export { isCall, nameEffect } from './delivery/effects.ts';
 export { commitRule } from './delivery/commits.ts';
 export {
   describeJointLimit,

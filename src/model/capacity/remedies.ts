@@ -1,6 +1,7 @@
 // Finds the input changes that make a failed capacity check pass, such as more instances, a larger batch or a shorter
 // window. A "usual" value is a round one that people configure, such as 12 partitions or 16 shards.
 import { printEstimate, printQuantity } from '../../units/index.ts';
+import { isCall } from '../delivery/effects.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { bisect } from '../evaluation/intervals.ts';
@@ -8,7 +9,6 @@ import { constants } from '../formula/constants.ts';
 import { inputs, type QuantityPath } from '../inputs/index.ts';
 import {
   applies,
-  choice,
   drainInput,
   flag,
   hasPresetLimit,
@@ -151,9 +151,7 @@ export const canRaise = (profile: Profile, input: QuantityPath): boolean =>
   // Batching is impossible in three cases: a sender that pushes waits for the response to each message, each external
   // call needs its own claim, and a library commits each message.
   (input !== 'inbox.messagesPerTransaction' ||
-    (flag(profile, 'source.pushes') !== true &&
-      choice(profile, 'effect.kind') !== 'external-call' &&
-      profile.library === undefined));
+    (flag(profile, 'source.pushes') !== true && !isCall(profile) && profile.library === undefined));
 
 function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath): Change | undefined {
   const { profile } = context;

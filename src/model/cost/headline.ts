@@ -3,8 +3,9 @@
 // an instance could be bought.
 import { findTargetUtilization } from '../capacity/load.ts';
 import { toMachine } from '../capacity/machines.ts';
+import { isCall } from '../delivery/effects.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
-import { choice, type Profile, text } from '../inputs/profile.ts';
+import { type Profile, text } from '../inputs/profile.ts';
 import type { PlanSnapshot } from '../results/diff.ts';
 import { findStore, findStoreProduct, keysAreSeparate, storeOf } from '../stores/index.ts';
 
@@ -61,7 +62,7 @@ function hasSeparateStore(profile: Profile): boolean {
   if (!keysAreSeparate(profile)) return false;
   const [store, effect] = [storeOf(profile), text(profile, 'effect.system')];
   if (findStore(effect) === store && findStoreProduct(profile) === undefined) return false;
-  return store.medium === 'memory' || (effect !== undefined && choice(profile, 'effect.kind') !== 'external-call');
+  return store.medium === 'memory' || (effect !== undefined && !isCall(profile));
 }
 
 /** Whether the store runs only for the dedup keys, so that the design pays for its whole nodes. */

@@ -2,11 +2,12 @@ import { listStoredTables, sizeDemand } from '../capacity/demand.ts';
 import { findAllocatedBytes } from '../capacity/largest-size.ts';
 import { findTargetUtilization, findUtilization, type Load, prepareLoad, sizeLoad } from '../capacity/load.ts';
 import { findLargestMachine, toMachine } from '../capacity/machines.ts';
+import { isCall } from '../delivery/effects.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
 import { findKeyPlace, type KeyPlace } from '../designs/key-place.ts';
 import { atLeastOnce } from '../designs/stateless.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service } from '../inputs/prices.ts';
-import { choice, text } from '../inputs/profile.ts';
+import { text } from '../inputs/profile.ts';
 import type { ServiceCost } from '../results/bill.ts';
 import { knownOrNull } from '../results/cost.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';
@@ -106,7 +107,7 @@ function computeQuote(context: DesignContext, design: Design, service: Service):
     return completeQuote(context, design, load, { service, placement, base: undefined });
   }
   // The keys of external calls are assumed to go into a SQL database that the consumer already has.
-  const sharesDatabase = choice(profile, 'effect.kind') === 'external-call';
+  const sharesDatabase = isCall(profile);
   if (keysAreSeparate(profile) && listStoredTables(profile, design).length > 0 && !sharesDatabase) {
     return buyServer(context, design, service);
   }

@@ -13,6 +13,7 @@ import {
   type Profile,
 } from '../inputs/profile.ts';
 import { acknowledgesFirst, listUnrenewedTimeouts, intervalOf, intervalPaths, readList } from './deliveries.ts';
+import { effectPaths, isCall } from './effects.ts';
 import { keepsDeadLetters } from './loss.ts';
 import { limit } from './redelivery.ts';
 import { findBatchInput } from './runs.ts';
@@ -38,7 +39,7 @@ export function retriesBatch(profile: Profile): boolean {
  * happened before the error.
  */
 const keepsFailedEffect = (profile: Profile): boolean =>
-  choice(profile, 'effect.kind') === 'external-call' || flag(profile, 'effect.transactional') === false;
+  isCall(profile) || flag(profile, 'effect.transactional') === false;
 
 /** Whether the profile describes retries that repeat an effect. */
 export const repeatsOnError = (profile: Profile): boolean =>
@@ -116,7 +117,7 @@ export const errorInputs = {
     label: 'effects of the failed message',
     unit: 'msg',
     note: '0 if the error rolls its effect back, and 1 for an effect outside a transaction.',
-    from: ['effect.kind', 'effect.transactional'],
+    from: [...effectPaths, 'effect.transactional'],
     value: (profile) => Number(keepsFailedEffect(profile)),
   },
   'retry.limit': {
@@ -144,7 +145,7 @@ export const errorInputs = {
     label: 'an error blocks a partition',
     unit: '1',
     note: '1 if handlers on a log fail and their retries repeat an effect, otherwise absent.',
-    from: [...scopePaths, 'consumer.errorRate', 'effect.kind', 'effect.transactional'],
+    from: [...scopePaths, 'consumer.errorRate', ...effectPaths, 'effect.transactional'],
     value: (profile) => {
       const fails = choice(profile, 'source.kind') === 'log' && (quantity(profile, 'consumer.errorRate') ?? 0) > 0;
       return fails && (countRetried(profile) !== 1 || keepsFailedEffect(profile)) ? 1 : Number.NaN;

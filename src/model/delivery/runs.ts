@@ -14,6 +14,7 @@ import {
   computeMeanProcessingTime,
   readSlowProcessingTime,
 } from './deliveries.ts';
+import { effectPaths, isCall, usesOneBroker } from './effects.ts';
 import { groupPaths, workPaths } from './redelivery.ts';
 
 /** A deadline that ends a run of the handler, so that the whole run is repeated. */
@@ -37,8 +38,6 @@ export interface Stop {
 const polls = (profile: Profile): boolean =>
   !profile.inputs.has('consumer.functionTimeout') && flag(profile, 'practices.handsOff') !== true;
 
-const writesToBroker = (profile: Profile): boolean => choice(profile, 'effect.kind') === 'broker-write';
-
 const stops: readonly Stop[] = [
   { input: 'consumer.functionTimeout', onExpiry: 'abort', spans: 'batch' },
   { input: 'consumer.timeLimit', onExpiry: 'abort', spans: 'batch' },
@@ -61,14 +60,13 @@ const stops: readonly Stop[] = [
     input: 'producer.transactionTimeout',
     onExpiry: 'rebalance',
     spans: 'poll',
-    applies: (profile) => writesToBroker(profile) || profile.inputs.has('producer.openTransaction'),
+    applies: (profile) => usesOneBroker(profile) || profile.inputs.has('producer.openTransaction'),
   },
   {
     input: 'inbox.idleTransactionTimeout',
     onExpiry: 'abort',
     spans: 'message',
-    applies: (profile) =>
-      flag(profile, 'effect.transactional') === true && choice(profile, 'effect.kind') !== 'external-call',
+    applies: (profile) => flag(profile, 'effect.transactional') === true && !isCall(profile),
   },
 ];
 
@@ -199,7 +197,7 @@ const runPaths = [
   'workload.throughput',
   'practices.handsOff',
   'practices.progress',
-  'effect.kind',
+  ...effectPaths,
   'effect.transactional',
 ] as const;
 

@@ -1,3 +1,4 @@
+import { offersTransactions } from '../delivery/effects.ts';
 import { choice, isFromSystem } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
@@ -9,13 +10,14 @@ import { dedupTableForResends } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
-  // A source system without a producer side (`hop1`) is a consumer library. The library does not tell whether its
-  // broker supports transactions, so it does not rule the design out.
-  const isClient = context.profile.systems?.source?.hops.hop1 === 'not-applicable';
   return {
     id: 'source-has-transactions',
     text: 'The source broker supports transactions.',
-    ...unless(isClient ? undefined : explainUnsupportedDesign(context, 'source', 'broker-transactions')),
+    ...unless(
+      offersTransactions(context.profile)
+        ? undefined
+        : explainUnsupportedDesign(context, 'source', 'broker-transactions'),
+    ),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { FigureId } from '../../generated/ids.ts';
+import { isCall } from '../delivery/effects.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { knowsOnlyTimeout, listUnknownDelays, missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
@@ -127,22 +128,23 @@ export const hasProviderKey = (profile: Profile): boolean =>
 
 export function effectIsTransactional(context: DesignContext, design: DesignId): Condition {
   const { profile } = context;
-  const kind = choice(profile, 'effect.kind');
   // An inbox in a separate store needs no transaction. Design selection ranks it as a weaker guarantee.
   const keepsKeysElsewhere =
     design === 'keyed-inbox' &&
     keysAreSeparate(profile) &&
     (!hasProviderKey(profile) || findOwningLibrary(profile) !== undefined);
-  // Publishing to a broker is not transactional, so it rules the design out unless a library is used. A library either
-  // publishes through its outbox, or keeps its keys apart from the effect.
-  const publishesWithoutLibrary = kind === 'broker-write' && profile.library === undefined;
+  // Output to the source's own broker needs a broker transaction, unless a library is used. A library either publishes
+  // through its outbox, or keeps its keys apart from the effect.
+  const isOutside = isCall(profile)
+    ? !keepsKeysElsewhere
+    : choice(profile, 'effect.kind') === 'broker-write' && profile.library === undefined;
   return {
     id: 'effect-is-transactional',
     text: keepsKeysElsewhere
       ? 'The effect is a write or a call that the consumer makes.'
       : 'The effect is transactional, in a database that the consumer controls.',
     ...unless(
-      (kind === 'external-call' && !keepsKeysElsewhere) || publishesWithoutLibrary ? because('effect.kind') : undefined,
+      isOutside ? because('effect.kind') : undefined,
       keepsKeysElsewhere || flag(profile, 'effect.transactional') === true
         ? undefined
         : because('effect.transactional'),

@@ -1,3 +1,4 @@
+import { effectPaths } from '../delivery/effects.ts';
 import type { FigureDeclaration } from '../formula/figure.ts';
 import { type DerivedInput, quantity } from '../inputs/profile.ts';
 import { keysAreSeparate } from '../stores/index.ts';
@@ -8,7 +9,7 @@ export const selectionInputs = {
     label: 'keys commit separately from the effect',
     unit: '1',
     note: "1 if the dedup store cannot join the effect's transaction; otherwise absent.",
-    from: ['inbox.store', 'effect.system', 'effect.transactional', 'effect.kind'],
+    from: ['inbox.store', 'effect.transactional', ...effectPaths],
     value: (profile) => (keysAreSeparate(profile) ? 1 : Number.NaN),
   },
   'inbox.availableDisk': {

@@ -16,7 +16,7 @@ export const effect = {
       'external-call': 'calls another service, such as email or payments',
       absolute: 'sets a value (idempotent upsert)',
       versioned: 'sets a value if its version is newer',
-      'broker-write': 'publishes to the same broker',
+      'broker-write': 'publishes to a broker',
       none: 'has no consumer, and only publishes from an outbox',
     },
     synonyms: {
@@ -37,7 +37,7 @@ export const effect = {
       produce: 'broker-write',
     },
     label: 'effect kind',
-    note: 'What processing a message does: set a value (absolute), set it if newer (versioned), make a non-idempotent update (relative), append, call another service, or write to the same broker. none is a producer alone.',
+    note: 'What processing a message does: set a value (absolute), set it if newer (versioned), make a non-idempotent update (relative), append, call another service, or publish to a broker. none is a producer alone.',
     default: 'relative',
   },
   'effect.harm': {

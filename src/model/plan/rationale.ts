@@ -54,14 +54,10 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
   };
 }
 
-function whyReconcile(profile: Profile): string {
-  if (choice(profile, 'effect.kind') === 'broker-write') {
-    return choice(profile, 'source.kind') === 'log'
-      ? 'this broker cannot commit offsets and output together. Deduplicate downstream, or reconcile.'
-      : 'a queue has no offset to commit with the output. Deduplicate downstream, or reconcile.';
-  }
-  return 'no key can protect this effect. Find duplicates afterwards, and undo them.';
-}
+const whyReconcile = (profile: Profile): string =>
+  choice(profile, 'effect.kind') === 'broker-write'
+    ? 'the output cannot commit together with the input. Deduplicate downstream, or reconcile.'
+    : 'no key can protect this effect. Find duplicates afterwards, and undo them.';
 
 function explainReconciliation(context: DesignContext, design: Design): Rationale {
   const hasKey = hasTable(design, 'call-results');

@@ -1,3 +1,4 @@
+import { usesOneBroker } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
 import { simplestFirst } from '../designs/simplicity.ts';
@@ -38,9 +39,9 @@ export const selectOnly = (design: Design): DesignChoice => ({
 export function recommendDesign(context: DesignContext): Design {
   const { profile } = context;
   const isOwned = findOwningLibrary(profile) !== undefined;
-  // If the effect is a write to a broker, claims are not recommended. They are a candidate only so that a user's own
-  // claim design can be reviewed.
-  const omitsClaims = readOptionalChoice(profile, 'effect.kind') === 'broker-write' && !isOwned;
+  // Output to the source's own broker needs no claims. They are then a candidate only so that a user's own claim design
+  // can be reviewed.
+  const omitsClaims = usesOneBroker(profile) && !isOwned;
   return decide(
     // Rank as if keys expired, even if they never do today, because any newly built design will have a cleanup.
     keepsKeysForever(profile) && !isOwned ? evaluateWith(profile, { 'practices.expiry': 'each-key' }) : context,

@@ -4,10 +4,11 @@ import { listChecks } from '../capacity/checks.ts';
 import { holdsEffect, sizeLoadAtLimit } from '../capacity/load.ts';
 import { statesDatabase } from '../capacity/machines.ts';
 import { canRaise, countDelivered, findLargestBatch, findUsualBatch } from '../capacity/remedies.ts';
+import { isCall } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { choice, flag, isOpen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
+import { flag, isOpen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { chooseDesigns } from './choice.ts';
@@ -59,7 +60,7 @@ type TryScale = (batch: number, shards: number) => Trial;
 export const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
   holdsEffect(profile) &&
   flag(profile, 'effect.transactional') === true &&
-  choice(profile, 'effect.kind') !== 'external-call' &&
+  !isCall(profile) &&
   !hasTable(design, 'claims');
 
 /** The sizes to try, up to what the source delivers at once and the store commits at once. */

@@ -1,3 +1,4 @@
+import { isCall } from '../delivery/effects.ts';
 import { hasTable } from '../designs/design.ts';
 import { choice, readOptionalChoice, flag } from '../inputs/profile.ts';
 import { ifOverlapStopped, ifRepeatable, ifTolerated } from './harmless.ts';
@@ -6,8 +7,7 @@ import { includeIfKnown, isHarmful, type RuleResult, type Rule, type RuleContext
 /** One transaction is the cure only where the effect can have one. */
 function adviseMarker({ profile, choice: choose }: RuleContext): Pick<RuleResult, 'fix' | 'advice'> {
   const { recommended, selected, stated } = choose();
-  const hasTransaction =
-    choice(profile, 'effect.kind') !== 'external-call' && flag(profile, 'effect.transactional') === true;
+  const hasTransaction = !isCall(profile) && flag(profile, 'effect.transactional') === true;
   if (hasTable(recommended, 'call-results'))
     return {
       fix: { 'practices.marker': 'after-effect' },

@@ -1,4 +1,5 @@
 import { excludesStore } from '../cost/services.ts';
+import { isCall, nameEffect } from '../delivery/effects.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { supportsDesign } from '../designs/condition.ts';
@@ -148,7 +149,7 @@ export const designRules: readonly Rule[] = [
       const rejection = compareWith(context, design, recommended);
       if (rejection === undefined || rejection.step === 'capacity' || rejection.step === 'cost') return undefined;
       const { condition } = rejection;
-      const effect = choice(context.profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
+      const effect = nameEffect(context.profile);
       const reason = ignoresDuplicates(design)
         ? `It removes no duplicates, so each one repeats the ${effect}.`
         : rejection.reason;
@@ -174,7 +175,7 @@ export const designRules: readonly Rule[] = [
       const { profile } = context;
       if (context.value('inbox.atRiskPerCrash') === undefined || !isHarmful(profile)) return undefined;
       // reliance.call-outside-the-inbox and store.not-shared report these.
-      if (choice(profile, 'effect.kind') === 'external-call' || findStoreName(profile)?.keys) return undefined;
+      if (isCall(profile) || findStoreName(profile)?.keys) return undefined;
       const inUse = context.choice().selected;
       // If the design is an upsert but the profile sets a dedup store, the keys in that store are the only protection
       // until the handler is rewritten. The finding is then about that inbox.

@@ -3,6 +3,7 @@
 // detected.
 import type { DuplicateCause } from '../delivery/delays.ts';
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
+import { isCall } from '../delivery/effects.ts';
 import { type Design, hasTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
 import { designs, dropsByKey, hasDedupTable } from '../designs/index.ts';
 import { findReplayDepth } from '../designs/log-conditions.ts';
@@ -59,7 +60,7 @@ export const detectsAnyAge = (
 
 /** Whether the user's own data is in a store such as Redis. */
 export const writesToMemory = (profile: Profile): boolean =>
-  findStore(text(profile, 'effect.system'))?.medium === 'memory' && choice(profile, 'effect.kind') !== 'external-call';
+  findStore(text(profile, 'effect.system'))?.medium === 'memory' && !isCall(profile);
 
 export const ifTolerated: HarmlessCheck = ({ profile }) =>
   toleratesDuplicates(profile) ? 'A duplicate does no harm to this effect.' : undefined;

@@ -1,6 +1,7 @@
 // Rules about the dedup mechanism that the service relies on (`design` or `practices.reliesOn`): whether it is
 // unnecessary, missing, or unable to protect this effect with this source.
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
+import { isCall, nameEffect } from '../delivery/effects.ts';
 import { resendsNothing } from '../delivery/resends.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { reliesOn } from '../designs/choices.ts';
@@ -143,17 +144,20 @@ export const relianceRules: readonly Rule[] = [
     level: 'failure',
     needsConsumer: true,
     concerns: 'design',
-    when: 'An inbox table or stored offsets are expected to protect an external call.',
+    when: 'An inbox table or stored offsets are expected to protect an external call, or a publish to another broker.',
     why: 'The call is outside the transaction, so a rollback does not undo it.',
     check: (context) => {
       const { profile } = context;
       const mechanism = reliesOn(profile);
-      if (choice(profile, 'effect.kind') !== 'external-call') return undefined;
-      const advice =
-        'Send a stable idempotency key with the call. If the provider has none, claim each key and complete it after the call.';
+      if (!isCall(profile)) return undefined;
+      const isPublish = nameEffect(profile) === 'publish';
+      const call = isPublish ? 'a publish to another broker' : 'a call to another service';
+      const advice = isPublish
+        ? 'Claim each key, and complete it after the broker has confirmed the publish.'
+        : 'Send a stable idempotency key with the call. If the provider has none, claim each key and complete it after the call.';
       if (mechanism === 'stored-position') {
         return {
-          message: `Stored offsets cannot protect a call to another service: the call is outside the transaction, so a redelivery repeats it${includeIfKnown(context, 'duplicates.hop2', ' ({duplicates.hop2})')}.`,
+          message: `Stored offsets cannot protect ${call}: the ${nameEffect(profile)} is outside the transaction, so a redelivery repeats it${includeIfKnown(context, 'duplicates.hop2', ' ({duplicates.hop2})')}.`,
           figures: ['duplicates.hop2'],
           advice,
         };
@@ -165,8 +169,10 @@ export const relianceRules: readonly Rule[] = [
       return (mechanism === 'keyed-inbox' || isInTransaction) && !hasTable(context.choice().selected, 'claims')
         ? {
             level: 'warning',
-            message: `An inbox table cannot commit with a call to another service. A crash between the key and the call loses or repeats up to {inbox.atRiskPerCrash}${includeIfKnown(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')}.`,
+            message: `An inbox table cannot commit with ${call}. A crash between the key and the ${nameEffect(profile)} loses or repeats up to {inbox.atRiskPerCrash}${includeIfKnown(context, 'inbox.atRiskPerDay', ' ({inbox.atRiskPerDay})')}.`,
             figures: ['inbox.atRiskPerCrash', 'inbox.atRiskPerDay'],
+            ...(hasTable(context.choice().recommended, 'claims') &&
+              profile.inputs.has('design') && { fix: { design: 'claim' } }),
             advice,
           }
         : undefined;

@@ -1,3 +1,4 @@
+import { usesOneBroker } from '../delivery/effects.ts';
 import { reliesOn } from '../designs/choices.ts';
 import { designs } from '../designs/index.ts';
 import { choice, readOptionalChoice, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
@@ -6,7 +7,7 @@ import { ifTolerated } from './harmless.ts';
 import type { RuleResult, Rule, RuleContext } from './rule.ts';
 
 const usesTransactions = (profile: Profile): boolean =>
-  choice(profile, 'effect.kind') === 'broker-write' ||
+  usesOneBroker(profile) ||
   reliesOn(profile) === 'broker-transactions' ||
   flag(profile, 'producer.transactional') === true;
 

@@ -1,3 +1,4 @@
+import { isCall } from '../delivery/effects.ts';
 import { choice, flag, type Profile, type TableSection, text } from '../inputs/profile.ts';
 import { listMeanings } from '../inputs/names.ts';
 import { hasTrait, type SystemName } from '../inputs/system.ts';
@@ -104,7 +105,7 @@ export function storeName(profile: Profile): string {
 
 /** Whether the writes of the dedup store cannot commit together with the effect. */
 export function keysAreSeparate(profile: Profile): boolean {
-  if (choice(profile, 'effect.kind') === 'external-call') return true;
+  if (isCall(profile)) return true;
   if (choice(profile, 'effect.kind') === 'none') return false;
   const { library } = profile;
   if (library?.defaults.design === 'claim') return true;

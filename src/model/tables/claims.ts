@@ -1,3 +1,4 @@
+import { effectPaths, isCall } from '../delivery/effects.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
@@ -20,6 +21,7 @@ export const asksForClaims = (profile: Profile): boolean =>
 /** Whether no dedup key can commit with the effect, or the profile asks for claims anyway. */
 export const mayUseClaims = (profile: Profile): boolean =>
   asksForClaims(profile) ||
+  isCall(profile) ||
   (choice(profile, 'effect.kind') !== 'broker-write' &&
     (keysAreSeparate(profile) || flag(profile, 'effect.transactional') === false));
 
@@ -54,9 +56,8 @@ const claimPaths = [
   'design',
   'practices.reliesOn',
   'inbox.store',
-  'effect.system',
   'effect.transactional',
-  'effect.kind',
+  ...effectPaths,
 ] as const;
 
 /**

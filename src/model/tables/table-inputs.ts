@@ -1,6 +1,7 @@
 // Derives the numbers that the size and load formulas need from a table's declaration, such as its updates per row. The
 // `table.*` names are resolved to separate ids for each table. A section is the part of the profile that describes the
 // table: `inbox` or `outbox`.
+import { effectPaths } from '../delivery/effects.ts';
 import { markedBy, publishesOnly } from '../delivery/relay.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -65,7 +66,7 @@ const tableInputs: Readonly<Record<string, TableInput>> = {
     label: 'commits of its own per batch',
     unit: '1',
     note: "0 if its writes join the effect's transaction, otherwise one for each step.",
-    paths: ['effect.system', 'effect.kind', 'effect.transactional', 'library', 'practices.marker'],
+    paths: [...effectPaths, 'effect.transactional', 'practices.marker'],
     value: (context, table) =>
       findLibraryWrites(context, table)?.ownCommits ??
       (context.section === 'outbox' || addsNoCommit(context.profile, table) ? 0 : context.steps.length),

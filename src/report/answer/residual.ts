@@ -8,8 +8,8 @@ import {
   type Plan,
   storeName,
   storeOf,
+  nameEffect,
 } from '../../model/index.ts';
-import { readOptionalChoice } from '../../model/inputs.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
 
@@ -33,7 +33,7 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   // Omit a count that would only repeat the plan's total of duplicates, as it does if the design removes none.
   const isCounted = lost > 0 || missed !== read('duplicates.total') || hasClaims;
   const hasFailover = hasClaims && storeOf(profile).medium === 'memory' && canLoseKeysInFailover(profile);
-  const effect = readOptionalChoice(profile, 'effect.kind') === 'external-call' ? 'call' : 'write';
+  const effect = nameEffect(profile);
   const isCertain = lost === 0 && guarantee !== 'separate-store';
   const sentences = omitUndefined<Text>([
     hasClaims
