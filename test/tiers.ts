@@ -66,7 +66,7 @@ const toIntegration = (name: string): string => `test/${name}.integration.test.t
 export const independent: readonly string[] = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.
   'ddl/conformance/{row,servers,spelling}',
-  'ddl/{claims,exactly-once,invalid-keys,lambda,libraries,online,queries,shapes,stated-indexes,transactions}',
+  'ddl/{claims,exactly-once,invalid-keys,lambda,libraries,online,queries,shapes,stated-indexes,transactions,two-effects}',
   'ddl/{row-size,upgrade,upgrade-default,upgrade-design,upgrade-in-place,upgrade-interval,upgrade-key,upgrade-window}',
   'ddl/{health,tools}/*',
   'ddl/kafka/operations',

@@ -32,6 +32,8 @@ export interface Flag extends Options {
   readonly path?: InputPath;
   /** Its value is true or false, and may be left out to mean true. */
   readonly isSwitch?: true;
+  /** Its value is a list of `choices`, and the lists of a repeated flag are joined when the profile is loaded. */
+  readonly isJoined?: true;
   /** The unit of the value, for a flag that sets no profile input. */
   readonly unit?: Unit;
   /** Maps each accepted alternative spelling to one of `choices`. */

@@ -51,6 +51,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     ...(input?.kind === 'switch' && { isSwitch: true, example: 'true' }),
     ...(defaultValue === undefined ? {} : { defaultDescription: defaultValue }),
     ...(choices === undefined ? {} : { choices }),
+    ...(path === 'effect.kind' && { isJoined: true }),
     ...(input?.kind === 'choice' && input.synonyms !== undefined && { synonyms: input.synonyms }),
     ...(input?.kind === 'choice' && input.printedAs !== undefined && { printedAs: input.printedAs }),
   };
@@ -65,7 +66,7 @@ const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | '
     'retry-rate': { brief: 'Fraction of sends that the producer retries' },
     source: { brief: 'The broker: kafka, sqs, rabbitmq, webhook and others' },
     database: { brief: 'The database that the handler writes to' },
-    effect: { brief: 'The handler: update, insert, upsert, call, publish', example: 'update' },
+    effect: { brief: 'update, insert, upsert, call, publish or insert,call', example: 'update' },
     peak: { example: '3x' },
     design: { example: 'inbox-table' },
     library: { describe: `Review the table of a library: ${libraries.map(({ id }) => id).join(', ')}.` },

@@ -10,6 +10,7 @@ import {
   plan as planProfile,
   planToBuild,
   storeOf,
+  hasSecondEffect,
 } from '../model/index.ts';
 import { readOptionalChoice, withValues } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
@@ -30,7 +31,8 @@ function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values:
 function adaptKeyInRow(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
   const isChosenUniqueKey =
     designOf(plan.selected).hasUniqueRow === true && readOptionalChoice(plan.profile, 'design') === undefined;
-  if (!isChosenUniqueKey || requested !== 'redis') return { printed: plan, judged: plan };
+  if (!isChosenUniqueKey || requested !== 'redis' || hasSecondEffect(plan.profile))
+    return { printed: plan, judged: plan };
   const { printed, judged } = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
   return { printed: { ...printed, recommendation: plan.recommendation }, judged };
 }

@@ -2,6 +2,7 @@ import type { Plan, RoleSteps, Step, TableRole } from '../model/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { buildBatchTransaction } from './batch/transaction.ts';
 import { buildClaimStatements, scheduleClaims } from './claims.ts';
+import { buildConsumerOutbox } from './consumer-outbox.ts';
 import type { Dialect } from './dialect.ts';
 import { buildInbox } from './inbox.ts';
 import { describeLog, type Log } from './log.ts';
@@ -34,6 +35,8 @@ interface Builder<Printed extends Step> {
   readonly build: (context: ScriptContext, table: SqlTable) => readonly DdlPart[];
 }
 
+const outboxStatements = { 'write-event': 'write event', 'lease-event': 'lease event', 'mark-event': 'mark event' };
+
 export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> } = {
   keys: {
     statements: { 'insert-key': 'remember', 'claim-key': 'claim', 'complete-claim': 'remember' },
@@ -63,8 +66,12 @@ export const builders: { readonly [Role in TableRole]: Builder<RoleSteps[Role]> 
     },
   },
   outbox: {
-    statements: { 'write-event': 'write event', 'lease-event': 'lease event', 'mark-event': 'mark event' },
+    statements: outboxStatements,
     build: ({ plan, sql }, table) => buildOutbox(sql, plan, table),
+  },
+  'consumer-outbox': {
+    statements: outboxStatements,
+    build: ({ plan, sql }, table) => buildConsumerOutbox(sql, plan, table),
   },
 };
 

@@ -7,6 +7,7 @@ import {
   partitionedTable,
   type Plan,
   storeOf,
+  isOutbox,
 } from '../model/index.ts';
 import { isUserEntered, type Profile } from '../model/inputs.ts';
 import { printArgument, writeValues } from '../profile/input-names.ts';
@@ -35,7 +36,7 @@ export function writeChoices({ inputs }: Profile, choices: Choices): string {
 
 function listTableChoices(plan: Plan, { upgrade }: DdlOptions): Choices {
   const { profile, selected, figures } = plan;
-  const spec = listSpecs(plan, 'consumer').find(({ role }) => role !== 'offsets');
+  const spec = listSpecs(plan, 'consumer').find(({ role }) => role !== 'offsets' && !isOutbox(role));
   if (spec === undefined) {
     // Broker transactions keep their dedup keys in a state store, which is not a table of the script.
     const seconds = hasDedupTable(designOf(selected)) ? figures.get('narrowCheck.window')?.value : undefined;

@@ -1,9 +1,11 @@
 import type { Plan } from '../model/index.ts';
+import { hasSecondEffect, nameEffect, writeJoinsCompletion } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { readClaimSeconds } from './design.ts';
 import type { Dialect } from './dialect.ts';
-import { type KeyTable, scheduleKeys, type SqlTable } from './schedule.ts';
-import type { DdlPart } from './script.ts';
+import { writeAfter } from './effects.ts';
+import { type KeyTable, scheduleKeys, type SqlTable, pauseLimit } from './schedule.ts';
+import type { DdlPart, WrittenStatement } from './script.ts';
 import { completeClaim, findCompletedClaim, insertKey, takeOverClaim, whereKey } from './transactions.ts';
 
 const token = 'claim_token';
@@ -17,7 +19,7 @@ export function scheduleClaims(plan: Plan, table: SqlTable): KeyTable {
 
 /** The statements around an effect that is outside any transaction. */
 export const buildClaimStatements = (sql: Dialect, plan: Plan, claims: KeyTable): readonly DdlPart[] => [
-  buildAttempt(sql, claims),
+  buildAttempt(sql, plan, claims),
   buildExistingClaim(sql, plan, claims, readClaimSeconds(plan)),
   buildRelease(sql, claims),
 ];
@@ -25,13 +27,41 @@ export const buildClaimStatements = (sql: Dialect, plan: Plan, claims: KeyTable)
 export const describeToken = ({ store }: Dialect): string =>
   store.id === 'mysql' ? '16 random bytes' : 'a random UUID';
 
-function buildAttempt(sql: Dialect, claims: KeyTable): DdlPart {
+/** The completion, which commits on its own, or together with a write that follows the call. */
+function listCompletion(sql: Dialect, plan: Plan, claims: KeyTable): readonly WrittenStatement[] {
+  const completion = { ...completeClaim(sql, claims, fence), name: 'complete' };
+  if (writeJoinsCompletion(plan.profile)) {
+    const notes = [
+      '0 rows: the claim is no longer yours. ROLLBACK, and do not acknowledge the message: the worker that took over may fail before its write.',
+    ];
+    return writeAfter(sql, { ...completion, notes }, pauseLimit(plan).seconds);
+  }
+  const notes = [
+    'Run after the effect has succeeded. After an error, retry this statement, not the effect.',
+    '0 rows: the claim is no longer yours, and another worker may repeat the effect. Log it and acknowledge the message.',
+  ];
+  return [{ ...completion, notes }];
+}
+
+function describeOrder({ profile }: Plan): readonly string[] {
+  const call = nameEffect(profile);
+  if (writeJoinsCompletion(profile))
+    return [
+      `Claim the key with autocommit, and make the ${call} outside any transaction. Then complete the claim and make your writes in one transaction.`,
+      `A crash or stall before that commit repeats the ${call}, but not the writes. Give the ${call} a timeout that is shorter than the expiry of a claim.`,
+    ];
+  return [
+    `Claim the key, apply ${hasSecondEffect(profile) ? 'both effects' : 'the effect'}, complete the claim, and then acknowledge the message. Each statement commits on its own: use autocommit, and keep no transaction open during the effect.`,
+    'A crash or stall between the effect and the completion repeats the effect. Give the effect a timeout that is shorter than the expiry of a claim.',
+  ];
+}
+
+function buildAttempt(sql: Dialect, plan: Plan, claims: KeyTable): DdlPart {
   const insert = insertKey(sql, claims, 'See "Existing claim".', [token]);
   return {
     title: 'Claim and completion',
     notes: [
-      'Claim the key, apply the effect, complete the claim, and then acknowledge the message. Each statement commits on its own: use autocommit, and keep no transaction open during the effect.',
-      'A crash or stall between the effect and the completion repeats the effect. Give the effect a timeout that is shorter than the expiry of a claim.',
+      ...describeOrder(plan),
       ...(claims.keyColumns.some(({ use }) => use === 'handler')
         ? ['Each handler has its own claim. If handlers share a delivery, acknowledge it after all have finished.']
         : []),
@@ -43,19 +73,12 @@ function buildAttempt(sql: Dialect, claims: KeyTable): DdlPart {
         name: 'claim',
         query: 'claim_key',
         notes: [
-          `Pass ${describeToken(sql)} as the token, new for each attempt. 1 row: the claim is yours. Apply the effect.`,
+          `Pass ${describeToken(sql)} as the token, new for each attempt. 1 row: the claim is yours. ${writeJoinsCompletion(plan.profile) ? `Make the ${nameEffect(plan.profile)}` : 'Apply the effect'}.`,
           ...insert.notes,
           'After any other error, do not apply the effect or acknowledge the message. Start again.',
         ],
       },
-      {
-        ...completeClaim(sql, claims, fence),
-        name: 'complete',
-        notes: [
-          'Run after the effect has succeeded. After an error, retry this statement, not the effect.',
-          '0 rows: the claim is no longer yours, and another worker may repeat the effect. Log it and acknowledge the message.',
-        ],
-      },
+      ...listCompletion(sql, plan, claims),
     ]),
   };
 }

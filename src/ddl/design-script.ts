@@ -100,7 +100,11 @@ function buildConsumer(context: ScriptContext, tables: readonly SqlTable[], upgr
   const { plan, sql, log, keys } = context;
   // A user who names the unique key can still have a dedup table, as during the first window after adopting it.
   if (keysOwnRow(plan))
-    return [...(upgrade && plan.review === undefined ? [buildNoTablesCheck(sql)] : []), ...buildUniqueRow(sql, plan)];
+    return [
+      ...(upgrade && plan.review === undefined ? [buildNoTablesCheck(sql)] : []),
+      ...buildUniqueRow(sql, plan),
+      ...buildTables(context, tables),
+    ];
   const calls = tables.filter(({ spec }) => spec.role === 'call-results').map((table) => scheduleKeys(plan, table));
   return [
     ...(upgrade && tables.length > 0 ? [buildLayoutCheck(sql, [...keys, ...calls], log)] : []),

@@ -44,7 +44,9 @@ export interface RelaySql {
    * The index hint for reading unpublished rows, or an empty string.
    * @param marksRows whether the relay sets `published_at` on a published row instead of deleting the row
    */
-  readonly indexHint: (marksRows: boolean) => string;
+  readonly indexHint: (table: string, marksRows: boolean) => string;
+  /** The time that is so many seconds from now. `seconds` is an expression. */
+  readonly fromNow: (seconds: string) => string;
   /** True if this session now holds the lock on the outbox. */
   readonly tryLock: string;
 }

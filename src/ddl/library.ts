@@ -10,6 +10,10 @@ import {
   placeTable,
   type Plan,
   statedInbox,
+  consumerOutboxTable,
+  describeSecondEffect,
+  designOf,
+  hasSecondEffect,
 } from '../model/index.ts';
 import {
   describeSetting,
@@ -20,12 +24,14 @@ import {
   listRecords,
 } from '../model/inputs.ts';
 import { printEstimate, printQuantity } from '../units/index.ts';
+import { buildConsumerOutbox } from './consumer-outbox.ts';
 import { describeSetup, printTitle } from './design.ts';
 import type { Dialect } from './dialect.ts';
+import { recordLaterCall } from './effects.ts';
 import { describeProgress, hidesBacklog } from './progress.ts';
 import { dayInSeconds, deletes, readMetric } from './schedule.ts';
 import { type DdlPart, type DdlScript, describeEpochs } from './script.ts';
-import { longestName } from './table.ts';
+import { longestName, layOutTable } from './table.ts';
 
 /** A library's table in one database. Without an SQL dialect, the changes are described in prose only. */
 interface Subject {
@@ -159,6 +165,17 @@ function buildCleanup(subject: Subject): DdlPart {
   return { title: 'Cleanup job', notes, setup: [], application };
 }
 
+/** What the handler must do for its second effect, which the library's inbox does not know about. */
+function buildSecondEffect(plan: Plan, sql: Dialect | undefined): readonly DdlPart[] {
+  if (!hasSecondEffect(plan.profile)) return [];
+  const notes = describeSecondEffect(plan.profile, designOf(plan.selected));
+  const record = sql ? recordLaterCall(sql, plan) : [];
+  const handler = { title: 'Second effect', notes, setup: [], application: sql?.bind(record) ?? [] };
+  return sql && record.length > 0
+    ? [handler, ...buildConsumerOutbox(sql, plan, layOutTable(plan.profile, consumerOutboxTable, sql.store))]
+    : [handler];
+}
+
 /** What to change around the table of a library, which creates that table itself. */
 export function buildLibraryScript(plan: Plan, library: Library, sql: Dialect | undefined): DdlScript {
   const { name, version, table, store } = library;
@@ -175,6 +192,10 @@ export function buildLibraryScript(plan: Plan, library: Library, sql: Dialect | 
       ...describeEpochs(work),
     ],
     tables: [],
-    parts: [buildSettings(plan, library), ...work],
+    parts: [
+      buildSettings(plan, library),
+      ...work,
+      ...(library.section === 'inbox' ? buildSecondEffect(plan, sql) : []),
+    ],
   };
 }

@@ -1,5 +1,5 @@
 // The dedup key in the generated SQL: a CHECK constraint that rejects unset keys, and notes on what to pass as the key.
-import { adviseKey, type Layout, type LayoutColumn, uniqueColumns } from '../model/index.ts';
+import { adviseKey, type Layout, type LayoutColumn, uniqueColumns, isOutbox } from '../model/index.ts';
 import { isNamedLike, isVariable, type Profile } from '../model/inputs.ts';
 import type { Dialect, KeyCheck } from './dialect.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
@@ -9,7 +9,7 @@ const nilDigits = nilUuid.replaceAll('-', '');
 const nilUuids = [nilUuid, nilDigits];
 
 /** Whether the primary key is a dedup key. In an offsets table or an outbox, equal keys do not discard a message. */
-export const holdsMessageKeys = ({ spec }: SqlTable): boolean => spec.role !== 'offsets' && spec.role !== 'outbox';
+export const holdsMessageKeys = ({ spec }: SqlTable): boolean => spec.role !== 'offsets' && !isOutbox(spec.role);
 
 /** The names of the columns that come from the message, without the partition, the prefix and the handler. */
 export const listKeyParts = ({ primaryKey }: Layout): readonly string[] =>

@@ -61,7 +61,8 @@ const createRelaySql = (schemaName: string): RelaySql => ({
       ],
     },
   ],
-  indexHint: (marksRows) => ` FORCE INDEX (outbox_${marksRows ? 'published_at' : 'sequence'})`,
+  indexHint: (table, marksRows) => ` FORCE INDEX (${table}_${marksRows ? 'published_at' : 'sequence'})`,
+  fromNow: (seconds) => `utc_timestamp(6) + INTERVAL (${seconds}) SECOND`,
   tryLock: `get_lock(sha2(concat(${schemaName}, '.outbox'), 256), 0)`,
 });
 

@@ -3,13 +3,14 @@ import { printQuantity } from '../units/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { buildBatchTransaction } from './batch/transaction.ts';
 import type { Dialect } from './dialect.ts';
+import { applyEffect, commit, recordLaterCall } from './effects.ts';
 import type { KeyTable, PauseLimit } from './schedule.ts';
 import { buildInbox } from './inbox.ts';
 import { compareOffset, declarePartition, listLogTypes, type Log, wherePartition } from './log.ts';
 import { buildOffsetsTable } from './offsets-table.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { buildSources } from './sources.ts';
-import { applyEffect, commit, insertKey } from './transactions.ts';
+import { insertKey } from './transactions.ts';
 import { addColumn } from './upgrade.ts';
 
 export interface OffsetsDesign {
@@ -28,13 +29,13 @@ export function buildStoredOffsets(sql: Dialect, plan: Plan, design: OffsetsDesi
     buildSources(sql, keys),
     buildOffsetsTable(sql, log, keys),
     ...tables.flatMap((table) => buildInbox(sql, plan, table)),
-    buildTransaction(sql, design),
+    buildTransaction(sql, plan, design),
     ...(readBatchSize(plan) === undefined
       ? []
       : [buildBatchTransaction(sql, plan, { tables, pause, advance: advanceBatch(sql, log) })]),
     ...(keys ? [buildProgress(sql, design)] : []),
     buildDeadLetters(sql, design),
-    buildRedrive(sql, design),
+    buildRedrive(sql, plan, design),
   ];
 }
 
@@ -89,7 +90,7 @@ function insertDedupTableKey(sql: Dialect, inbox: KeyTable): WrittenStatement {
 const retryNote =
   'Forward a failed record to a retry topic only if this attempt found its key to be new. Then ROLLBACK, and advance the offset without the key. A record that is forwarded unchecked after a crash can outlive the key.';
 
-function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
+function buildTransaction(sql: Dialect, plan: Plan, { log, tables, pause }: OffsetsDesign): DdlPart {
   return {
     title: 'Consumer transaction',
     notes: [
@@ -107,6 +108,7 @@ function buildTransaction(sql: Dialect, { log, tables, pause }: OffsetsDesign): 
       advance(sql, log),
       ...tables.map((table) => insertDedupTableKey(sql, table)),
       applyEffect(sql),
+      ...recordLaterCall(sql, plan),
       commit,
     ]),
   };
@@ -204,7 +206,7 @@ ${sql.endOfTable}`,
   };
 }
 
-function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlPart {
+function buildRedrive(sql: Dialect, plan: Plan, { log, tables, pause }: OffsetsDesign): DdlPart {
   return {
     title: 'Redrive',
     notes: ['Applies a row of dead_record once. Take the parameters from that row. The stored offset does not change.'],
@@ -218,7 +220,7 @@ function buildRedrive(sql: Dialect, { log, tables, pause }: OffsetsDesign): DdlP
         notes: ['0 rows: it has already been redriven. ROLLBACK.'],
       },
       ...tables.map((table) => asAbove(insertDedupTableKey(sql, table))),
-      ...[applyEffect(sql), commit].map(withoutNotes),
+      ...[applyEffect(sql), ...recordLaterCall(sql, plan), commit].map(withoutNotes),
     ]),
   };
 }

@@ -1,6 +1,6 @@
 import { printQuantity } from '../units/index.ts';
 import type { Cleanup, Dialect } from './dialect.ts';
-import { buildRelay } from './relay.ts';
+import { buildRelay, readRelay } from './relay.ts';
 import type { DdlPart } from './script.ts';
 import { addColumn } from './upgrade.ts';
 import { cleanupOf, markedBy, type Plan } from '../model/index.ts';
@@ -9,13 +9,11 @@ import { createIndexes, createTable, describeSizing, listNames, printColumn } fr
 
 /** The producer's outbox table, its relay and its cleanup. */
 export function buildOutbox(sql: Dialect, plan: Plan, outbox: SqlTable): readonly DdlPart[] {
-  // A polling relay marks a row as published with an 'update' or a 'delete'. The mark is undefined for a CDC connector
-  // such as Debezium, which needs no relay statements.
-  const mark = markedBy(plan.profile);
+  const relay = readRelay(plan.profile);
   return [
     buildTable(sql, outbox),
-    ...(mark === undefined ? [] : [buildRelay(sql, outbox)]),
-    ...(mark === 'delete' ? [] : [buildCleanup(sql, plan, outbox)]),
+    ...(relay === undefined ? [] : [buildRelay(sql, outbox, relay)]),
+    ...(relay?.mark === 'delete' ? [] : [buildOutboxCleanup(sql, plan, outbox)]),
   ];
 }
 
@@ -94,32 +92,34 @@ function describeTable({ spec, layout, context: { profile } }: SqlTable): readon
   return notes;
 }
 
-export const scheduleOutbox = (plan: Plan, { table, spec, context }: SqlTable): Cleanup => ({
+export const scheduleOutbox = (plan: Plan, { table, spec, context, layout }: SqlTable): Cleanup => ({
   table,
-  timeColumn: context.steps.includes('mark-event') ? 'published_at' : 'created_at',
+  timeColumn:
+    listNames(layout.columns).find((name) => name === 'published_at' || name === 'completed_at') ?? 'created_at',
   retentionSeconds: readMetric(plan, spec, 'window') ?? dayInSeconds,
   by: deletes(context, readMetric(plan, spec, 'insertsPerSecond') ?? 0),
   followsOffsets: false,
 });
 
-function buildCleanup(sql: Dialect, plan: Plan, outbox: SqlTable): DdlPart {
-  const stated = readMetric(plan, outbox.spec, 'window');
+export function buildOutboxCleanup(sql: Dialect, plan: Plan, outbox: SqlTable): DdlPart {
+  const { table, spec } = outbox;
+  const isAssumed = spec.role === 'outbox' && readMetric(plan, spec, 'window') === undefined;
   const cleanup = scheduleOutbox(plan, outbox);
   const { retentionSeconds, by } = cleanup;
   return {
-    title: 'Cleanup of outbox',
+    title: `Cleanup of ${table}`,
     notes: [
-      `Published events are retained for ${printQuantity(retentionSeconds, 's')}. A backlog that is published at once also expires at once.`,
-      ...(stated === undefined
+      `${cleanup.timeColumn === 'completed_at' ? 'Completed calls' : 'Published events'} are retained for ${printQuantity(retentionSeconds, 's')}. A backlog that is sent at once also expires at once.`,
+      ...(isAssumed
         ? ['This retention is an assumption, and the plan does not count those rows: set outbox.rowRetention.']
         : []),
     ],
     setup: [sql.cleanup(cleanup)],
-    upgrade: stated === undefined ? [] : sql.replaceCleanup(cleanup),
+    upgrade: isAssumed ? [] : sql.replaceCleanup(cleanup),
     application: sql.bind([
       {
-        name: 'clean outbox',
-        sql: `CALL ${sql.qualify('clean_outbox')}(${sql.now})`,
+        name: `clean ${table}`,
+        sql: `CALL ${sql.qualify(`clean_${table}`)}(${sql.now})`,
         notes: [`Run every ${printQuantity(by.intervalSeconds, 's')}, outside a transaction.`, ...sql.notes.cleanup],
       },
     ]),

@@ -37,6 +37,7 @@ const columnTypes: Readonly<Record<LayoutColumn['type'], string>> = {
 const createRelaySql = (table: string): RelaySql => ({
   prepare: [],
   indexHint: () => '',
+  fromNow: (seconds) => `now() + make_interval(secs => ${seconds})`,
   tryLock: `pg_try_advisory_lock('${table}'::regclass::oid::bigint)`,
 });
 

@@ -1,4 +1,4 @@
-import { allDesigns, type Design, hasDedupTable, listOwnTables } from '../model/index.ts';
+import { allDesigns, type Design, hasDedupTable, listOwnTables, outboxSuffix } from '../model/index.ts';
 import { parseQuantity } from '../units/index.ts';
 
 /**
@@ -61,8 +61,8 @@ export function readPrintedDesign(script: string): PrintedDesign | undefined {
   // Up to 0.3.0, the dedup table had a longer name.
   const written = (designLine.exec(script) ?? earlyDesignLine.exec(script))?.[1]?.replace('short-window ', '');
   const key = shortDesigns[tableOfShortScript.exec(script)?.[1] ?? ''];
-  const design = allDesigns.find((each) => each.name === written || each.key === key);
-  const name = design?.name ?? written;
+  const design = allDesigns.find((each) => each.name === written?.replace(outboxSuffix, '') || each.key === key);
+  const name = written ?? design?.name;
   return name === undefined
     ? undefined
     : { name, design, windows: readWindows(script), interval: readInterval(script), isSql: sqlTitle.test(script) };
@@ -77,5 +77,6 @@ const identifyCode = (design: Design): string =>
     .map(({ key }) => key)
     .join() || [design.id, design.hasUniqueRow, hasDedupTable(design)].join();
 
+/** Whether a script can replace an earlier one. It may add a consumer outbox, which no stored key depends on. */
 export const hasSameCode = ({ design: one }: PrintedDesign, { design: other }: PrintedDesign): boolean =>
   one !== undefined && other !== undefined && identifyCode(one) === identifyCode(other);

@@ -1,13 +1,35 @@
 import type { Plan } from '../model/index.ts';
+import { writeJoinsCompletion, writesAfterCall } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import type { Cleanup, Dialect } from './dialect.ts';
+import { writeAfter } from './effects.ts';
 import { describeDedupKey, describeInvalidKey, describeKeyForms } from './message-key.ts';
 import { describeProgress, hidesBacklog } from './progress.ts';
-import { deletes, type KeyTable } from './schedule.ts';
-import type { DdlPart } from './script.ts';
+import { deletes, type KeyTable, pauseLimit } from './schedule.ts';
+import type { DdlPart, WrittenStatement } from './script.ts';
 import { createTable, describeSizing } from './table.ts';
 import { whereKey } from './transactions.ts';
 import { upgradeCleanup } from './upgrade-window.ts';
+
+/** Stores the result, on its own or together with a write that follows the call. */
+function listAnswer(sql: Dialect, plan: Plan, calls: KeyTable): readonly WrittenStatement[] {
+  const answer = {
+    name: 'answer',
+    query: 'store_result',
+    sql: `UPDATE ${sql.qualify(calls.table)} SET result = :result, answered_at = ${sql.now} ${whereKey(sql, calls)} AND answered_at IS NULL`,
+  };
+  if (!writeJoinsCompletion(plan.profile))
+    return [
+      {
+        ...answer,
+        notes: [`Run after the provider responds${writesAfterCall(plan.profile) ? ', and after your write' : ''}.`],
+      },
+    ];
+  const notes = [
+    'Begin this transaction after the provider responds. 0 rows: another worker has stored the result and made the writes. ROLLBACK and acknowledge the message.',
+  ];
+  return writeAfter(sql, { ...answer, notes }, pauseLimit(plan).seconds);
+}
 
 /** Builds the table and statements that record each call to an external provider and its result, by idempotency key. */
 export function buildCallResults(sql: Dialect, plan: Plan, calls: KeyTable): DdlPart {
@@ -47,17 +69,14 @@ export function buildCallResults(sql: Dialect, plan: Plan, calls: KeyTable): Ddl
         ],
       },
       {
-        name: 'answer',
-        query: 'store_result',
-        sql: `UPDATE ${table} SET result = :result, answered_at = ${now} ${whereKey(sql, calls)} AND answered_at IS NULL`,
-        notes: ['Run after the provider responds.'],
-      },
-      {
         name: 'lookup',
         query: 'find_result',
         sql: `SELECT result FROM ${table} ${whereKey(sql, calls)} AND answered_at IS NOT NULL`,
-        notes: ['If this returns a row, use its result and skip the call.'],
+        notes: [
+          `If this returns a row, use its result and skip the call${writesAfterCall(plan.profile) ? ' and your writes' : ''}.`,
+        ],
       },
+      ...listAnswer(sql, plan, calls),
       {
         name: 'clean',
         query: `clean_${calls.table}`,

@@ -2,6 +2,7 @@
 // Throughout this file, `row` describes the user's table that holds those rows.
 import type { Plan } from '../model/index.ts';
 import { type Dialect, printKeyCheck } from './dialect.ts';
+import { commit, recordLaterCall } from './effects.ts';
 import {
   describeDedupKey,
   describeInvalidKey,
@@ -11,6 +12,7 @@ import {
 } from './message-key.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from './row.ts';
 import type { KeyTable } from './schedule.ts';
+import { pauseLimit } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
 import { listNames, printColumn, printType } from './table.ts';
 import { insertKey, whereKey } from './transactions.ts';
@@ -61,17 +63,19 @@ function buildTable(sql: Dialect, plan: Plan, row: KeyTable): DdlPart {
  * raises the same duplicate-key error. The error names only the first index that failed, which may not be the dedup
  * key's even for a duplicate. A second statement therefore looks up the key.
  */
-function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[] {
+function listStatements(sql: Dialect, plan: Plan, row: KeyTable): readonly WrittenStatement[] {
+  const later = recordLaterCall(sql, plan);
+  const [onNew, undo] = later.length === 0 ? ['acknowledge the message', ''] : ['the event is new', 'ROLLBACK and '];
   const skips = sql.skipDuplicate(listNames(row.keyColumns)) !== '';
   const insert = {
     ...insertKey(sql, row, '', ['amount']),
     query: 'insert_row',
     notes: [
       [
-        '1 row: acknowledge the message.',
+        `1 row: ${onNew}.`,
         skips
-          ? `${sql.duplicateResult}: a duplicate, so acknowledge it too. Keep the conflict target, or a conflict on another unique index would lose the message.`
-          : `${sql.duplicateResult}: look up the key. Do not use INSERT IGNORE or ON DUPLICATE KEY UPDATE: a conflict on another unique index would lose the message.`,
+          ? `${sql.duplicateResult}: a duplicate, so ${undo}acknowledge it${undo ? '' : ' too'}. Keep the conflict target, or a conflict on another unique index would lose the message.`
+          : `${sql.duplicateResult}: ${undo}look up the key. Do not use INSERT IGNORE or ON DUPLICATE KEY UPDATE: a conflict on another unique index would lose the message.`,
         describeInvalidKey(sql, row),
         'Your own columns can raise these errors too. On a table that existed before, check the key before the insert.',
         ...describeKeyForms(sql, row),
@@ -84,25 +88,29 @@ function listStatements(sql: Dialect, row: KeyTable): readonly WrittenStatement[
     sql: `SELECT 1 FROM ${sql.qualify(row.table)} ${whereKey(sql, row)}`,
     notes: ['A row: acknowledge the duplicate. No row: another unique index failed, so do not acknowledge.'],
   };
-  return skips ? [insert] : [insert, lookup];
+  const write = later.length === 0 ? [insert] : [...sql.begin(pauseLimit(plan).seconds), insert, ...later, commit];
+  return skips ? write : [...write, lookup];
 }
 
 /** A unique key on the user's own table, and the insert that skips a duplicate. */
 export function buildUniqueRow(sql: Dialect, plan: Plan, isShort = false): readonly DdlPart[] {
   const row = layOutRow(plan, sql.store);
+  const hasOutbox = recordLaterCall(sql, plan).length > 0;
   const handler = {
     title: 'Handler',
     notes: [
       ...describeDedupKey(row),
-      'Use autocommit. After an error that is not listed, do not acknowledge.',
+      `${hasOutbox ? 'Insert the row and its outbox row in one transaction' : 'Use autocommit'}. After an error that is not listed, do not acknowledge.`,
       ...describeRowBatch(
         plan,
-        'give the insert one VALUES row each, sorted by key. If it succeeds, acknowledge them all. After any error, retry one message at a time.',
+        hasOutbox
+          ? 'run these inserts for each message in one transaction, sorted by key, and skip the outbox row of a duplicate. Acknowledge them all after the commit. After any other error, retry one message at a time.'
+          : 'give the insert one VALUES row each, sorted by key. If it succeeds, acknowledge them all. After any error, retry one message at a time.',
         isShort,
       ),
     ],
     setup: [],
-    application: sql.bind(listStatements(sql, row)),
+    application: sql.bind(listStatements(sql, plan, row)),
   };
   return [buildTable(sql, plan, row), handler];
 }

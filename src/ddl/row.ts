@@ -1,6 +1,6 @@
 // The store-independent parts of the generated code for a design without an inbox, in which the dedup key is a unique
 // key of the row that the handler inserts.
-import { designOf, type Plan, plainTable, type Store } from '../model/index.ts';
+import { designOf, type Plan, plainTable, type Store, findLaterCall } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeFilling, readStatedBatch } from './batch/size.ts';
 import { type KeyTable, scheduleKeys } from './schedule.ts';
@@ -15,12 +15,14 @@ export function layOutRow(plan: Plan, store: Store): KeyTable {
 }
 
 /** Notes on the conditions under which a unique key on the inserted row removes duplicates. */
-export function listRowConditions({ figures, selected }: Plan, { keyColumns }: KeyTable): readonly string[] {
+export function listRowConditions({ figures, profile, selected }: Plan, { keyColumns }: KeyTable): readonly string[] {
   const window = figures.get('window.default')?.value;
   const retention = window === undefined ? 'as long as a duplicate can come' : `at least ${printQuantity(window, 's')}`;
-  const otherwise = designOf(selected).hasUniqueRow ? ' Otherwise, use a dedup table (--effect update).' : '';
+  const call = findLaterCall(profile);
+  const effects = call === undefined ? 'update' : `update,${call}`;
+  const otherwise = designOf(selected).hasUniqueRow ? ` Otherwise, use a dedup table (--effect ${effects}).` : '';
   return [
-    `Each message must insert one row and change nothing else.${otherwise}`,
+    `Each message must insert one row and change ${call === undefined ? 'nothing else' : 'no other'}.${otherwise}`,
     `Keep each row for ${retention}. Once it is deleted, a duplicate inserts it again.`,
     keyColumns.some(({ use }) => use === 'handler')
       ? 'Pass a fixed name as handler, so that handlers can share a table. Acknowledge after all have finished.'

@@ -1,6 +1,6 @@
 // Builds and prints the script of `ddl --short`: the minimum SQL for one consumer, in 40 lines if possible.
 import { InputError } from '../errors/input-error.ts';
-import { designOf, listSetup, type Plan, type TableSpec } from '../model/index.ts';
+import { designOf, listSetup, type Plan, type TableSpec, hasSecondEffect } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { readBatchSize } from './batch/size.ts';
 import { batchEffectNote } from './batch/transaction.ts';
@@ -41,6 +41,7 @@ const isKeyTable = ({ role }: TableSpec): boolean => role === 'keys' || role ===
  * A note for the full script that suggests `--short`, if the design has one table and `--short` prints it unchanged.
  */
 export function suggestShortScript(plan: Plan, [table, ...others]: readonly SqlTable[]): readonly string[] {
+  if (hasSecondEffect(plan.profile)) return [];
   if (table === undefined || others.length > 0 || !isKeyTable(table.spec) || table.context.cleanup !== 'delete')
     return [];
   const { columns, indexes } = trimTable(plan, table).layout;
@@ -162,6 +163,10 @@ function listRemarks(plan: Plan): readonly string[] {
 }
 
 export function buildShortScript(plan: Plan, sql: Dialect): DdlScript {
+  if (hasSecondEffect(plan.profile))
+    throw new InputError([
+      { place: '--short', message: 'applies only to a handler with one effect. Omit it for the full script' },
+    ]);
   const body = keysOwnRow(plan)
     ? {
         notes: [...listRemarks(plan), ...describeAcknowledgement(plan)],

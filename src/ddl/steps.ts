@@ -8,6 +8,13 @@ import {
   storeOf,
   type TableRole,
   type TableSpec,
+  consumerOutboxTable,
+  findLaterCall,
+  hasSecondEffect,
+  listConsumerOutbox,
+  nameEffect,
+  scheduleCalls,
+  writeJoinsCompletion,
 } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeAdoption, describeMissingOffset, describeRegistration } from './adoption.ts';
@@ -45,7 +52,26 @@ function listStatelessSteps({ selected, figures, profile }: Plan): readonly stri
   return steps.toSpliced(1, 0, check);
 }
 
+/** The steps that end a call which a write follows, if both can commit together. */
+function describeLaterWrite({ profile }: Plan, step: Step): readonly string[] | undefined {
+  if (!writeJoinsCompletion(profile)) return undefined;
+  const write = 'Make your write in the same transaction, and commit.';
+  if (step === 'store-result')
+    return [
+      'Call the provider with the key.',
+      'Begin a transaction. Store the response, only if the key has no result yet. Otherwise roll back, acknowledge the message and stop.',
+      write,
+    ];
+  if (step !== 'complete-claim') return undefined;
+  return [
+    `Make the ${nameEffect(profile)}. If it fails, delete the claim, only if it still has your token, and stop without acknowledging.`,
+    'Begin a transaction. Mark the key as completed and retain it for the window, only if the claim still has your token. Otherwise roll back, and stop without acknowledging.',
+    write,
+  ];
+}
+
 function describeStep(plan: Plan, { table, spec }: SqlTable, step: Step): readonly string[] {
+  const hasBoth = hasSecondEffect(plan.profile) && !commitsWithEffect(plan.profile, spec);
   const words: Readonly<Record<Step, readonly string[]>> = {
     'advance-offset': [
       `In ${table}, set applied_offset to the record's offset, only if log_id matches and applied_offset is the offset of the preceding record. Otherwise roll back, and resume from the stored offset.`,
@@ -58,14 +84,16 @@ function describeStep(plan: Plan, { table, spec }: SqlTable, step: Step): readon
       'If the key is completed, acknowledge the duplicate and stop. If another worker holds the claim, stop without acknowledging.',
     ],
     'complete-claim': [
-      `${commitsWithEffect(plan.profile, spec) ? 'Begin a transaction, and apply' : 'Apply'} the effect. If it fails, delete the claim, only if it still has your token, and stop without acknowledging.`,
+      `${commitsWithEffect(plan.profile, spec) ? 'Begin a transaction, and apply' : 'Apply'} ${hasBoth ? 'both effects in their order. If one fails' : 'the effect. If it fails'}, delete the claim, only if it still has your token, and stop without acknowledging.`,
       `Mark the key as completed and retain it for the window, even if your claim has expired, unless another worker holds or has completed it. ${commitsWithEffect(plan.profile, spec) ? 'In that case, roll back and stop without acknowledging. Otherwise commit.' : 'That worker may repeat the effect.'}`,
     ],
     'record-call': [
       `Derive the idempotency key from the dedup key. Insert it into ${table} if it is absent, and commit.`,
       'If the key already has a result, use that result, acknowledge the message and stop.',
     ],
-    'store-result': ['Call the provider with the key. Store its response, only if the key has no result yet.'],
+    'store-result': [
+      `Call the provider with the key${hasBoth ? ', and then make your write' : ''}. Store its response, only if the key has no result yet.`,
+    ],
     'write-event': [
       `Insert the event into ${table} in the transaction of the business change. Its id must never change.`,
       'A relay reads the unpublished events in the order in which they were written.',
@@ -73,21 +101,53 @@ function describeStep(plan: Plan, { table, spec }: SqlTable, step: Step): readon
     'lease-event': ['The relay sets claimed_until on those events and commits. It stops when that time has passed.'],
     'mark-event': [],
   };
-  return words[step];
+  return describeLaterWrite(plan, step) ?? words[step];
+}
+
+/** The handler's step for the consumer's outbox, if it has one. */
+const describeRecord = ({ profile, selected }: Plan): readonly string[] =>
+  listConsumerOutbox(profile, designOf(selected)).map(
+    ({ name }) =>
+      `Only for a new event, insert a row into ${name} in the transaction of your write, with the dedup key as event_id. Do not ${findLaterCall(profile)} here.`,
+  );
+
+/** The steps of the workers or the relay that empty the consumer's outbox. */
+function listWorkerSteps({ profile }: Plan): readonly string[] {
+  if (findLaterCall(profile) === 'publish')
+    return [
+      'Read the rows without published_at, in the order in which they were written. Run one relay at a time.',
+      'Publish each with its event_id, and stop at the first error. Set published_at only after the broker has acknowledged it.',
+    ];
+  const { attempts, leaseSeconds, deadlineSeconds } = scheduleCalls(profile);
+  const lease = printQuantity(leaseSeconds, 's');
+  const [late, key] =
+    deadlineSeconds === undefined
+      ? ['', '']
+      : [
+          `, or its first was more than ${printQuantity(deadlineSeconds, 's')} ago`,
+          ' with event_id as the idempotency key, and',
+        ];
+  return [
+    `Find one row without completed_at whose due_at has passed. If it has had ${attempts} attempts${late}, park it: clear due_at, and alert an operator.`,
+    `In one conditional write, only if due_at is unchanged, count the attempt, keep the time of the first, and move due_at ${lease} ahead, doubled for each earlier attempt.`,
+    `Make the call${key} with a timeout below ${lease}. Set completed_at as soon as it has succeeded. After a failure, leave the row as it is.`,
+  ];
 }
 
 function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonly string[] {
-  const steps = tables.flatMap(({ context }) => context.steps);
-  const words = tables.flatMap((table) => table.context.steps.flatMap((step) => describeStep(plan, table, step)));
+  const own = tables.filter(({ spec }) => spec !== consumerOutboxTable);
+  const steps = own.flatMap(({ context }) => context.steps);
+  const words = own.flatMap((table) => table.context.steps.flatMap((step) => describeStep(plan, table, step)));
   if (side === 'producer') {
     const mark = steps.includes('mark-event') ? 'marks it as published' : 'removes it or moves past it';
     return [...words, `The relay publishes each event, and ${mark} only after the broker has acknowledged it.`];
   }
   if (steps.length === 0) return listStatelessSteps(plan);
-  if (steps.includes('complete-claim') || steps.includes('store-result')) return [...words, acknowledge];
+  if (steps.includes('complete-claim') || steps.includes('store-result'))
+    return [...words.slice(0, -1), ...describeRecord(plan), ...words.slice(-1), acknowledge];
   const [log] = tables.filter(({ spec }) => spec.role === 'offsets').map(describeLog);
   if (log === undefined && !tables.some(({ spec }) => commitsWithEffect(plan.profile, spec))) {
-    return [...words, `Apply the effect. ${separateNote}`, acknowledge];
+    return [...words, `Apply the effect. ${separateNote}`, ...describeRecord(plan), acknowledge];
   }
   return [
     ...(log
@@ -102,6 +162,7 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
     'Begin a transaction.',
     ...words,
     'Apply the effect in the same transaction.',
+    ...describeRecord(plan),
     'Commit, and then acknowledge the message. After an error, roll back and retry.',
   ];
 }
@@ -116,6 +177,10 @@ const cleanupWords: Readonly<Record<TableRole, (plan: Plan, table: SqlTable) => 
   'call-results': describeKeyCleanup,
   offsets: (_plan, table) => ['Rows never expire.', describeLog(table).notes.identity],
   outbox: describeOutboxCleanup,
+  'consumer-outbox': (_plan, { context }) => [
+    context.cleanup === 'ttl' ? 'Give a row a TTL of 1 d when you mark it.' : 'Delete a row 1 d after it is marked.',
+    'Never remove an unmarked one. If the store has no sequences, use a time-ordered id as sequence_number.',
+  ],
 };
 
 function describeOutboxCleanup(plan: Plan, { spec }: SqlTable): readonly string[] {
@@ -193,7 +258,7 @@ function describeRow(plan: Plan): readonly (readonly string[])[] {
     plan.profile.systems?.effect?.rowId ??
     'Use an upsert, so that a duplicate adds no second row.';
   const steps = designOf(plan.selected).hasUniqueRow
-    ? listStatelessSteps(plan)
+    ? listStatelessSteps(plan).toSpliced(-1, 0, ...describeRecord(plan))
     : [`Write one row per dedup key. ${method}`, 'Acknowledge the message once that write is durable.'];
   return [
     ['Your table', ...items.flatMap((item) => printItem('-', item))],
@@ -203,14 +268,22 @@ function describeRow(plan: Plan): readonly (readonly string[])[] {
 
 /** The tables and steps of one side in words, as blocks of lines. */
 export function describeSide(plan: Plan, side: Side): readonly (readonly string[])[] {
-  if (side === 'consumer' && keysOwnRow(plan)) return describeRow(plan);
   const tables = listSpecs(plan, side).map((spec) => layOutInOwnStore(plan, spec));
+  const outbox = tables.find(({ spec }) => spec === consumerOutboxTable);
+  const workers = outbox ? [['Steps for the consumer outbox', ...numberSteps(listWorkerSteps(plan))]] : [];
+  if (side === 'consumer' && keysOwnRow(plan))
+    return [...describeRow(plan), ...(outbox ? [describeTable(plan, outbox)] : []), ...workers];
   if (side === 'producer' && tables.length === 0) return [];
   const batch = side === 'consumer' ? describeBatch(plan, listBatchSteps) : [];
   return [
     ...tables.map((table) => describeTable(plan, table)),
     [`Steps of the ${side}`, ...numberSteps(listSteps(plan, tables, side))],
-    ...(batch.length === 0 ? [] : [['Steps for a batch', ...numberSteps(batch)]]),
+    ...(batch.length === 0
+      ? []
+      : [
+          ['Steps for a batch', ...numberSteps(batch), ...describeRecord(plan).flatMap((step) => printItem('-', step))],
+        ]),
+    ...workers,
   ];
 }
 

@@ -66,23 +66,27 @@ export const createIndexes = (sql: Dialect, { table, layout }: SqlTable): readon
       : { name, create: `CREATE INDEX ${name} ON ${sql.qualify(table)} ${printKey(index.columns)}${where}` };
   });
 
-/** The statements that create a table as it was sized: columns, indexes, partitioning and vacuum settings. */
-export function createTable(sql: Dialect, sqlTable: SqlTable): readonly string[] {
+/**
+ * The statements that create a table as it was sized: columns, indexes, partitioning and vacuum settings.
+ * @param isAtomic creates the indexes with the table in MySQL, which cannot roll back a series of such statements
+ */
+export function createTable(sql: Dialect, sqlTable: SqlTable, isAtomic = false): readonly string[] {
   const { table, layout, context } = sqlTable;
+  const hasAllInline = isAtomic && sql.store.isClustered === true;
   const check = findKeyCheck(sql, sqlTable);
   const items = [
     ...layout.columns.map((column) => printColumn(sql, layout, column)),
     `PRIMARY KEY ${printKey(layout.primaryKey)}`,
     ...(check ? [printKeyCheck(check)] : []),
     ...layout.indexes
-      .filter((index) => isInline(sql, index))
+      .filter((index) => hasAllInline || isInline(sql, index))
       .map(({ name, columns }) => `KEY ${table}_${name} ${printKey(columns)}`),
   ];
   const partition = layout.columns.find(({ use }) => use === 'partition');
   const partitioning = partition === undefined ? '' : ` ${sql.partitions.clause(partition.name)}`;
   return [
     `CREATE TABLE ${sql.qualify(table)} (\n  ${items.join(',\n  ')}\n${sql.endOfTable}${partitioning}`,
-    ...createIndexes(sql, sqlTable).map(({ create }) => create),
+    ...(hasAllInline ? [] : createIndexes(sql, sqlTable).map(({ create }) => create)),
     ...(context.cleanup === 'delete' ? sql.vacuum(table, context).setup : []),
   ];
 }

@@ -8,6 +8,7 @@ import {
   type Step,
   type TableRole,
   type TableSpec,
+  hasSecondEffect,
 } from '../model/index.ts';
 import { findOwningLibrary } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
@@ -39,6 +40,7 @@ const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
   'dedup-table': ['mongodb', 'dynamodb'],
   'call-results': [],
   outbox: [],
+  'consumer-outbox': [],
 };
 
 /** The handler steps that the non-SQL code implements. A table that needs any other step falls back to `steps`. */
@@ -46,6 +48,8 @@ const codedSteps: ReadonlySet<Step> = new Set(['insert-key', 'claim-key', 'compl
 
 function hasCode(plan: Plan, target: DdlTarget, side: Side): boolean {
   if (isDialect(target)) return true;
+  // The code for the other stores has a place for only one effect.
+  if (hasSecondEffect(plan.profile)) return false;
   if (side === 'consumer' && keysOwnRow(plan)) return findStore(target)?.rowId !== undefined;
   const specs = listSpecs(plan, side);
   const isCoded = ({ role, steps }: TableSpec): boolean =>

@@ -1,4 +1,5 @@
 import type { Dialect } from './dialect.ts';
+import { applyEffect, commit, recordLaterCall } from './effects.ts';
 import { describeWait } from './replies.ts';
 import type { KeyTable, PauseLimit } from './schedule.ts';
 import type { DdlPart, WrittenStatement } from './script.ts';
@@ -8,18 +9,6 @@ import { addPastTime } from './upgrade.ts';
 import type { Plan, Step } from '../model/index.ts';
 import { quantity } from '../model/inputs.ts';
 import { printQuantity } from '../units/index.ts';
-
-export const commit: WrittenStatement = {
-  name: 'commit',
-  sql: 'COMMIT',
-  notes: ['Acknowledge only after the commit. After a timeout, deadlock or lost connection, roll back and retry.'],
-};
-
-export const applyEffect = ({ qualify }: Dialect): WrittenStatement => ({
-  name: 'effect',
-  sql: `UPDATE ${qualify('account')} SET balance = balance + :amount WHERE id = :account`,
-  notes: ['Replace this with your own writes. Calls to other systems are not covered by the transaction.'],
-});
 
 const listKeyValues = (sql: Dialect, keys: KeyTable): readonly string[] =>
   keys.layout.primaryKey.map((column) =>
@@ -103,6 +92,7 @@ export function buildInboxTransaction(
       ...withStep(tables, 'insert-key').map((inbox) => insertKey(sql, inbox, 'ROLLBACK and acknowledge the message.')),
       ...withStep(tables, 'complete-claim').map((inbox) => completeClaim(sql, inbox)),
       applyEffect(sql),
+      ...recordLaterCall(sql, plan),
       commit,
     ]),
   };

@@ -9,6 +9,9 @@ import {
   pinWindows,
   type Protection,
   type Risk,
+  findLaterCall,
+  hasSecondEffect,
+  nameEffect,
 } from '../model/index.ts';
 import { isStated, type Profile } from '../model/inputs.ts';
 import { listInputChanges, copyInputs } from './input-changes.ts';
@@ -32,6 +35,13 @@ const wronglyAssumesIdempotence = (protection: Protection): boolean =>
   designOf(protection).hasIdempotentEffect === true &&
   protection.profile.inputs.get('effect.kind')?.value === 'relative';
 
+/** A clause on an effect that the baseline has beside another one, and that the changed profile no longer states. */
+function describeDroppedEffect(base: Profile, head: Profile): readonly string[] {
+  if (!hasSecondEffect(base) || hasSecondEffect(head)) return [];
+  const dropped = nameEffect(head) === 'write' ? (findLaterCall(base) ?? nameEffect(base)) : 'write';
+  return [`the handler's ${dropped} is no longer stated, so nothing checks that it happens once`];
+}
+
 /**
  * Describes each edit that declares a safeguard unnecessary, as a clause for a finding. Such an edit turns off the
  * checks that would object to it, so it is itself reported as a regression, which the user must accept with a reason.
@@ -40,6 +50,7 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
   ...(rankImpact(head) === 0 && rankImpact(base) > 0
     ? ['effect.harm is now none, so losses and duplicates are no longer checked']
     : []),
+  ...describeDroppedEffect(base.profile, head.profile),
   ...(wronglyAssumesIdempotence(head) && designOf(base).tables.length > 0
     ? ['the design relies on an upsert, but effect.kind is still relative']
     : []),
@@ -49,6 +60,7 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
 const implementationInputs = [
   'source.system',
   'effect.system',
+  'effect.then',
   'inbox.store',
   'inbox.shortWindow.length',
   'inbox.retention.kind',

@@ -7,7 +7,14 @@ export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, sharesCache } from './cost/headline.ts';
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
-export { isCall, nameEffect } from './delivery/effects.ts';
+export {
+  findLaterCall,
+  hasSecondEffect,
+  isCall,
+  keysLaterCall,
+  nameEffect,
+  writesAfterCall,
+} from './delivery/effects.ts';
 export { commitRule } from './delivery/commits.ts';
 export {
   describeJointLimit,
@@ -27,13 +34,22 @@ export {
   replaysWithoutEnd,
 } from './delivery/oldest-messages.ts';
 export { redeliversWithoutEnd } from './delivery/redelivery.ts';
-export { isCandidate, listDesignsNamed, nameChoice, nameDesign, nameWithParts, omitOutbox } from './designs/choices.ts';
+export {
+  isCandidate,
+  listDesignsNamed,
+  nameChoice,
+  nameDesign,
+  nameWithParts,
+  omitOutbox,
+  outboxSuffix,
+} from './designs/choices.ts';
 export type { Coverage, Passage } from './designs/coverage.ts';
 export { acknowledgesFirst, isQueue } from './delivery/deliveries.ts';
 export { describeKeyPeriods, lacksKeyRetention } from './designs/provider-key.ts';
 export { adviseKey, usesStableSourceId } from './designs/dedup-key.ts';
 export { listDesignNames, listSetup } from './designs/setup.ts';
 export { canLoseKeysInFailover } from './stores/product.ts';
+export { repeatsLaterCall } from './designs/second-effect.ts';
 export { describeUpsert, limitsResends } from './designs/warehouse.ts';
 export { designFigure, designMetrics, listTerms } from './designs/design-figures.ts';
 export {
@@ -43,6 +59,8 @@ export {
   hasTable,
   haveSameTables,
   ignoresDuplicates,
+  listConsumerOutbox,
+  listConsumerTables,
   listOwnTables,
   listTables,
   nameAlternative,
@@ -74,7 +92,14 @@ export {
   summarizeFigures,
   summarizeFindings,
 } from './plan/summary.ts';
-export { headlineDeclarations, keepsExpired, measureHeadline, measureTables, readHeadline } from './plan/headline.ts';
+export {
+  headlineDeclarations,
+  keepsExpired,
+  measureConsumerOutbox,
+  measureHeadline,
+  measureTables,
+  readHeadline,
+} from './plan/headline.ts';
 export {
   type Headline,
   type HeadlineFigure,
@@ -98,6 +123,7 @@ export {
 } from './plan/expense.ts';
 export { type Measure } from './recommend/clear-saving.ts';
 export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
+export { describeSecondEffect } from './plan/second-step.ts';
 export { listRivals } from './plan/rival.ts';
 export { findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';
@@ -166,13 +192,21 @@ export {
   storeNames,
   storeOf,
   unnamedStore,
+  writeJoinsCompletion,
 } from './stores/index.ts';
 export { findClusteredIndex } from './stores/mysql-layout.ts';
 export { mysql } from './stores/mysql.ts';
 export { findUniqueIndex, laidOut } from './stores/postgres-layout.ts';
 export { postgres } from './stores/postgres.ts';
-export { media, type Store, type TableRole } from './stores/store.ts';
+export { isOutbox, media, type Store, type TableRole } from './stores/store.ts';
 export { expiringTable, findStatedLayout, partitionedTable, plainTable, statedInbox } from './tables/inbox.ts';
+export {
+  type CallRetries,
+  consumerOutboxTable,
+  publishesThroughLibrary,
+  relayBatch,
+  scheduleCalls,
+} from './tables/consumer-outbox.ts';
 export { countPartitionsAhead, intervalInput } from './tables/time-partitions.ts';
 export { countShards } from './tables/load-settings.ts';
 export { findWindowInput, showsCleanup } from './tables/measured-window.ts';

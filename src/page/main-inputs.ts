@@ -37,6 +37,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
       { path: 'workload.throughput', stops: keepIntegers(listLogSteps(0, 6)) },
       { path: 'workload.peakFactor', stops: [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20] },
       { path: 'effect.kind' },
+      { path: 'effect.then' },
       { path: 'effect.harm' },
     ],
   },

@@ -2,6 +2,7 @@ import { findEngine } from '../model/index.ts';
 import type { CommitRule, NamedSystem } from '../model/inputs.ts';
 import { printQuantity, type Unit } from '../units/index.ts';
 import type { Fault } from '../errors/input-error.ts';
+import { checkEffects } from './effect-list.ts';
 import { lastSegment } from './keys.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statement.ts';
@@ -59,6 +60,7 @@ export function findInconsistencies(
 ): readonly Fault[] {
   return [
     ...checkPeakFactor(merged),
+    ...checkEffects(merged),
     ...orderConstraints.flatMap((order) => checkOrder(merged, order)),
     ...checkFixedTypeLength(merged, layers),
     ...checkKeyLength(merged),

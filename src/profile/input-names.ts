@@ -23,7 +23,10 @@ export function nameFlagOrKey(path: string, profile?: Profile): string {
 export function writeArguments(path: string, text: string, profile?: Profile): string {
   const name = nameFlagOrKey(path, profile);
   if (name === path) return `--set ${path}=${quoteForShell(text)}`;
-  return inputAt(path)?.kind === 'switch' && text === 'true' ? name : `${name} ${quoteForShell(text)}`;
+  // `--effect` replaces the whole list, so it must repeat the second effect.
+  const second = path === 'effect.kind' ? profile?.inputs.get('effect.then')?.written : undefined;
+  const value = second === undefined ? text : `${text},${second}`;
+  return inputAt(path)?.kind === 'switch' && text === 'true' ? name : `${name} ${quoteForShell(value)}`;
 }
 
 /** Matches a dotted input path only as a whole word, and so not inside a placeholder, a file name or a setting name. */

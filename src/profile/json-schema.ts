@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { ruleCatalogue } from '../model/index.ts';
 import { type InputDeclaration, inputs, sqlTypeNames } from '../model/inputs.ts';
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
+import { firstEffectPath } from './effect-list.ts';
 import { exampleOf, describeExpected, listKnownValues, acceptsPlainNumber } from './value.ts';
 import { isListInput } from './input-tree.ts';
 import { schemaKey } from './keys.ts';
@@ -148,7 +149,7 @@ function valueSchema(path: string, declaration: InputDeclaration): Schema {
     case 'quantity':
       return quantitySchema(acceptsPlainNumber(path, declaration.unit));
     case 'choice':
-      return v.picklist(declaration.choices);
+      return path === firstEffectPath ? effectsSchema(declaration.choices) : v.picklist(declaration.choices);
     case 'switch':
       return v.union([v.boolean(), v.picklist(['yes', 'no', 'on', 'off'])]);
     case 'text':
@@ -170,6 +171,15 @@ function valueSchema(path: string, declaration: InputDeclaration): Schema {
       return v.array(path === 'budgets' ? v.union([record, v.string()]) : record);
     }
   }
+}
+
+function effectsSchema(words: readonly string[]): Schema {
+  const word = `(?:${words.join('|')})`;
+  return v.union([
+    v.picklist(words),
+    v.pipe(v.array(v.picklist(words)), v.minLength(1), v.maxLength(2)),
+    v.pipe(v.string(), v.regex(new RegExp(`^${word} *, *${word}$`))),
+  ]);
 }
 
 /** The schema of `accept`, which lists the rules whose findings the user accepts. */

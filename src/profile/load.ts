@@ -16,6 +16,7 @@ import { findEngine, shareWindow } from '../model/index.ts';
 import { selectSource } from '../systems/clients.ts';
 import { checkCommitRule, findInconsistencies, rejectEmptyProfile } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
+import { withoutReplacedEffect } from './effect-list.ts';
 import { FaultList } from './fault-list.ts';
 import { parseFlagValue, type FlagValue, type ProfileValues, valuesToTree } from './input-tree.ts';
 import {
@@ -131,6 +132,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
       ),
     ),
     ...(systems.framework && { framework: systems.framework }),
+    ...(systems.callee && { callee: systems.callee }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
     ...listVariants(namedSystems),
     ...library.records,
@@ -191,11 +193,13 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     paths: paths.map(({ text }) => text),
   };
   const withShortNames = settleShortNames(
-    withoutOverridden([
-      ...above.map((layer) => mergeUnreadSettings(preferConfiguredClient(layer, settings), settings)),
-      ...(settings ? [settings] : []),
-      ...below,
-    ]),
+    withoutOverridden(
+      withoutReplacedEffect([
+        ...above.map((layer) => mergeUnreadSettings(preferConfiguredClient(layer, settings), settings)),
+        ...(settings ? [settings] : []),
+        ...below,
+      ]),
+    ),
   );
   const faults = [
     ...chains.flatMap((chain) => chain.faults),

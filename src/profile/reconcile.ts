@@ -4,6 +4,7 @@
 import type { Fault } from '../errors/input-error.ts';
 import { findStore, listDesignsNamed } from '../model/index.ts';
 import { findSystem } from '../systems/index.ts';
+import { firstEffectPath, secondEffectPath } from './effect-list.ts';
 import type { Layer } from './merge.ts';
 import type { Statement } from './statement.ts';
 import { defaultProvenance, locationOf } from './provenance.ts';
@@ -71,7 +72,13 @@ function replacedPaths(layers: readonly Layer[]): readonly string[] {
     const filled: readonly string[] = (findSystem(named.written)?.defaults[role] ?? []).map(({ path }) => path);
     const store = findStore(firstOf(layers, 'inbox.store')?.written);
     const followsEffect = store !== undefined && store === findStore(earlier[0]?.written);
-    return [...structural.filter((path) => filled.includes(path)), ...(followsEffect ? ['inbox.store'] : [])];
+    // A system is that of only one of two effects, so it does not say what the handler does.
+    const isKept = (path: string): boolean =>
+      path === firstEffectPath && firstOf(layers, secondEffectPath) !== undefined;
+    return [
+      ...structural.filter((path) => filled.includes(path) && !isKept(path)),
+      ...(followsEffect ? ['inbox.store'] : []),
+    ];
   });
 }
 

@@ -47,7 +47,11 @@ export const shortNameRecords = {
     group: 'Service',
     note: 'The database that the consumer writes to, or the service that it calls, such as stripe. A database is also the default dedup store.',
   },
-  effect: { path: 'effect.kind', group: 'Service' },
+  effect: {
+    path: 'effect.kind',
+    group: 'Service',
+    note: 'What the handler does: update (not idempotent), insert, upsert, versioned, call or publish. List a write and a call or publish in their order, as in insert,call. none is a producer alone.',
+  },
   impact: { path: 'effect.harm', group: 'Service' },
   peak: {
     path: 'workload.peakFactor',
@@ -178,9 +182,13 @@ type ValueAt<Path> = Path extends ChoicePath
       ? boolean
       : string;
 
+type Effect = ValueAt<'effect.kind'>;
+type Effects = readonly Effect[] | `${Effect},${Effect}`;
+
 /** Inputs by their short names. A quantity is a text such as `7d`, or a number of seconds, bytes, messages per second, or rebalances or crashes per day. */
 export type ShortValues = {
-  readonly [Name in ShortNameId as SpellingOf<Name>]?: ValueAt<Records[Name]['path']> | undefined;
+  readonly [Name in ShortNameId as SpellingOf<Name>]?:
+    ValueAt<Records[Name]['path']> | (Name extends 'effect' ? Effects : never) | undefined;
 };
 
 /** The short names of the numeric inputs. */

@@ -1,6 +1,7 @@
-import { inputAt, type InputDeclaration, inputs } from '../model/inputs.ts';
+import { inputAt, type InputDeclaration, inputs, findChoice } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
+import { expectedEffects, firstEffectPath, objectToEffects, secondEffectPath, splitEffects } from './effect-list.ts';
 import { type FaultList, MAX_FAULTS } from './fault-list.ts';
 import {
   firstSegment,
@@ -89,7 +90,9 @@ class StatementReader {
     // `source`, `effect` and `cost` are short names if their value is a scalar, and sections otherwise.
     const short =
       sections.has(path) && (tree.kind === 'mapping' || tree.kind === 'list') ? undefined : findShortName(path);
-    if (short !== undefined) this.#readShortName(tree, path, short);
+    const effects = resolveKey(path) === firstEffectPath ? splitEffects(tree) : undefined;
+    if (effects !== undefined) this.#readEffects(tree, effects, path);
+    else if (short !== undefined) this.#readShortName(tree, path, short);
     else if (declaration !== undefined) this.#readInput(tree, path, declaration);
     else if (isMetadataKey(path)) this.#readMetadata(tree, path);
     else if (path.endsWith('.key') && sections.has(path) && tree.kind === 'list') this.read(tree, `${path}.columns`);
@@ -160,6 +163,29 @@ class StatementReader {
       message: `takes ${expected} here, not ${tree.kind === 'scalar' ? 'a URL' : describeNodeKind(tree)}`,
       example: this.#provenance.example(key, exampleOf(declaration)),
     }));
+  }
+
+  #readEffects(list: Tree, items: readonly Tree[], key: string): void {
+    const [declaration, short] = [inputs[firstEffectPath], findShortName(key)];
+    const unknown = items.find((item) => !readValue(firstEffectPath, declaration, resolveNames(key, item).tree).ok);
+    if (unknown !== undefined)
+      return short ? this.#readShortName(unknown, key, short) : this.#readInput(unknown, key, declaration);
+    const [first, second] = items;
+    const message = objectToEffects(items.map(printTree));
+    if (message !== undefined)
+      return this.#faults.add(list.position, () => ({
+        ...this.#provenance.where(list.position, key),
+        given: printTree(list),
+        message,
+        expected: expectedEffects,
+        example: writeAssignment('effect', 'insert,email', this.#provenance),
+      }));
+    if (first !== undefined) this.#readInput(first, key, declaration, short);
+    if (second === undefined) return;
+    const written = printTree(resolveNames(key, second).tree);
+    const value = findChoice(written, declaration) ?? written;
+    const [where, origin] = [this.#provenance.where(second.position, key), this.#provenance.origin(second.position)];
+    this.#store({ ...where, path: secondEffectPath, value, written, origin }, secondEffectPath, second.position);
   }
 
   /** Errors name the key as the user wrote it; the value is stored under its current path. */

@@ -1,4 +1,11 @@
-import { inputAt, listMeanings, type NamedSystem, type NamedSystems, type Profile } from '../model/inputs.ts';
+import {
+  inputAt,
+  listMeanings,
+  type NamedSystem,
+  type NamedSystems,
+  type Profile,
+  classifyEffect,
+} from '../model/inputs.ts';
 import { findFramework } from '../systems/clients.ts';
 import {
   type DefaultValue,
@@ -9,6 +16,7 @@ import {
   type System,
 } from '../systems/index.ts';
 import type { Fault } from '../errors/input-error.ts';
+import { firstEffectPath, secondEffectPath } from './effect-list.ts';
 import { FaultList } from './fault-list.ts';
 import { parseFlagValue } from './input-tree.ts';
 import { describeMisplacedLibrary } from './library-defaults.ts';
@@ -32,6 +40,8 @@ export interface SystemDefaults {
   readonly faults: readonly Fault[];
   /** The catalogue entries of the named systems, by role. */
   readonly named: NamedSystems;
+  /** See `Profile.callee`. */
+  readonly callee: NamedSystem | undefined;
   /** The consumer framework, such as Celery or Lambda. */
   readonly framework: NamedSystem | undefined;
   /** The catalogue entry for a generic queue, if the source is a polled queue whose broker is not named. */
@@ -55,6 +65,7 @@ export function collectSystemDefaults(findStated: (path: string) => Statement | 
   const layers = [implied];
   const faults: Fault[] = [];
   const systemsByRole: Partial<Record<Role, NamedSystem>> = {};
+  let callee: NamedSystem | undefined;
   for (const role of systemRoles) {
     const statement = findInput(`${role}.system`);
     if (statement === undefined) continue;
@@ -67,8 +78,18 @@ export function collectSystemDefaults(findStated: (path: string) => Statement | 
     const named = product ? nameProduct(catalogueEntry, product) : catalogueEntry;
     const isQueued = isSender(named, role) && hasQueueBehind(findInput);
     const system = isQueued ? adaptSenderToQueue(named, findInput) : named;
+    const defaults = new Map(defaultsOf(system, role, findInput));
+    const second = findInput(secondEffectPath)?.value;
+    const isCallee = second !== undefined && classifyEffect(defaults.get(firstEffectPath)?.value) === 'call';
+    if (isCallee) {
+      callee = system;
+      // With two effects, these defaults would describe the write.
+      defaults.delete('effect.transactional');
+      if (classifyEffect(second) === 'call') defaults.delete(firstEffectPath);
+    }
     // A stream processor that is named as the effect also commits, so its defaults precede those of the source.
-    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaultsOf(system, role, findInput));
+    layers.splice(role === 'effect' ? 0 : layers.length, 0, defaults);
+    if (isCallee && classifyEffect(second) === 'call') continue;
     // The inputs that decide which defaults apply. They must not be reported as unused.
     const selectors = (system.defaults[role] ?? []).flatMap(({ onlyWhen, onlyWith = [], unless, retryWaits }) =>
       [onlyWhen?.path ?? [], onlyWith, unless ?? [], retryWaits ? retryLimits : []].flat(),
@@ -99,6 +120,7 @@ export function collectSystemDefaults(findStated: (path: string) => Statement | 
     layers,
     faults,
     named: systemsByRole,
+    callee,
     framework,
     unnamedQueue: isUnnamed ? findSystem('generic-queue') : undefined,
   };

@@ -91,7 +91,7 @@ export function findMisplacedChoice(
 ): Required<Pick<ValueProblem, 'message' | 'instead'>> | undefined {
   if (path === 'design' && /outbox/i.test(word))
     return {
-      message: `"${word}" is not a design for a consumer. To plan the outbox of a producer, set the effect to none`,
+      message: `"${word}" is not a design for a consumer. A handler gets an outbox if its effect is a list such as insert,publish. To plan the outbox of a producer, set the effect to none`,
       instead: { path: 'effect', text: 'none' },
     };
   const system =

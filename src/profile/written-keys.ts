@@ -1,5 +1,6 @@
 import { followsWindow } from '../model/index.ts';
 import type { Profile } from '../model/inputs.ts';
+import { firstEffectPath, secondEffectPath } from './effect-list.ts';
 import { nameKey } from './input-names.ts';
 import { shortNames } from './short-names.ts';
 import { keptForever, sharesWindow, dedupTableWindowPath } from './short-values.ts';
@@ -28,12 +29,15 @@ export function assignKeys<Each extends Line>(
   const dedupTableWindow = valueAt(dedupTableWindowPath) ?? (followsWindow(profile) ? window : undefined);
   // With stored offsets or broker transactions, the short name `window` also sets the dedup table's window.
   const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
+  const second = valueAt(firstEffectPath) === undefined ? undefined : profile.inputs.get(secondEffectPath)?.value;
   return lines
+    .filter(({ path }) => path !== secondEffectPath || second === undefined)
     .filter(({ path }) => !(path === dedupTableWindowPath && isShared && dedupTableWindow === window))
     .map((line) => {
       const { path, value } = line;
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
+      if (path === firstEffectPath && second !== undefined) return { ...line, key: 'effect', value: [value, second] };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
       if (path === 'inbox.window' && isShared && dedupTableWindow !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';

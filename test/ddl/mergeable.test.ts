@@ -102,7 +102,10 @@ const readTables = (script: string) =>
     ?.join()
     .replaceAll(/\s/g, '');
 
-test.each(presets)('%s points to --short exactly if that has all its tables', (preset) => {
+// There is no short script for a handler with two effects.
+const withOneEffect = presets.filter((preset) => !planPreset(preset).profile.inputs.has('effect.then'));
+
+test.each(withOneEffect)('%s points to --short exactly if that has all its tables', (preset) => {
   for (const design of ['inbox-table', 'claim']) {
     const planned = planPreset(preset, {
       design,

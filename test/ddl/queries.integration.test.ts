@@ -26,6 +26,9 @@ describe.each(servers)('on $name', (server) => {
     '--preset small-webhooks --set inbox.claim.expiry=5min',
     '--preset pubsub-to-payment-api',
     '--preset analytics-read-model',
+    '--preset order-receipt',
+    '--preset outbox-to-broker --design stored-offsets --effect update,publish',
+    '--source sqs --database postgres --effect call,update --provider-window 30d',
     '--preset payments-ledger --set inbox.messagesPerTransaction=50',
     '--source kinesis --database postgres --throughput 500/s --design stored-offsets --set producer.upstreamHorizon=1h --set producer.upstreamShare=10%',
   ])('each named query of %s is prepared as printed, with only the schema of its own database', async (flags) => {

@@ -9,8 +9,8 @@ import type { Unit } from '../../src/units/index.ts';
 
 export type Inputs = Readonly<Record<string, number>>;
 
-/** The formulas without a store model. */
-export const statedSheet = sheetWith(() => [unnamedStore, 'stated']);
+/** The formulas without a store model, for a handler with one effect. */
+export const statedSheet = sheetWith(({ isOptional }) => [unnamedStore, isOptional ? 'inbox' : 'stated']);
 
 const overrides = ['inbox.isUncleaned', 'narrowCheck.isUncleaned', 'outbox.isUncleaned', 'claim.endsWithRun'];
 
@@ -83,6 +83,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['outbox.relayPolls', [0, 1]],
   ['outbox.deletesAtOnce', [0, 1]],
   ['outbox.leasesRows', [0, 1]],
+  ['consumerOutbox.leasesRows', [0, 1]],
   // Added to durations that can be as long as a window: what is left must be more than a rounding error.
   ['lease.lastWait', [60, 3600]],
   ['lease.backoffs', [60, 3600]],
@@ -205,7 +206,7 @@ const alternatives: readonly (readonly string[])[] = [
   // The planner chooses a window if none is set, so the effective window is absent only if keys do not expire by age.
   ['inbox.window', 'memory.expiresKeys', 'inbox.rowRetention', 'inbox.countLimit'],
   ['producer.brokerWindow', 'producer.brokerCountLimit'],
-  ['effect.idempotencyKeyWindow'],
+  ['keys.retention'],
   ['producer.upstreamHorizon', 'inbox.shortWindow.length'],
   ['outbox.restartTime', 'outbox.claimEnds', 'outbox.outage'],
 ];
@@ -300,7 +301,7 @@ const withForgetfulSender = (): fc.Arbitrary<Inputs> =>
     .map(([inputs, lifetime, absent]) => ({
       ...without(inputs, [...(alternatives[1] ?? []), ...absent]),
       'producer.keyLifetime': lifetime,
-      'effect.idempotencyKeyWindow': 3600,
+      'keys.retention': 3600,
     }));
 
 /** A relay whose delay is a single duration, so that it can equal the window or be the shortest delay. */

@@ -24,7 +24,8 @@ import { addTables, idIn, type SizingOf } from './tables/derived-tables.ts';
  * how the words were read where they leave a choice.
  * NaN stands for absent, in the inputs and in the result.
  */
-export const derive = (inputs: Inputs): Inputs => deriveWith(inputs, () => ({ basis: 'stated' }));
+export const derive = (inputs: Inputs): Inputs =>
+  deriveWith(inputs, (key) => ({ basis: key === 'consumerOutbox' ? 'inbox' : 'stated' }));
 
 /** The same for any store and basis of the row size. */
 export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
@@ -71,6 +72,7 @@ export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
     ),
     designsOf(inputs, duplicates, horizons, figures),
   );
+  if ('consumerOutbox.rows' in figures) add(withConsumerOutbox(figures));
   add(uniqueKeyOf(inputs, figures));
   add(warehouseOf(inputs, figures));
   return figures;
@@ -837,6 +839,20 @@ const loadParts = [
   'cpuUnitsPerSecond',
   'commitsPerSecond',
 ];
+
+/** Only a design that tells a new event from a duplicate can queue a call for it. */
+function withConsumerOutbox(known: Inputs): Inputs {
+  const designs = Object.keys(designIds).filter((name) => /keyedInbox|storedPosition|uniqueRow/i.test(name));
+  const parts = ['rows', 'bytes', 'writesPerSecond', 'walPerSecond', ...loadParts];
+  return Object.fromEntries(
+    designs.flatMap((name) =>
+      parts.map((part) => {
+        const id = `design.${name}.${part}`;
+        return [id, sumOf(read(known, id), read(known, `consumerOutbox.${part}`))];
+      }),
+    ),
+  );
+}
 
 function together(...states: readonly Inputs[]): Inputs {
   const sums: Record<string, number> = {};

@@ -33,7 +33,9 @@ it.each(selectors)('%s offers only values that a profile accepts, each with a di
   expect(options.length).toBeGreaterThan(1);
   expect(new Set(options.map(([, words]) => words)).size).toBe(options.length);
   for (const [value] of options) {
-    const input = profileOf({ [path]: value }).inputs.get(path);
+    // A write can follow only a call.
+    const isWrite = path === 'effect.then' && !['external-call', 'broker-write'].includes(value);
+    const input = profileOf({ ...(isWrite && { 'effect.kind': 'external-call' }), [path]: value }).inputs.get(path);
     expect(input?.alias ?? input?.written).toBe(value);
   }
 });

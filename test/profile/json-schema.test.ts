@@ -50,8 +50,9 @@ describe('the JSON Schema of a profile', () => {
     expect(String(part?.['description'])).toContain(declaration.note);
     if ('default' in declaration)
       expect(part?.['default']).toBe(declaration.defaultVaries ? undefined : declaration.default);
+    // An effect may also be a list of its choices.
     if (declaration.kind === 'choice')
-      expect(part?.['enum']).toEqual([
+      expect(part).toHaveProperty(path === 'effect.kind' ? 'anyOf.0.enum' : 'enum', [
         ...declaration.choices,
         ...(path === 'design' ? ['inbox', 'offsets', 'none', 'unique-key', 'upsert'] : []),
       ]);

@@ -60,6 +60,7 @@ describe('presets', () => {
       'kafka-to-postgres',
       'kafka-to-warehouse',
       'notifications',
+      'order-receipt',
       'outbox-relay',
       'outbox-to-broker',
       'payments-ledger',

@@ -18,6 +18,8 @@ export function violations(schema: Schema, value: unknown, path = '$'): string[]
         return typeof value !== 'number' || value >= Number(rule) ? [] : [path];
       case 'minItems':
         return !isList(value) || value.length >= Number(rule) ? [] : [path];
+      case 'maxItems':
+        return !isList(value) || value.length <= Number(rule) ? [] : [path];
       case 'items':
         return isList(value) && isSchema(rule)
           ? value.flatMap((item, at) => violations(rule, item, `${path}[${at}]`))

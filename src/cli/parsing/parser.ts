@@ -1,6 +1,7 @@
 import yargs, { type Argv } from 'yargs';
 import { InputError } from '../../errors/input-error.ts';
 import { findChoice } from '../../model/inputs.ts';
+import { splitEffectText } from '../../profile/effect-list.ts';
 import { version } from '../../version.ts';
 import { describeBareNumbers } from './bare-numbers.ts';
 import type { Command, Flags, GivenFlag } from '../command.ts';
@@ -203,13 +204,19 @@ function resolveRepeatedFlags(
     if (flag === undefined || typeof value !== 'string') return [];
     return { flag: `--${name}`, path: name, text: findChoice(value, flag) ?? value };
   });
-  const isSingle = (name: string): boolean => flags[name]?.array !== true;
+  const isSingle = (name: string): boolean => flags[name]?.array !== true && !flags[name]?.isJoined;
   const effectiveFlags = keepLast(
     occurrences,
     (one, other) => one.path === other.path && isSingle(one.path) && one.text !== other.text,
     (note) => io.stderr.write(`${note}\n`),
   );
   for (const { path, text } of effectiveFlags) if (isSingle(path)) args[path] = text;
+  // Yargs checks each item of an array against the choices.
+  for (const [name, flag] of Object.entries(flags))
+    if (flag.isJoined && name in args)
+      args[name] = occurrences
+        .filter(({ path }) => path === name)
+        .flatMap(({ text }) => splitEffectText(text).map((item) => findChoice(item, flag) ?? item));
   return effectiveFlags.map(({ path, text }) => ({ name: path, text }));
 }
 

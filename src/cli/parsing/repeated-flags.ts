@@ -21,11 +21,13 @@ export function keepLast(
   );
   for (const last of kept) {
     const dropped = flags.filter((flag) => kept.findLast((other) => conflicts(flag, other)) === last);
-    if (dropped.length > 0)
-      onNote(sanitizeLine(`${printFlag(last)} overrides ${[...new Set(dropped.map(printFlag))].join(' and ')}`));
+    if (dropped.length > 0) onNote(describeOverride(last, dropped));
   }
   return kept;
 }
+
+export const describeOverride = (last: FlagValue, dropped: readonly FlagValue[]): string =>
+  sanitizeLine(`${printFlag(last)} overrides ${[...new Set(dropped.map(printFlag))].join(' and ')}`);
 
 /** Whether two flags give one input different values, under any of its names. */
 export function conflictOnInput(one: FlagValue, other: FlagValue, kind?: SourceKind): boolean {

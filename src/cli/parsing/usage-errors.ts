@@ -47,8 +47,8 @@ export function describeRejection(
     ];
   }
   const invalidChoiceErrors = Object.entries({ ...flags, ...positionals }).flatMap(([key, { choices = [] }]) => {
-    const value = args[key];
-    if (choices.length === 0 || typeof value !== 'string' || choices.includes(value)) return [];
+    const value = [args[key]].flat().find((each) => typeof each === 'string' && !choices.includes(each));
+    if (choices.length === 0 || typeof value !== 'string') return [];
     if (flags[key] !== undefined) return describeUnknownChoice(key, value, flags[key]);
     return describeUnknownValue(name, value, choices.map(String));
   });

@@ -10,7 +10,8 @@ import { isProfileKey } from '../../profile/keys.ts';
 import { findShortName } from '../../profile/short-names.ts';
 import { findSourceKind } from '../../profile/short-values.ts';
 import type { ConvertedSettings } from '../../tools/settings/native/convert.ts';
-import { conflictOnInput, keepLast } from '../parsing/repeated-flags.ts';
+import { joinEffects } from '../parsing/repeated-effects.ts';
+import { conflictOnInput, keepLast, describeOverride } from '../parsing/repeated-flags.ts';
 
 /**
  * Short input names that are also native settings of SQS, Celery or Lambda. After `--set` they are read as the native
@@ -43,7 +44,8 @@ export async function resolveFlags(
   sources: ProfileSources,
   onNote: NoteListener,
 ): Promise<ProfileRequest> {
-  const latestFlags = keepLast(request.flags ?? [], conflictOnInput, onNote);
+  const joined = joinEffects(request.flags ?? [], (last, dropped) => onNote(describeOverride(last, dropped)));
+  const latestFlags = keepLast(joined, conflictOnInput, onNote);
   const { values, context, unset, notes } = await convertNative(latestFlags, request, sources);
   for (const note of notes) onNote(note);
   const flags = latestFlags.flatMap((flag) =>

@@ -1,8 +1,8 @@
 import type { Plan } from '../../model/index.ts';
 import type { Dialect, KeyBatch } from '../dialect.ts';
+import { applyEffect, commit, recordLaterCall } from '../effects.ts';
 import type { KeyTable, PauseLimit } from '../schedule.ts';
 import type { DdlPart, WrittenStatement } from '../script.ts';
-import { applyEffect, commit } from '../transactions.ts';
 import { describeBatchSize, onePartitionNote, retrySinglyNote } from './size.ts';
 
 export interface BatchDesign {
@@ -56,6 +56,7 @@ export function buildBatchTransaction(sql: Dialect, plan: Plan, { tables, pause,
         ...applyEffect(sql),
         notes: [batchEffectNote, 'Keep the order of the messages for each row. One statement for all is fastest.'],
       },
+      ...recordLaterCall(sql, plan),
       { ...commit, notes: ['Acknowledge the whole batch, including its duplicates, only after the commit.'] },
     ]),
   };

@@ -1,4 +1,12 @@
-import { type Plan, rowSizeBasis, storeOf, type TableSpec } from '../../model/index.ts';
+import {
+  type Plan,
+  rowSizeBasis,
+  storeOf,
+  type TableSpec,
+  consumerOutboxTable,
+  findLaterCall,
+  isOutbox,
+} from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import type { Dialect } from '../dialect.ts';
@@ -15,6 +23,8 @@ import {
   selectOutboxAge,
   selectProgressAge,
   selectStuckClaims,
+  selectOverdueCall,
+  selectParkedCalls,
 } from './columns.ts';
 import {
   countDatabases,
@@ -120,7 +130,7 @@ function watchSize({ plan, sql }: Context, spec: TableSpec, tables: readonly Gro
   const limit = limitSize(plan, spec);
   if (limit === undefined) return undefined;
   const isGuessed =
-    spec.role !== 'outbox' && (storeOf(plan.profile).id !== sql.store.id || rowSizeBasis(plan.profile) === 'assumed');
+    !isOutbox(spec.role) && (storeOf(plan.profile).id !== sql.store.id || rowSizeBasis(plan.profile) === 'assumed');
   return {
     name: 'DedupTableTooLarge',
     severity: 'warning',
@@ -193,6 +203,37 @@ function watchOutbox({ plan, sql }: Context, table: GrowingTable): Alert | undef
   };
 }
 
+/** A row of the consumer's outbox is taken within a poll, so this much later its workers or its relay are behind. */
+const overdueSeconds = 120;
+
+function watchConsumerOutbox({ plan, sql }: Context, table: GrowingTable): Alert | undefined {
+  if (table.spec !== consumerOutboxTable) return undefined;
+  const isCall = findLaterCall(plan.profile) === 'call';
+  return {
+    name: 'DedupConsumerOutboxBehind',
+    severity: 'critical',
+    labels: {},
+    condition: (select) => `${select((isCall ? selectOverdueCall : selectOutboxAge)(sql, table))} > ${overdueSeconds}`,
+    forSeconds: 120,
+    summary: `A row of ${table.table} has been due for more than ${printTime(overdueSeconds)}.`,
+    description: `${isCall ? 'The workers have' : 'The relay has'} stopped or cannot keep up. The messages are acknowledged, so the source shows no lag.`,
+  };
+}
+
+function watchParkedCalls({ plan, sql }: Context, table: GrowingTable): Alert | undefined {
+  if (table.spec !== consumerOutboxTable || findLaterCall(plan.profile) !== 'call') return undefined;
+  return {
+    name: 'DedupCallsParked',
+    severity: 'warning',
+    labels: {},
+    condition: (select) => `${select(selectParkedCalls(sql, table))} > 0`,
+    forSeconds: 0,
+    summary: `${table.table} has calls that no worker retries.`,
+    description:
+      'They were refused, or used up their attempts. Look each up at the provider, and then complete or retry it.',
+  };
+}
+
 function watchClaims({ plan, sql }: Context, table: GrowingTable): Alert | undefined {
   const limit = limitClaimAge(plan, table.spec);
   const stuck = limit === undefined ? undefined : selectStuckClaims(sql, table, limit);
@@ -233,9 +274,14 @@ export function listAlerts(plan: Plan, sql: Dialect, side: Side, tables: readonl
     if (table.spec.role === 'offsets') return [watchDeadLetters(context)];
     const growing = listGrowingTables(plan, table);
     if (growing.length === 0) return [];
-    const each = [watchOutbox, watchClaims, watchCleanup, watchPartitions].flatMap((watch) =>
-      growing.map((one) => watch(context, one)),
-    );
+    const each = [
+      watchOutbox,
+      watchConsumerOutbox,
+      watchParkedCalls,
+      watchClaims,
+      watchCleanup,
+      watchPartitions,
+    ].flatMap((watch) => growing.map((one) => watch(context, one)));
     return [...each, watchSize(context, table.spec, growing), watchRate(context, table.spec, growing)];
   });
   const found = [watchLag(context), ...alerts].filter((alert) => alert !== undefined);

@@ -1,6 +1,6 @@
 // The columns of the health query. Each reads the catalog, one end of an index or a bounded range of it, and none is
 // ever NULL: exporters turn NULL into NaN or drop the series, and neither fires an alert.
-import { markedBy } from '../../model/index.ts';
+import { readOpenCalls } from '../consumer-outbox.ts';
 import { type Dialect, selectProgress } from '../dialect.ts';
 import type { PartitionedBy } from '../schedule.ts';
 import type { Side } from '../schema.ts';
@@ -131,12 +131,26 @@ export const selectFuturePartitions = (sql: Dialect, { table }: GrowingTable, by
     WHERE starts - ${printNow(sql)} BETWEEN 1 AND ${by.ahead * by.lengthSeconds})`,
 });
 
+/** For how long the call that has been due the longest has not been taken by a worker. */
+export const selectOverdueCall = (sql: Dialect, table: GrowingTable): HealthColumn => ({
+  name: `${table.table}_overdue_seconds`,
+  sql: `coalesce((SELECT ${printNow(sql)} - ${sql.health.epoch('due_at')}
+    ${readOpenCalls(sql, table).replace('\n', ' ')} AND due_at <= ${sql.now}
+    ORDER BY due_at LIMIT 1), 0)`,
+});
+
+export const selectParkedCalls = (sql: Dialect, table: GrowingTable): HealthColumn => ({
+  name: 'parked_calls',
+  sql: `(SELECT count(*) FROM (SELECT 1
+    ${readOpenCalls(sql, table).replace('\n', ' ')} AND due_at IS NULL LIMIT ${mostDeadLetters}) counted)`,
+});
+
 export function selectOutboxAge(sql: Dialect, { table, context }: GrowingTable): HealthColumn {
-  const marksRows = markedBy(context.profile) === 'update';
+  const marksRows = context.steps.includes('mark-event');
   return {
-    name: 'outbox_age_seconds',
+    name: `${table}_age_seconds`,
     sql: `coalesce((SELECT ${printNow(sql)} - ${sql.health.epoch('created_at')}
-    FROM ${sql.qualify(table)}${sql.relay.indexHint(marksRows)}${marksRows ? ' WHERE published_at IS NULL' : ''}
+    FROM ${sql.qualify(table)}${sql.relay.indexHint(table, marksRows)}${marksRows ? ' WHERE published_at IS NULL' : ''}
     ORDER BY sequence_number LIMIT 1), 0)`,
   };
 }

@@ -1,4 +1,4 @@
-import { markedBy, type Plan } from '../../model/index.ts';
+import { markedBy, type Plan, isOutbox } from '../../model/index.ts';
 import { builders } from '../builders.ts';
 import { scheduleOutbox } from '../outbox.ts';
 import { type DeletedBy, type PartitionedBy, scheduleKeys, type SqlTable } from '../schedule.ts';
@@ -28,8 +28,8 @@ export interface Expiry {
  */
 export function listGrowingTables(plan: Plan, table: SqlTable): readonly GrowingTable[] {
   const { role } = table.spec;
-  if (role === 'outbox') {
-    if (markedBy(plan.profile) === 'delete') return [table];
+  if (isOutbox(role)) {
+    if (role === 'outbox' && markedBy(plan.profile) === 'delete') return [table];
     const { timeColumn, retentionSeconds, by } = scheduleOutbox(plan, table);
     return [{ ...table, expiry: { timeColumn, windowSeconds: retentionSeconds, cleanup: by, follows: 'clock' } }];
   }

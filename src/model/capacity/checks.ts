@@ -7,6 +7,7 @@ import { flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { outboxTable } from '../tables/outbox.ts';
@@ -259,8 +260,10 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
   const withOthers = (name: string): Terms => [metricOf(table, name), ...others.map((other) => metricOf(other, name))];
   const shortfall = metricOf(table, 'shortfallBytes');
   const needed: Terms = [...withOthers('maxBytes'), shortfall];
+  const outbox = others.includes(consumerOutboxTable) ? ' plus {consumerOutbox.maxBytes} for the consumer outbox' : '';
+  const noun = table === consumerOutboxTable ? table.label : 'table';
   const describeSize = ({ value }: DesignContext): string =>
-    `{${needed[0]}}${(value(shortfall) ?? 0) > 0 ? ` and a further {${shortfall}} to cover {window.required}` : ''}`;
+    `{${needed[0]}}${outbox}${(value(shortfall) ?? 0) > 0 ? ` and a further {${shortfall}} to cover {window.required}` : ''}`;
   const memory: Check = {
     rule: table.role === 'dedup-table' ? 'design.table-exceeds-memory' : 'store.exceeds-memory',
     table,
@@ -280,8 +283,8 @@ function checkSpace(table: TableSpec, others: readonly TableSpec[], { medium }: 
     needed,
     available: 'inbox.availableDisk',
     problem: (context) =>
-      `the table needs ${describeSize(context)}, but only {inbox.freeDisk} of disk is free${onEachShard(context)}`,
-    ifUnknown: { input: 'inbox.freeDisk', limit: `The table has {${needed[0]}} of disk` },
+      `the ${noun} needs ${describeSize(context)}, but only {inbox.freeDisk} of disk is free${onEachShard(context)}`,
+    ifUnknown: { input: 'inbox.freeDisk', limit: `The ${noun} has {${needed[0]}} of disk${outbox && `,${outbox}`}` },
     raisedBy: ['inbox.freeDisk'],
     threshold: bySize(table, 'table', '{inbox.freeDisk} of disk'),
   };
@@ -309,8 +312,8 @@ function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store
     problem: () => `an item of {${size}} exceeds the ${name} limit of ${printQuantity(itemSizeLimit, 'B')}`,
     raisedBy: [],
   };
-  // The dedup table has its own schedule.
-  const usesDeleteJob = table.role !== 'dedup-table' && table.role !== 'offsets';
+  // The other tables have their own schedule.
+  const usesDeleteJob = ['keys', 'claims', 'call-results'].includes(table.role);
   return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }
 

@@ -1,10 +1,13 @@
 import type { Unit } from '../../units/index.ts';
 import type { Design } from '../designs/design.ts';
+import { recognizesNewEvents } from '../designs/design.ts';
 import { allDesigns, designs } from '../designs/index.ts';
 import type { KeyPlace } from '../designs/key-place.ts';
 import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import type { Store } from '../stores/store.ts';
+import { isOutbox } from '../stores/store.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 
@@ -20,19 +23,25 @@ const withoutOffsets = (tables: readonly TableSpec[]): readonly TableSpec[] =>
   tables.filter(({ role }) => role !== 'offsets');
 
 /**
- * The tables of a design in the dedup store. Offsets stay in the effect's database if the keys are elsewhere. An outbox
- * is in the producer's database, which is the store only if there is no consumer.
+ * The tables of a design in the dedup store. Offsets and the consumer's outbox stay in the effect's database if the
+ * keys are elsewhere. A producer's outbox is in its own database, which is the store only if there is no consumer.
+ * @param outbox the consumer's outbox, if it has one
  */
-export const selectStored = (design: Design, isSeparate: boolean): readonly TableSpec[] =>
-  design === designs.outboxAlone
-    ? design.tables
-    : (isSeparate ? withoutOffsets(design.tables) : design.tables).filter((table) => sectionOf(table) === 'inbox');
+export function selectStored(design: Design, isSeparate: boolean, outbox: readonly TableSpec[]): readonly TableSpec[] {
+  if (design === designs.outboxAlone) return design.tables;
+  const tables = isSeparate ? withoutOffsets(design.tables) : [...design.tables, ...outbox];
+  return tables.filter((table) => sectionOf(table) === 'inbox');
+}
 
 export const joinKeys = (tables: readonly TableSpec[]): string => tables.map(({ key }) => key).join();
 
 /** Every set of tables that a design can have in the dedup store. */
 export function listTableSets(): readonly (readonly TableSpec[])[] {
-  const sets = allDesigns.flatMap((design) => [selectStored(design, true), selectStored(design, false)]);
+  const sets = [
+    // Of two formulas with one id, the reference shows the later.
+    ...allDesigns.filter(recognizesNewEvents).map((design) => selectStored(design, false, [consumerOutboxTable])),
+    ...allDesigns.flatMap((design) => [selectStored(design, true, []), selectStored(design, false, [])]),
+  ];
   return [...new Map(sets.map((tables) => [joinKeys(tables), tables])).values()];
 }
 
@@ -51,16 +60,19 @@ const keySizes: Readonly<Record<KeyPlace, string>> = {
 const addHeadroom = (bytes: string): string =>
   `(${bytes}) / load.shards * (1 + either(provision.headroom, ${defaultHeadroom}))`;
 
-const sizeKeys = (place: KeyPlace, medium: Store['medium']): Record<'data' | 'disk' | 'memory', string> => ({
-  data: keySizes[place],
+type Space = Record<'data' | 'disk' | 'memory', string>;
+
+/** @param others the space of the tables beside the keys, if there are any */
+const sizeKeys = (place: KeyPlace, medium: Store['medium'], others: Space | undefined): Space => ({
+  data: sum(keySizes[place], others?.data),
   disk: { disk: addHeadroom('provision.dataBytes'), memory: '0', items: 'provision.dataBytes' }[medium],
-  memory: medium === 'memory' ? 'provision.dataBytes / load.shards' : '0',
+  memory: medium === 'memory' ? 'provision.dataBytes / load.shards' : (others?.memory ?? '0'),
 });
 
 /**
  * Declares the metrics for the storage and writes that these tables need together. Prices play no part in them.
  * @param medium what the store provisions: a disk, memory for all keys, or write units for `items`, as in DynamoDB
- * @param place where a design without tables keeps its keys. If set, those keys are sized instead of `tables`.
+ * @param place where a design without tables keeps its keys. They are sized in addition to `tables`.
  */
 export function declareDemand(tables: readonly TableSpec[], medium: Store['medium'], place?: KeyPlace): Declarations {
   const keyed = withoutOffsets(tables);
@@ -79,7 +91,8 @@ export function declareDemand(tables: readonly TableSpec[], medium: Store['mediu
     },
     items: { data: add('maxBytes'), disk: 'provision.dataBytes', memory: '0' },
   }[medium];
-  const { data, disk, memory } = place === undefined ? ofTables : sizeKeys(place, medium);
+  const { data, disk, memory } =
+    place === undefined ? ofTables : sizeKeys(place, medium, tables.length > 0 ? ofTables : undefined);
   return {
     'provision.dataBytes': declare(
       'peak dedup data',
@@ -109,7 +122,7 @@ export function declareDemand(tables: readonly TableSpec[], medium: Store['mediu
       'rejected inserts',
       'row/s',
       sum(
-        keyed.some(({ role }) => role !== 'outbox') &&
+        keyed.some(({ role }) => !isOutbox(role)) &&
           `either(${duplicates}, noneLost) / secondsPerDay * workload.handlers * rowPerMessage`,
       ),
       'Duplicates that fail the key check. Causes with an unknown rate are not counted.',
@@ -135,7 +148,7 @@ function countWriteUnits(table: TableSpec): string {
   if (table.role === 'offsets') return `2 * ${updates}`;
   const ofIndexes = `(${inserts} + ${deletes}) * either(${indexes}, 0)`;
   // Only the insert of an event is in a transaction.
-  if (table.role === 'outbox') return `(2 * ${inserts} + ${updates} + ${deletes}) * ${units} + ${ofIndexes}`;
+  if (isOutbox(table.role)) return `(2 * ${inserts} + ${updates} + ${deletes}) * ${units} + ${ofIndexes}`;
   return `((${inserts} + ${updates} + provision.rejectedPerSecond) * (1 + provision.inTransaction) + ${deletes}) * ${units} + ${ofIndexes}`;
 }
 

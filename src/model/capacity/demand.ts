@@ -1,14 +1,17 @@
 import type { Design, DesignContext } from '../designs/design.ts';
+import { listConsumerOutbox } from '../designs/design.ts';
 import type { KeyPlace } from '../designs/key-place.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { compileOnce, evaluateWorksheet, type FixedValues, type Worksheet } from '../evaluation/worksheet.ts';
 import { readOptionalChoice, type Profile } from '../inputs/profile.ts';
-import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import { keysAreSeparate, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { addsNoCommit, type TableSpec } from '../tables/table.ts';
 import { declareDemand, joinKeys, selectStored } from './demand-figures.ts';
 
 export const listStoredTables = (profile: Profile, design: Design): readonly TableSpec[] =>
-  design.tables.length === 0 ? design.tables : selectStored(design, keysAreSeparate(profile));
+  design.tables.length === 0 && !design.hasUniqueRow
+    ? design.tables
+    : selectStored(design, keysAreSeparate(profile), listConsumerOutbox(profile, design));
 
 /**
  * Evaluates the `provision.*` metrics, which are the storage and load that one design needs from its dedup store.
@@ -23,8 +26,11 @@ export function sizeDemand(context: DesignContext, design: Design, place?: KeyPl
     'provision.inTransaction': {
       label: "writes join the effect's transaction",
       unit: '1',
-      value: Number(!isStoredApart && tables.some((table) => addsNoCommit(profile, table))),
-      source: '1, unless keys are claimed first, stored before or after the effect, or kept in a separate store',
+      value: writeJoinsCompletion(profile)
+        ? 0.5
+        : Number(!isStoredApart && tables.some((table) => addsNoCommit(profile, table))),
+      source:
+        '1, unless keys are claimed first, stored before or after the effect, or kept in a separate store; 0.5 if only the completion of a call joins a later write',
     },
     'provision.rehashFactor': {
       label: 'peak memory relative to the data',
@@ -34,7 +40,7 @@ export function sizeDemand(context: DesignContext, design: Design, place?: KeyPl
     },
   };
   return evaluateWorksheet(
-    compileOnce(medium + (place ?? joinKeys(tables)), () => declareDemand(tables, medium, place)),
+    compileOnce(medium + (place ?? '') + joinKeys(tables), () => declareDemand(tables, medium, place)),
     fixed,
     read,
   );

@@ -5,6 +5,7 @@ import { vocabulary } from '../formula/vocabulary.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { countShards } from '../tables/load-settings.ts';
 import type { Change, Check } from './check.ts';
 import { listStoredTables } from './demand.ts';
@@ -54,9 +55,17 @@ export function countCommits({ profile, value }: Pick<DesignContext, 'profile' |
       (quantity(profile, 'outbox.messagesPerTransaction') ?? 1) /
       countShards(profile)
     );
-  const steps = Math.max(1, ...listStoredTables(profile, design).map((table) => table.steps(profile).length));
+  const tables = listStoredTables(profile, design);
+  const steps = Math.max(
+    1,
+    ...tables.map((table) => (table === consumerOutboxTable ? 1 : table.steps(profile).length)),
+  );
   const batch = quantity(profile, 'inbox.messagesPerTransaction') ?? 1;
-  return (steps * (value('inbox.peakInsertsPerSecond') ?? Number.NaN)) / batch / countShards(profile);
+  // No batch of the handler reduces the commits of the workers that empty its outbox.
+  const ofWorkers = tables.includes(consumerOutboxTable)
+    ? (value('consumerOutbox.commitsPerSecond') ?? 0) * (quantity(profile, 'workload.peakFactor') ?? 1)
+    : 0;
+  return ((steps * (value('inbox.peakInsertsPerSecond') ?? Number.NaN)) / batch + ofWorkers) / countShards(profile);
 }
 
 /**

@@ -12,7 +12,7 @@ import {
 } from '../evaluation/worksheet.ts';
 import { constants } from '../formula/constants.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
-import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import { keysAreSeparate, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { joinKeys } from './demand-figures.ts';
 import { listStoredTables, sizeDemand } from './demand.ts';
 import { declareStoreLoad, rateUtilization } from './load-figures.ts';
@@ -26,7 +26,9 @@ export interface Load extends Worksheet {
 
 /** Whether the effect is a transaction in the dedup store. */
 export const holdsEffect = (profile: Profile): boolean =>
-  publishesOnly(profile) || (!keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write');
+  publishesOnly(profile) ||
+  writeJoinsCompletion(profile) ||
+  (!keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write');
 
 function listLimits(machine: Machine): FixedValues {
   const limit = (label: string, unit: Unit, value: number): FixedValue => ({

@@ -20,6 +20,7 @@ import {
 import { describeSetting } from '../inputs/setting-names.ts';
 import { storeOf } from '../stores/index.ts';
 import { mayUseClaims } from '../tables/claims.ts';
+import { needsConsumerOutbox } from '../tables/consumer-outbox.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { type Change, type Check, type Choice, isExceeded, runCheck } from './check.ts';
 import { listWorkloadChecks } from './checks.ts';
@@ -52,10 +53,12 @@ export function applyChange(profile: Profile, input: QuantityPath, value: number
   return { [input]: value, ...(time !== undefined && { 'effect.transactionTime': time }) };
 }
 
-/** The most messages in one transaction. Each writes an effect and a key, and the batch writes one offset. */
+/** The most messages in one transaction. Each writes an effect, a key and any outbox row, and the batch one offset. */
 export function findLargestBatch(profile: Profile): number {
   const { transactionItems } = storeOf(profile);
-  return transactionItems === undefined ? 1000 : Math.floor((transactionItems - 1) / 2);
+  return transactionItems === undefined
+    ? 1000
+    : Math.floor((transactionItems - 1) / (needsConsumerOutbox(profile) ? 3 : 2));
 }
 
 /** The most messages that a consumer holds at once, and so can commit together. */

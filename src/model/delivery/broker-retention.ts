@@ -2,6 +2,7 @@ import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, readOptionalChoice, flag, quantity, type DerivedInput } from '../inputs/profile.ts';
 import { allDelays } from './delays.ts';
+import { findLaterCall } from './effects.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
@@ -64,7 +65,7 @@ export const brokerRetention = cite(sections.brokers, {
   'keys.window': {
     label: 'provider window',
     unit: 's',
-    expression: capAtKeyLifetime('effect.idempotencyKeyWindow'),
+    expression: capAtKeyLifetime('keys.retention'),
     note: 'How long both the external API and the sender retain an idempotency key.',
   },
   'keys.coverage': {
@@ -82,6 +83,14 @@ export const brokerRetention = cite(sections.brokers, {
 });
 
 export const retentionInputs = {
+  'keys.retention': {
+    label: 'provider retention that must cover duplicates',
+    unit: 's',
+    note: 'effect.idempotencyKeyWindow. Absent if a write comes first, because a duplicate then never reaches the provider.',
+    from: ['effect.idempotencyKeyWindow', 'effect.kind', 'effect.then'],
+    value: (profile) =>
+      (findLaterCall(profile) ? undefined : quantity(profile, 'effect.idempotencyKeyWindow')) ?? Number.NaN,
+  },
   'consumer.skipsBacklog': {
     label: 'an offset reset skips the backlog',
     unit: '1',

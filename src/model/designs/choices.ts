@@ -4,7 +4,8 @@ import type { ChoiceWord } from '../inputs/index.ts';
 import { choice, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { DesignName, NamedDesign } from '../results/named-design.ts';
 import type { DesignVerdict, Plan } from '../results/plan.ts';
-import type { Design, DesignContext } from './design.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
+import { type Design, type DesignContext, listConsumerOutbox } from './design.ts';
 import { designOf, designs } from './index.ts';
 import { simplestFirst } from './simplicity.ts';
 
@@ -51,6 +52,9 @@ export function reliesOn(profile: Profile): ChoiceWord<'practices.reliesOn'> | u
 export const isCandidate = (context: DesignContext, design: Design): boolean =>
   publishesOnly(context.profile) === (design === designs.outboxAlone) && (design.combinesWhen?.(context) ?? true);
 
+/** What the name of a design ends with if the consumer has an outbox of its own. */
+export const outboxSuffix = ` + ${consumerOutboxTable.label}`;
+
 /** A design with the parts that this profile adds to it. */
 export function nameDesign(profile: Profile, design: Design, choiceName = nameChoice(design)): NamedDesign {
   const { key, id, parts, name } = design;
@@ -59,11 +63,17 @@ export function nameDesign(profile: Profile, design: Design, choiceName = nameCh
     id === 'natural-idempotence' &&
     choice(profile, 'effect.kind') === 'absolute' &&
     choice(profile, 'source.order') === 'required';
+  const hasOwnOutbox = listConsumerOutbox(profile, design).length > 0;
   return {
     key,
     design: choiceName ?? null,
-    parts: [...(needsOutbox ? ['outbox'] : []), ...(needsVersions ? ['versions'] : []), ...parts],
-    name,
+    parts: [
+      ...(needsOutbox ? ['outbox'] : []),
+      ...(needsVersions ? ['versions'] : []),
+      ...parts,
+      ...(hasOwnOutbox ? ['consumer-outbox'] : []),
+    ],
+    name: hasOwnOutbox ? name + outboxSuffix : name,
   };
 }
 
@@ -72,7 +82,12 @@ export function nameDesign(profile: Profile, design: Design, choiceName = nameCh
  * with which to look up the design's own parts, so a part is appended unless the name already contains it.
  */
 export const nameWithParts = ({ name, parts }: Pick<NamedDesign, 'name' | 'parts'>): string =>
-  [name, ...parts.filter((part) => (part === 'outbox' || part === 'versions') && !name.includes(part))].join(' + ');
+  [
+    name,
+    ...parts.filter(
+      (part) => (part === 'outbox' || part === 'versions') && !name.replace(outboxSuffix, '').includes(part),
+    ),
+  ].join(' + ');
 
 /**
  * Returns the same design without the outbox, if the plan lists one. Designs are compared without it, because the

@@ -2,11 +2,12 @@ import type { FigureDeclaration } from '../formula/figure.ts';
 import { cacheIds } from '../formula/intern.ts';
 import { type DesignPart, designParts } from '../results/design.ts';
 import { loadMetrics } from '../stores/load.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { expiringTable } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import type { TableSpec } from '../tables/table.ts';
 import { expressRemainingDuplicates } from './coverage.ts';
-import type { Design, Expressions } from './design.ts';
+import { type Design, type Expressions, recognizesNewEvents } from './design.ts';
 
 export const designMetrics = {
   hop1Left: {
@@ -80,10 +81,14 @@ export function listTerms(table: TableSpec, isOnlyTable = false): Expressions {
   return { ...size, ...Object.fromEntries(names.map((name) => [name, own(name)])) };
 }
 
-/** The metrics of a design: the sum over its tables and other state. Throughput factors are multiplied. */
-export function declareDesign(design: Design): readonly (readonly [string, FigureDeclaration])[] {
+/**
+ * The metrics of a design: the sum over its tables and other state. Throughput factors are multiplied.
+ * @param withOutbox whether the handler records a later call in an outbox, under the designs that allow it
+ */
+export function declareDesign(design: Design, withOutbox: boolean): readonly (readonly [string, FigureDeclaration])[] {
   const terms = [
     ...design.tables.map((table) => listTerms(table, design.tables.length === 1)),
+    ...(withOutbox && recognizesNewEvents(design) ? [listTerms(consumerOutboxTable)] : []),
     ...(design.otherState ?? []),
   ];
   const own: Expressions = {

@@ -1,4 +1,5 @@
 import type { RuleId, ValueId } from '../../generated/ids.ts';
+import { hasSecondEffect } from '../delivery/effects.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -8,6 +9,7 @@ import type { Condition, DesignPart } from '../results/design.ts';
 import type { Guarantee } from '../results/protection.ts';
 import { keysAreSeparate } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
+import { consumerOutboxTable, needsConsumerOutbox } from '../tables/consumer-outbox.ts';
 import { partitionedTable } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { cleanupOf, commitsWithEffect, type TableSpec } from '../tables/table.ts';
@@ -148,9 +150,20 @@ export const ignoresDuplicates = ({ passes, guarantee }: Design): boolean =>
 export const hasSeparateKeys = (profile: Profile, design: Design): boolean =>
   (hasTable(design, 'keys') || hasTable(design, 'dedup-table')) && keysAreSeparate(profile);
 
-/** The tables of a design, and the producer's outbox, which exists whatever the consumer does. */
-export const listTables = (profile: Profile, design: Design): readonly TableSpec[] =>
-  usesOutbox(profile) && !hasTable(design, 'outbox') ? [...design.tables, outboxTable] : design.tables;
+/** Whether the transaction of the write learns that an event is new. An upsert writes a duplicate again instead. */
+export const recognizesNewEvents = (design: Design): boolean =>
+  design.hasUniqueRow === true || hasTable(design, 'keys') || hasTable(design, 'offsets');
+
+/** The consumer's own outbox, if the handler records a later call in it under this design. */
+export const listConsumerOutbox = (profile: Profile, design: Design): readonly TableSpec[] =>
+  needsConsumerOutbox(profile) && recognizesNewEvents(design) ? [consumerOutboxTable] : [];
+
+/** The tables of a design, with the consumer's outbox and the producer's, which exists whatever the consumer does. */
+export const listTables = (profile: Profile, design: Design): readonly TableSpec[] => [
+  ...design.tables,
+  ...listConsumerOutbox(profile, design),
+  ...(usesOutbox(profile) && !hasTable(design, 'outbox') ? [outboxTable] : []),
+];
 
 /** Whether a design commits its state with the effects, so that one transaction can take several messages. */
 export const sharesTransaction = (profile: Profile, { tables }: Design): boolean =>
@@ -180,7 +193,11 @@ export interface Rationale {
  */
 export type Comparison = 'inbox' | 'offsets' | 'provider-key' | 'reconciliation';
 
-export const otherEffects = 'Anything else the handler does, such as calls, messages and counters.';
+/** The risk from effects that the profile does not state, in words that fit a handler with one effect or with two. */
+export const describeOtherEffects = (
+  profile: Profile,
+  ofOne = 'Anything else the handler does, such as calls, messages and counters.',
+): string => (hasSecondEffect(profile) ? 'Any further call or message of the handler.' : ofOne);
 
 /** The text if the condition is true, for spreading into a list. */
 export const when = (condition: boolean, text: string): readonly string[] => (condition ? [text] : []);
@@ -211,6 +228,12 @@ export const nameAlternative = (recommended: Pick<Design, 'name'>, { name }: Pic
 /** The tables of a design without the outbox, which belongs to the producer and is reported separately. */
 export const listOwnTables = ({ tables }: Design): readonly TableSpec[] =>
   tables.filter(({ role }) => role !== 'outbox');
+
+/** All that the consumer stores under a design. */
+export const listConsumerTables = (profile: Profile, design: Design): readonly TableSpec[] => [
+  ...listOwnTables(design),
+  ...listConsumerOutbox(profile, design),
+];
 
 export const haveSameTables = (one: Design, other: Design): boolean =>
   [one, other]

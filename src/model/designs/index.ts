@@ -2,6 +2,7 @@ import { usesOutbox } from '../delivery/relay.ts';
 import { lacksIdempotentProducer, resendsNothing } from '../delivery/resends.ts';
 import { choice, isExplicit, quantity } from '../inputs/profile.ts';
 import type { NamedDesign } from '../results/named-design.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import type { TableSpec } from '../tables/table.ts';
@@ -121,7 +122,7 @@ export const designs = {
 export const allDesigns: readonly Design[] = Object.values(designs);
 
 export const allTables: readonly TableSpec[] = [
-  ...new Set([statedInbox, ...allDesigns.flatMap(({ tables }) => tables)]),
+  ...new Set([statedInbox, ...allDesigns.flatMap(({ tables }) => tables), consumerOutboxTable]),
 ];
 
 /** The declaration of a design that a plan names. */

@@ -1,4 +1,5 @@
 // The designs that send an idempotency key to an external API (the provider), and those that reconcile duplicates.
+import { writesAfterCall } from '../delivery/effects.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice, flag, type Profile } from '../inputs/profile.ts';
 import { findQuotedFact } from '../inputs/system.ts';
@@ -13,6 +14,7 @@ import {
   definePractice,
   unless,
   describeWindowCoverage,
+  windowCoversDelays,
 } from './condition.ts';
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
@@ -27,7 +29,7 @@ export function namesProvider(profile: Profile): boolean {
   return (
     offers.includes('external-idempotency-key') &&
     !offers.includes('keyed-inbox') &&
-    flag(profile, 'effect.transactional') === false
+    (flag(profile, 'effect.transactional') === false || profile.callee !== undefined)
   );
 }
 
@@ -108,6 +110,10 @@ const resultIsStored = (context: DesignContext): Condition =>
     text: 'The result of each call is stored under its key, and a duplicate reads it instead of calling again.',
   });
 
+/** The provider's key does not stop a write after the call. Only the stored result does, so it must last long enough. */
+const listWriteConditions = (context: DesignContext): readonly Condition[] =>
+  writesAfterCall(context.profile) ? [windowCoversDelays(context)] : [];
+
 export const externalIdempotencyKey: Design = {
   id: 'external-idempotency-key',
   parts: [],
@@ -151,6 +157,7 @@ export const externalKeyStoredResults: Design = {
     resultIsStored(context),
     ...listEvictionConditions(context),
     keyWindowCovers(context),
+    ...listWriteConditions(context),
   ],
   drawback: () => 'Stores {inbox.rows} of results, and depends on how long the provider retains its keys.',
   combinesWhen: isACall,
@@ -198,6 +205,7 @@ export const reconcileProviderKey: Design = {
     ...keyConditions(context),
     resultIsStored(context),
     ...listEvictionConditions(context),
+    ...listWriteConditions(context),
     reconciliation,
   ],
   drawback: ({ profile }) =>

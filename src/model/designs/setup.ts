@@ -1,17 +1,20 @@
 import { printQuantity } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
 import { isQueue } from '../delivery/deliveries.ts';
+import { findLaterCall } from '../delivery/effects.ts';
 import { keepsDeadLetters } from '../delivery/loss.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
+import { classifyEffect } from '../inputs/effect.ts';
 import { inputAt } from '../inputs/index.ts';
 import type { Applicability } from '../inputs/input.ts';
 import { choice, findOwningLibrary, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait, type Role, type SystemRequirement, type SystemTerms } from '../inputs/system.ts';
 import { placeholder } from '../inputs/template.ts';
-import { databaseOf, storeOf } from '../stores/index.ts';
+import { databaseOf, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { findKeyHolder } from '../stores/product.ts';
 import { type Design, findKeyTable, sharesTransaction } from './design.ts';
 import { isReadByEngine } from './log-conditions.ts';
+import { externalIdempotencyKey } from './provider-key.ts';
 
 /** A requirement that a broker, client, database or library in the profile places on this service. */
 export interface Setup extends Pick<
@@ -135,8 +138,9 @@ function listRoles(profile: Profile, design: Design): readonly (readonly [Role |
 function requireDurableCommits(profile: Profile, design: Design): readonly Setup[] {
   const { effect } = profile.systems ?? {};
   const writesToDatabase =
-    !['external-call', 'broker-write', 'none'].includes(choice(profile, 'effect.kind')) &&
-    (effect === undefined ? flag(profile, 'effect.transactional') === true : databaseOf(profile)?.medium === 'disk');
+    writeJoinsCompletion(profile) ||
+    (classifyEffect(choice(profile, 'effect.kind')) === 'write' &&
+      (effect === undefined ? flag(profile, 'effect.transactional') === true : databaseOf(profile)?.medium === 'disk'));
   const seeks = design.id === 'stored-position' && !isReadByLambda(profile);
   if (!writesToDatabase || seeks || design.acknowledgesFirst) return [];
   const rewind = choice(profile, 'source.kind') === 'log' ? ' until you rewind the consumer' : '';
@@ -164,6 +168,15 @@ function requirePrefetch(profile: Profile, design: Design): readonly Setup[] {
   return [{ id: 'prefetch-holds-a-batch', role: 'source', text, holds: undefined }];
 }
 
+/** What the provider of a call after the write requires of the workers, which send it an idempotency key. */
+function listCalleeSetup(profile: Profile): readonly Setup[] {
+  const { callee } = profile;
+  if (callee === undefined || findLaterCall(profile) !== 'call') return [];
+  return (callee.requires ?? [])
+    .filter((each) => (each.role ?? 'effect') === 'effect' && concerns(profile, externalIdempotencyKey, each))
+    .map((each) => judgeSetup(profile, callee, each));
+}
+
 /** What the library and the systems of a profile require for a design, the most important first. */
 export function listSetup(profile: Profile, design: Design): readonly Setup[] {
   const { requires = [], requiresOn } = profile.library ?? {};
@@ -185,6 +198,7 @@ export function listSetup(profile: Profile, design: Design): readonly Setup[] {
   return [
     ...ofLibrary,
     ...ofSystems,
+    ...listCalleeSetup(profile),
     ...requirePrefetch(profile, design),
     ...requireDurableCommits(profile, design),
   ].filter(({ text }, at, all) => all.findIndex((each) => each.text === text) === at);

@@ -1,9 +1,10 @@
+import { hasSecondEffect } from '../delivery/effects.ts';
 import { choice, readOptionalChoice, flag, isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { because, supportsDesign, explainUnsupportedDesign, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import { type Design, type DesignContext, otherEffects, type Rationale, when } from './design.ts';
+import { type Design, type DesignContext, type Rationale, when, describeOtherEffects } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { transactionCrossings } from './thresholds.ts';
 import { insertsRow } from './unique-row.ts';
@@ -18,7 +19,8 @@ const isIdempotent = (profile: Profile): boolean =>
   ['absolute', 'versioned'].includes(choice(profile, 'effect.kind')) && !hasTrait(profile, 'effect', 'append-only');
 
 /** Whether applying a message twice is harmless. */
-export const toleratesDuplicates = (profile: Profile): boolean => harmIsNone(profile) || isIdempotent(profile);
+export const toleratesDuplicates = (profile: Profile): boolean =>
+  harmIsNone(profile) || (isIdempotent(profile) && !hasSecondEffect(profile));
 
 /** Whether the user says that the handler makes a non-idempotent update, which the planner otherwise only assumes. */
 export const statesCounter = (profile: Profile): boolean =>
@@ -58,7 +60,7 @@ function explainIdempotence({ profile }: DesignContext): Rationale {
       ),
     ],
     uncovered: [
-      otherEffects,
+      describeOtherEffects(profile),
       ...when(isAbsolute, 'A late duplicate that overwrites a newer value, unless writes carry a version.'),
     ],
   };
@@ -86,7 +88,7 @@ function explainUpsert({ profile }: DesignContext): Rationale {
       'Until the effect is rewritten, {duplicates.shareOfUnique} of messages are applied twice.',
     ],
     uncovered: [
-      otherEffects,
+      describeOtherEffects(profile),
       'Running totals, which count duplicates unless they are derived from the rows.',
       ...when(!isInternal, 'Every duplicate, if the effect cannot be written by key.'),
     ],

@@ -1,3 +1,4 @@
+import { findLaterCall } from '../delivery/effects.ts';
 import { missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
@@ -11,7 +12,7 @@ import { countBytes } from '../tables/row-size-basis.ts';
 import { nameKey, readColumns } from '../tables/stated-columns.ts';
 import { because, businessKey, duplicateIsAcknowledged, supportsDesign, uniqueAtCommit, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import { type Design, type DesignContext, otherEffects, type Rationale } from './design.ts';
+import { type Design, type DesignContext, type Rationale, describeOtherEffects } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 
 const keyPaths = ['inbox.key.type', 'inbox.key.columns', ...listDeclaredPaths('inbox')] as const;
@@ -101,19 +102,30 @@ function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
   };
 }
 
+function insertsOneRow({ profile }: DesignContext): Condition {
+  const call = findLaterCall(profile);
+  const text = `Each message inserts one row and changes no other`;
+  return {
+    id: 'effect-is-one-insert',
+    text: `${text}.`,
+    limit: `${text}. Otherwise, use a dedup table (--effect update${call === undefined ? '' : `,${call}`})`,
+    holds: undefined,
+  };
+}
+
 function explainUniqueRow({ profile }: DesignContext): Rationale {
   const instruction =
     storeOf(profile).rowId ??
     'Store the dedup key in the row that you insert, with a unique index, and ignore conflicts on it.';
   return {
-    headline: `${instruction} You need no dedup table and no cleanup job.`,
+    headline: `${instruction} You need no dedup table${findLaterCall(profile) ? '' : ' and no cleanup job'}.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
       'The key and its index add {uniqueKey.monthBytes} to your table in 30 days.',
       'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.',
       'It rejects {duplicates.total} as duplicates.',
     ],
-    uncovered: [otherEffects, 'Duplicates that arrive after their row was deleted or archived.'],
+    uncovered: [describeOtherEffects(profile), 'Duplicates that arrive after their row was deleted or archived.'],
   };
 }
 
@@ -145,12 +157,7 @@ export const uniqueRow: Design = {
   hasUniqueRow: true,
   uncovered: "the handler's other calls, messages and counters",
   conditions: (context) => [
-    {
-      id: 'effect-is-one-insert',
-      text: 'Each message inserts one row and changes nothing else.',
-      limit: 'Each message inserts one row and changes nothing else. Otherwise, use a dedup table (--effect update)',
-      holds: undefined,
-    },
+    insertsOneRow(context),
     rowsOutlastDuplicates(context),
     uniqueAtCommit(context),
     duplicateIsAcknowledged(context),

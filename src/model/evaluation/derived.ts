@@ -17,6 +17,7 @@ import { warehouseInputs } from '../designs/warehouse.ts';
 import type { DerivedInput } from '../inputs/profile.ts';
 import { stores } from '../stores/index.ts';
 import { cleanupInputs } from '../tables/cleanup-figures.ts';
+import { consumerOutboxInputs } from '../tables/consumer-outbox.ts';
 import { partitionInputs } from '../tables/inbox.ts';
 import { loadInputs } from '../tables/load-settings.ts';
 import { overheadInputs } from '../tables/overhead.ts';
@@ -37,6 +38,7 @@ const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...lossInputs,
   ...commitInputs,
   ...outboxInputs,
+  ...consumerOutboxInputs,
   ...dedupTableInputs,
   ...cleanupInputs,
   ...retentionLimitInputs,

@@ -20,6 +20,7 @@ import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
 import { cleanupFigures, cleanupRuns } from '../tables/cleanup-figures.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { inboxFigures } from '../tables/inbox-figures.ts';
 import { loadSettings } from '../tables/load-settings.ts';
 import { retentionFigures } from '../tables/missed-duplicates.ts';
@@ -88,8 +89,11 @@ export function sheetWith(sizing: Sizing): Sheet {
   const known = compiled.get(key);
   if (known !== undefined) return known;
   const all = new Map<string, ScopedDeclaration>(Object.entries(commonFigures));
-  for (const table of allTables) declareTable(table, ...sizing(table)).forEach((figure, id) => all.set(id, figure));
-  for (const [id, figure] of allDesigns.flatMap(declareDesign)) {
+  const tables = allTables.filter((table) => !table.isOptional || sizing(table)[1] !== 'inbox');
+  for (const table of tables) declareTable(table, ...sizing(table)).forEach((figure, id) => all.set(id, figure));
+  for (const [id, figure] of allDesigns.flatMap((design) =>
+    declareDesign(design, tables.includes(consumerOutboxTable)),
+  )) {
     // Skip a total that reads a metric which does not exist: only some store models estimate WAL and page reads.
     if (listReads(figure).every((name) => all.has(name) || isInput(name))) all.set(id, figure);
   }

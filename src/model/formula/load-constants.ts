@@ -44,5 +44,10 @@ export const loadConstants = {
   walLockBytes: { value: 56, unit: 'B/row', note: 'the record of a row lock (PostgreSQL WAL format)' },
   walUpdateBytes: { value: 230, unit: 'B/row', note: 'the headers, lock and index entries of a non-HOT update' },
   toastedEventBytes: { value: 160, unit: 'B/row', note: 'an outbox row whose payload is in TOAST storage' },
+  consumerOutboxRowBytes: {
+    value: 200,
+    unit: 'B/row',
+    note: 'a row of a consumer outbox without its payload, assumed',
+  },
   indexVacuumShare: { value: 0.02, unit: 'share', note: 'below this fraction of dead rows, vacuum skips the indexes' },
 } as const satisfies Record<string, Constant>;

@@ -1,5 +1,11 @@
 import type { InputDeclaration } from './input.ts';
 
+/** A handler has at most one effect of each class. */
+export function classifyEffect(kind: unknown): 'write' | 'call' | undefined {
+  if (kind === 'external-call' || kind === 'broker-write') return 'call';
+  return ['absolute', 'versioned', 'relative', 'append'].some((each) => each === kind) ? 'write' : undefined;
+}
+
 export const effect = {
   'effect.system': {
     kind: 'text',
@@ -37,8 +43,22 @@ export const effect = {
       produce: 'broker-write',
     },
     label: 'effect kind',
-    note: 'What processing a message does: set a value (absolute), set it if newer (versioned), make a non-idempotent update (relative), append, call another service, or publish to a broker. none is a producer alone.',
+    note: 'What processing a message does: set a value (absolute), set it if newer (versioned), make a non-idempotent update (relative), append, call another service, or publish to a broker. For a write and a call, list both in their order. none is a producer alone.',
     default: 'relative',
+  },
+  'effect.then': {
+    kind: 'choice',
+    choices: ['absolute', 'versioned', 'relative', 'append', 'external-call', 'broker-write'],
+    meanings: {
+      'external-call': 'then calls another service',
+      'broker-write': 'then publishes to a broker',
+      relative: 'then updates a balance or counter',
+      append: 'then inserts a row',
+      absolute: 'then sets a value',
+      versioned: 'then sets a value if its version is newer',
+    },
+    label: 'second effect',
+    note: 'What the handler does next: a call or publish after a write, or a write after a call or publish. A list under effect sets it.',
   },
   'effect.harm': {
     kind: 'choice',
@@ -78,7 +98,7 @@ export const effect = {
     note: 'How long the external provider retains an idempotency key. Omit it if the provider does not support them.',
     example: '24 h',
     positive: true,
-    onlyWhen: { path: 'effect.kind', is: ['external-call'] },
+    onlyWhen: { path: 'effect.kind', orPath: 'effect.then', is: ['external-call'] },
   },
   'effect.dedupBlocks': {
     kind: 'quantity',

@@ -3,6 +3,8 @@ import { findWord, type Unit } from '../../units/index.ts';
 /** An input applies only while the choice at `path` is one of `is`. */
 export interface Applicability {
   readonly path: string;
+  /** Another choice that may have one of these values instead. */
+  readonly orPath?: string;
   readonly is: readonly string[];
 }
 

@@ -162,6 +162,11 @@ export interface Profile {
   readonly inputs: IdMap<InputPath, ResolvedInput>;
   /** The catalogue entries of the producer, source and effect systems that the profile names. */
   readonly systems?: NamedSystems;
+  /**
+   * For a handler with two effects: the entry of `effect.system`, if that is the service or broker of the call. If the
+   * write comes first, `systems.effect` is then absent, because the write is in an unnamed database.
+   */
+  readonly callee?: NamedSystem;
   /** The catalogue entry of a generic queue. Present if the source is a queue and no broker is named. */
   readonly unnamedQueue?: NamedSystem;
   /** The catalogue entry of `consumer.framework`, unless the source's entry already describes the framework. */
@@ -239,6 +244,8 @@ export function text(profile: Profile, path: TextPath): string | undefined {
 export function applies<Path extends string>(profile: Profile, path: Checked<Path, InputPath>): boolean {
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined) return true;
+  const other = condition.orPath && profile.inputs.get(condition.orPath)?.value;
+  if (typeof other === 'string' && condition.is.includes(other)) return true;
   const value = profile.inputs.get(condition.path)?.value;
   if (typeof value !== 'string') return false;
   return (

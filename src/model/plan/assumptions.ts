@@ -2,7 +2,7 @@ import { inputDelays } from '../delivery/delays.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
+import { type Design, type DesignContext, hasTable, usesWindow, listConsumerOutbox } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
@@ -336,6 +336,15 @@ function listGuesses({ profile, figures }: Plan, design: Design): readonly Assum
   const response = hasResponse ? findQuotedFact(profile.systems?.source, 'response-size') : undefined;
   return [
     ...(response ? [{ input: 'inbox.responseSize', text: response.text.slice(0, -1), weight: ranks.decisive }] : []),
+    ...(listConsumerOutbox(profile, design).length > 0 && !profile.inputs.has('source.messageSize')
+      ? [
+          {
+            input: 'source.messageSize',
+            text: 'The outbox keeps each row for {consumerOutbox.window}, with a payload of 1 kB',
+            weight: 1,
+          },
+        ]
+      : []),
     ...(hasSchedule
       ? [{ input: 'source.retryDelays', text: 'The sender retries for {horizon.redelivery}', weight: 1 }]
       : []),

@@ -7,6 +7,7 @@ import {
   hasPartitionedInbox,
   hasTable,
   listOwnTables,
+  listConsumerTables,
 } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
@@ -73,7 +74,8 @@ function nameRow(design: Design, figures: Headline): string {
  * minus the cost of dedup. Undefined if the bill is unknown, or if keys are stored outside the design's tables.
  */
 function findBill(plan: Plan, design: Design): number | undefined {
-  if (listOwnTables(design).length > 0) return findResources(plan, design)?.totalMonthly ?? undefined;
+  if (listConsumerTables(plan.profile, design).length > 0)
+    return findResources(plan, design)?.totalMonthly ?? undefined;
   const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
   return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
 }

@@ -1,5 +1,6 @@
+import { joinKeys } from '../capacity/demand-figures.ts';
 import { chooseHeadline } from '../cost/headline.ts';
-import { type Design, haveSameTables, listOwnTables } from '../designs/design.ts';
+import { type Design, listConsumerTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
@@ -8,8 +9,10 @@ import { headlineDeclarations, measureTables } from './headline.ts';
 import { lacksKeyLoad } from './partial.ts';
 
 /** The resources that a design needs. Designs with the same tables share one entry, so the lookup compares tables. */
-export const findResources = ({ provisioning }: Plan, design: Design): DesignResources | undefined =>
-  provisioning.designs.find((each) => haveSameTables(designOf(each), design));
+export function findResources({ profile, provisioning }: Plan, design: Design): DesignResources | undefined {
+  const joinTables = (each: Design): string => joinKeys(listConsumerTables(profile, each));
+  return provisioning.designs.find((each) => joinTables(designOf(each)) === joinTables(design));
+}
 
 /** A headline figure with a value that was computed elsewhere. */
 export function toFigure(id: HeadlineId, value: number, metrics: readonly string[] = []): HeadlineFigure {
@@ -25,8 +28,9 @@ export function measureDesign(plan: Plan, design: Design): Headline {
   const { design: name, ...figures } = measureTables(plan, design);
   const own = findResources(plan, design);
   if (design.key === plan.selected.key || own?.selected === true) return { design: name, ...figures };
-  const isPriced = plan.cost !== undefined && design.hasUniqueRow !== true;
-  const price = listOwnTables(design).length === 0 ? 0 : own && chooseHeadline(plan, own);
+  const hasTables = listConsumerTables(plan.profile, design).length > 0;
+  const isPriced = plan.cost !== undefined && (hasTables || design.hasUniqueRow !== true);
+  const price = hasTables ? own && chooseHeadline(plan, own) : 0;
   const values: readonly (readonly [HeadlineId, number | undefined])[] = [
     ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
     ['writes', own?.writesPerSecond ?? figures.writes?.value],

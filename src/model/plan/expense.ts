@@ -24,7 +24,7 @@ export const isPerShard = (measure: Measure | HeadlineId): boolean =>
 export function readExpense({ figures, shards, bill, isStateless }: Expenses, measure: Measure): number {
   if (measure === 'bill') return bill ?? Number.NaN;
   const { value = isStateless && measure === 'size' ? 0 : Number.NaN, basis } = figures[measure] ?? {};
-  if (basis === 'per 30 d') return Number.NaN;
+  if (basis === 'per 30 d' || basis === 'after 30 d') return Number.NaN;
   return isPerShard(measure) ? shards * value : value;
 }
 

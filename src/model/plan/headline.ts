@@ -1,7 +1,14 @@
 // Computes the headline figures of a design, such as its size and cost, from the metrics of a plan.
 import type { Unit } from '../../units/index.ts';
 import { headlineMetric } from '../cost/headline.ts';
-import { type Design, findKeyTable, listOwnTables, reliesOnWindow, usesWindow } from '../designs/design.ts';
+import {
+  type Design,
+  findKeyTable,
+  reliesOnWindow,
+  usesWindow,
+  listConsumerOutbox,
+  listConsumerTables,
+} from '../designs/design.ts';
 import { designOf, designs, hasDedupTable } from '../designs/index.ts';
 import { inputNumber } from '../evaluation/input-values.ts';
 import { isDefault } from '../inputs/profile.ts';
@@ -9,6 +16,7 @@ import { type Headline, type HeadlineFigure, type HeadlineId, headlineIds } from
 import type { PlanSnapshot } from '../results/diff.ts';
 import type { Plan } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { expiringTable } from '../tables/inbox.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { offsetsTable } from '../tables/offsets.ts';
@@ -60,18 +68,22 @@ const isUncounted = ({ profile }: Source, table: TableSpec): boolean =>
 const isPerPartition = (subject: Subject): boolean =>
   subject.tables.length === 1 && subject.tables.every((table) => isUncounted(subject, table));
 
-const isUniqueKey = ({ design, tables }: Subject): boolean => design.hasUniqueRow === true && tables.length === 0;
+/** Whether the subject includes a unique key in the user's own rows. Beside an outbox, one without a size is left out. */
+const isUniqueKey = ({ design, tables, figures }: Subject): boolean =>
+  design.hasUniqueRow === true &&
+  tables.every((table) => table === consumerOutboxTable && figures.get('uniqueKey.bytes') !== undefined);
 
 function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond'): readonly string[] {
   const { design, tables } = subject;
-  if (isUniqueKey(subject)) return name === 'bytes' ? ['uniqueKey.bytes'] : [];
+  const ofKey = isUniqueKey(subject) && name === 'bytes' ? ['uniqueKey.bytes'] : [];
   // A stream processor keeps the keys in its own state.
-  if (tables.length === 0) return hasDedupTable(design) ? [`narrowCheck.${name}`] : [];
+  if (tables.length === 0) return hasDedupTable(design) ? [`narrowCheck.${name}`] : ofKey;
   if (name === 'writesPerSecond') return tables.map((table) => metricOf(table, name));
   if (isPerPartition(subject)) return [`position.${name}PerPartition`];
-  return tables
+  const ofTables = tables
     .filter((table) => !isUncounted(subject, table))
     .map((table) => metricOf(table, name === 'bytes' && keepsExpired(subject, table) ? 'peakBytes' : name));
+  return [...ofKey, ...ofTables];
 }
 
 function selectWindow({ design, figures }: Subject): readonly string[] {
@@ -105,14 +117,17 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   cost: {
     label: 'cost per month',
     unit: 'USD',
-    select: (subject) => (subject.design.hasUniqueRow ? [] : [headlineMetric(subject)]),
+    select: (subject) => (subject.design.hasUniqueRow && subject.tables.length === 0 ? [] : [headlineMetric(subject)]),
   },
 };
 
 function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
   if (id !== 'rows' && id !== 'size') return undefined;
   if (isPerPartition(subject)) return 'per partition';
-  return isUniqueKey(subject) && !subject.profile.inputs.has('inbox.rowRetention') ? 'per 30 d' : undefined;
+  if (!isUniqueKey(subject) || subject.profile.inputs.has('inbox.rowRetention')) return undefined;
+  // An outbox beside the key does not grow.
+  if (subject.tables.length === 0) return 'per 30 d';
+  return id === 'size' ? 'after 30 d' : undefined;
 }
 
 function readFigure(
@@ -133,8 +148,9 @@ function readFigure(
 /** Names a design after what it stores, such as "unique key". This name is short enough for a table in a report. */
 function nameState({ profile, design, tables }: Subject): string {
   if (design.hasUniqueRow) return 'unique key';
-  const names = tables.map((table) => {
-    if (table === offsetsTable && tables.length > 1) return 'offsets';
+  const own = tables.filter((table) => table !== consumerOutboxTable);
+  const names = own.map((table) => {
+    if (table === offsetsTable && own.length > 1) return 'offsets';
     const isKeys = storeOf(profile).medium === 'memory' && (table === expiringTable || table === dedupTable);
     return isKeys ? 'dedup keys' : table.label;
   });
@@ -148,7 +164,7 @@ function nameState({ profile, design, tables }: Subject): string {
 export function measureTables(
   { profile, figures }: Source,
   design: Design,
-  tables: readonly TableSpec[] = design === designs.outboxAlone ? design.tables : listOwnTables(design),
+  tables: readonly TableSpec[] = design === designs.outboxAlone ? design.tables : listConsumerTables(profile, design),
 ): Headline {
   const subject = { profile, figures, design, tables };
   const known: Partial<Record<HeadlineId, HeadlineFigure>> = {};
@@ -180,6 +196,12 @@ export function measureFilter({ profile, figures }: Source, design: Design): Hea
   ];
   return { design: filter.name, ...(window && { window }), ...(rows && { rows }), ...(size && { size }) };
 }
+
+/** The headline figures of the consumer's outbox alone. Undefined if it has none under this design. */
+export const measureConsumerOutbox = (source: Source, design: Design): Headline | undefined =>
+  listConsumerOutbox(source.profile, design).length === 0
+    ? undefined
+    : measureTables(source, designs.atLeastOnce, [consumerOutboxTable]);
 
 /** The headline of the service that runs this design. */
 export const measureHeadline = (source: Source, design: Design): Headline => ({

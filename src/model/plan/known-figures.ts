@@ -9,6 +9,7 @@ import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { billingModels } from '../inputs/prices.ts';
 import { modelledStores, unnamedStore } from '../stores/index.ts';
 import { media, type Store } from '../stores/store.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { declareTable, listTableFormulas, type SizeBasis } from '../tables/scope.ts';
 import type { TableSpec } from '../tables/table.ts';
 
@@ -30,9 +31,10 @@ const listProvisioning = (tables: readonly TableSpec[]): readonly Declarations[]
 
 /** The metrics that do not belong to a single table, by id. */
 const listUnscoped = (): readonly (readonly [string, FigureDeclaration])[] => [
-  ...allDesigns.flatMap(declareDesign),
+  ...[true, false].flatMap((withOutbox) => allDesigns.flatMap((design) => declareDesign(design, withOutbox))),
   ...[
     commonFigures,
+    ...media.map((medium) => declareDemand([consumerOutboxTable], medium, 'unique-index')),
     ...keyPlaces.flatMap((place) => media.map((medium) => declareDemand([], medium, place))),
     ...listTableSets().flatMap(listProvisioning),
     ...billingModels.toReversed().map(declareBill),

@@ -1,10 +1,12 @@
 // Lists the "misses" of a design: the duplicates that it lets through, and other reasons why it cannot be relied on.
 import { printEstimate } from '../../units/index.ts';
 import { type DuplicateCause, duplicateCauses, findDelay, nameBriefly } from '../delivery/delays.ts';
+import { writesAfterCall } from '../delivery/effects.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { letsThrough } from '../designs/coverage.ts';
-import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates } from '../designs/design.ts';
+import { type Design, hasSeparateKeys, hasTable, ignoresDuplicates, usesWindow } from '../designs/design.ts';
 import { keepsKeysInOwnRows } from '../designs/key-place.ts';
+import { explainUnguarded } from '../designs/second-effect.ts';
 import { findKeyLimit } from '../evaluation/assumed-resend.ts';
 import { readOptionalChoice } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
@@ -77,7 +79,8 @@ export function listMisses(plan: Plan, context: RuleContext, design: Design): re
     ...listLate(context, design),
     ...listCrashGap(context, design),
   ];
-  if (!ignoresDuplicates(design) && !design.acknowledgesFirst && isUndermined(plan, context, design))
+  const isUnsafe = explainUnguarded(context.profile, design) !== undefined || isUndermined(plan, context, design);
+  if (!ignoresDuplicates(design) && !design.acknowledgesFirst && isUnsafe)
     return [...misses, toFlaw('unsafe', 'unsafe here')];
   const isUnknown = misses.length === 0 && ['none', 'reconciled'].includes(guaranteeOf(context, design));
   return isUnknown ? [toFlaw('unknown', 'unknown')] : misses;
@@ -129,7 +132,9 @@ export function measureReach(context: RuleContext, design: Design, { window }: H
     if (window?.grows) return Infinity;
     if (passage === 'none') return cause !== 'redelivery' && window !== undefined ? window.value : Infinity;
     const windows = passage.within.flatMap((id) => context.value(id) ?? []);
-    return windows.length === 0 ? Number.NaN : Math.max(...windows);
+    // Only a stored result stops a write after the call.
+    const ofWrite = writesAfterCall(context.profile) && usesWindow(design) ? window?.value : undefined;
+    return windows.length === 0 ? Number.NaN : Math.min(Math.max(...windows), ofWrite ?? Infinity);
   };
   return { replays: measure('redelivery'), resends: measure('upstreamResend') };
 }

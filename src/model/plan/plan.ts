@@ -27,6 +27,7 @@ import { judgeDesigns } from '../recommend/verdicts.ts';
 import { designParts } from '../results/design.ts';
 import type { CorrectedPlan, Plan } from '../results/plan.ts';
 import type { RuleContext } from '../rules/rule.ts';
+import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
 import { statedInbox } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { listRequirements } from '../verdict/requirements.ts';
@@ -210,7 +211,7 @@ function withoutUnjudged(figures: ReadonlyMap<string, Figure>, judged: readonly 
       .filter((design) => !judged.includes(design))
       .flatMap((design) => designParts.map((part) => designFigure(design, part))),
   );
-  const used = new Set([statedInbox, outboxTable, ...judged.flatMap(({ tables }) => tables)]);
+  const used = new Set([statedInbox, outboxTable, consumerOutboxTable, ...judged.flatMap(({ tables }) => tables)]);
   const unused = allTables.filter((table) => !used.has(table)).map(({ key }) => `${key}.`);
   const kept = new Map<string, Figure>();
   figures.forEach((figure, id) => {

@@ -5,6 +5,7 @@ import { mayRedriveLate } from '../delivery/oldest-messages.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
+import { guaranteeSecondEffect } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
 import { listHiddenProblems } from '../diagnosis/hidden.ts';
@@ -13,7 +14,7 @@ import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import { isStated, isUnknown, isUnlimited, type Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
-import { guaranteeOf, weaknessOf } from '../recommend/guarantee.ts';
+import { weaknessOf, guaranteeHandler, guarantees } from '../recommend/guarantee.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Guarantee, Protection, ProtectionSummary } from '../results/protection.ts';
 import type { Requirement, Verdict } from '../results/verdict.ts';
@@ -49,8 +50,8 @@ export function assessProtection({ profile, selected: { key }, verdict }: Assess
   const protection: Protection = {
     profile,
     key,
-    guarantee: guaranteeOf(context, design),
-    weakness: weaknessOf(context, design),
+    guarantee: guaranteeHandler(context, design),
+    weakness: Math.max(weaknessOf(context, design), guarantees.indexOf(guaranteeSecondEffect(profile, design))),
     ignored: toleratesDuplicates(profile) ? [] : listIgnored(design),
     risks: listRisks(context, design, requirements),
     uncovered: late.length > 0 ? late : [findAssumedResend(context, design) ?? []].flat(),

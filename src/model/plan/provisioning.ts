@@ -15,9 +15,10 @@ import {
   type DesignContext,
   hasPartitionedInbox,
   hasSeparateKeys,
-  listOwnTables,
+  listConsumerTables,
 } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { isDatabaseServer } from '../inputs/prices.ts';
 import { quantity, withValues } from '../inputs/profile.ts';
@@ -91,7 +92,7 @@ function describeScale(
   design: Design,
 ): Pick<DesignResources, 'batch' | 'shards' | 'partitionInterval' | 'bytes' | 'writesPerSecond'> {
   const [batch, shards] = [quantity(profile, batchInput) ?? 1, countShards(profile)];
-  const { size, writes } = measureTables(toSource(profile, value), design, listOwnTables(design));
+  const { size, writes } = measureTables(toSource(profile, value), design, listConsumerTables(profile, design));
   const [bytes, writesPerSecond] = [
     (size?.basis === 'per partition' ? value('position.bytes') : size?.value) ?? 0,
     writes?.value ?? 0,
@@ -125,7 +126,7 @@ function sizeProducer({ profile, value }: DesignContext): Resources | undefined 
 function listResources(context: DesignContext, design: Design): Resources {
   const service = context.profile.pricing?.service;
   const quote = service && quoteDesign(context, design, service);
-  const { read, machine } = quote ?? sizeLoad(context, design);
+  const { read, machine } = quote ?? sizeLoad(context, design, findKeyPlace(context.profile, design));
   const { medium } = storeOf(context.profile);
   const amounts = {
     dataBytes: read('provision.dataBytes'),

@@ -6,16 +6,17 @@ import { chooseWindow } from '../capacity/covering-window.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
 import { findDelay } from '../delivery/delays.ts';
 import { isQueue } from '../delivery/deliveries.ts';
+import { findLaterCall } from '../delivery/effects.ts';
 import { findAssumedDelay } from '../delivery/oldest-messages.ts';
 import { hasUnknownResends } from '../delivery/unknown-delays.ts';
 import { nameChoice } from '../designs/choices.ts';
-import { hasPartitionedInbox, haveSameTables, usesWindow } from '../designs/design.ts';
+import { hasPartitionedInbox, haveSameTables, usesWindow, listConsumerOutbox } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
-import { choice, findOwningLibrary, flag, isOpen } from '../inputs/profile.ts';
+import { findOwningLibrary, flag, isOpen, applies } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import { reconfigure } from '../recommend/configuration.ts';
 import type { Plan } from '../results/plan.ts';
@@ -72,7 +73,12 @@ function ask(
 function askForProviderKey(subject: Subject): Question | undefined {
   const { profile } = subject.stated;
   const input = 'effect.idempotencyKeyWindow';
-  if (choice(profile, 'effect.kind') !== 'external-call' || profile.inputs.has(input)) return undefined;
+  if (!applies(profile, input) || profile.inputs.has(input)) return undefined;
+  // The key has to outlast only the retries of the outbox, which fit into a day.
+  if (findLaterCall(profile))
+    return listConsumerOutbox(profile, subject.advised.design).length > 0
+      ? ask(subject, 'provider-key', { [input]: SECONDS.day })
+      : undefined;
   // Suggest the required window only if it is at least a day. A shorter one covers only timeouts, and not redrives.
   const required = subject.stated.figures.get('window.advised')?.value ?? 0;
   const values = { [input]: required >= SECONDS.day ? roundDuration(required) : constants.usualWindow.value };

@@ -5,7 +5,7 @@ import {
   type Design,
   type DesignContext,
   hasTable,
-  otherEffects,
+  describeOtherEffects,
   type Rationale,
   when,
 } from '../designs/design.ts';
@@ -48,7 +48,7 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
       `The key${rejection ? '' : ' or the stored result'} handles {duplicates.total}.`,
     ],
     uncovered: [
-      otherEffects,
+      describeOtherEffects(context.profile),
       `A call whose response was lost and that is retried after ${value('keys.window') === undefined ? 'its key has expired' : '{effect.idempotencyKeyWindow}'}. Look it up before calling again.`,
     ],
   };
@@ -85,7 +85,10 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
       'Duplicates are {duplicates.shareOfUnique} of unique messages.',
     ],
     uncovered: hasKey
-      ? ['Calls repeated after their key has expired, until they are reconciled.', otherEffects]
+      ? [
+          'Calls repeated after their key has expired, until they are reconciled.',
+          describeOtherEffects(context.profile),
+        ]
       : ['Every duplicate until it is reconciled, and effects that cannot be undone.'],
   };
 }

@@ -1,12 +1,14 @@
 import { checkFeasibility } from '../capacity/feasibility.ts';
+import { findLaterCall } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { nameDesign } from '../designs/choices.ts';
-import { type Design, type DesignContext, type Rationale } from '../designs/design.ts';
+import { type Design, type DesignContext, type Rationale, hasTable, when } from '../designs/design.ts';
+import { repeatsLaterCall } from '../designs/second-effect.ts';
 import { atLeastOnce, explainNoDedup } from '../designs/stateless.ts';
 import { applies, choice, findOwningLibrary } from '../inputs/profile.ts';
 import { listPlaceholders } from '../inputs/template.ts';
 import { suitsLibrary } from '../recommend/criteria.ts';
-import { guaranteeOf } from '../recommend/guarantee.ts';
+import { guaranteeHandler } from '../recommend/guarantee.ts';
 import type { FlipPoint, Recommendation } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { explainDesign } from './rationale.ts';
@@ -25,7 +27,7 @@ export function recommend(
   const { feasible } = checkFeasibility(context, design, requirements);
   return {
     ...nameDesign(profile, design),
-    guarantee: guaranteeOf(context, design),
+    guarantee: guaranteeHandler(context, design),
     feasible,
     ...(reason !== undefined && isSayable(reason) && { reason }),
     reasons: [...reasons, ...(feasible === null ? uncheckedThroughput(context, design) : [])].filter(isSayable),
@@ -33,7 +35,13 @@ export function recommend(
     get flipPoints() {
       return listFlipPoints();
     },
-    uncovered,
+    uncovered: [
+      ...uncovered,
+      ...when(
+        repeatsLaterCall(profile) && !hasTable(design, 'claims'),
+        `A crash or a timeout between the ${findLaterCall(profile)} and its mark, which repeats it.`,
+      ),
+    ],
   };
 }
 

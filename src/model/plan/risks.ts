@@ -3,6 +3,7 @@ import { deliversOnce } from '../delivery/loss.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
+import { repeatsLaterCall } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { flag, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -22,7 +23,8 @@ function listDesignRisks({ profile }: DesignContext, design: Design): readonly R
   if (design === designs.atMostOnce) risks.push(crashLoses);
   if (hasSeparateKeys(profile, design)) risks.push(readRisk('separate-keys'));
   if (toleratesDuplicates(profile)) return risks;
-  if (hasTable(design, 'claims') && !deliversOnce(profile)) risks.push(readRisk('interrupted-claim'));
+  if ((hasTable(design, 'claims') && !deliversOnce(profile)) || repeatsLaterCall(profile))
+    risks.push(readRisk('interrupted-claim'));
   for (const cause of unhandledCauses(profile, design)) {
     const { words, count } = duplicateCauses[cause];
     risks.push({ id: `unhandled.${cause}`, text: `${words} are applied twice`, count });

@@ -41,7 +41,7 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
       ...(isYearly && { basis: 'per 30 d' }),
     });
   }
-  const value = design.hasUniqueRow && source.figures.get('cost.storage')?.value;
+  const value = design.hasUniqueRow && results.cost === undefined && source.figures.get('cost.storage')?.value;
   // The price of the writes is missing, unless the store charges nothing more for them.
   const { bound } = source.figures.get('cost.monthly') ?? {};
   const grows = data?.grows;

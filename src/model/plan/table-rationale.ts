@@ -15,6 +15,7 @@ import {
   type Rationale,
   describeRowsAndBytes,
   when,
+  describeOtherEffects,
 } from '../designs/design.ts';
 import { designs, hasDedupTable } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
@@ -80,7 +81,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(hasKeys, 'Resends that arrive after their key has left the dedup table.'),
       'A recreated topic or a failover, after which offsets mean other records. Store the id of the log with each offset, and stop if it changes.',
       'Retry topics, unless every message has a dedup key and each retry topic has its own offset rows.',
-      outsideTransaction,
+      describeOtherEffects(profile, outsideTransaction),
     ],
   };
 }
@@ -173,7 +174,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       ...when(isSeparate, crashBetweenWrites),
       `Duplicates that arrive after the window ({window.effective}): ${late}.`,
       `A database restore, which loses the messages since the backup unless you ${choice(profile, 'source.kind') === 'log' ? 'rewind the consumer group' : 'republish them'}.`,
-      outsideTransaction,
+      describeOtherEffects(profile, outsideTransaction),
     ],
   };
 }

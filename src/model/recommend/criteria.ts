@@ -8,6 +8,7 @@ import { duplicateCauses } from '../delivery/delays.ts';
 import { listDesignsNamed } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
+import { explainUnguarded } from '../designs/second-effect.ts';
 import { exceededSmallLimit } from '../designs/thresholds.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { lowerFirst } from '../inputs/template.ts';
@@ -129,6 +130,12 @@ function explainWeakness(context: DesignContext, { design }: Candidate): Explana
     ...(missed[0] !== undefined && evidenceOf(context, missed[0], 0)),
   };
 }
+
+const guardsSecondEffect: Criterion = {
+  step: 'correct',
+  penalty: ({ profile }, { design }) => Number(explainUnguarded(profile, design) !== undefined),
+  explain: ({ profile }, { design }) => ({ reason: explainUnguarded(profile, design) ?? '' }),
+};
 
 const strongestGuarantee: Criterion = {
   step: 'correct',
@@ -277,6 +284,7 @@ export const criteria: readonly Criterion[] = [
   meetsConditions('possible'),
   builtByLibrary,
   meetsConditions('correct'),
+  guardsSecondEffect,
   strongestGuarantee,
   leastToReconcile,
   fits,

@@ -4,6 +4,7 @@ import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resend
 import { removesRetries } from '../delivery/retries.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import { guaranteeSecondEffect } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/protection.ts';
@@ -31,7 +32,7 @@ export function unhandledCauses(profile: Profile, { passes, assumesIdempotence }
   return causes;
 }
 
-/** How well a design protects this effect, provided that its conditions are met. */
+/** How well a design protects the first effect, provided that its conditions are met. */
 export function guaranteeOf({ profile }: DesignContext, design: Design): Guarantee {
   if (toleratesDuplicates(profile)) return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
   const own = design.guarantee?.(profile);
@@ -39,6 +40,12 @@ export function guaranteeOf({ profile }: DesignContext, design: Design): Guarant
   if ((design.passes?.redelivery ?? 'all') === 'all') return 'none';
   if (unhandledCauses(profile, design).length > 0) return 'partial';
   return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
+}
+
+/** The guarantee of the handler's less protected effect, which is the one that a plan reports. */
+export function guaranteeHandler(context: DesignContext, design: Design): Guarantee {
+  const both = [guaranteeOf(context, design), guaranteeSecondEffect(context.profile, design)];
+  return guarantees.findLast((each) => both.includes(each)) ?? 'none';
 }
 
 /**

@@ -7,13 +7,15 @@ import {
   hasTable,
   isPossible,
   describeUncovered,
+  listConsumerOutbox,
 } from '../designs/design.ts';
+import { dropsByKey } from '../designs/index.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
 import { designParts } from '../results/design.ts';
 import type { DesignVerdict, Rejection } from '../results/plan.ts';
 import { type Candidate, describeUnmet, residualOf } from './criteria.ts';
 import { candidateOf } from './decide.ts';
-import { guaranteeOf } from './guarantee.ts';
+import { guaranteeHandler } from './guarantee.ts';
 import { compareWith } from './review.ts';
 
 /** Judges and ranks the designs. The recommended one comes first; `sortKey` gives the order of the others. */
@@ -58,14 +60,17 @@ function verdictOf(
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     possible,
-    ...(possible && { guarantee: guaranteeOf(context, design) }),
+    ...(possible && { guarantee: guaranteeHandler(context, design) }),
     ...(rejection && { rejected: rejection.reason, rejection }),
   };
 }
 
 /** What a design does not protect, which is more if its keys cannot commit with the effect. */
 function describeGaps(profile: Profile, design: Design): string {
-  if (!hasSeparateKeys(profile, design)) return describeUncovered(design);
+  if (!hasSeparateKeys(profile, design))
+    return listConsumerOutbox(profile, design).length === 0
+      ? describeUncovered(design)
+      : `${dropsByKey(design) ? 'duplicates whose key has expired or changed' : design.missedResends}; calls that bypass the outbox`;
   const others = hasTable(design, 'dedup-table')
     ? describeUncovered(design)
     : 'duplicates whose key has expired or changed';

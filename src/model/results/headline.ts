@@ -25,7 +25,7 @@ export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' 
   /** The ids of the metrics or inputs that add up to the value. If `basis` is set, the value is scaled from them. */
   readonly metrics: readonly string[];
   /** Set if the total is unknown, and the value is only that of one partition or of 30 days. */
-  readonly basis?: 'per partition' | 'per 30 d';
+  readonly basis?: 'per partition' | 'per 30 d' | 'after 30 d';
 }
 
 export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure>>>;
@@ -34,6 +34,14 @@ export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure
 export type Headline = { readonly design: string } & HeadlineFigures;
 
 /** The words that follow or precede a number in a summary if it is not an exact total. */
-export const qualifiers = ['at least', 'at most', 'per partition', 'per 30 d', 'after one year', 'unlimited'] as const;
+export const qualifiers = [
+  'at least',
+  'at most',
+  'per partition',
+  'per 30 d',
+  'after 30 d',
+  'after one year',
+  'unlimited',
+] as const;
 
 export type Qualifier = (typeof qualifiers)[number];

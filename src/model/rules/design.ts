@@ -12,6 +12,7 @@ import {
 } from '../designs/design.ts';
 import { eventTimeIsStable } from '../designs/inbox.ts';
 import { designs } from '../designs/index.ts';
+import { explainUnguarded } from '../designs/second-effect.ts';
 import { statesCounter } from '../designs/stateless.ts';
 import { choice, readOptionalChoice, flag, isOpen, type Profile } from '../inputs/profile.ts';
 import { configuredInbox, statesCleanup } from '../recommend/choice.ts';
@@ -145,7 +146,8 @@ export const designRules: readonly Rule[] = [
       const { recommended, selected: design } = context.choice();
       // The other mechanisms of practices.reliesOn, and transactions that cannot run, have their own rules.
       if (!context.profile.inputs.has('design') && recommended.id !== design.id) return undefined;
-      if (needsRewrite(context)) return undefined;
+      // effect.not-idempotent and effect.second-unguarded report these.
+      if (needsRewrite(context) || explainUnguarded(context.profile, design)) return undefined;
       const rejection = compareWith(context, design, recommended);
       if (rejection === undefined || rejection.step === 'capacity' || rejection.step === 'cost') return undefined;
       const { condition } = rejection;
@@ -207,7 +209,7 @@ export const designRules: readonly Rule[] = [
           ? adviseMovingKeys(profile)
           : usesKeys
             ? 'Write by key instead, and remove inbox.store.'
-            : 'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it afterwards.',
+            : 'Write the keys in the same database and transaction as the effect, or make the effect idempotent. Otherwise claim each key and complete it later.',
       };
     },
   },

@@ -3,7 +3,7 @@
 // detected.
 import type { DuplicateCause } from '../delivery/delays.ts';
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
-import { isCall } from '../delivery/effects.ts';
+import { isCall, hasSecondEffect, writesAfterCall } from '../delivery/effects.ts';
 import { type Design, hasTable, reliesOnWindow, usesWindow } from '../designs/design.ts';
 import { designs, dropsByKey, hasDedupTable } from '../designs/index.ts';
 import { findReplayDepth } from '../designs/log-conditions.ts';
@@ -29,8 +29,10 @@ function findReach(
   cause: DuplicateCause,
 ): number {
   if (design.hasUniqueRow) return findRowLifetime(profile).seconds;
-  if (design.hasIdempotentEffect) return statesCounter(profile) ? 0 : Infinity;
+  if (design.hasIdempotentEffect) return statesCounter(profile) || hasSecondEffect(profile) ? 0 : Infinity;
   if (design === designs.outboxAlone) return unknownReach;
+  // The provider's key does not stop a write after the call.
+  if (writesAfterCall(profile)) return usesWindow(design) ? (value('window.effective') ?? 0) : 0;
   if (reliesOnWindow(design, 'keys.window'))
     return Math.max(
       value('keys.window') ?? unknownReach,
@@ -60,7 +62,7 @@ export const detectsAnyAge = (
 
 /** Whether the user's own data is in a store such as Redis. */
 export const writesToMemory = (profile: Profile): boolean =>
-  findStore(text(profile, 'effect.system'))?.medium === 'memory' && !isCall(profile);
+  findStore(text(profile, 'effect.system'))?.medium === 'memory' && (!isCall(profile) || writesAfterCall(profile));
 
 export const ifTolerated: HarmlessCheck = ({ profile }) =>
   toleratesDuplicates(profile) ? 'A duplicate does no harm to this effect.' : undefined;
@@ -89,7 +91,7 @@ export const ifRelayResendsRemoved = ifRemoved('outboxRelay', ({ value }) => val
 /** Whether reordered messages can corrupt the effect: it overwrites state without a version, so the last write wins. */
 export const needsOrder = ({ profile }: Pick<RuleContext, 'profile'>): boolean =>
   isHarmful(profile) &&
-  choice(profile, 'effect.kind') === 'absolute' &&
+  [choice(profile, 'effect.kind'), readOptionalChoice(profile, 'effect.then')].includes('absolute') &&
   (choice(profile, 'source.order') === 'required' || sendsOutOfOrder(profile));
 
 /**
@@ -117,7 +119,9 @@ export const ifCommittedByHand: HarmlessCheck = ({ profile }) =>
 /** For a flaw in the consumer's own check, which lets a second attempt through. */
 export const ifRepeatable: HarmlessCheck = (context) =>
   ifTolerated(context) ??
-  (reliesOnWindow(context.choice().selected, 'keys.window') ? "The provider's key stops the second call." : undefined);
+  (reliesOnWindow(context.choice().selected, 'keys.window') && !writesAfterCall(context.profile)
+    ? "The provider's key stops the second call."
+    : undefined);
 
 /** For two consumers that work on the same message at once. */
 export const ifOverlapStopped: HarmlessCheck = (context) => {
@@ -161,7 +165,9 @@ export const ifKeysExpendable: HarmlessCheck = (context) => {
  * evicting the version would let an old duplicate through.
  */
 export const ifOnlyCached: HarmlessCheck = ({ profile }) =>
-  choice(profile, 'effect.kind') === 'absolute' || !isHarmful(profile) ? 'The effect needs no dedup keys.' : undefined;
+  (choice(profile, 'effect.kind') === 'absolute' && !hasSecondEffect(profile)) || !isHarmful(profile)
+    ? 'The effect needs no dedup keys.'
+    : undefined;
 
 /**
  * Whether it is unknown if the keys outlast a replay of the whole log, because they expire and the log's retention is

@@ -23,6 +23,7 @@ import { relianceRules } from './reliance.ts';
 import { retentionRules } from './retention.ts';
 import type { Rule, SettingsRule } from './rule.ts';
 import { dedupTableRules } from './dedup-table.ts';
+import { secondEffectRules } from './second-effect.ts';
 import { storeSettingsRules } from './store-settings.ts';
 import { storeRules } from './stores.ts';
 import { systemRules } from './systems.ts';
@@ -48,6 +49,7 @@ export const settingsRules: readonly SettingsRule[] = [
 export const rules: readonly Rule[] = [
   ...deadlineRules,
   ...lossRules,
+  ...secondEffectRules,
   ...designRules,
   ...windowRules,
   ...dedupTableRules,

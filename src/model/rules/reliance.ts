@@ -1,7 +1,7 @@
 // Rules about the dedup mechanism that the service relies on (`design` or `practices.reliesOn`): whether it is
 // unnecessary, missing, or unable to protect this effect with this source.
 import { sendsOutOfOrder } from '../delivery/deliveries.ts';
-import { isCall, nameEffect } from '../delivery/effects.ts';
+import { isCall, nameEffect, hasSecondEffect, writesAfterCall } from '../delivery/effects.ts';
 import { resendsNothing } from '../delivery/resends.ts';
 import { assumesReplay } from '../delivery/unknown-delays.ts';
 import { reliesOn } from '../designs/choices.ts';
@@ -10,6 +10,7 @@ import { hasTable, reliesOnWindow, type DesignContext } from '../designs/design.
 import { dropsByKey } from '../designs/index.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { lacksKeyRetention } from '../designs/provider-key.ts';
+import { explainUnguarded } from '../designs/second-effect.ts';
 import { longestHorizons } from '../designs/thresholds.ts';
 import { type QuantityPath } from '../inputs/index.ts';
 import { choice, readOptionalChoice, flag, isStated, isUserEntered, quantity } from '../inputs/profile.ts';
@@ -84,7 +85,7 @@ export const relianceRules: readonly Rule[] = [
     why: 'At-least-once delivery applies every duplicate.',
     check: ({ profile, choice: choose }) => {
       const kind = choice(profile, 'effect.kind');
-      const forgiving = kind === 'absolute' || kind === 'versioned';
+      const forgiving = (kind === 'absolute' || kind === 'versioned') && !hasSecondEffect(profile);
       if (!isHarmful(profile) || forgiving || reliesOn(profile) !== 'nothing') return undefined;
       const figures = ['duplicates.total', 'duplicates.shareOfUnique'] as const;
       if (profile.library === undefined) {
@@ -224,22 +225,27 @@ export const relianceRules: readonly Rule[] = [
     id: 'provider.results-dropped',
     level: 'warning',
     needsConsumer: true,
-    when: 'The result of an external call is not stored.',
+    when: 'The result of an external call is not stored. It is a failure if a write follows the call.',
     why: 'Each duplicate calls the provider again, which repeats the effect once the key has expired.',
     risk: 'repeated-call',
     harmless: (context) =>
       lacksKeyRetention(context.profile) || (context.value('keys.coverage') ?? 1) < 1
         ? undefined
         : ifRepeatable(context),
-    applies: ({ profile }) =>
-      isHarmful(profile) &&
-      hasProviderKey(profile) &&
-      readOptionalChoice(profile, 'practices.callResults') === 'dropped',
-    message: 'Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome.',
-    inputs: ['practices.callResults', 'effect.idempotencyKeyWindow'],
-    figures: ['duplicates.total'],
-    fix: { 'practices.callResults': 'stored' },
-    advice: 'Store the result under the dedup key, and answer duplicates from it.',
+    check: ({ profile, choice: choose }) => {
+      const isDropped = readOptionalChoice(profile, 'practices.callResults') === 'dropped';
+      if (!isHarmful(profile) || !hasProviderKey(profile) || !isDropped) return undefined;
+      // effect.second-unguarded reports this.
+      if (explainUnguarded(profile, choose().selected) !== undefined) return undefined;
+      return {
+        ...(writesAfterCall(profile) && { level: 'failure' }),
+        message: `Call results are not stored, so duplicates ({duplicates.total}) have to call again to learn the outcome${writesAfterCall(profile) ? ', and repeat the write' : ''}.`,
+        inputs: ['practices.callResults', 'effect.idempotencyKeyWindow'],
+        figures: ['duplicates.total'],
+        fix: { 'practices.callResults': 'stored' },
+        advice: 'Store the result under the dedup key, and answer duplicates from it.',
+      };
+    },
   },
   {
     id: 'effect.order-without-version',
@@ -252,22 +258,24 @@ export const relianceRules: readonly Rule[] = [
       const { profile } = context;
       if (!needsOrder(context) || !(choice(profile, 'source.kind') === 'queue' || reordersLog(context)))
         return undefined;
-      const fix = { 'effect.kind': 'versioned' };
+      const input = writesAfterCall(profile) ? 'effect.then' : 'effect.kind';
+      const fix = { [input]: 'versioned' };
+      // On its own, a new value for the flag --effect would drop the other effect.
+      const hint = hasSecondEffect(profile) ? '' : ` (set ${input} to versioned)`;
       // The receiver of a webhook cannot add anything to its events.
       return sendsOutOfOrder(profile)
         ? {
             message:
               'The sender does not order its events, and values are set without a version, so an older event can overwrite a newer value.',
             fix,
-            advice:
-              'Write only if the version or time in the event is newer than the stored one (set effect.kind to versioned).',
+            advice: `Write only if the version or time in the event is newer than the stored one${hint}.`,
           }
         : {
             message:
               'Values are set without a version, so a late duplicate or a redrive can overwrite a newer value ({duplicates.total}).',
             figures: ['duplicates.total'],
             fix,
-            advice: 'Carry a version in the event, and write only if it is newer (set effect.kind to versioned).',
+            advice: `Carry a version in the event, and write only if it is newer${hint}.`,
           };
     },
   },

@@ -2,6 +2,7 @@ import { printQuantity, SECONDS } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import { largestCache } from '../capacity/largest-size.ts';
 import { allDelays, findDelay, inputDelays, nameBriefly } from '../delivery/delays.ts';
+import { writesAfterCall } from '../delivery/effects.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { assumesReplay, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
@@ -213,9 +214,9 @@ export const windowRules: readonly Rule[] = [
       const [longest] = sorted;
       if (longest === undefined) return reportEndlessDelay(context);
       // No finding if the external service retains its idempotency keys long enough. A duplicate whose stored result
-      // has expired repeats the call, but that service still recognizes the key.
-      if ((context.value('keys.coverage') ?? 0) >= 1 && hasTable(windowDesignOf(context), 'call-results'))
-        return undefined;
+      // has expired repeats the call, but that service still recognizes the key. A write after the call is repeated.
+      const isKeyEnough = (context.value('keys.coverage') ?? 0) >= 1 && !writesAfterCall(context.profile);
+      if (isKeyEnough && hasTable(windowDesignOf(context), 'call-results')) return undefined;
       // A replay delay that the user did not state may only be the most that the sender resends on request. The message
       // then leads with the next delay that is not covered, such as the sender's automatic retries.
       const isAssumedReplay =

@@ -1,4 +1,4 @@
-import { isCall } from '../delivery/effects.ts';
+import { isCall, writesAfterCall } from '../delivery/effects.ts';
 import { choice, flag, type Profile, type TableSection, text } from '../inputs/profile.ts';
 import { listMeanings } from '../inputs/names.ts';
 import { hasTrait, type SystemName } from '../inputs/system.ts';
@@ -110,6 +110,19 @@ export function keysAreSeparate(profile: Profile): boolean {
   const { library } = profile;
   if (library?.defaults.design === 'claim') return true;
   if (library !== undefined && choice(profile, 'effect.kind') === 'broker-write') return library.hasOutbox !== true;
+  return isOtherStore(profile);
+}
+
+/** Whether the database of the handler's write has transactions. */
+export const hasTransactions = (profile: Profile): boolean =>
+  flag(profile, 'effect.transactional') === true && databaseOf(profile)?.transactions !== false;
+
+/** Whether a write after the call can commit together with the call's result or the completion of its claim. */
+export const writeJoinsCompletion = (profile: Profile): boolean =>
+  writesAfterCall(profile) && hasTransactions(profile) && storeOf(profile).transactions && !isOtherStore(profile);
+
+/** Whether the dedup store shares no transaction with the handler's database. */
+function isOtherStore(profile: Profile): boolean {
   const name = text(profile, 'inbox.store');
   if (name === undefined) return false;
   if (flag(profile, 'effect.transactional') === false) return true;

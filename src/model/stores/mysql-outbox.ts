@@ -14,7 +14,7 @@ export const innodbOutbox: Declarations = {
     innodbLoad.byCache,
     'table.cpuUnitsPerSecond',
     (usual) =>
-      `${usual} + ${cpuFactor()} * ${countRows('table.insertsPerSecond')} * (outbox.relayPolls * innodbLockCpuUnits + outbox.deletesAtOnce * innodbUpdateCpuUnits) + outbox.pollsPerSecond * innodbCommitCpuUnits`,
+      `${usual} + ${cpuFactor()} * ${countRows('table.insertsPerSecond')} * (table.relayPolls * innodbLockCpuUnits + table.deletesAtOnce * innodbUpdateCpuUnits) + table.pollsPerSecond * innodbCommitCpuUnits`,
     'The statements of the producer and the relay, the polls, and cleanup. One unit is a default pgbench transaction.',
   ),
 };

@@ -182,7 +182,7 @@ const model: SizeModel = {
     ...innodbLoad.byCache,
   },
   derived,
-  roles: { offsets: innodbOffsets, outbox: innodbOutbox },
+  roles: { offsets: innodbOffsets, outbox: innodbOutbox, 'consumer-outbox': innodbOutbox },
 };
 
 /** MySQL and MariaDB with InnoDB. */

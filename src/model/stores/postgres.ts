@@ -246,7 +246,11 @@ const model: SizeModel = {
     ...postgresLoad.byCache,
   },
   derived: layoutInputs,
-  roles: { offsets: declareOffsetLoad('walOffsetBytes', 'offsetCpuUnits'), outbox: postgresOutbox },
+  roles: {
+    offsets: declareOffsetLoad('walOffsetBytes', 'offsetCpuUnits'),
+    outbox: postgresOutbox,
+    'consumer-outbox': postgresOutbox,
+  },
 };
 
 /** PostgreSQL, and PGlite, which has the same page layout. */

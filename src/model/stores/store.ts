@@ -3,7 +3,10 @@ import type { DerivedInput, Profile, TableSection } from '../inputs/profile.ts';
 import type { Layout } from '../schema/layout.ts';
 import type { LoadModel } from './load.ts';
 
-export type TableRole = 'keys' | 'dedup-table' | 'offsets' | 'call-results' | 'claims' | 'outbox';
+export type TableRole = 'keys' | 'dedup-table' | 'offsets' | 'call-results' | 'claims' | 'outbox' | 'consumer-outbox';
+
+/** Whether a table holds the events of a producer, or the calls and output of a consumer, until they are sent. */
+export const isOutbox = (role: TableRole): boolean => role === 'outbox' || role === 'consumer-outbox';
 
 /** A number that the formulas of a store read from the layout of a table. */
 export interface LayoutInput extends Omit<DerivedInput, 'from' | 'value'> {

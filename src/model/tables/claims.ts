@@ -1,4 +1,4 @@
-import { effectPaths, isCall } from '../delivery/effects.ts';
+import { effectPaths, isCall, findLaterCall } from '../delivery/effects.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
@@ -11,7 +11,7 @@ import {
   quantity,
 } from '../inputs/profile.ts';
 import { defineColumn, type Layout } from '../schema/layout.ts';
-import { keysAreSeparate } from '../stores/index.ts';
+import { keysAreSeparate, hasTransactions } from '../stores/index.ts';
 import { layOutKeys, plainTable } from './inbox.ts';
 import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
 
@@ -22,6 +22,7 @@ export const asksForClaims = (profile: Profile): boolean =>
 export const mayUseClaims = (profile: Profile): boolean =>
   asksForClaims(profile) ||
   isCall(profile) ||
+  (findLaterCall(profile) !== undefined && !hasTransactions(profile)) ||
   (choice(profile, 'effect.kind') !== 'broker-write' &&
     (keysAreSeparate(profile) || flag(profile, 'effect.transactional') === false));
 

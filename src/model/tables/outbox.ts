@@ -3,8 +3,9 @@ import { cite, type Declarations } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, quantity } from '../inputs/profile.ts';
 import { findPayload } from '../schema/declared-table.ts';
-import { defineColumn, defineIndex, type Layout, type LayoutIndex } from '../schema/layout.ts';
+import { defineColumn, defineIndex, type Layout, type LayoutIndex, type LayoutColumn } from '../schema/layout.ts';
 import { countRows, declareLoad, declareLoadMetric } from '../stores/load.ts';
+import { type Store } from '../stores/store.ts';
 import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
 import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
 
@@ -67,17 +68,17 @@ export const outboxCache: Declarations = {
   'table.hotBytes': declareLoad(
     'RAM for the hot index',
     'B',
-    'given(table.leafPages) * shortest(table.touchedBytes, outbox.deletesAtOnce > 0 ? table.insertsPerSecond * total(outbox.oldestUnpublished, vacuumNaptime) * table.treeBytesPerRow : table.maxBytes)',
+    'given(table.leafPages) * shortest(table.touchedBytes, table.deletesAtOnce > 0 ? table.insertsPerSecond * total(outbox.oldestUnpublished, vacuumNaptime) * table.treeBytesPerRow : table.maxBytes)',
     'If rows are deleted on publishing, only those that wait for the relay or for removal count, not the backlog of an outage.',
   ),
 };
 
-const sequence = defineColumn('sequence_number', 'bigint', { values: 'sequence' });
+export const sequence = defineColumn('sequence_number', 'bigint', { values: 'sequence' });
 const claimed = defineColumn('claimed_until', 'timestamp', { nulls: 0 });
-const published = defineColumn('published_at', 'timestamp', { nulls: 0 });
-const created = defineInsertTime('created_at');
+export const published = defineColumn('published_at', 'timestamp', { nulls: 0 });
+export const created = defineInsertTime('created_at');
 /** The lengths of the topic and the record key are assumed. */
-const routing = [
+export const routing = [
   defineColumn('topic', 'text', { use: 'label', length: 12 }),
   defineColumn('record_key', 'text', { use: 'label', length: 36, nulls: 0 }),
 ];
@@ -88,14 +89,24 @@ function listIndexes({ profile, store, cleanup }: TableContext): readonly Layout
   if (mark === undefined) return [defineIndex([created], { isForCleanup: true })];
   const bySequence = defineIndex([sequence], { name: 'sequence', isForCleanup: mark === 'delete' });
   if (mark === 'delete') return [bySequence];
-  // Unpublished rows have no published_at, so they are adjacent in the second index, oldest first.
-  if (store.isClustered)
-    return [bySequence, defineIndex([published, sequence], { name: published.name, isForCleanup: true })];
+  return [...(store.isClustered ? [bySequence] : []), ...indexMarkedRows(store, published, sequence)];
+}
+
+/** The indexes that find the rows without a `mark` in the given `order`, and the marked ones for cleanup. */
+export function indexMarkedRows(store: Store, mark: LayoutColumn, order: LayoutColumn): readonly LayoutIndex[] {
+  // Rows without a mark are adjacent in this index.
+  if (store.isClustered) return [defineIndex([mark, order], { name: mark.name, isForCleanup: true })];
   return [
-    defineIndex([sequence], { name: 'waiting', where: 'published_at IS NULL', rows: 0 }),
-    defineIndex([published], { where: 'published_at IS NOT NULL', isForCleanup: true }),
+    defineIndex([order], { name: 'waiting', where: `${mark.name} IS NULL`, rows: 0 }),
+    defineIndex([mark], { where: `${mark.name} IS NOT NULL`, isForCleanup: true }),
   ];
 }
+
+export const relayCommits = declareLoadMetric(
+  'commitsPerSecond',
+  `table.ownCommits > 0 ? table.ownCommits * ${countRows('table.insertsPerSecond')} : (1 + table.leasesRows) * shortest(table.pollsPerSecond, ${countRows('table.insertsPerSecond')})`,
+  'A poll that finds events commits once, or twice with a lease. The insert joins the business transaction. A library commits for each row.',
+);
 
 function layOutOutbox(context: TableContext): Layout {
   const { profile, steps } = context;
@@ -153,11 +164,7 @@ export const outboxTable: TableSpec = {
     rowSize: 'outbox.statedBytesPerRow',
   },
   figures: cite(sections.outbox, {
-    ...declareLoadMetric(
-      'commitsPerSecond',
-      `table.ownCommits > 0 ? table.ownCommits * ${countRows('outbox.insertsPerSecond')} : (1 + outbox.leasesRows) * shortest(outbox.pollsPerSecond, ${countRows('outbox.insertsPerSecond')})`,
-      'A poll that finds events commits once, or twice with a lease. The insert joins the business transaction. A library commits for each row.',
-    ),
+    ...relayCommits,
     'table.backlogRows': {
       label: 'dead rows held by the longest transaction',
       unit: 'row',

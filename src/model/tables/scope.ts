@@ -5,6 +5,7 @@ import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { loadMetrics } from '../stores/load.ts';
 import type { SizeModel, Store, TableRole } from '../stores/store.ts';
+import { isOutbox } from '../stores/store.ts';
 import { metricOf } from './metric-ids.ts';
 import { outboxCache } from './outbox.ts';
 import { declareThroughput } from './overhead.ts';
@@ -43,6 +44,7 @@ const results: Readonly<Record<TableRole, readonly string[]>> = {
   'call-results': [...inDedupStore, 'insertLossLow', 'insertLossHigh', 'timeToFull'],
   claims: [...inDedupStore, 'insertLossLow', 'insertLossHigh', 'timeToFull', 'shortfallBytes'],
   offsets: [...everyTable, ...load],
+  'consumer-outbox': [...everyTable, ...load, 'itemSize', 'hotBytes', 'writeUnitsPerRow'],
   outbox: [
     ...everyTable,
     ...load,
@@ -67,6 +69,8 @@ export type SizeBasis = Estimate | `measured ${Estimate}` | 'inbox';
 
 function findEstimate(profile: Profile, table: TableSpec): Estimate {
   const section = sectionOf(table);
+  // The inputs of the section describe the table of keys.
+  if (table.role === 'consumer-outbox') return findModel(table, storeOf(profile)) ? 'model' : 'stated';
   if (hasFlatRowSize(profile, section)) return 'stated';
   if (findModel(table, storeOf(profile, section)) !== undefined) return 'model';
   return shapeOverridesRowSize(profile, section) ? 'columns' : 'stated';
@@ -75,7 +79,7 @@ function findEstimate(profile: Profile, table: TableSpec): Estimate {
 export function findSizeBasis(profile: Profile, table: TableSpec): SizeBasis {
   if (table.appliesTo?.(profile) === false) return 'inbox';
   const estimate = findEstimate(profile, table);
-  const holdsKeys = table.role !== 'offsets' && table.role !== 'outbox';
+  const holdsKeys = table.role !== 'offsets' && !isOutbox(table.role);
   return holdsKeys && usesMeasuredSize(profile) ? `measured ${estimate}` : estimate;
 }
 
@@ -84,7 +88,7 @@ export function findSizeBasis(profile: Profile, table: TableSpec): SizeBasis {
  * change, so they need a store with transactions.
  */
 const findModel = ({ role }: TableSpec, { model, transactions }: Store): SizeModel | undefined =>
-  transactions || (role !== 'outbox' && role !== 'offsets') ? model : undefined;
+  transactions || (!isOutbox(role) && role !== 'offsets') ? model : undefined;
 
 /** The `table.*` formulas that apply to one table. Later, more specific formulas override those of the same name. */
 export function listTableFormulas(table: TableSpec, store: Store, basis: SizeBasis): Declarations {
@@ -97,7 +101,7 @@ export function listTableFormulas(table: TableSpec, store: Store, basis: SizeBas
     ...(basis.endsWith('columns') && columnSizeFigures),
     ...(basis === 'inbox' && comparisonFigures),
     ...table.figures,
-    ...(table.role === 'outbox' && model?.figures['table.leafPages'] && outboxCache),
+    ...(isOutbox(table.role) && model?.figures['table.leafPages'] && outboxCache),
     ...model?.roles?.[table.role],
   };
   const estimate = basis.startsWith('measured') ? formulas['table.bytesPerRow'] : undefined;

@@ -17,10 +17,11 @@ import {
 } from '../inputs/profile.ts';
 import { findInsertOrder, listDeclaredPaths } from '../schema/declared-table.ts';
 import { findCleanupIndex, findSizedShape } from '../schema/layout.ts';
-import { storeOf, stores } from '../stores/index.ts';
+import { storeOf, stores, writeJoinsCompletion } from '../stores/index.ts';
 import { findClusteredIndex } from '../stores/mysql-layout.ts';
 import { findUniqueIndex } from '../stores/postgres-layout.ts';
 import type { LayoutInput, SizeModel } from '../stores/store.ts';
+import { isOutbox } from '../stores/store.ts';
 import { countShards } from './load-settings.ts';
 import { findLeastRowSize, hasFlatRowSize } from './row-size-basis.ts';
 import { labelFor, resolveName } from './scope.ts';
@@ -36,8 +37,8 @@ interface TableInput extends Omit<DerivedInput, 'from' | 'value'> {
 }
 
 /** The store's row size model. Undefined if a stated row size is used instead. */
-const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | undefined =>
-  hasFlatRowSize(profile, section) ? undefined : store.model;
+const findUsedModel = ({ profile, store, section }: TableContext, { role }: TableSpec): SizeModel | undefined =>
+  role !== 'consumer-outbox' && hasFlatRowSize(profile, section) ? undefined : store.model;
 
 /**
  * The updates and extra commits per message of the library that owns the table, if any, adjusted for the profile. An
@@ -45,7 +46,8 @@ const findUsedModel = ({ profile, store, section }: TableContext): SizeModel | u
  * effect's transaction needs at least one commit of its own.
  */
 function findLibraryWrites({ profile, section }: TableContext, { role }: TableSpec): Library['writes'] | undefined {
-  const writes = role === 'offsets' ? undefined : findOwningLibrary(profile, section)?.writes;
+  const writes =
+    role === 'offsets' || role === 'consumer-outbox' ? undefined : findOwningLibrary(profile, section)?.writes;
   if (writes === undefined) return undefined;
   if (section === 'outbox') return { ...writes, updates: writes.updates - Number(markedBy(profile) === 'delete') };
   const isApart = (readOptionalChoice(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
@@ -65,11 +67,13 @@ const tableInputs: Readonly<Record<string, TableInput>> = {
   'table.ownCommits': {
     label: 'commits of its own per batch',
     unit: '1',
-    note: "0 if its writes join the effect's transaction, otherwise one for each step.",
+    note: "0 if its writes join the effect's transaction, otherwise one for each step. A completion that commits with a later write is not counted.",
     paths: [...effectPaths, 'effect.transactional', 'practices.marker'],
     value: (context, table) =>
       findLibraryWrites(context, table)?.ownCommits ??
-      (context.section === 'outbox' || addsNoCommit(context.profile, table) ? 0 : context.steps.length),
+      (isOutbox(table.role) || addsNoCommit(context.profile, table)
+        ? 0
+        : context.steps.length - Number(writeJoinsCompletion(context.profile))),
   },
   'table.shards': {
     label: 'shards',
@@ -136,7 +140,7 @@ const tableInputs: Readonly<Record<string, TableInput>> = {
     note: '1 if the store model spreads the rows that await deletion over the live rows, otherwise 0.',
     keys: ['rowSize', 'key.length', 'key.groups', 'responseSize'],
     value: (context, table) => {
-      const modelled = findUsedModel(context)?.figures['table.dueShare'];
+      const modelled = findUsedModel(context, table)?.figures['table.dueShare'];
       return Number(context.cleanup === 'delete' && modelled !== undefined && !table.figures?.['table.dueShare']);
     },
   },
@@ -145,7 +149,7 @@ const tableInputs: Readonly<Record<string, TableInput>> = {
     unit: '1',
     note: 'Room for a rehash in Redis or a compaction in RocksDB. It is 1 for other stores and for a stated row size.',
     keys: ['rowSize', 'key.length', 'key.groups', 'responseSize'],
-    value: (context) => findUsedModel(context)?.spaceFactor ?? 1,
+    value: (context, table) => findUsedModel(context, table)?.spaceFactor ?? 1,
   },
 };
 

@@ -14,6 +14,7 @@ export interface RoleSteps {
   readonly 'call-results': 'record-call' | 'store-result';
   readonly claims: 'claim-key' | 'complete-claim';
   readonly outbox: 'write-event' | 'lease-event' | 'mark-event';
+  readonly 'consumer-outbox': RoleSteps['outbox'];
 }
 
 export type Step = RoleSteps[TableRole];
@@ -80,6 +81,8 @@ interface TableFields {
   readonly isComparedAtPeak?: true;
   /** Whether the table can exist in a profile. If not, its row size is not computed but copied from the inbox. */
   readonly appliesTo?: (profile: Profile) => boolean;
+  /** No comparison needs the table where it cannot exist, so it then has no metrics. */
+  readonly isOptional?: true;
 }
 
 export const sectionOf = ({ role }: TableSpec): TableSection => (role === 'outbox' ? 'outbox' : 'inbox');

@@ -34,6 +34,7 @@ function storesOffsets({ inputs }: Profile): boolean {
  * outbox if there is no consumer, and otherwise the table of keys.
  */
 export function isUncleaned(profile: Profile, role: TableRole): boolean {
+  if (role === 'consumer-outbox') return false;
   if (role !== 'outbox')
     return keepsKeysForever(profile) && role !== 'offsets' && storesOffsets(profile) === (role === 'dedup-table');
   const isSaid =

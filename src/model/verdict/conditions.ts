@@ -4,9 +4,18 @@ import type { RuleId } from '../../generated/ids.ts';
 import { printEstimate } from '../../units/index.ts';
 import { weighSnapshots } from '../capacity/snapshots.ts';
 import { roundDuration } from '../capacity/usual-values.ts';
+import { hasSecondEffect, isCall } from '../delivery/effects.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, dropsKeyPartitions, hasSeparateKeys, hasTable } from '../designs/design.ts';
+import {
+  type Design,
+  type DesignContext,
+  dropsKeyPartitions,
+  hasSeparateKeys,
+  hasTable,
+  listOwnTables,
+} from '../designs/design.ts';
+import { listSecondEffectConditions } from '../designs/second-effect.ts';
 import { listSetup, type Setup } from '../designs/setup.ts';
 import { constants } from '../formula/constants.ts';
 import { readOptionalChoice, isOpen, quantity } from '../inputs/profile.ts';
@@ -153,20 +162,18 @@ function requireRoom({ profile, value }: DesignContext, design: Design, setup: S
   };
 }
 
-/**
- * The open requirement that the handler has no second effect, which the design would not protect. For a design with
- * keys or offsets in the handler's transaction, stating `effect.kind` is enough to confirm that.
- */
-function requireOneEffect({ profile }: DesignContext, design: Design): readonly Need[] {
+/** The open requirement that the handler has no further effect, which the design would not protect. */
+function requireNoOtherEffect({ profile }: DesignContext, design: Design): readonly Need[] {
+  if (hasSecondEffect(profile)) return [];
   const heading = { id: 'no-other-effect', kind: 'guarantee', inputs: ['effect.kind'] } as const;
   if (design.hasIdempotentEffect === true)
     return [leaveOpen(heading, 'The handler makes no other call and changes no counter')];
   if (design.id === 'broker-transactions') return [leaveOpen(heading, 'The handler writes only to this cluster')];
-  const isTransactional = hasTable(design, 'keys') || hasTable(design, 'offsets');
-  // Minor, because the summary already says this where it lists the assumed `effect.kind`.
-  return isTransactional && isOpen(profile, 'effect.kind')
-    ? [leaveOpen(heading, 'The handler calls no other service', true)]
-    : [];
+  if (listOwnTables(design).length === 0 && !design.hasUniqueRow) return [];
+  // Minor if the summary already says this where it lists the assumed `effect.kind`.
+  return isCall(profile)
+    ? [leaveOpen(heading, 'The handler writes no data of its own')]
+    : [leaveOpen(heading, 'The handler calls no service', isOpen(profile, 'effect.kind'))];
 }
 
 /** Auto-commit is at-least-once only if the handler finishes its records before it polls again. */
@@ -212,9 +219,10 @@ export function listDesignNeeds(context: RuleContext, design: Design): readonly 
     ...listSetup(context.profile, design).map((setup) => requireRoom(context, design, setup)),
     ...requireStrength(context, design),
     ...design.conditions(context).map(requireCondition),
+    ...listSecondEffectConditions(context.profile, design).map(requireCondition),
     ...requireOfTable(context, design),
     ...requireLateCommit(context, design),
-    ...requireOneEffect(context, design),
+    ...requireNoOtherEffect(context, design),
     ...requireShortSnapshots(context, design),
     ...requireBackupsBetweenDrops(context, design),
     ...requireFullBatches(context, design),

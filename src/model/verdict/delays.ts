@@ -13,6 +13,7 @@ import {
   inputDelays,
 } from '../delivery/delays.ts';
 import { isQueue } from '../delivery/deliveries.ts';
+import { writesAfterCall } from '../delivery/effects.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
 import { assumesReplay, listUnknownDelays, needsRepeatedTimeouts } from '../delivery/unknown-delays.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
@@ -42,9 +43,13 @@ export const lateDuplicateRules: readonly RuleId[] = [
 const causeOf = (id: string): DuplicateCause => allDelays.find((delay) => delay.id === id)?.cause ?? 'redelivery';
 
 /** The windows within which a design detects the duplicates of one cause. */
-function listWindows({ value }: DesignContext, { passes }: Design, id: string): readonly number[] {
-  const passage = passes?.[causeOf(id)];
-  return typeof passage === 'object' ? passage.within.flatMap((figure) => value(figure) ?? []) : [];
+function listWindows({ profile, value }: DesignContext, design: Design, id: string): readonly number[] {
+  const passage = design.passes?.[causeOf(id)];
+  const windows = typeof passage === 'object' ? passage.within.flatMap((figure) => value(figure) ?? []) : [];
+  if (!writesAfterCall(profile) || !hasTable(design, 'call-results')) return windows;
+  // Only the stored result stops a write after the call, however long the provider retains its key.
+  const ofResults = value('window.effective') ?? 0;
+  return windows.length === 0 ? [ofResults] : windows.map((window) => Math.min(window, ofResults));
 }
 
 /**

@@ -44,6 +44,7 @@ const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] 
 const unsuitable: ReadonlySet<string> = new Set<RuleId>([
   'design.unsuitable',
   'effect.not-idempotent',
+  'effect.second-unguarded',
   'reliance.nothing',
   'reliance.position-on-a-queue',
   'reliance.offsets-not-comparable',

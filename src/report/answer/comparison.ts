@@ -16,6 +16,7 @@ import {
   type Plan,
   toFigure,
   usesWindow,
+  measureConsumerOutbox,
 } from '../../model/index.ts';
 import { isFromPreset, isStated, isUserEntered, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
@@ -105,7 +106,7 @@ function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignCompari
 /** The suffix of a metric that is not a total, such as "/30 d". It is abbreviated, so that the last column fits. */
 function printBasis({ basis, unit }: HeadlineFigure, partition: string): string {
   if (basis === 'per partition') return unit === 'row' ? `/${partition}` : '/row';
-  return basis === undefined ? '' : '/30 d';
+  return basis === 'after 30 d' ? ` ${basis}` : basis === undefined ? '' : '/30 d';
 }
 
 const hasFlaw = ({ misses }: ComparedDesign, ...ids: readonly string[]): boolean =>
@@ -227,6 +228,12 @@ function explainBatches(rows: readonly ComparedDesign[], advised: ComparedDesign
   return others.length === 0 ? undefined : `Messages per transaction: ${[...new Set(others)].join(', ')}.`;
 }
 
+/** The consumer's outbox is the same under every design that can have it, so the labels do not name it. */
+function describeIncludedOutbox(advised: ComparedDesign | undefined): string | undefined {
+  const size = advised && measureConsumerOutbox(advised.plan, advised.design)?.size;
+  return size && `The figures include the consumer outbox, which takes ${printEstimate(size.value, 'B')}.`;
+}
+
 /**
  * The designs side by side. Undefined if there is only one size to give.
  * @param named a row that the text below refers to
@@ -258,6 +265,7 @@ export function tabulateDesigns(
   const footnote = omitUndefined([
     sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
     isGrowing ? describeToday(stated) : undefined,
+    describeIncludedOutbox(comparison.advised),
     explainBatches(rows, comparison.advised),
     nameFormerService(fixed, rows),
   ]).join(' ');

@@ -9,6 +9,7 @@ import {
   type OpenFact,
   type Question,
   usesWindow,
+  findLaterCall,
 } from '../../model/index.ts';
 import { namePartition, sentenceCase } from '../../model/inputs.ts';
 import { printArgument } from '../../profile/input-names.ts';
@@ -18,6 +19,7 @@ import { printExpense } from '../headline.ts';
 import { countLines, form } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import type { LabelledLine } from './parts.ts';
+import { boundsMerge } from './sizes.ts';
 import { nameInProse } from './why.ts';
 
 /** A question with the design to build now (`advised`) and the metric by which designs are compared (`load`). */
@@ -65,7 +67,9 @@ function askAboutRow(asked: Asked): string {
 /** What follows from the suggested `delay`: another recommended design, or else a new window, bill or size. */
 function describeOutcome({ outcome, advised }: Asked, delay: unknown): string {
   const window = `a window of ${printTime(outcome.reach.resends)}`;
-  const merged = outcome.plan.figures.get('warehouse.mergeBytes');
+  const merged = boundsMerge(outcome.plan, outcome.design)
+    ? outcome.plan.figures.get('warehouse.mergeBytes')
+    : undefined;
   if (merged !== undefined) return `${window} is enough, and each MERGE reads ${printEstimate(merged.value, 'B')}`;
   if (outcome.name !== advised.name) return `${nameInProse(outcome)} is recommended`;
   return needsLess(outcome, advised, 'bill')
@@ -89,6 +93,8 @@ function askAboutResends(asked: Asked): string {
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
   'provider-key': ({ values, advised }) => {
     const period = printTime(values['effect.idempotencyKeyWindow']);
+    if (findLaterCall(advised.plan.profile))
+      return `Does the provider accept an idempotency key, and for how long? If for ${period}, send one. A crash then cannot repeat a call`;
     return hasTable(advised.design, 'call-results')
       ? `How long does the provider retain a key? If for ${period}, a crash cannot repeat a call, and you need not reconcile`
       : `Does the provider accept an idempotency key, and for how long? If for ${period}, send one and store each result. A crash then cannot repeat a call`;

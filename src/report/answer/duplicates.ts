@@ -1,7 +1,8 @@
 // The "Duplicates per day" part of the summary, and the table of all causes in the full report.
 import type { Plan } from '../../model/index.ts';
-import { sentenceCase, joinWords } from '../../model/inputs.ts';
-import { printEstimate } from '../../units/index.ts';
+import { evaluateProfile } from '../../model/index.ts';
+import { sentenceCase, joinWords, applies, isStated, quantity, withValues } from '../../model/inputs.ts';
+import { printEstimate, printCount } from '../../units/index.ts';
 import { nameFlagOrKey } from '../../profile/input-names.ts';
 import { type Amount, type Cell, type Inline, joinSentences, type Section, type Table, type Text } from '../content.ts';
 import { listCauses } from '../sections/duplicates.ts';
@@ -114,6 +115,17 @@ const describePerCrash = ({ count, per, flag, isOfAllTraffic }: Interruption, is
   '.',
 ];
 
+/** Names the concurrency behind a count of the duplicates from crashes, if it is assumed and the count depends on it. */
+function describeConcurrency({ profile, figures }: Plan): readonly Text[] {
+  const [input, metric] = ['consumer.concurrency', 'duplicates.consumerCrash'] as const;
+  const count = figures.get(metric)?.value ?? 0;
+  if (count === 0 || isStated(profile, input) || !applies(profile, input)) return [];
+  const assumed = quantity(profile, input) ?? 1;
+  if (evaluateProfile(withValues(profile, { [input]: 2 * assumed })).read(metric) === count) return [];
+  const handlers = assumed === 1 ? 'one handler' : printCount(assumed, 'handler');
+  return [[`The count for crashes assumes ${handlers} per instance (`, { code: input }, ').']];
+}
+
 function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefined, most = Infinity): string {
   const names = unknownCauses
     .filter(({ figure }) => figure !== except?.figure)
@@ -142,14 +154,25 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: N
   if (counted.length === 0 && interruption === undefined && plan.figures.get('sender.retryTime')?.value === 0)
     return labelLine('duplicates', ['None from crashes, because the sender never retries by itself.']);
   if (counted.length === 0 && interruption === undefined) return labelLine('duplicates', describeUncounted(plan));
+  const concurrency = describeConcurrency(plan);
   const line = labelLine('duplicates', [
     ...(counted.length === 0
       ? []
-      : [describeInProse(plan, counted, describeUnknown(plan, interruption), isBrief ? undefined : nameRemedy)]),
+      : [
+          joinSentences([
+            describeInProse(plan, counted, describeUnknown(plan, interruption), isBrief ? undefined : nameRemedy),
+            ...concurrency,
+          ]),
+        ]),
     ...(interruption === undefined ? [] : [describePerCrash(interruption, counted.length === 0)]),
   ]);
   if (isBrief || counted.length < 2 || interruption !== undefined) return line;
-  return { kind: 'table', topic: 'duplicates', table: tabulateCauses(plan, title, mostCauses, nameRemedy) };
+  return {
+    kind: 'table',
+    topic: 'duplicates',
+    table: tabulateCauses(plan, title, mostCauses, nameRemedy),
+    notes: concurrency,
+  };
 }
 
 /** Every cause, unless the summary already has them all. */

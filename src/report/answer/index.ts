@@ -16,6 +16,8 @@ import {
   type Plan,
   planCorrected,
   publishesOnly,
+  consumerOutboxTable,
+  readHeadline,
 } from '../../model/index.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
@@ -29,9 +31,16 @@ import { summarizeDuplicates } from './duplicates.ts';
 import { type Depth, form, type LabelledTopic, selectFacts, type Selection, toFacts } from './form.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
 import { listNotes, suggestLibrary } from './notes.ts';
-import { type Answer, labelLine, type Part } from './parts.ts';
+import { type Answer, labelLine, type LabelledLine } from './parts.ts';
 import { listProblems } from './problems.ts';
-import { describeOwnWrites, isNegligible, listNeeds, listPrices, summarizeGrowth } from './provision.ts';
+import {
+  describeOwnWrites,
+  isNegligible,
+  listNeeds,
+  listPrices,
+  summarizeGrowth,
+  describeStatedMemory,
+} from './provision.ts';
 import { listRecommendations } from './recommendation.ts';
 import { listConditions } from './safe-if.ts';
 import { describeSaving, describeShorterMerge } from './saving.ts';
@@ -146,13 +155,21 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const why = selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines);
   const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
   const isSmall =
-    table === undefined && listTables(fixed.profile, designOf(fixed.selected)).length === 1 && isNegligible(fixed);
+    table === undefined &&
+    listTables(fixed.profile, designOf(fixed.selected)).filter((each) => each !== consumerOutboxTable).length === 1 &&
+    isNegligible(fixed);
   const remarkOnSize = (sizes: readonly Text[]): readonly Text[] =>
     isSmall ? [joinSentences([...sizes, 'The added load is negligible.'])] : sizes;
   const [isProducer, outbox] = [publishesOnly(fixed.profile), describeOutbox(stated, fixed)];
   const isSelected = key === fixed.selected.key;
   // Price and growth are those of the user's design, even if another one is to be built.
   const owner = toFacts('required', isSelected ? undefined : 'For your design:');
+  const readRam = (plan: Plan): number | undefined => readHeadline(plan).ram?.value;
+  const showsStatedRam = isSelected && !isSmall && readRam(stated) === readRam(fixed);
+  const shownSizes = (table?.rows.map(({ figures }) => figures) ?? [readHeadline(fixed)]).map(
+    ({ size }) => size?.value,
+  );
+  const memory = showsStatedRam ? undefined : describeStatedMemory(stated, shownSizes);
   const provide = (plan: Plan): Selection => {
     const facts = [
       ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
@@ -164,8 +181,13 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
   };
   const provision = provide(fixed);
-  const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): Part | undefined =>
+  const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): LabelledLine | undefined =>
     markFixed(stated, fixed, (plan) => labelLine(topic, describe(plan)));
+  // The sizes are left out if the comparison table shows them. The table has no size for keys in a data warehouse.
+  const sizes =
+    isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
+      ? undefined
+      : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth)));
   const caveats = listCaveats(stated, fixed, design, depth, Object.keys(question?.values ?? {}));
   const parts = omitUndefined([
     ...listProblems(stated, fixed, gate),
@@ -181,10 +203,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
           nameRemedies(fixed, design, steps),
         ),
     table,
-    // "Size" is left out if the comparison table shows it. The table has no size for keys in a data warehouse.
-    isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
-      ? undefined
-      : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth))),
+    labelLine('size', omitUndefined([memory, ...(sizes?.sentences ?? [])])),
     labelLine('why', why.sentences),
     question && advised && describeQuestion(question, advised, load),
     afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),

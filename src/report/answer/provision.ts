@@ -15,10 +15,13 @@ import {
   readHeadline,
   storeName,
   storeOf,
+  findKeyTable,
+  measureTables,
 } from '../../model/index.ts';
 import { quantity } from '../../model/inputs.ts';
 import { printQuantity } from '../../units/index.ts';
 import { amountOf, type Inline, type Text } from '../content.ts';
+import { printHeadline } from '../headline.ts';
 import { printCost } from '../sections/cost.ts';
 import { describeServerLoad, describeSpare, describeStoreLoad } from '../sections/load.ts';
 import { omitUndefined, templateText } from '../template.ts';
@@ -209,6 +212,26 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
 }
 
 /**
+ * The size and RAM of the keys in an in-memory store that the user named, as the plan has them before any fix. That is
+ * what the user runs or is about to buy, even if the summary advises something else.
+ * @param shown the sizes that the summary gives elsewhere, in bytes
+ */
+export function describeStatedMemory(stated: Plan, shown: readonly (number | undefined)[]): Text | undefined {
+  const { profile } = stated;
+  const table = findKeyTable(designOf(stated.selected));
+  if (table === undefined || storeOf(profile).medium !== 'memory') return undefined;
+  const { size, ram } = measureTables(stated, designOf(stated.selected), [table]);
+  if (size === undefined || ram === undefined) return undefined;
+  return [
+    templateText(`As stated, ${storeName(profile)} `, stated),
+    shown.includes(size.value) ? [] : ['holds ', printHeadline(size), ' and '].flat(),
+    'needs ',
+    printHeadline(ram),
+    ` of RAM${countShards(profile) > 1 ? ' per shard' : ''}.`,
+  ].flat();
+}
+
+/**
  * The cost of a unique key in the user's own table. Only its storage is known, so the comparison table has no price.
  */
 function describeKeyPrice({ figures }: Plan): string {
@@ -226,7 +249,8 @@ export function listPrices(plan: Plan, column: LoadMeasure | undefined, depth: D
   // The full report names the price lists and their dates with its bill, so they are not repeated here.
   const [bill, ...remarks] = describeBill(plan, column, depth !== 'full');
   if (bill === undefined) return [];
-  if (designOf(plan.selected).hasUniqueRow) return toFacts('required', describeKeyPrice(plan));
+  if (designOf(plan.selected).hasUniqueRow && findSelected(plan) === undefined)
+    return toFacts('required', describeKeyPrice(plan));
   return [...toFacts('required', bill), ...toFacts('optional', ...remarks)];
 }
 

@@ -8,10 +8,12 @@ import {
 } from '../../model/index.ts';
 import { findOwningLibrary } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
+import { joinSentences } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { omitUndefined, templateText } from '../template.ts';
 import type { Statement } from './parts.ts';
+import { describeRepeat } from './residual.ts';
 import type { Step } from './steps.ts';
 
 function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
@@ -58,10 +60,13 @@ export function listRecommendations(stated: Plan, fixed: Plan, steps: readonly S
         'Without the library, this plan knows neither its cleanup nor its writes, and sizes a table of your own.',
       ),
     ];
-  const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => ({
-    ...state(isVerdict, { strong: `${role}: ${recommendation.name}` }, texts, ...rest),
-    startsWithName: true,
-  });
+  const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => {
+    const name = { strong: `${role}: ${recommendation.name}` };
+    const repeat = describeRepeat(profile, designOf(recommendation));
+    return repeat === undefined
+      ? { ...state(isVerdict, name, texts, ...rest), startsWithName: true }
+      : state(isVerdict, [name, `. ${repeat}`], texts, ...rest);
+  };
   const library = findOwningLibrary(profile);
   // The design of a library was neither chosen by the user nor compared with others.
   if (library && fixed.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];
@@ -76,5 +81,8 @@ export function listRecommendations(stated: Plan, fixed: Plan, steps: readonly S
   if (template === undefined) return [recommend(false)];
   const verdict = templateText(template, fixed);
   const isKept = review.verdict === 'recommended' || review.verdict === 'acceptable';
-  return isKept ? [state(true, verdict, texts)] : [state(false, verdict), recommend(false)];
+  const repeat = describeRepeat(profile, designOf(fixed.selected));
+  return isKept
+    ? [state(true, repeat ? joinSentences([verdict, repeat]) : verdict, texts)]
+    : [state(false, verdict), recommend(false)];
 }

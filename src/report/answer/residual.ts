@@ -9,12 +9,25 @@ import {
   storeName,
   storeOf,
   nameEffect,
+  type Design,
+  findLaterCall,
+  hasSecondEffect,
+  repeatsLaterCall,
 } from '../../model/index.ts';
+import { type Profile } from '../../model/inputs.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
 
 const countPerDay = (opening: string, value: number): readonly Inline[] | undefined =>
   value > 0 ? [opening, { value, unit: 'msg/day' }, '.'] : undefined;
+
+/** For the headline of a handler with two effects: that its call or publish can still be repeated, if that is so. */
+export function describeRepeat(profile: Profile, design: Design): string | undefined {
+  if (!repeatsLaterCall(profile) && !(hasSecondEffect(profile) && hasTable(design, 'claims'))) return undefined;
+  const call = findLaterCall(profile) ?? nameEffect(profile);
+  const remedy = call === 'publish' ? ', so its consumers must deduplicate' : '';
+  return `A crash or a timeout can repeat the ${call}${remedy}.`;
+}
 
 /**
  * Describes the risk that remains even if a design works as intended ("You accept that …"), with the number of messages
@@ -36,7 +49,7 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
   const effect = nameEffect(profile);
   const isCertain = lost === 0 && guarantee !== 'separate-store';
   const sentences = omitUndefined<Text>([
-    hasClaims
+    hasClaims && describeRepeat(profile, design) === undefined
       ? `You accept that a crash${hasFailover ? ', a failover' : ''} or a timeout can repeat the ${effect}.`
       : undefined,
     hasSeparateKeys(profile, design)

@@ -20,6 +20,7 @@ import {
   usesWindow,
   type Design,
   type Plan,
+  writesAfterCall,
 } from '../../model/index.ts';
 import {
   findOwningLibrary,
@@ -95,19 +96,22 @@ export const describeRedrive = ({ dedupTableWindow, profile }: Plan, design: Des
     ? 'A dead letter keeps its key until it is redriven.'
     : undefined;
 
-const keepResults = 'Keep results for {window.effective}, so that a duplicate needs no call.';
+const keepResults = ({ profile }: Plan): string =>
+  `Keep results for {window.effective}${writesAfterCall(profile) ? ': a later duplicate repeats the write' : ', so that a duplicate needs no call'}.`;
 
 /**
  * Describes how long the provider of an external API retains idempotency keys. That period decides whether a repeated
  * call runs twice, however long the consumer keeps the results of its calls.
  */
 function describeProviderWindow(plan: Plan, design: Design, window: number): string {
-  const results = hasTable(design, 'call-results') ? `${keepResults} ` : '';
+  const results = hasTable(design, 'call-results') ? `${keepResults(plan)} ` : '';
   const coverage = findCoverage(plan, window);
   const later =
     coverage?.fit === 'short'
       ? results && ' A call that a crash interrupted has no stored result, so it can then run twice.'
-      : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
+      : writesAfterCall(plan.profile) && (amountOf(plan, 'window.effective')?.value ?? 0) <= window
+        ? ''
+        : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
   return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
 }
 
@@ -194,7 +198,9 @@ export function describeRetention(stated: Plan, fixed: Plan, design: Design): st
   const window = amountOf(fixed, 'window.effective');
   if (window === undefined || !usesWindow(design)) return '';
   if (hasTable(design, 'call-results'))
-    return lacksKeyRetention(fixed.profile) ? `${keepResults} ${describeUnknownRetention(fixed)}` : keepResults;
+    return lacksKeyRetention(fixed.profile)
+      ? `${keepResults(fixed)} ${describeUnknownRetention(fixed)}`
+      : keepResults(fixed);
   return describeWindow(stated, fixed, window.value);
 }
 

@@ -15,6 +15,7 @@ import {
   publishesOnly,
   readResults,
   usesOutbox,
+  measureConsumerOutbox,
 } from '../../model/index.ts';
 import { findOwningLibrary } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
@@ -99,8 +100,19 @@ function describeUniqueKey(plan: Plan): Text {
 }
 
 function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
-  if (design.hasUniqueRow && plan.figures.has('uniqueKey.bytes')) return [describeUniqueKey(plan)];
+  const outbox = measureConsumerOutbox(plan, design);
+  const ofOutbox = (opening: string): readonly Text[] =>
+    outbox?.size ? [[opening, printHeadline(outbox.size), '.'].flat()] : [];
+  if (design.hasUniqueRow && plan.figures.has('uniqueKey.bytes'))
+    return [joinSentences([describeUniqueKey(plan), ...ofOutbox('The outbox takes ')])];
   const figures = measureDesign(plan, design);
+  if (outbox !== undefined)
+    return describeFootprint(figures).map((total) =>
+      joinSentences([
+        total,
+        ...(design.hasUniqueRow ? ['That is the outbox.'] : ofOutbox('Of that, the outbox takes ')),
+      ]),
+    );
   if (listOwnTables(design).length > 0 || hasDedupTable(design) || figures.size !== undefined)
     return describeFootprint(figures);
   if (ignoresDuplicates(design)) return [];

@@ -24,12 +24,14 @@ import {
   type Plan,
   dedupTable,
   storeName,
+  describeSecondEffect,
 } from '../../model/index.ts';
 import { findOwningLibrary, flag, isOpen, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { classifyCause } from '../diagram/missed.ts';
 import { omitUndefined, templateText } from '../template.ts';
+import { form } from './form.ts';
 import { boundsMerge } from './sizes.ts';
 import { describeCovered, describeRedrive, describeRetention } from './retention.ts';
 
@@ -194,11 +196,22 @@ function describeProducer({ profile }: Plan, { components }: Design): Template {
 export function listSteps(stated: Plan, fixed: Plan, key: string): readonly Step[] {
   const design = designOf({ key });
   const hasOffsets = design.explain === 'offsets' && findOwningLibrary(fixed.profile) === undefined;
-  return [
-    ...(hasOffsets ? listOffsetSteps : listKeySteps)(stated, fixed, design),
+  const own = (hasOffsets ? listOffsetSteps : listKeySteps)(stated, fixed, design);
+  // The second effect follows the steps that make up the handler's transaction.
+  const second = writeStep(fixed, describeSecondEffect(fixed.profile, design));
+  const steps = [
+    ...own.toSpliced(hasOffsets ? own.length : 1, 0, ...second),
     ...writeStep(fixed, describeScale(stated, fixed, design)),
     ...writeStep(fixed, [hasOffsets ? describeProducer(fixed, design) : undefined], 'producerRetry'),
   ];
+  const last = form.design.steps - 1;
+  const rest = steps.slice(last);
+  return rest.length <= 1
+    ? steps
+    : [
+        ...steps.slice(0, last),
+        { text: joinSentences(rest.map(({ text }) => text)), removes: rest.flatMap(({ removes }) => removes) },
+      ];
 }
 
 /** The step that removes the duplicates with this metric. Undefined if the design removes none. */

@@ -60,7 +60,9 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
     one.reach.resends > other.reach.resends
       ? 'catches later resends'
       : one.reach.replays > other.reach.replays && 'catches older replays',
-    other.figures.size?.basis === 'per 30 d' && one.figures.window !== undefined && 'stops growing after its window',
+    other.figures.size?.basis?.endsWith('30 d') === true &&
+      one.figures.window !== undefined &&
+      'stops growing after its window',
     ...listSaved(one, other, load).map((measure) => expenseWords[measure][0]),
     needsEventTime(other) && !needsEventTime(one) && 'does not rely on event times',
   ].filter((gain) => gain !== false);
@@ -183,7 +185,7 @@ export function listReasons(
     ...toFacts(
       'required',
       isClaimCompared && !deliversOnce(fixed.profile)
-        ? 'A claim is complete only after the effect, so a crash loses no message.'
+        ? 'A claim completes after the effect, so a crash loses no message.'
         : undefined,
     ),
     ...toFacts(isDetail ? 'detail' : 'optional', reason && templateText(reason, fixed)),

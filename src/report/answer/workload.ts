@@ -7,9 +7,10 @@ import {
   namePartition,
   quantity,
 } from '../../model/inputs.ts';
-import { databaseOf, type Plan, publishesOnly, storeOf, usesOutbox } from '../../model/index.ts';
+import { databaseOf, type Plan, publishesOnly, storeOf, usesOutbox, hasSecondEffect } from '../../model/index.ts';
 import { printCount, printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
+import { listEffectTargets } from '../effect-targets.ts';
 import { omitUndefined } from '../template.ts';
 
 const periods = [
@@ -84,7 +85,13 @@ function listStages({ profile }: Plan): readonly string[] {
     isInvoked ? (isOnAws ? 'Lambda' : 'function') : undefined,
     profile.framework?.name,
     profile.library?.name,
-    effect === undefined || isStore ? kind : shortenName(effect.name),
+    hasSecondEffect(profile)
+      ? listEffectTargets(profile)
+          .map(({ name }) => shortenName(name))
+          .join(', then ')
+      : effect === undefined || isStore
+        ? kind
+        : shortenName(effect.name),
   ]).filter((stage, index, stages) => stage !== stages[index - 1]);
 }
 

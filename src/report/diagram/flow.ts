@@ -7,9 +7,19 @@ import {
   type Plan,
   publishesOnly,
   storeName,
+  type Design,
+  findLaterCall,
+  hasSecondEffect,
+  hasSeparateKeys,
+  keysLaterCall,
+  listConsumerOutbox,
+  nameEffect,
+  repeatsLaterCall,
+  writeJoinsCompletion,
 } from '../../model/index.ts';
-import { readOptionalChoice, isDefault, type Role, sentenceCase } from '../../model/inputs.ts';
+import { readOptionalChoice, isDefault, sentenceCase } from '../../model/inputs.ts';
 import { amountOf, joinWithCommas, type Text, type Tone } from '../content.ts';
+import { listEffectTargets } from '../effect-targets.ts';
 import { fillTemplate, omitUndefined, templateText } from '../template.ts';
 import { classifyCause, countMissed, isFailing, qualifyMissed } from './missed.ts';
 import { listUnmet } from '../sections/limits.ts';
@@ -20,6 +30,8 @@ export interface Stage {
   readonly title: string;
   readonly details: readonly Text[];
   readonly hop?: Hop;
+  /** For the last box: the target of the handler's second effect, and what leads to it. */
+  readonly second?: Pick<Stage, 'title' | 'details'>;
 }
 
 /** An arrow of the diagram, labelled with the number of duplicates on it and their causes. */
@@ -42,8 +54,6 @@ interface HopNote {
 
 /** The path of a message under one design: the duplicates of each hop and what removes them. */
 export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] {
-  // Drop a trailing remark in parentheses from the system's name, because it is too long for a box.
-  const system = (role: Role): string | undefined => plan.profile.systems?.[role]?.name.replace(/ \(.*\)$/, '');
   const hasConsumer = !publishesOnly(plan.profile);
   const isLog = readOptionalChoice(plan.profile, 'source.kind') === 'log';
   const stages: readonly Stage[] = [
@@ -60,7 +70,7 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
       id: 'broker',
       title: 'Broker',
       details: omitUndefined([
-        system('source') ?? (isLog ? 'partitioned log' : 'queue'),
+        shorten(plan.profile.systems?.source?.name) ?? (isLog ? 'partitioned log' : 'queue'),
         isLog ? describeCount(plan, 'source.partitions', 'partition') : undefined,
       ]),
       ...(hasConsumer && { hop: describeSide(plan, verdict, 'hop2') }),
@@ -71,15 +81,37 @@ export function traceFlow(plan: Plan, verdict: DesignVerdict): readonly Stage[] 
       details: omitUndefined([describeCount(plan, 'consumer.instances', 'instance')]),
       hop: describeOutcome(plan, verdict),
     },
-    { id: 'store', title: nameTarget(plan), details: omitUndefined([system('effect')]) },
+    { id: 'store', ...describeTargets(plan, designOf(verdict)) },
   ];
   return hasConsumer ? stages : stages.slice(0, 2);
 }
 
-function nameTarget({ profile }: Plan): string {
-  const kind = readOptionalChoice(profile, 'effect.kind');
-  if (kind === 'external-call') return 'External service';
-  return kind === 'broker-write' ? 'Output topic' : 'Store';
+/** Drops a trailing remark in parentheses from a system's name, because it is too long for a box. */
+const shorten = (name: string | undefined): string | undefined => name?.replace(/ \(.*\)$/, '');
+
+const targetTitles = { write: 'Store', call: 'External service', publish: 'Output topic' } as const;
+
+/** What keeps a duplicate from repeating the second effect. */
+function describeGuard({ profile }: Plan, design: Design): string | undefined {
+  if (listConsumerOutbox(profile, design).length > 0)
+    return keysLaterCall(profile) ? 'from the consumer outbox, with an idempotency key' : 'from the consumer outbox';
+  const record = hasTable(design, 'claims') ? 'completed claim' : hasTable(design, 'call-results') && 'stored result';
+  return record && writeJoinsCompletion(profile) ? `commits with the ${record}` : undefined;
+}
+
+function describeTargets(plan: Plan, design: Design): Pick<Stage, 'title' | 'details' | 'second'> {
+  const { profile } = plan;
+  const [first, second] = hasSecondEffect(profile) ? listEffectTargets(profile) : [];
+  return {
+    title: targetTitles[nameEffect(profile)],
+    details: omitUndefined([shorten(first ? first.system : profile.systems?.effect?.name)]),
+    ...(second && {
+      second: {
+        title: targetTitles[second.effect],
+        details: omitUndefined([shorten(second.system), describeGuard(plan, design)]),
+      },
+    }),
+  };
 }
 
 function describeCount(plan: Plan, path: string, noun: string): Text | undefined {
@@ -167,6 +199,9 @@ function describeRisk(plan: Plan, verdict: DesignVerdict): HopNote | undefined {
   if (verdict.guarantee === 'reconciled') return { tone: 'warning', text: 'Found and undone by reconciliation' };
   if (hasTable(designOf(verdict), 'claims'))
     return { tone: 'warning', text: 'An effect that a crash interrupts is repeated' };
+  const call = repeatsLaterCall(plan.profile) && findLaterCall(plan.profile);
+  if (call && !hasSeparateKeys(plan.profile, designOf(verdict)))
+    return { tone: 'warning', text: `A ${call} that a crash interrupts is repeated` };
   if (verdict.guarantee === 'separate-store') {
     const store = fillTemplate(storeName(plan.profile), plan);
     return { tone: 'warning', text: `Keys in ${store} commit separately, so a crash can lose or repeat a message` };

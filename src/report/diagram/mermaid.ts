@@ -3,9 +3,10 @@ import type { Hop, Stage } from './flow.ts';
 
 /** The message flow as a fenced Mermaid flowchart. */
 export function renderMermaid(stages: readonly Stage[]): string {
-  const nodes = stages.map(({ id, title, details }) => {
+  const boxes = stages.flatMap(({ second, ...stage }) => (second ? [stage, { ...second, id: 'second' }] : [stage]));
+  const nodes = boxes.map(({ id, title, details }) => {
     const label = quote([bold(title), ...details.map(escapeLabel)]);
-    return id === 'store' ? `${id}[(${label})]` : `${id}[${label}]`;
+    return id === 'store' || title === 'Store' ? `${id}[(${label})]` : `${id}[${label}]`;
   });
   // A hop describes the duplicates between two stages. It is drawn as a node under the path, because edge labels would
   // double the width of the chart, which is then scaled down to fit.
@@ -13,7 +14,7 @@ export function renderMermaid(stages: readonly Stage[]): string {
     const next = stages[index + 1];
     return hop === undefined || next === undefined ? [] : [`${id}Hop(${labelHop(hop)}):::hop -.- ${next.id}`];
   });
-  const path = stages.map(({ id }) => id).join(' --> ');
+  const path = boxes.map(({ id }) => id).join(' --> ');
   const lines = [...nodes, path, ...hops, 'classDef hop fill:none,stroke-dasharray:3'];
   return ['```mermaid', 'flowchart LR', ...lines.map((line) => `  ${line}`), '```'].join('\n');
 }

@@ -169,8 +169,12 @@ export function calculate(plan: Plan, trace: Trace, start: Start, count: number)
     return [];
   }
 
-  const [only, other] = listTables(plan.profile, designOf(plan.selected));
-  const steps = start.term === undefined ? follow(start.result, '') : [write(start, only && !other ? only.label : '')];
+  const design = designOf(plan.selected);
+  const [only, other] = listTables(plan.profile, design);
+  const steps =
+    start.term === undefined
+      ? follow(start.result, '')
+      : [write(start, only && !other && !design.hasUniqueRow ? only.label : '')];
   const inputs = leafOperands.map((operand) => describeInput(plan, operand));
   const fixed = leafOperands.map((operand, index) => (inputs[index] ? undefined : describeFixed(plan, trace, operand)));
   const prose = { head: '', align: 'left', prose: true } as const;

@@ -4,10 +4,11 @@ import { type Piece, piecesOf, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
 import { describeValue, labelInput } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
+import { firstEffectPath, splitEffectText } from '../../profile/effect-list.ts';
 import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
 
 /** A flag or a profile key. */
-const name = /(--[a-z][a-z-]*(?: [a-z-]+(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
+const name = /(--[a-z][a-z-]*(?: [a-z-]+(?:,[a-z-]+)?(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
 
 /** A link that opens the field of an input in the form. */
 export const linkField = (path: string, words = labelInput(path)): Html =>
@@ -18,7 +19,8 @@ function linkName(text: string, { profile }: Plan): Html | undefined {
   const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : word;
   if (inputAt(path) === undefined) return undefined;
   if (value === undefined) return linkField(path);
-  const words = describeValue(path, value);
+  const values = path === firstEffectPath ? splitEffectText(value) : [value];
+  const words = values.map((each) => describeValue(path, each)).join(', then ');
   // A design and a time read as part of the sentence.
   if (path === 'design') return linkField(path, words);
   const label = labelInput(path);

@@ -16,9 +16,10 @@ export function renderFlows(statedPlan: Plan): Html {
   )}`;
 }
 
-const renderStage = (plan: Plan, { id, title, details, hop }: Stage): Html =>
+const renderStage = (plan: Plan, { id, title, details, hop, second }: Stage): Html =>
   html`<div class="stage ${id}">
-      <strong>${title}</strong> ${details.map((detail) => html`<span>${textHtml(plan, detail)}</span> `)}
+      <strong>${title}</strong>
+      ${details.map((detail) => html`<span>${textHtml(plan, detail)}</span> `)}${second && html`<strong>Then: ${second.title}</strong> ${second.details.map((detail) => html`<span>${textHtml(plan, detail)}</span> `)}`}
     </div>
     ${hop && renderHop(plan, hop)}`;
 

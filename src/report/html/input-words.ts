@@ -14,6 +14,7 @@ const labels: ReadonlyMap<string, string> = new Map([
   ['effect.system', 'Database or service'],
   ['cost.service', 'Cloud'],
   ['effect.kind', 'What the handler does'],
+  ['effect.then', 'What it does next'],
   ['effect.harm', 'Impact of a duplicate'],
   ['effect.transactional', 'Effect runs in a transaction'],
   ['inbox.window', 'Inbox window'],

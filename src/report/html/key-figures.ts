@@ -1,4 +1,12 @@
-import { type Design, designOf, type Headline, measureDesign, type Plan, reliesOnWindow } from '../../model/index.ts';
+import {
+  type Design,
+  designOf,
+  type Headline,
+  measureDesign,
+  type Plan,
+  reliesOnWindow,
+  nameDesign,
+} from '../../model/index.ts';
 import { findOwningLibrary, sentenceCase } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { describeInterruption } from '../answer/interruption.ts';
@@ -89,7 +97,7 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
       ? omitUndefined([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
       : [];
   return html`<div class="design-name">
-      <h2>${sentenceCase(design.name)}</h2>
+      <h2>${sentenceCase(nameDesign(plan.profile, design).name)}</h2>
       <span class="badge">${stated.corrected === undefined ? role : `${role}, with the fix below`}</span>
     </div>
     <dl class="key-figures">

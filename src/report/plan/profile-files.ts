@@ -1,4 +1,4 @@
-import { Document, isScalar } from 'yaml';
+import { Document, isScalar, isSeq } from 'yaml';
 import { intervalInput, type Plan } from '../../model/index.ts';
 import { isExplicit, listMeanings, type Profile, type ResolvedInput } from '../../model/inputs.ts';
 import { avoidSavedName } from '../../profile/saved-provider-key.ts';
@@ -92,7 +92,8 @@ export function createDocument(profile: Profile, lines: readonly ProfileLine[]):
     profile.inputs.has('effect.idempotencyKeyWindow') && lines.some(({ path }) => path === 'inbox.window');
   for (const { key, value, comment } of assignKeys(lines, profile)) {
     const node = document.createNode(key === 'design' && mayMeanProviderKey ? avoidSavedName(value) : value);
-    if (isScalar(node) && comment !== undefined) node.comment = ` ${comment}`;
+    if (isSeq(node) && key === 'effect') node.flow = true;
+    if ((isScalar(node) || key === 'effect') && comment !== undefined) node.comment = ` ${comment}`;
     document.set(key, node);
   }
   return document;

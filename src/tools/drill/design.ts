@@ -1,13 +1,14 @@
 import { keysOwnRow } from '../../ddl/design.ts';
 import type { Dialect } from '../../ddl/dialect.ts';
+import { applyEffect, commit } from '../../ddl/effects.ts';
 import { describeLog } from '../../ddl/log.ts';
 import { createDialect as createMysql, mysqlScript } from '../../ddl/mysql.ts';
 import { createDialect as createPostgres, postgresScript } from '../../ddl/postgres.ts';
 import { layOutRow } from '../../ddl/row.ts';
 import { pauseLimit } from '../../ddl/schedule.ts';
 import { type ApplicationStatement, toNumberedPlaceholders, toPositionalPlaceholders } from '../../ddl/script.ts';
-import { applyEffect, commit } from '../../ddl/transactions.ts';
 import type { Plan } from '../../model/index.ts';
+import { withValues } from '../../model/inputs.ts';
 import { claimSeconds, shortenClaims } from './claims.ts';
 import type { Application, Claims } from './consumer/config.ts';
 import type { SqlDialect } from './databases/database.ts';
@@ -21,7 +22,9 @@ export interface DesignSql {
 }
 
 /** Takes the statements of the plan's selected design, with every name qualified by the schema. */
-export function extractDesign(plan: Plan, dialect: SqlDialect, schema: string): DesignSql {
+export function extractDesign(stated: Plan, dialect: SqlDialect, schema: string): DesignSql {
+  // The handler of a drill has one effect. Its report lists a second one as not drilled.
+  const plan = { ...stated, profile: withValues(stated.profile, { 'effect.then': undefined }) };
   // The lock timeouts must not follow the profile's processing time: a drill's handler is quick, and a paused one must
   // lose its locks before the run ends.
   const options = { schema, handlerSeconds: 0 };

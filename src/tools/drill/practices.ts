@@ -28,7 +28,7 @@ function reproduce(profile: Profile, path: string, value: string): readonly Devi
 
 const listStated = (profile: Profile): readonly { readonly path: string; readonly value: string }[] =>
   [...profile.inputs.values()].flatMap(({ path, value }) => {
-    const isPractice = path.startsWith('practices.') && isStated(profile, path);
+    const isPractice = (path.startsWith('practices.') || path === 'effect.then') && isStated(profile, path);
     return isPractice && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
   });
 

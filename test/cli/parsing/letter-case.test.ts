@@ -27,7 +27,7 @@ test.each(options)('$name takes each value of $option in capitals', async ({ nam
     const argument = `${flag === undefined ? '' : `--${option}=`}${word.toUpperCase()}`;
     const { code, stderr } = await runInMemory([name, argument, ...(option === 'vacuum' ? ['--churn=1'] : [])]);
     expect(code, stderr).toBe(0);
-    expect(run.mock.lastCall?.[0][option]).toBe(choice);
+    expect(run.mock.lastCall?.[0][option]).toEqual(flag?.isJoined ? [choice] : choice);
   }
 });
 

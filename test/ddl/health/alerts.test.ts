@@ -37,6 +37,10 @@ const designs = [
     'CleanupStalled TableTooLarge DataMissing',
   ],
   ['--preset payments-ledger --design stored-offsets-only', 'DeadLetters DataMissing'],
+  [
+    `${queue} --effect update,call`,
+    `CleanupStalled TableTooLarge ThroughputAbovePlan ConsumerOutboxBehind CallsParked ${growth}`,
+  ],
   ['--preset analytics-read-model --for postgres', ''],
   ['--preset sqs-fifo-to-dynamodb', ''],
 ] as const;
@@ -91,7 +95,7 @@ test('the manual and the runbook each have a row for every alert, and for no oth
   const rules = [];
   for (const [flags] of designs) rules.push(...(await listRules(flags)));
   const names = [...new Set(rules.map(({ alert }) => alert))].toSorted();
-  expect(names).toHaveLength(9);
+  expect(names).toHaveLength(11);
   for (const page of ['monitoring.md', 'runbook.md'])
     expect(
       readPage(page)

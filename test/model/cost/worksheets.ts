@@ -15,7 +15,7 @@ const compile = (formulas: Declarations): Sheet => compileSheet(new Map(Object.e
 
 const tableSets = new Map(
   allDesigns
-    .flatMap((design) => [selectStored(design, false), selectStored(design, true)])
+    .flatMap((design) => [selectStored(design, false, []), selectStored(design, true, [])])
     .map((tables) => [joinKeys(tables), tables]),
 );
 

@@ -215,7 +215,7 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^keys\.escaping$/,
-    change: /^given\(keys\.window\) → given\(effect\.idempotencyKeyWindow\)$/,
+    change: /^given\(keys\.window\) → given\(keys\.retention\)$/,
     because: 'a window is there where the memory of the provider is',
   },
   {
@@ -260,8 +260,14 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^design\..*\.(?:pagesPerInsert|(?:fullPageImages|pageReads|pageWrites|vacuumReads|commits)PerSecond)$/,
-    change: /^total(?<terms>\(offsetsTable\.\w+, shortTable\.\w+\)) → longest\k<terms>$/,
+    change:
+      /^total(?<terms>\(offsetsTable\.\w+, consumerOutbox\.\w+\)) → longest\k<terms>$|^(?<first>total\(offsetsTable\.(?<metric>\w+), shortTable\.\w+, )consumerOutbox\.\w+\) → \k<first>design\.storedPosition\.\k<metric>\)$/,
     because: 'offsets need no pages and no commits of their own',
+  },
+  {
+    figures: /^design\..*\.rows$/,
+    change: /^(?<before>.*)consumerOutbox\.rows(?<after>.*) → \k<before>inbox\.dayRows\k<after>$/,
+    because: "the consumer's outbox has a row for each new event of one day",
   },
   {
     figures: /^load\.flushTime$/,

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { commonFigures, sheetWith } from '../../../src/model/evaluation/sheet.ts';
-import type { SheetFigure } from '../../../src/model/formula/compile.ts';
+import type { Sheet, SheetFigure } from '../../../src/model/formula/compile.ts';
 import { postgres } from '../../../src/model/stores/postgres.ts';
 import {
   completeInputs,
@@ -141,20 +141,23 @@ const basisOf = (key: string) => (key === 'shortTable' ? 'stated' : 'model');
 const modelled = sheetWith(({ key }) => [postgres, basisOf(key)]);
 
 // Many designs share a formula. The first stands for all, and second-derivation.test.ts compares each of them.
-const shared = modelled.figures
-  .filter(({ id }) => id in commonFigures || id.startsWith('design.'))
-  .filter((figure, _, all) => all.find(({ expression }) => expression === figure.expression) === figure);
+const listShared = ({ figures }: Sheet): readonly SheetFigure[] =>
+  figures
+    .filter(({ id }) => id in commonFigures || id.startsWith('design.'))
+    .filter((figure, _, all) => all.find(({ expression }) => expression === figure.expression) === figure);
 
 /** Without a store model, all tables have the same row size and no WAL or cache misses, which would hide a wrong table. */
 const needsModel = ({ id }: SheetFigure): boolean =>
   /^(?:position|narrowCheck)\.bytesPer|^design\..*\.(?:(?!writes)\w+PerSecond|pagesPerInsert|throughput)/.test(id);
+
+const isOfOutbox = (name: string): boolean => name.startsWith('consumerOutbox.');
 
 testMutants(
   [
     {
       name: 'common',
       sheet: statedSheet,
-      mutated: shared.filter((figure) => !needsModel(figure)),
+      mutated: listShared(statedSheet).filter((figure) => !needsModel(figure)),
       unitOfInput,
       samples,
       derive,
@@ -162,7 +165,8 @@ testMutants(
     {
       name: 'common, on PostgreSQL',
       sheet: modelled,
-      mutated: shared.filter(needsModel),
+      // Only this sheet has the consumer's outbox.
+      mutated: listShared(modelled).filter((figure) => needsModel(figure) || figure.reads.some(isOfOutbox)),
       unitOfInput,
       samples: sampleInputs(modelled.inputs, 100, layoutValueOf),
       derive: (inputs) =>

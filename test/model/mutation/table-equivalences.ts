@@ -14,6 +14,17 @@ export const tableEquivalences: readonly Equivalence[] = [
     because: 'the other factors only give the zero a unit',
   },
   {
+    figures: /^table\.rows$/,
+    change: /^table\.insertsPerSecond \* table\.window → table\.insertsPerSecond \* oneDay$/,
+    because: "the consumer's outbox keeps its rows for a day",
+    isBroad: true,
+  },
+  {
+    figures: /relayPolls$/,
+    change: /→ given\(table\.insertsPerSecond\)(?: \/ 1)?$/,
+    because: 'the switch is on, so its factor is 1',
+  },
+  {
     figures: /rewrittenShare$/,
     change: /^either(?<rest>\(1 - exp.+) → (?:total|longest)\k<rest>$/,
     because: 'a fraction of the pages is never negative',

@@ -784,6 +784,27 @@ const reliance: readonly RuleCase[] = [
   },
 ];
 
+const writesThenCalls: Given = {
+  'effect.system': 'postgres',
+  'effect.kind': 'absolute',
+  'effect.then': 'external-call',
+};
+
+const secondEffect: readonly RuleCase[] = [
+  {
+    rule: 'effect.second-unguarded',
+    speaks: { ...writesThenCalls, design: 'natural-idempotence' },
+    silent: { ...writesThenCalls, design: 'inbox-table' },
+    says: 'call',
+  },
+  {
+    rule: 'effect.no-shared-transaction',
+    speaks: { ...writesThenCalls, 'effect.transactional': 'false' },
+    silent: writesThenCalls,
+    says: 'no outbox row can commit with it',
+  },
+];
+
 export const ruleCases: readonly RuleCase[] = [
   ...window,
   ...broker,
@@ -792,4 +813,5 @@ export const ruleCases: readonly RuleCase[] = [
   ...inbox,
   ...practices,
   ...reliance,
+  ...secondEffect,
 ];

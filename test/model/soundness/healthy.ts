@@ -67,9 +67,10 @@ export const healthy: Readonly<Record<string, Given>> = {
   naturalIdempotence: on('kafka', 'postgres', { design: 'natural-idempotence', 'effect.kind': 'absolute' }),
   idempotentUpsert: on('kafka', 'cassandra', { design: 'natural-idempotence', 'effect.kind': 'append' }),
   uniqueRow: on('service-bus', 'sqlserver', { design: 'natural-idempotence', 'effect.kind': 'append' }),
-  reconcile: on('sqs-standard', 'kafka', unprotected),
-  reconcileIdempotentProducer: on('event-hubs', 'kafka', { ...unprotected, ...retries }),
-  reconcileBrokerDedup: on('jetstream', 'kafka', { ...unprotected, ...retries, 'producer.brokerWindow': '2min' }),
+  // Druid ingests by itself, so no handler could claim a key.
+  reconcile: on('sqs-standard', 'druid', unprotected),
+  reconcileIdempotentProducer: on('event-hubs', 'druid', { ...unprotected, ...retries }),
+  reconcileBrokerDedup: on('jetstream', 'druid', { ...unprotected, ...retries, 'producer.brokerWindow': '2min' }),
   reconcileProviderKey: on('sqs-standard', 'stripe', key),
   outboxAlone: { 'workload.throughput': '50/s', 'effect.kind': 'none', 'effect.system': 'postgres' },
 };

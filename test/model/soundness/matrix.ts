@@ -60,8 +60,8 @@ export const allValues = Object.entries<InputDeclaration>(inputs).flatMap(([path
   }));
 });
 
-/** The loader rejects these where they name another design than `design` does. */
-const namesDesign = /^(?:practices\.reliesOn|inbox\.retention\.kind)$/;
+/** The loader rejects these where they name another design than `design` does, or a second write or a second call. */
+const canContradict = /^(?:practices\.reliesOn|inbox\.retention\.kind|effect\.then)$/;
 
 /** These describe another service: one with an outbox and its resends, with claims, or with a table that grows. */
 const addsDuty = /^outbox\.|^practices\.(?:publishes|marker=claim|expiry=none|streamsGuarantee=removed)/;
@@ -95,7 +95,7 @@ function tryValues(key: string, service: Given) {
       const added = listProblems(planned).filter(({ rule }) => listProblems(base).every((old) => old.rule !== rule));
       return [{ ...each, given, planned, added, regressions: listRegressions(base, planned) }];
     } catch (error) {
-      if (error instanceof InputError && namesDesign.test(each.path)) return [];
+      if (error instanceof InputError && canContradict.test(each.path)) return [];
       throw error;
     }
   });

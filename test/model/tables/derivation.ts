@@ -31,7 +31,27 @@ export interface Sizing {
 }
 
 /** The metrics of any one table, by their names without `table.`, from the manual and the notes. */
-export function deriveTable(of: Reader, role: TableRole, { basis, model }: Sizing): Inputs {
+export function deriveTable(of: Reader, role: TableRole, sizing: Sizing): Inputs {
+  if (role !== 'consumer-outbox') return deriveMetrics(of, role, sizing);
+  const own = describeConsumerOutbox(of);
+  return { ...own, ...deriveMetrics((name) => own[name] ?? of(name), role, sizing) };
+}
+
+/** Rows are marked, and stay for a day. A worker polls for each call, a relay for 100 events, and both at least each second. */
+function describeConsumerOutbox(of: Reader): Inputs {
+  const inserts = of('insertsPerSecond');
+  return {
+    window: onlyWith(inserts, 86_400),
+    rows: inserts * 86_400,
+    rowSize: onlyWith(inserts, of('consumerOutbox.payload') + 200),
+    pollsPerSecond: longestOf(1, of('leasesRows') > 0 ? inserts : inserts / 100),
+    relayPolls: onlyWith(inserts, 1),
+    deletesAtOnce: onlyWith(inserts, 0),
+    heapOnlyUpdates: onlyWith(inserts, 0),
+  };
+}
+
+function deriveMetrics(of: Reader, role: TableRole, { basis, model }: Sizing): Inputs {
   const table = describeTable(of, role);
   const { rows, inserts, updates, deletes } = table;
   const store = basis === 'inbox' ? undefined : model;
@@ -122,6 +142,7 @@ function describeTable(of: Reader, role: TableRole) {
     updates: role === 'offsets' ? of('updatesPerSecond') : inserts * of('updatesPerRow'),
     deletes: inserts * of('deletesRows'),
     isDeleting: of('deletesRows') === 1,
+    isOutbox: role.endsWith('outbox'),
     isDeletedAtOnce: role === 'outbox' && of('deletesAtOnce') === 1,
     isRandom: of('hasRandomKeys') === 1,
     partition: role === 'dedup-table' ? shortPartition : of('droppedPartition'),
@@ -187,6 +208,7 @@ function deriveRole({ of, role, rows, inserts, updates, deletes, partition, expi
       throughputHigh: onlyWith(rows, of('overhead.offsetHigh')),
     };
   }
+  if (role === 'consumer-outbox') return { commitsPerSecond: countRelayCommits(of, inserts) };
   if (role !== 'outbox') return {};
   // Nothing is reclaimed while a transaction is open. A HOT update leaves no entry in the indexes.
   const open = firstGiven(of('longestTransaction'), of('effect.longestTransaction'));

@@ -59,6 +59,14 @@ const tables: Readonly<Record<string, Naming>> = {
       maxBytes: 'outbox.peakBytes',
     },
   },
+  consumerOutbox: {
+    role: 'consumer-outbox',
+    ids: {
+      insertsPerSecond: 'inbox.insertsPerSecond',
+      sizedRows: 'consumerOutbox.rows',
+      longestTransaction: 'effect.longestTransaction',
+    },
+  },
 };
 
 const shared: Readonly<Record<string, string>> = { cacheBytes: 'load.cacheBytes' };
@@ -81,9 +89,14 @@ const scopes = Object.entries(tables).map(([key, { role }]) => ({
   settingOf: cached((name) => `${role === 'outbox' ? 'outbox' : 'inbox'}.${name}`),
 }));
 
-/** Applies the derivation of a table to each table, and adds the results to `figures`. The inbox reads its own lean size, so it runs twice. */
+/**
+ * Applies the derivation of a table to each table, and adds the results to `figures`. The inbox reads its own lean size
+ * and the consumer's outbox its own rows, so they run twice. That outbox exists only if it has a row size of its own.
+ */
 export function addTables(figures: Record<string, number>, inputs: Inputs, sizingOf: SizingOf): void {
-  for (const { key, role, idOf, settingOf } of [...scopes.slice(0, 1), ...scopes]) {
+  const ofOutbox = sizingOf('consumerOutbox', 'consumer-outbox').basis === 'inbox' ? [] : scopes.slice(-1);
+  const runs = [...scopes.slice(0, 1), ...scopes.slice(0, -1), ...ofOutbox, ...ofOutbox];
+  for (const { key, role, idOf, settingOf } of runs) {
     const of = (name: string): number =>
       figures[idOf(name)] ?? inputs[idOf(name)] ?? inputs[settingOf(name)] ?? figures[name] ?? read(inputs, name);
     const metrics = deriveTable(of, role, sizingOf(key, role));

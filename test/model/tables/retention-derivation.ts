@@ -265,7 +265,7 @@ function brokerMemoryOf(inputs: Inputs, known: Inputs) {
   const asLongAsSent = (window: number): number =>
     onlyWith(window, shortestOf(window, read(inputs, 'producer.keyLifetime')));
   const required = read(known, 'window.required');
-  const provider = asLongAsSent(read(inputs, 'effect.idempotencyKeyWindow'));
+  const provider = asLongAsSent(read(inputs, 'keys.retention'));
   const ids = shortestOf(time * rate, cap);
   const ceiling = shortestOf(
     read(inputs, 'producer.ceiling') * firstGiven(read(inputs, 'producer.sendBatch'), 1),

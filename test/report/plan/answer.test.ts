@@ -162,8 +162,8 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 23 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(23);
+  it('needs 24 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(24);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml (--full');

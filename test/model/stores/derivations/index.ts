@@ -23,4 +23,4 @@ const derivations: Readonly<Record<string, StoreDerivation>> = {
 
 /** Redis cannot commit an offset or an event together with a business change. */
 export const findDerivation = (store: string, role: TableRole): StoreDerivation | undefined =>
-  store === 'redis' && (role === 'offsets' || role === 'outbox') ? undefined : derivations[store];
+  store === 'redis' && (role === 'offsets' || role.endsWith('outbox')) ? undefined : derivations[store];

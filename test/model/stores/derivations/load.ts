@@ -3,7 +3,7 @@ import { countRelayCommits, type Table } from '../../tables/derivation.ts';
 
 /** Each batch of keys makes the table's own commits once. */
 export function countCommits({ of, role, inserts }: Table): number {
-  if (role === 'outbox') return countRelayCommits(of, inserts);
+  if (role.endsWith('outbox')) return countRelayCommits(of, inserts);
   const batches = inserts / of('messagesPerTransaction');
   return batches * of('ownCommits');
 }

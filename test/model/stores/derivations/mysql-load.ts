@@ -30,13 +30,15 @@ function deriveRedoPerKey({ of, role }: Table, sizes: Inputs, row: number, offPa
   const insert = 22 + row + overflow + key + entries + of('hasRandomKeys') * 0.85 * row;
   const removal = 130 + key + key + of('hasRandomKeys') * 1.5 * Math.min(row, 280);
   return (
-    insert + of('deletesRows') * removal + of('updatesPerRow') * (update.redo + (role === 'outbox' ? 1.2 * row : 0))
+    insert +
+    of('deletesRows') * removal +
+    of('updatesPerRow') * (update.redo + (role.endsWith('outbox') ? 1.2 * row : 0))
   );
 }
 
 /** A relay reads and locks each row, and a delete of its own costs as much as an update. */
-function describeRelay({ of, role, inserts }: Table): { readonly work: number; readonly polls: number } {
-  if (role !== 'outbox') return { work: 0, polls: 0 };
+function describeRelay({ of, isOutbox, inserts }: Table): { readonly work: number; readonly polls: number } {
+  if (!isOutbox) return { work: 0, polls: 0 };
   return { work: inserts * (0.1 * of('relayPolls') + update.cpu * of('deletesAtOnce')), polls: of('pollsPerSecond') };
 }
 

@@ -46,7 +46,7 @@ function describeCycle(table: Table, indexes: Indexes, records: number) {
   const { of, role, rows, inserts, isDeleting, isDeletedAtOnce } = table;
   const { trees, pages, appended, toast } = indexes;
   const deleted = of('deletesRows');
-  const deadPerRow = role === 'outbox' ? of('updatesPerRow') + deleted || 1 : 1;
+  const deadPerRow = role.endsWith('outbox') ? of('updatesPerRow') + deleted || 1 : 1;
   const vacuumKeys = onlyWith(
     rows,
     longestOf(1, rows / 50 / deadPerRow, (rows * of('vacuumLag')) / deadPerRow, 60 * inserts),
@@ -124,7 +124,7 @@ export function derivePages(table: Table, sizes: Inputs, hotBytes: number, recor
     fullPageImagesPerSecond: inserts * images + inserts * revisited,
     pageReadsPerSecond:
       (inserts * (trees - trees * cached) + evicted * appended + evicted * toast) *
-      (table.role === 'outbox' ? 1 - of('deletesAtOnce') : 1),
+      (table.isOutbox ? 1 - of('deletesAtOnce') : 1),
     pageWritesPerSecond:
       inserts * (trees * countWritesPerKey(cycle, pages, dirty) + appended + revisited) + evicted * toast,
     vacuumReadsPerSecond:

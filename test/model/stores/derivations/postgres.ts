@@ -131,7 +131,7 @@ function deriveWrites(table: Table, sizes: Inputs, hotBytes: number): Inputs {
     commitsPerSecond: commits,
     cpuUnitsPerSecond: countCpuUnits(table, read(pages, 'pageReadsPerSecond') + read(pages, 'pageWritesPerSecond')),
     ...(role === 'offsets' && deriveOffsetLoad(table, 90, 0.12)),
-    ...(role === 'outbox' && { ...deriveOutbox(table), ...deriveRelay(table, { ...sizes, ...pages, chunks, perRow }) }),
+    ...(table.isOutbox && { ...deriveOutbox(table), ...deriveRelay(table, { ...sizes, ...pages, chunks, perRow }) }),
   };
 }
 
