@@ -785,6 +785,7 @@ const reliance: readonly RuleCase[] = [
 ];
 
 const writesThenCalls: Given = {
+  ...duplicates,
   'effect.system': 'postgres',
   'effect.kind': 'absolute',
   'effect.then': 'external-call',

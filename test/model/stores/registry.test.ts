@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { allTables } from '../../../src/model/designs/index.ts';
 import { commonFigures, sheetFor, sheetWith } from '../../../src/model/evaluation/sheet.ts';
-import { findStore, modelledStores, storeNames } from '../../../src/model/stores/index.ts';
+import { findStore, modelledStores, storeNames, unnamedStore } from '../../../src/model/stores/index.ts';
 import { declareTable } from '../../../src/model/tables/scope.ts';
-import { statedSheet } from '../random-inputs.ts';
 import { figuresWith, profileWith } from './inbox-of.ts';
 
 const models = modelledStores;
@@ -51,7 +50,9 @@ test.each(models)('$id keeps every metric, and replaces only those that depend o
   // Part of PostgreSQL's bloat does not grow with a backlog.
   const isPeakSize = (id: string): boolean =>
     store.id === 'postgres' && /\.maxBytes$|^(?:in|out)box\.peakBytes$|^narrowCheck\.outageBytes$/.test(id);
-  const changed = statedSheet.figures.filter(({ id, expression }) => expressions.get(id) !== expression);
+  const changed = sheetWith(() => [unnamedStore, 'stated']).figures.filter(
+    ({ id, expression }) => expressions.get(id) !== expression,
+  );
   expect(changed.filter(({ id }) => !expressions.has(id) || !(ofEngine.test(id) || isPeakSize(id)))).toEqual([]);
 });
 
