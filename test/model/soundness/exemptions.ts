@@ -130,7 +130,7 @@ export const exemptions: readonly Exemption[] = [
   {
     reason: 'No producer uses transactions, so no record is aborted.',
     values: /^practices\.readers/,
-    covers: (_, service) => service['effect.kind'] !== 'broker-write',
+    covers: allBut(/Transactions/),
   },
   {
     reason: 'It repeats only messages that the design still knows, or tolerates.',
