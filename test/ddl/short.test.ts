@@ -27,7 +27,8 @@ const crowded = {
 
 describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
   test.each(sampleCases(presets, 3))('is one table and its index in at most 40 lines for %s', (preset) => {
-    const plan = planPreset(preset, { design, effect: { kind: 'relative', system: 'postgres', transactional: true } });
+    // The short name replaces both effects of a preset.
+    const plan = planPreset(preset, { design, effect: 'update', database: 'postgres', 'effect.transactional': true });
     for (const dialect of ['postgres', 'mysql'] as const) {
       const script = renderDdl(plan, dialect, { short: true });
       expect(countLines(script)).toBeLessThanOrEqual(40);

@@ -83,7 +83,8 @@ describe.each([
   });
 
   it('has columns of duplicates that add up', () => {
-    const [, ...rows] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
+    const [, ...lines] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
+    const rows = lines.filter((line) => !line.includes('The count for crashes assumes'));
     const cells = rows.map((row) =>
       (row.replaceAll(/\(.*?\)|step \d/g, '').match(/\d[\d,.]*/g) ?? []).map((cell) =>
         Number(cell.replaceAll(',', '')),
