@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { trimForPage } from '../../scripts/generate/page-systems.ts';
+import { printForPage, trimForPage } from '../../scripts/generate/page-systems.ts';
 import { pageAsset } from '../../src/generated/page-asset.ts';
 import { systemRecords } from '../../src/generated/systems.ts';
 
@@ -11,6 +11,14 @@ test('the system catalogue entries in the page keep every fact that they cite', 
       record.id,
     ).toEqual(expect.arrayContaining(cited));
   }
+});
+
+test('the module of the page gives back the records that it was printed from', async () => {
+  const records = [...systemRecords.values()].map((read) => trimForPage(read()));
+  const printed: { systemRecords: typeof systemRecords } = await import(
+    `data:text/javascript;base64,${Buffer.from(printForPage(records)).toString('base64')}`
+  );
+  expect([...printed.systemRecords].map(([id, read]) => [id, read()])).toEqual(records.map((each) => [each.id, each]));
 });
 
 test.each([
