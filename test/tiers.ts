@@ -23,7 +23,7 @@ export const slow: readonly string[] = [
   'model/capacity/{advice,cure,load,model-limits}',
   'model/cost/{billing,estimate,limits,prices,second-derivation}',
   'model/delivery/retries',
-  'model/designs/{claim,dedup-table,function,producer,reasons}',
+  'model/designs/{claim,dedup-table,function,producer,reasons,two-effects}',
   'model/diagnosis/usable-fixes',
   'model/evaluation/{dedup-table-window,delays-of-systems,derived-inputs,evaluation}',
   'model/explore/{sample,scenario,sensitivity,sobol,solve}',
