@@ -71,7 +71,7 @@ export interface Selection {
  * Selects the facts that fit in `lines` lines. Of two optional facts, the earlier has precedence.
  * @param opening text that the caller may print before the facts, which counts towards the lines
  */
-export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening: Text = ''): Selection {
+export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening = ''): Selection {
   const selected = new Set(facts.filter(({ rank }) => rank === 'required' || depth !== 'summary'));
   const write = (): Text => joinSentences(facts.filter((fact) => selected.has(fact)).map(({ text }) => text));
   for (const fact of facts) {
