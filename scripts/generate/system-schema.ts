@@ -200,6 +200,7 @@ const defineRequirementFields = (factIds: readonly string[]): v.GenericSchema<un
     isBuiltIn: switchedOn,
     isOfBroker: switchedOn,
     isAboutAcks: switchedOn,
+    runtime: v.exactOptional(v.picklist(['function', 'kcl'])),
     skipsFailures: switchedOn,
   });
 

@@ -199,7 +199,7 @@ export const budgetFlags = {
     type: 'string',
     array: true,
     group: 'Budgets',
-    describe: `A limit on ${headlineIds.join(', ')} or any metric. Each is the figure in the summary, so cost is not your whole bill. Exits with 1 if it is not met. Repeatable.`,
+    describe: `A limit on ${headlineIds.join(', ')} or any metric. bill is the monthly bill, and cost is the part that deduplication adds. Exits with 1 if it is not met. Repeatable.`,
     example: 'size <= 50 GB',
   },
   budgets: {

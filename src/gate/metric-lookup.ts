@@ -49,6 +49,7 @@ export const listMetrics = (plan: Plan, ids: readonly string[]): readonly string
 
 const tableRequirement = 'it needs a throughput and a design with a dedup table';
 const loadRequirement = `${tableRequirement}, in a database whose load is estimated`;
+const priceRequirement = 'it needs --cost, a known size, every price and an instance that is large enough';
 
 /** For each headline figure, the explanation to print if a plan has no value for it. */
 export const missingFigureReasons: Readonly<Record<HeadlineId, string>> = {
@@ -61,5 +62,6 @@ export const missingFigureReasons: Readonly<Record<HeadlineId, string>> = {
   writes: tableRequirement,
   vcpus: loadRequirement,
   iops: loadRequirement,
-  cost: 'it needs --cost, a known size, every price and an instance that is large enough',
+  cost: priceRequirement,
+  bill: `${priceRequirement}, and keys that are not in your own rows`,
 };

@@ -1,13 +1,14 @@
 // The planner, for the other folders.
 export { declareDemand, defaultHeadroom } from './capacity/demand-figures.ts';
 export { declareStoreLoad } from './capacity/load-figures.ts';
-export { holdsEffect } from './capacity/load.ts';
+export { findTargetUtilization, holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
 export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, sharesCache } from './cost/headline.ts';
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
 export {
+  deniesProviderKey,
   findLaterCall,
   hasSecondEffect,
   isCall,
@@ -47,12 +48,13 @@ export type { Coverage, Passage } from './designs/coverage.ts';
 export { acknowledgesFirst, isQueue } from './delivery/deliveries.ts';
 export { describeKeyPeriods, lacksKeyRetention } from './designs/provider-key.ts';
 export { adviseKey, usesStableSourceId } from './designs/dedup-key.ts';
-export { listDesignNames, listSetup } from './designs/setup.ts';
+export { countBatch, listDesignNames, listSetup } from './designs/setup.ts';
 export { canLoseKeysInFailover } from './stores/product.ts';
 export { repeatsLaterCall } from './designs/second-effect.ts';
 export { describeUpsert, limitsResends } from './designs/warehouse.ts';
 export { designFigure, designMetrics, listTerms } from './designs/design-figures.ts';
 export {
+  dropsKeyPartitions,
   type Design,
   findKeyTable,
   hasSeparateKeys,
@@ -70,7 +72,7 @@ export {
 } from './designs/design.ts';
 export { allDesigns, allTables, designOf, designs, hasDedupTable } from './designs/index.ts';
 export { findKeyPlace, keepsKeysInOwnRows, keysInsertedRow, lacksRowRetention } from './designs/key-place.ts';
-export { findOffsetsObjection, readsKafka } from './designs/log-conditions.ts';
+export { isReadByEngine, findOffsetsObjection, readsKafka } from './designs/log-conditions.ts';
 export { derivedInputs } from './evaluation/derived.ts';
 export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { inputNumber } from './evaluation/input-values.ts';
@@ -110,8 +112,14 @@ export {
   spellFigure,
 } from './results/headline.ts';
 export { compareDesigns, type DesignComparison, keepsOwnDesign, switchesDesign } from './plan/comparison.ts';
-export { type ComparedDesign, isPartitioned, measureWith, needsEventTime } from './plan/compared-design.ts';
-export { findResources, measureDesign, toFigure } from './plan/design-headline.ts';
+export {
+  estimateRowBill,
+  type ComparedDesign,
+  isPartitioned,
+  measureWith,
+  needsEventTime,
+} from './plan/compared-design.ts';
+export { findBaseBill, findResources, measureDesign, toFigure } from './plan/design-headline.ts';
 export {
   type Expenses,
   isCheaper,
@@ -124,10 +132,10 @@ export {
 export { type Measure } from './recommend/clear-saving.ts';
 export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
 export { describeSecondEffect } from './plan/second-step.ts';
-export { listRivals } from './plan/rival.ts';
-export { findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
+export { findRival, listRivals } from './plan/rival.ts';
+export { type PricedQuestion, findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';
-export { describeCleanup } from './plan/table-rationale.ts';
+export { type DecidingRate, findDecidingRate } from './plan/deciding-rate.ts';
 export { suggestValues } from './plan/suggestion.ts';
 export { isSimpler } from './designs/simplicity.ts';
 export { provenCommits } from './capacity/load-checks.ts';
@@ -146,7 +154,7 @@ export { findRequirements, listMainLimits, listOpenLimits } from './verdict/limi
 export { listObjections, rateRequirement, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';
 export { listUnitScale } from './recommend/scale.ts';
-export { chooseInterval } from './recommend/time-partitions.ts';
+export { allowsPartitions, chooseInterval } from './recommend/time-partitions.ts';
 export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { configure, restate } from './recommend/configuration.ts';
 export { findWindowDesign } from './rules/scope.ts';
@@ -241,5 +249,5 @@ export { knowsOnlyTimeout, missesOnlyTimeouts } from './delivery/unknown-delays.
 export { listCoveredDelays } from './plan/covered.ts';
 export { growingCounts } from './recommend/preset-counts.ts';
 export { followsWindow, shareWindow } from './tables/shared-window.ts';
-export { deliversOnce } from './delivery/loss.ts';
+export { lacksDeadLetters, deliversOnce } from './delivery/loss.ts';
 export { idempotentProducer } from './designs/producing-side.ts';

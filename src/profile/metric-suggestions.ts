@@ -9,7 +9,8 @@ const synonyms: Readonly<Partial<Record<HeadlineId, readonly string[]>>> = {
   size: ['space', 'storage', 'bytes'],
   ram: ['memory'],
   vcpus: ['cpu', 'cores'],
-  cost: ['price', 'bill', 'spend', 'monthly'],
+  cost: ['price'],
+  bill: ['spend', 'monthly', 'total'],
 };
 
 export const expectedMetric = `one of ${headlineIds.join(', ')}, or a metric id; search with \`dedup-planner explain WORD\``;

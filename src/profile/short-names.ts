@@ -87,7 +87,7 @@ export const shortNameRecords = {
   'provider-window': {
     path: 'effect.idempotencyKeyWindow',
     group: 'Late duplicates',
-    note: 'How long the service that you call retains an idempotency key.',
+    note: 'How long the service that you call retains an idempotency key, or none.',
   },
   store: { path: 'inbox.store', group: 'Dedup store' },
   'key-type': { path: 'inbox.key.type', group: 'Dedup store' },

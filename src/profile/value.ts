@@ -118,7 +118,13 @@ function readChoiceInput(path: string, declaration: ChoiceInput, node: Scalar): 
 
 function readNumber(path: string, declaration: QuantityInput, node: Scalar): ValueResult<number> {
   const text = String(node.value);
-  if (declaration.none && /^\s*none\s*$/i.test(text)) return acceptValue(0, 'none');
+  const isKeyRetention = path === 'effect.idempotencyKeyWindow';
+  // Of a key retention, `never` could also mean that keys never expire.
+  if (declaration.none && (isKeyRetention ? /^\s*no(?:ne)?\s*$/i : /^\s*(?:no|none|never)\s*$/i).test(text))
+    return acceptValue(0, 'none');
+  // No provider promises more, and a shorter retention is the safe side.
+  if (isKeyRetention && /^\s*(?:forever|unlimited|permanent)\s*$/i.test(text))
+    return readNumber(path, declaration, { ...node, value: '365 d' });
   const instead = UNLIMITED_ALTERNATIVES.get(path);
   if (instead !== undefined && /^\s*(?:forever|never|none|unlimited|permanent|inf(?:inite|inity)?)\s*$/i.test(text))
     return rejectValue({

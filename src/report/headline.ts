@@ -44,8 +44,7 @@ export function printHeadline(figure: HeadlineFigure | undefined, scale = (amoun
 }
 
 /** A load that is spread over shards is given as a product, so that designs with different counts compare. */
-export function printExpense({ figures, shards, bill }: Expenses, measure: Measure): Cell {
-  if (measure === 'bill') return bill === undefined ? '–' : printCost(bill);
+export function printExpense({ figures, shards }: Expenses, measure: Measure): Cell {
   const isSpread = shards > 1 && figures[measure] !== undefined && isPerShard(measure);
   return [isSpread ? `${shards}×` : '', printHeadline(figures[measure])].flat();
 }

@@ -14,11 +14,10 @@
   summary: MassTransit marks a message as consumed in InboxState, in the same transaction as your writes.
   key: MassTransit's own MessageId, which the sender must keep in every resend.
   requires:
-    - >-
-      Each endpoint calls UseEntityFrameworkOutbox; otherwise, it has no inbox and applies every duplicate
+    - Call UseEntityFrameworkOutbox on each endpoint; otherwise, it has no inbox and applies every duplicate
   requiresOn:
     mongodb: &mongoOutbox
-      - Each endpoint calls UseMongoDbOutbox; otherwise, it has no inbox and applies every duplicate
+      - Call UseMongoDbOutbox on each endpoint; otherwise, it has no inbox and applies every duplicate
     documentdb: *mongoOutbox
   unsupportedStores: [cassandra, cosmos-db, couchbase, dynamodb, firestore, neo4j, redis, rocksdb, table-storage]
   notes: ['A message that never succeeds leaves a row that cleanup skips.']
@@ -66,9 +65,7 @@
   summary: NServiceBus stores each message id in OutboxData, in the same transaction as your writes, and deletes old rows itself.
   key: The NServiceBus message id, which the sender must keep in every resend.
   requires:
-    - >-
-      The outbox is enabled, and handlers write through its session, because a retry repeats a write on another
-      connection
+    - Enable the outbox, and write through its session, because a retry repeats a write on another connection
   writes: { updates: 1, ownCommits: 1 }
   defaults:
     design: inbox-table
@@ -108,7 +105,8 @@
   key: The envelope id, which the sender must keep in every resend.
   requires:
     - >-
-      The endpoint is durable, and handlers use transactional middleware; otherwise, a redelivery repeats their writes
+      Make the endpoint durable, and give handlers transactional middleware; otherwise, a redelivery repeats their
+      writes
   writes: { updates: 1, ownCommits: 1 }
   defaults:
     design: inbox-table
@@ -163,8 +161,7 @@
   acknowledges: true
   summary: CAP removes no duplicates. Each delivery gets a new Id in its received table, so a longer retention does not help.
   requires:
-    - >-
-      Someone requeues failed messages, because CAP stops after 50 retries and deletes them 15 d later
+    - Monitor and requeue failed messages, because CAP stops after 50 retries and deletes them 15 d later
   writes: { updates: 1, ownCommits: 2 }
   defaults:
     practices.reliesOn: nothing
@@ -214,11 +211,11 @@
   key: An id that every resend keeps, selected by event_key_jmespath.
   requires:
     - >-
-      idempotent_function wraps each record, not the handler, and raise_on_no_idempotency_key is on, because a key for
-      a whole batch, or one that is not found, loses or repeats messages
+      Wrap each record in idempotent_function, not the handler, and turn on raise_on_no_idempotency_key, because a key
+      for a whole batch, or one that is not found, loses or repeats messages
     - >-
-      The Lambda context is registered, and the table has a TTL; otherwise, a timeout blocks retries, and expired
-      items remain
+      Register the Lambda context, and give the table a TTL; otherwise, a timeout blocks retries, and expired items
+      remain
   writes: { updates: 1, ownCommits: 2 }
   defaults:
     design: claim
@@ -263,9 +260,7 @@
   summary: Eventuate stores each message id in received_messages, in the same transaction as your writes.
   key: The Eventuate message id, which its outbox keeps in every resend.
   requires:
-    - >-
-      The consumer uses SqlTableBasedDuplicateMessageDetector, because the no-op detector passes every duplicate to
-      the handler
+    - Use SqlTableBasedDuplicateMessageDetector, because the no-op detector passes every duplicate to the handler
   unsupportedStores:
     &withoutSql [
       cassandra,
@@ -304,8 +299,7 @@
   store: postgres
   summary: Camel stores each key in CAMEL_MESSAGEPROCESSED, and skips a message whose key exists.
   requires:
-    - >-
-      The route uses the JDBC repository, because the one in memory holds only 1,000 keys, and loses them in a restart
+    - Use the JDBC repository, because the one in memory holds only 1,000 keys, and loses them in a restart
   writes: { updates: 0, ownCommits: 0 }
   defaults: { design: inbox-table, practices.expiry: none, practices.marker: before-effect }
   findings:
@@ -337,10 +331,9 @@
   summary: The idempotent receiver stores each key in INT_METADATA_STORE.
   requires:
     - >-
-      The flow uses transactional(tm, true) and a JdbcMetadataStore, because with transactional(tm) or the default
-      store in memory, the key outlasts a rollback, which loses the message
-    - >-
-      A discard channel or throwExceptionOnRejection is set; otherwise, a duplicate still reaches the handler
+      Use transactional(tm, true) and a JdbcMetadataStore, because with transactional(tm) or the default store in
+      memory, the key outlasts a rollback, which loses the message
+    - Set a discard channel or throwExceptionOnRejection; otherwise, a duplicate still reaches the handler
   writes: { updates: 0, ownCommits: 0 }
   defaults: { design: inbox-table, practices.expiry: none, practices.marker: before-effect }
   findings:
@@ -377,11 +370,8 @@
   key: The id of the message, which the sender must keep in every resend.
   unsupportedStores: *withoutSql
   requires:
-    - >-
-      Messages have a segment or concurrency 'parallel'; otherwise, all listeners together handle one message at a
-      time
-    - >-
-      The handler writes through the client that it is given, because a retry repeats a write on another connection
+    - Give messages a segment or concurrency 'parallel'; otherwise, all listeners together handle one message at a time
+    - Write through the client that the handler is given, because a retry repeats a write on another connection
   notes: ['Each cleanup deletes {cleanup.rowsPerRun} in one statement.']
   # With the polling listener.
   writes: { updates: 2, ownCommits: 2 }
@@ -440,11 +430,10 @@
   summary: Brighter looks a request up before the handler, and stores it afterwards.
   key: The Id of the request, which the sender must keep in every resend.
   requires:
+    - Turn onceOnly on, because by default the handler attribute only records requests, so duplicates are applied
     - >-
-      onceOnly is on, because by default the handler attribute only records requests, so duplicates are applied
-    - >-
-      A failing handler throws DeferMessageAction, because Brighter acknowledges a message after an unhandled
-      exception, which loses it
+      Throw DeferMessageAction on a failure, because Brighter acknowledges a message after an unhandled exception, which
+      loses it
   notes: ['By default, a detected duplicate throws an exception.']
   writes: { updates: 0, ownCommits: 0 }
   defaults: { design: inbox-table, practices.expiry: none, practices.marker: after-effect }
@@ -482,8 +471,7 @@
   hasOutbox: true
   summary: Spring Modulith removes no duplicates. It delivers each event to each listener at least once.
   requires:
-    - >-
-      A job resubmits incomplete publications, because by default not even a restart retries a failed event
+    - Run a job that resubmits incomplete publications, because by default not even a restart retries a failed event
   writes: { updates: 2, ownCommits: 2 }
   defaults: { practices.reliesOn: nothing, outbox.retention.kind: none }
   settings:

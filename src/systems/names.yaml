@@ -78,20 +78,20 @@
           designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
           unless: [practices.progress]
           fact: read-message
-          text: The consumer uses FetchMessage and CommitMessages
+          text: Use FetchMessage and CommitMessages
           because: ReadMessage commits before processing
         - id: reader-per-partition
           role: source
           designs: [stored-position]
           fact: no-seek
-          text: ConsumerGroup gives each partition its own Reader
+          text: Use ConsumerGroup to give each partition its own Reader
           because: one with a GroupID cannot seek; the topic id comes from another client, or from your configuration
         - id: other-producer
           role: source
           designs: [idempotent-producer, broker-transactions]
           unless: [producer.idempotent]
           fact: no-idempotence
-          text: The producer uses another client
+          text: Use another client in the producer
           because: kafka-go has no idempotent producer
       facts:
         - official kafkaGo:
@@ -204,14 +204,14 @@
           skipsFailures: true
           metBy: { path: source.deadLetters, is: [true] }
           fact: last-attempt
-          text: The consumer has a dead_letter_queue
+          text: Give the consumer a dead_letter_queue
           because: Cloudflare Queues otherwise deletes a message after three retries
           ifStated:
             source.deliveries: >-
-              The consumer has a dead_letter_queue, because Cloudflare Queues otherwise deletes a message after delivery
-              {source.deliveries}
+              Give the consumer a dead_letter_queue, because Cloudflare Queues otherwise deletes a message after
+              delivery {source.deliveries}
             consumer.retryLimit: >-
-              The consumer has a dead_letter_queue, because Cloudflare Queues otherwise deletes a message at the retry
+              Give the consumer a dead_letter_queue, because Cloudflare Queues otherwise deletes a message at the retry
               limit of {consumer.retryLimit}
       facts:
         - official cloudflareDeadLetters:
@@ -236,7 +236,7 @@
         - { path: horizons.redelivery, value: 24 h, fact: last-attempt }
       requires:
         - <<: *dead-letter-queue
-          text: The subscription has dead-lettering
+          text: Enable dead-lettering on the subscription
           because: Event Grid otherwise drops an event after 30 attempts or 24 h, and at once after HTTP 400 or 413
           ifStated:
             source.deliveries: &last-attempt >-
@@ -410,7 +410,7 @@
         - id: replica
           replaces: &persistence [keys-are-persisted, append-only-file]
           fact: no-append-only-file
-          text: ElastiCache has a replica with automatic failover
+          text: Give ElastiCache a replica with automatic failover
           because: it has no append-only file, so a failed node otherwise loses its data
       facts:
         - official elastiCacheApi:
@@ -432,7 +432,7 @@
         - id: replica
           replaces: *persistence
           fact: standard-tier
-          text: Memorystore has a replica (Standard Tier)
+          text: Give Memorystore a replica (Standard Tier)
           because: a failed node otherwise loses its recent writes
       facts:
         - official memorystore:
@@ -453,7 +453,7 @@
           isAboutKeys: true
           metBy: { path: inbox.eviction, is: [noeviction] }
           fact: eviction
-          text: Eviction stays off in Upstash
+          text: Leave eviction off in Upstash
           because: a full database otherwise removes keys early
       facts:
         - official upstashDurability:
@@ -486,7 +486,7 @@
         - id: unindexed-time
           isAboutKeys: true
           fact: sequential-index
-          text: The timestamp fields of the keys are exempt from indexing
+          text: Exempt the timestamp fields of the keys from indexing
           because: such an index limits a collection to 500 writes/s
       facts:
         - official firestore:
@@ -502,13 +502,13 @@
           role: effect
           isAboutKeys: true
           fact: batch
-          text: The key and your writes are in one batch(), which a duplicate key fails
+          text: Put the key and your writes in one batch(), which a duplicate key fails
           because: D1 has no other transaction
         - id: size-limit
           isAboutKeys: true
           maxBytes: 10000000000
           fact: size
-          text: The database, with your own tables, stays within D1's limit of 10 GB
+          text: Keep the database, with your own tables, within D1's limit of 10 GB
       facts:
         - official d1Batch:
             batch: Each statement commits on its own. A batch is one transaction, which a failed statement rolls back.
@@ -526,13 +526,13 @@
           role: effect
           designs: [keyed-inbox, unique-key]
           fact: one-partition
-          text: Each dedup key is an item in your business container, with the partition key of its writes
+          text: Store each dedup key as an item in your business container, with the partition key of its writes
           because: a transaction cannot span containers or partitions
         - id: default-ttl
           role: effect
           isAboutKeys: true
           fact: ttl
-          text: The container's default TTL is -1, and only keys have a ttl
+          text: Set the container's default TTL to -1, and give only keys a ttl
           because: without a default no key expires, and any other one also expires your data
       facts:
         - official cosmosBatch:
@@ -546,7 +546,7 @@
       traits: [elastic-storage]
       requires:
         - <<: *same-partition
-          text: Each dedup key is an entity in your business table, with the PartitionKey of its writes
+          text: Store each dedup key as an entity in your business table, with the PartitionKey of its writes
           because: a transaction cannot span tables or partitions
       facts:
         - official tableStorage:
@@ -577,7 +577,7 @@
           role: effect
           designs: [natural-idempotence]
           fact: point-key
-          text: A point has the event time and no id tag
+          text: Give a point the event time and no id tag
           because: its series and timestamp are its key
       facts:
         - official influxDuplicates:

@@ -152,12 +152,21 @@ function countWriteUnits(table: TableSpec): string {
   return `((${inserts} + ${updates} + provision.rejectedPerSecond) * (1 + provision.inTransaction) + ${deletes}) * ${units} + ${ofIndexes}`;
 }
 
+/** The write units per second that the effect takes by itself, if it shares a transaction with the design. */
+export const effectWriteUnits = `provision.inTransaction * either(cost.effectWriteUnits, 1) * ${countRows('inbox.insertsPerSecond')}`;
+
 const declareWriteUnits = (tables: readonly TableSpec[]): Declarations => ({
   'provision.writeUnits': declare(
     'write units per second',
     '1',
     tables.length === 0 ? '0' : countRows(sum(...tables.map(countWriteUnits))),
     'A transaction doubles each write, except to an index. Failed conditions and explicit deletes are billed; TTL deletes are free.',
+  ),
+  'provision.totalWriteUnits': declare(
+    "write units per second, with the effect's writes",
+    '1',
+    `provision.writeUnits + 2 * ${effectWriteUnits}`,
+    "The effect's own writes count only if they join the transaction, which doubles them.",
   ),
   'provision.peakWriteUnits': declare(
     'write units per second at peak',

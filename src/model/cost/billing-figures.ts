@@ -14,6 +14,7 @@ import {
   usageEnds,
   usedStorage,
 } from './charge.ts';
+import { effectWriteUnits } from '../capacity/demand-figures.ts';
 import { instanceBilling, sharedStorageBilling } from './server-billing.ts';
 
 /**
@@ -21,18 +22,18 @@ import { instanceBilling, sharedStorageBilling } from './server-billing.ts';
  * @param monthly converts a formula for units per second to one for the quantity billed per month
  */
 function billWriteUnits(unit: string, note: string, monthly: (perSecond: string) => string): Billing {
-  const effectUnits = `provision.inTransaction * either(cost.effectWriteUnits, 1) * ${countRows('inbox.insertsPerSecond')}`;
   return {
     storage: usedStorage,
     writes: { label: 'Writes', quantity: monthly('provision.writeUnits'), unit, price: 'price.writes', note },
     effectSurcharge: {
       label: 'Effect surcharge',
-      quantity: monthly(effectUnits),
+      quantity: monthly(effectWriteUnits),
       unit,
       price: 'price.writes',
       note: "Joining a transaction doubles the effect's own writes. This is not part of cost.monthly.",
     },
-    total: `cost.monthly + cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor(monthly(existingOperations), 'price.reads')}`,
+    // The surcharge equals the ordinary price of the effect's writes.
+    total: `cost.monthly + 2 * cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor(monthly(existingOperations), 'price.reads')}`,
   };
 }
 
@@ -145,7 +146,7 @@ export function declareBill(model: BillingModel): Declarations {
   return {
     ...figures,
     'cost.monthly': declareCost(
-      'added cost per month',
+      'change in the bill per month',
       'USD',
       'cost.instance + cost.storage + cost.iops + cost.writes',
       'What the selected design adds to the bill. Requires cost.service.',
@@ -154,7 +155,7 @@ export function declareBill(model: BillingModel): Declarations {
       'whole bill per month',
       'USD',
       rules.total ?? 'cost.monthly',
-      'The dedup cost together with the existing instance, storage and operations.',
+      "The dedup cost together with the existing instance, storage and operations, and the effect's writes that join the transaction.",
     ),
   };
 }

@@ -1,5 +1,5 @@
-// Chooses which price of a design a report shows first. `cost.monthly` is the added cost: the bill with the design,
-// less the bill for the effect alone. `cost.usageMonthly` is the share: what the design would cost if any fraction of
+// Chooses which price of a design a report shows first. `cost.monthly` is the change in the bill: the bill with the
+// design, less the bill for the effect alone. `cost.usageMonthly` is the share: what the design would cost if any fraction of
 // an instance could be bought.
 import { findTargetUtilization } from '../capacity/load.ts';
 import { toMachine } from '../capacity/machines.ts';

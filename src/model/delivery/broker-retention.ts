@@ -2,7 +2,7 @@ import { cite, type FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, readOptionalChoice, flag, quantity, type DerivedInput } from '../inputs/profile.ts';
 import { allDelays } from './delays.ts';
-import { findLaterCall } from './effects.ts';
+import { findKeyRetention, findLaterCall } from './effects.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
@@ -88,8 +88,7 @@ export const retentionInputs = {
     unit: 's',
     note: 'effect.idempotencyKeyWindow. Absent if a write comes first, because a duplicate then never reaches the provider.',
     from: ['effect.idempotencyKeyWindow', 'effect.kind', 'effect.then'],
-    value: (profile) =>
-      (findLaterCall(profile) ? undefined : quantity(profile, 'effect.idempotencyKeyWindow')) ?? Number.NaN,
+    value: (profile) => (findLaterCall(profile) ? undefined : findKeyRetention(profile)) ?? Number.NaN,
   },
   'consumer.skipsBacklog': {
     label: 'an offset reset skips the backlog',

@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { joinWords } from '../inputs/template.ts';
+import { joinWords, sentenceCase } from '../inputs/template.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -241,4 +241,4 @@ export const nameBriefly = ({ words }: InputDelay): string => words.brief ?? wor
 
 /** The "Safe if" sentence that limits the sum of several delays. */
 export const describeJointLimit = (joint: readonly InputDelay[], seconds: number): string =>
-  `Together, ${joinWords(joint.map(nameBriefly))} delay a duplicate by at most ${printEstimate(seconds, 's')}`;
+  `${sentenceCase(joinWords(joint.map(nameBriefly)))}${joint.length > 1 ? ' together' : ''} delay a duplicate by at most ${printEstimate(seconds, 's')}`;

@@ -1,6 +1,6 @@
 // The effects of a handler. `effect.kind` is the first, which decides the design. `effect.then` is a second one.
 import { classifyEffect } from '../inputs/effect.ts';
-import { choice, type Profile, readOptionalChoice } from '../inputs/profile.ts';
+import { choice, type Profile, quantity, readOptionalChoice } from '../inputs/profile.ts';
 
 /** The inputs that the functions of this file read. */
 export const effectPaths = [
@@ -31,9 +31,16 @@ export const writesAfterCall = (profile: Profile): boolean =>
 
 export const hasSecondEffect = ({ inputs }: Profile): boolean => inputs.has('effect.then');
 
+/** The seconds for which the provider retains an idempotency key. Undefined if that is unknown, or if it takes none. */
+export const findKeyRetention = (profile: Profile): number | undefined =>
+  quantity(profile, 'effect.idempotencyKeyWindow') || undefined;
+
+/** Whether the profile says that the provider takes no idempotency key, whatever the catalogue says of it. */
+export const deniesProviderKey = (profile: Profile): boolean => quantity(profile, 'effect.idempotencyKeyWindow') === 0;
+
 /** Whether a worker that repeats the call after a write sends an idempotency key that the provider retains. */
 export const keysLaterCall = (profile: Profile): boolean =>
-  findLaterCall(profile) === 'call' && profile.inputs.has('effect.idempotencyKeyWindow');
+  findLaterCall(profile) === 'call' && findKeyRetention(profile) !== undefined;
 
 /**
  * Whether the source's system has broker transactions. One without a producer side (`hop1`) is a consumer library,

@@ -17,7 +17,7 @@ const pushesAndDrops = (profile: Profile): boolean =>
   quantity(profile, 'source.retention') === undefined &&
   !keepsDeadLetters(profile);
 
-const lacksDeadLetters = (profile: Profile): boolean =>
+export const lacksDeadLetters = (profile: Profile): boolean =>
   quantity(profile, 'horizons.deadLetter') === 0 ||
   !(
     flag(profile, 'source.deadLetters') ??

@@ -4,7 +4,7 @@ import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { because, definePractice, explainUnsupportedDesign, sourceIsALog, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import { type Design, type DesignContext, type Mechanism, type Rationale, when } from './design.ts';
+import { type Design, type DesignContext, describeInbox, type Mechanism, type Rationale, when } from './design.ts';
 import { listOffsetReset } from './log-conditions.ts';
 import { dedupTableForResends } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
@@ -39,17 +39,18 @@ function readersSkipAborted(context: DesignContext): Condition {
  */
 function describeCommit({ profile }: DesignContext): string {
   if (hasTrait(profile, 'effect', 'commits-on-recovery'))
-    return 'Let the sink commit its output in a broker transaction with each checkpoint, which holds the offsets. Each job needs a transactional id prefix of its own';
+    return 'Let the sink commit its output in a broker transaction with each checkpoint, which holds the offsets. Give each job a transactional id prefix of its own';
   const ids = profile.inputs.has('practices.streamsGuarantee')
     ? 'The stream processor does that in its exactly-once mode'
-    : 'Each producer needs a transactional id of its own';
-  return `Input and output are in the same cluster: commit offsets and output in one broker transaction. ${ids}`;
+    : 'Give each producer a transactional id of its own';
+  return `Commit offsets and output in one broker transaction. ${ids}`;
 }
 
 function explainTransactions(context: DesignContext, { components = [] }: Design): Rationale {
   const hasKeys = components.includes(dedupTableInStateStore);
   return {
-    headline: `${describeCommit(context)}, and readers of the output must skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    headline: `${describeCommit(context)}. Make readers of the output skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    reason: `Offsets and output commit together, without a database. An inbox table could not commit with the output, and would ${describeInbox(context)}.`,
     reasons: [
       'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
       ...when(hasKeys, 'A resend is a new record to the broker; a state store of {narrowCheck.rows} detects it.'),

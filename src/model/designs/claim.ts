@@ -1,6 +1,6 @@
 // The claim design, for an effect that cannot commit together with its dedup key. A worker writes the key before the
 // effect and marks it complete afterwards.
-import { nameEffect } from '../delivery/effects.ts';
+import { nameEffect, writesAfterCall } from '../delivery/effects.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -52,48 +52,36 @@ const listHandlerConditions = (context: DesignContext): readonly Condition[] =>
       ]
     : [];
 
-/** For each kind of effect: its name in the steps, what would be safer than claims, and why the plan lacks that. */
-const effectWords = {
-  call: {
-    effect: 'call',
-    reason: 'If the provider accepts an idempotency key, that is safer.',
-    lack: 'The provider has no idempotency key. With one, an interrupted call is safe too: set effect.idempotencyKeyWindow.',
-  },
-  publish: {
-    effect: 'publish',
-    reason:
-      "No transaction includes the publish. Put the event's id in the output, so that its consumers can deduplicate.",
-    lack: 'No broker transaction can commit the output together with the input.',
-  },
-  write: {
-    effect: 'effect',
-    reason: 'An inbox table in the database of the effect would be safer.',
-    lack: 'No key can commit with the effect. An inbox table in its database would leave nothing at risk.',
-  },
+/** For each kind of effect: why the plan lacks something safer than claims. */
+const lacks = {
+  call: 'The provider has no idempotency key. With one, an interrupted call is safe too: set effect.idempotencyKeyWindow.',
+  publish: 'No broker transaction can commit the output together with the input.',
+  write: 'No key can commit with the effect. An inbox table in its database would leave nothing at risk.',
 } as const;
 
 function explainClaims({ profile, value }: DesignContext): Rationale {
   const kind = nameEffect(profile);
-  const { effect, reason, lack } = effectWords[kind];
   const isDeliveredOnce = deliversOnce(profile);
   const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: [
-      `Claim a dedup key in ${storeName(profile)} before the ${effect}, and mark it complete afterwards.`,
-      `Skip the message if its key is complete. If another worker holds the key, retry later: a claim expires after {claim.expiry}.`,
+      `Before the ${kind}, claim the event's id in ${storeName(profile)} for {claim.expiry}, or take over a claim that has expired.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
+      'Skip the event if its claim is complete. If another worker holds the claim, try the message again later.',
+      ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it is still yours.`),
+      `If the ${kind} fails, release the claim, but not after a timeout.`,
     ],
-    reason,
+    reason: `The ${kind} cannot share a transaction with the id. An inbox table would lose it in a crash if the id is written first, or let two workers make it at once if the id is written last.`,
     reasons: [
-      `This removes resends and the redeliveries of completed messages. ${isDeliveredOnce ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} ${kind === 'write' ? 'an' : 'a'} ${effect} that a crash interrupts can be ${isDeliveredOnce ? 'lost' : 'repeated'}.`,
+      `This removes resends and the redeliveries of completed messages. ${isDeliveredOnce ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} a ${kind} that a crash interrupts can be ${isDeliveredOnce ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),
-      lack,
+      lacks[kind],
       ...when(
         isWindowTooShort || !knowsOnlyTimeout(profile, value),
         `The window is ${isWindowTooShort ? 'too short' : 'long enough'}: it is {window.effective}, and {window.required} is required.`,
       ),
     ],
     uncovered: [
-      `A crash or stall between the ${effect} and its completion, and a ${kind} that succeeds but times out. Both are repeated${isDeliveredOnce ? ' if you ask for a redelivery' : ''}.`,
+      `A crash or stall between the ${kind} and its completion, and a ${kind} that succeeds but times out. Both are repeated${isDeliveredOnce ? ' if you ask for a redelivery' : ''}.`,
       'Duplicates that arrive after the window ({window.effective}).',
       `A ${canLoseKeysInFailover(profile) ? 'failover or ' : ''}restore of ${storeName(profile)} that loses recent claims.`,
     ],

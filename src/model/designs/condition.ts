@@ -1,5 +1,5 @@
 import type { FigureId } from '../../generated/ids.ts';
-import { isCall } from '../delivery/effects.ts';
+import { deniesProviderKey, isCall } from '../delivery/effects.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { knowsOnlyTimeout, listUnknownDelays, missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
@@ -122,6 +122,7 @@ function statesProviderKey(profile: Profile): boolean {
  */
 export const hasProviderKey = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'external-call' &&
+  !deniesProviderKey(profile) &&
   (profile.inputs.has('effect.idempotencyKeyWindow') ||
     profile.systems?.effect?.designs.includes('external-idempotency-key') === true ||
     statesProviderKey(profile));

@@ -33,6 +33,12 @@ export const isPossible = (conditions: readonly Condition[]): boolean =>
 export const describeRowsAndBytes = ({ value }: DesignContext, rows: string, bytes: string): string =>
   value(bytes) === undefined ? `{${rows}}` : `{${rows}} ({${bytes}})`;
 
+/** A verb phrase for the overhead of a plain inbox, which is the rival of every design without a table of keys. */
+export const describeInbox = (context: DesignContext): string =>
+  context.value('inbox.rows') === undefined
+    ? 'add a row per message and a cleanup job'
+    : `store ${describeRowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')} and write {design.keyedInbox.writesPerSecond}`;
+
 /** Two metrics or inputs that may cross as `input` changes: a possible threshold. */
 export interface Crossing<Id extends string = ValueId> {
   readonly input: InputPath;

@@ -63,9 +63,8 @@ export function eventTimeIsStable({ profile }: DesignContext): Condition {
 }
 
 /**
- * The two conditions of partitioning by event time: the time is the same in every resend, and the event arrives before
- * its partition is dropped, because it is then rejected even if it is new. If neither is verified, both get the same
- * `limit`, so that the summary states them in one sentence.
+ * The two conditions of partitioning by event time: the time is the same in every resend, and an event whose partition
+ * has been dropped is reviewed, because it is rejected even if it is new.
  * @param window the metric of the time after which a partition is dropped
  */
 export function listEventTimeConditions(context: DesignContext, window: FigureId): readonly Condition[] {
@@ -73,16 +72,8 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
   const stable = eventTimeIsStable(context);
   if (choice(profile, 'inbox.retention.partitionBy') !== 'event-time' || !Number.isFinite(value(window)))
     return [stable];
-  const comes = `${flag(profile, 'source.pushes') === true ? 'arrives' : 'is published'} within {${window}} of`;
-  const alone = `Each event ${comes} its event time, or it can become a dead letter`;
-  const timely = { id: 'event-is-within-the-window', text: `${alone}.`, limit: alone, holds: undefined };
-  if (stable.holds !== undefined) return [stable, timely];
-  const limit = `${stable.limit}, and each event ${comes} that time. A later one can become a dead letter`;
-  return [
-    { ...stable, limit },
-    // A report does not list a condition again if its text is its limit.
-    { ...timely, text: `${limit}.`, limit },
-  ];
+  const limit = `Dead-letter an event that is older than {${window}}, and review it, because it may be new`;
+  return [stable, { id: 'event-is-within-the-window', text: `${limit}.`, limit, isAction: true, holds: undefined }];
 }
 
 const conditions = (context: DesignContext): readonly Condition[] => [

@@ -13,7 +13,7 @@ import {
   type Profile,
 } from '../inputs/profile.ts';
 import { findNativeSetting, nameSetting, spellSetting } from '../inputs/setting-names.ts';
-import { hasTrait } from '../inputs/system.ts';
+import { hasTrait, namePartition } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { because, isSourceUnknown, definePractice, unless } from './condition.ts';
 import type { DesignContext } from './design.ts';
@@ -143,9 +143,8 @@ function findParallelHandling(profile: Profile): string | undefined {
 }
 
 function describeOrder(profile: Profile): string {
-  if (!hasTrait(profile, 'source', 'shard-sequences')) return 'Each partition is processed in order, on one cluster';
   const factor = isReadByLambda(profile) ? findNativeSetting(profile, parallelInput)?.name : undefined;
-  return `Each shard is processed in order${factor === undefined ? '' : ` (${factor} 1)`}, on one stream`;
+  return `Process each ${namePartition(profile)} in order${factor === undefined ? '' : ` (${factor} 1)`}`;
 }
 
 export function commitsInOrder({ profile }: DesignContext): Condition {
@@ -158,6 +157,7 @@ export function commitsInOrder({ profile }: DesignContext): Condition {
     risk: 'parallel work in a partition',
     input: 'practices.handsOff',
     limit: describeOrder(profile),
+    isAction: true,
     ...(parallel === undefined && !profile.inputs.has('practices.handsOff') ? { holds: undefined } : unless(parallel)),
   };
 }
@@ -171,7 +171,7 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     brief: 'no cluster failover',
     risk: 'cluster failover',
     input: 'source.failover',
-    limit: describeOrder(profile),
+    limit: `Consumers stay on one ${hasTrait(profile, 'source', 'shard-sequences') ? 'stream' : 'cluster'}`,
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };
 }

@@ -225,8 +225,8 @@ const publishing = {
 function listConfirmation({ profile }: DesignContext): readonly Condition[] {
   if (markedBy(profile) === undefined) return [];
   const limit =
-    'The relay waits until the broker confirms each event, because a send that only reached a buffer can be lost';
-  return [{ id: 'publish-is-confirmed', text: `${limit}.`, limit, holds: undefined }];
+    'Let the relay wait until the broker confirms each event, because a send that only reached a buffer can be lost';
+  return [{ id: 'publish-is-confirmed', text: `${limit}.`, limit, isAction: true, holds: undefined }];
 }
 
 /** The only design for a profile that describes a producer and no consumer. */
@@ -241,6 +241,8 @@ export const outboxAlone: Design = {
   drawback: () => 'Leaves duplicates to the consumers.',
   explain: ({ profile }) => ({
     headline: `Write each event to an outbox in the business transaction. ${publishing[markedBy(profile) ?? 'connector']} Events can be published twice, so consumers must deduplicate by event id.`,
+    reason:
+      'Without an outbox, a crash between the commit and the publish loses the event. Publishing first would announce a change that can roll back.',
     reasons: ['The profile has no consumer, so only the outbox is sized and checked.'],
     uncovered: ['Every duplicate reaches the consumers.'],
   }),

@@ -1,5 +1,5 @@
 // The designs that send an idempotency key to an external API (the provider), and those that reconcile duplicates.
-import { writesAfterCall } from '../delivery/effects.ts';
+import { deniesProviderKey, findKeyRetention, writesAfterCall } from '../delivery/effects.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { choice, flag, type Profile } from '../inputs/profile.ts';
 import { findQuotedFact } from '../inputs/system.ts';
@@ -37,9 +37,9 @@ const providerHasKeys = ({ profile }: DesignContext): Condition => ({
   id: 'provider-has-keys',
   text: 'The provider accepts idempotency keys.',
   ...unless(
-    hasProviderKey(profile) || profile.inputs.has('effect.idempotencyKeyWindow')
+    hasProviderKey(profile) || findKeyRetention(profile) !== undefined
       ? undefined
-      : 'effect.idempotencyKeyWindow is not set',
+      : `effect.idempotencyKeyWindow is ${deniesProviderKey(profile) ? 'none' : 'not set'}`,
   ),
 });
 

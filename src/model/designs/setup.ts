@@ -1,13 +1,13 @@
 import { printQuantity } from '../../units/index.ts';
 import { isReadByLambda } from '../delivery/commits.ts';
 import { isQueue } from '../delivery/deliveries.ts';
-import { findLaterCall } from '../delivery/effects.ts';
+import { deniesProviderKey, findLaterCall } from '../delivery/effects.ts';
 import { keepsDeadLetters } from '../delivery/loss.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { classifyEffect } from '../inputs/effect.ts';
 import { inputAt } from '../inputs/index.ts';
 import type { Applicability } from '../inputs/input.ts';
-import { choice, findOwningLibrary, flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { choice, findOwningLibrary, flag, isFunction, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait, type Role, type SystemRequirement, type SystemTerms } from '../inputs/system.ts';
 import { placeholder } from '../inputs/template.ts';
 import { databaseOf, storeOf, writeJoinsCompletion } from '../stores/index.ts';
@@ -19,9 +19,11 @@ import { externalIdempotencyKey } from './provider-key.ts';
 /** A requirement that a broker, client, database or library in the profile places on this service. */
 export interface Setup extends Pick<
   SystemRequirement,
-  'id' | 'role' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn'
+  'id' | 'role' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn' | 'isAboutAcks' | 'aboveBatch'
 > {
-  /** What must hold, without the reason. */
+  /** The requirement is for a runtime, such as Lambda, that the profile does not name. */
+  readonly isForOtherRuntime?: boolean;
+  /** The instruction without its reason. */
   readonly condition?: string;
   /** Whether the requirement is met. Undefined if only a code review can tell. */
   readonly holds: boolean | undefined;
@@ -88,21 +90,31 @@ const fillInputs = (profile: Profile, template: string): string =>
     return typeof value === 'number' && input?.kind === 'quantity' ? printQuantity(value, input.unit) : written;
   });
 
+export const describeMissingStep = (text: string): string => `This required step is missing: ${text}.`;
+
+function namesRuntime(profile: Profile, runtime: NonNullable<SystemRequirement['runtime']>): boolean {
+  const { alias, written } = profile.inputs.get('source.system') ?? {};
+  return runtime === 'function'
+    ? isFunction(profile)
+    : [alias, written].some((name) => name?.toLowerCase() === runtime);
+}
+
 function judgeSetup(profile: Profile, system: SystemTerms, requirement: SystemRequirement): Setup {
-  const { metBy, skipsFailures, fact, ifStated = {}, isBuiltIn } = requirement;
+  const { metBy, skipsFailures, fact, ifStated = {}, isBuiltIn, runtime } = requirement;
   const stated = Object.entries(ifStated).find(([path]) => isStated(profile, path))?.[1];
   const text = fillInputs(profile, stated ?? requirement.text);
   const usual = fillInputs(profile, requirement.condition ?? text);
   // The `ifStated` text for a stated input can change what must hold, and not only the reason. If it no longer starts
   // with the usual condition, the whole text is the condition.
   const condition = stated === undefined || text.startsWith(usual) ? usual : text;
-  const entry = { ...requirement, id: `${system.id}.${requirement.id}`, text, condition };
+  const isForOtherRuntime = runtime !== undefined && !namesRuntime(profile, runtime);
+  const entry = { ...requirement, id: `${system.id}.${requirement.id}`, text, condition, isForOtherRuntime };
   if (isBuiltIn) return { ...entry, holds: true };
   if (metBy !== undefined && isStated(profile, metBy.path)) return { ...entry, holds: hasValue(profile, metBy) };
   if (skipsFailures !== true || !dropsFailures(profile, requirement)) return { ...entry, holds: undefined };
   // The fact in the system catalogue quotes the system's default, so it is not used if a stated input replaces that.
   const cause = stated === undefined ? system.facts.find(({ id }) => id === fact)?.text : undefined;
-  return { ...entry, holds: false, skipping: cause ?? `This condition is not met: ${text}.` };
+  return { ...entry, holds: false, skipping: cause ?? describeMissingStep(text) };
 }
 
 const findHolder = (profile: Profile, design: Design): SystemTerms | undefined =>
@@ -164,14 +176,14 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
 function requirePrefetch(profile: Profile, design: Design): readonly Setup[] {
   const [batch, prefetch] = [countBatch(profile, design), quantity(profile, 'consumer.prefetch') ?? 0];
   if (!isQueue(profile) || publishesOnly(profile) || prefetch === 0 || prefetch >= batch) return [];
-  const text = `You raise the prefetch from ${prefetch} to at least ${batch}, so that a batch fills`;
-  return [{ id: 'prefetch-holds-a-batch', role: 'source', text, holds: undefined }];
+  const text = `Raise the prefetch from ${prefetch} to at least ${batch}, so that a batch fills`;
+  return [{ id: 'prefetch-holds-a-batch', role: 'source', text, holds: undefined, aboveBatch: prefetch }];
 }
 
 /** What the provider of a call after the write requires of the workers, which send it an idempotency key. */
 function listCalleeSetup(profile: Profile): readonly Setup[] {
   const { callee } = profile;
-  if (callee === undefined || findLaterCall(profile) !== 'call') return [];
+  if (callee === undefined || findLaterCall(profile) !== 'call' || deniesProviderKey(profile)) return [];
   return (callee.requires ?? [])
     .filter((each) => (each.role ?? 'effect') === 'effect' && concerns(profile, externalIdempotencyKey, each))
     .map((each) => judgeSetup(profile, callee, each));

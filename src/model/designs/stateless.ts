@@ -4,7 +4,14 @@ import { hasTrait } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { because, supportsDesign, explainUnsupportedDesign, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import { type Design, type DesignContext, type Rationale, when, describeOtherEffects } from './design.ts';
+import {
+  type Design,
+  type DesignContext,
+  type Rationale,
+  when,
+  describeInbox,
+  describeOtherEffects,
+} from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { transactionCrossings } from './thresholds.ts';
 import { insertsRow } from './unique-row.ts';
@@ -26,34 +33,37 @@ export const toleratesDuplicates = (profile: Profile): boolean =>
 export const statesCounter = (profile: Profile): boolean =>
   choice(profile, 'effect.kind') === 'relative' && isStated(profile, 'effect.kind');
 
-const inboxOverhead =
-  'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.';
+/** Without a transaction, an inbox is no alternative, whatever its size. */
+const weighInbox = (context: DesignContext): string =>
+  flag(context.profile, 'effect.transactional') === true
+    ? `An inbox table would ${describeInbox(context)} for the same result.`
+    : `An inbox table could not commit with this write, so a crash could lose or repeat it. It would also ${describeInbox(context)}.`;
 
-export const explainNoDedup = (): Rationale => ({
-  headline: 'A duplicate has no impact, so acknowledge after processing and keep no dedup state.',
+export const explainNoDedup = (context: DesignContext): Rationale => ({
+  headline: 'Keep no dedup state, because a duplicate has no impact.',
+  reason: `An inbox table would ${describeInbox(context)}, to remove duplicates that do no harm.`,
   reasons: [
     'Acknowledging first would lose {loss.atMostOnce} and would not remove producer-side duplicates ({duplicates.hop1}).',
-    'Stores and writes nothing; an inbox table would store {inbox.rows}.',
+    'It stores and writes nothing.',
     'Duplicates are {duplicates.shareOfUnique} of unique messages.',
   ],
   uncovered: ['Every duplicate is applied.'],
 });
 
-function explainIdempotence({ profile }: DesignContext): Rationale {
+function explainIdempotence(context: DesignContext): Rationale {
+  const { profile } = context;
   const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
-  const version = isAbsolute ? '' : ' The version must increase with every change, and stay the same in a resend.';
-  const acknowledge =
-    choice(profile, 'source.kind') === 'log'
-      ? 'commit offsets after processing'
-      : 'acknowledge each message after processing it';
   const method = profile.systems?.effect?.upsert;
-  const absolute = method === undefined ? 'Your write is already' : 'Such a write is';
+  const write = isAbsolute
+    ? 'Keep no dedup state, because your write is idempotent.'
+    : 'Write only if the version is newer, and keep no dedup state. Increase the version with every change, and keep it in a resend.';
   return {
-    headline: `${method === undefined ? '' : `${method} `}${isAbsolute ? absolute : 'A write with a version check is'} idempotent: ${acknowledge}, and keep no dedup state.${version}`,
-    reason: isAbsolute ? undefined : 'An inbox table would not stop an older message from overwriting a newer value.',
+    headline: [method ?? [], write].flat(),
+    reason: isAbsolute
+      ? weighInbox(context)
+      : `An inbox table would ${describeInbox(context)}, and would not stop an older message from overwriting a newer value.`,
     reasons: [
       'Duplicates ({duplicates.total}) do not change the result.',
-      inboxOverhead,
       ...when(
         isAbsolute && choice(profile, 'source.order') === 'required',
         'Order matters here: write by version, so that a late duplicate cannot overwrite a newer value.',
@@ -66,7 +76,8 @@ function explainIdempotence({ profile }: DesignContext): Rationale {
   };
 }
 
-function explainUpsert({ profile }: DesignContext): Rationale {
+function explainUpsert(context: DesignContext): Rationale {
+  const { profile } = context;
   const isInternal = choice(profile, 'effect.harm') === 'internal';
   const rowId = profile.systems?.effect?.rowId;
   const otherwise =
@@ -77,6 +88,7 @@ function explainUpsert({ profile }: DesignContext): Rationale {
     headline:
       describeUpsert(profile, '{window.configured}') ??
       `${rowId ?? 'Write each message as an upsert on its dedup key.'} You need no dedup table.${otherwise}`,
+    reason: weighInbox(context),
     reasons: [
       ...when(!isInternal, 'The effect is not transactional, so no dedup key or offset can commit with it.'),
       ...when(
@@ -84,7 +96,6 @@ function explainUpsert({ profile }: DesignContext): Rationale {
         'This stores one row per message instead of a running total: {traffic.perDay}.',
       ),
       'With an upsert, duplicates ({duplicates.total}) find their row already written.',
-      inboxOverhead,
       'Until the effect is rewritten, {duplicates.shareOfUnique} of messages are applied twice.',
     ],
     uncovered: [

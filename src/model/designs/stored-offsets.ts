@@ -86,6 +86,8 @@ const listIdempotence = (context: DesignContext): readonly Condition[] =>
 const explainSink = (): Rationale => ({
   headline:
     'Let the database read the log itself. It commits the offsets together with the data, and resumes from them. That removes redeliveries. Resends have new offsets, so remove them before they reach this log.',
+  reason:
+    'This database cannot write by key or join a transaction of yours, so neither an upsert nor an inbox table can protect it.',
   reasons: [
     'The sink removes {duplicates.hop2} without a table of your own.',
     'It cannot write by key, so it keeps producer-side duplicates ({duplicates.hop1}).',

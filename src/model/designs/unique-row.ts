@@ -12,7 +12,7 @@ import { countBytes } from '../tables/row-size-basis.ts';
 import { nameKey, readColumns } from '../tables/stated-columns.ts';
 import { because, businessKey, duplicateIsAcknowledged, supportsDesign, uniqueAtCommit, unless } from './condition.ts';
 import { letsThrough } from './coverage.ts';
-import { type Design, type DesignContext, type Rationale, describeOtherEffects } from './design.ts';
+import { type Design, type DesignContext, type Rationale, describeInbox, describeOtherEffects } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 
 const keyPaths = ['inbox.key.type', 'inbox.key.columns', ...listDeclaredPaths('inbox')] as const;
@@ -95,9 +95,13 @@ function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
     step: 'correct',
     text: 'A row and its key last longer than the longest duplicate delay.',
     input,
-    limit: profile.inputs.has(input)
-      ? `No duplicate comes more than {${input}} late`
-      : 'You keep those rows for at least {window.default}, because a deleted row no longer stops its duplicate',
+    ...(profile.inputs.has(input)
+      ? { limit: `No duplicate comes more than {${input}} late` }
+      : {
+          limit:
+            'Keep the inserted rows for at least {window.default}, because a deleted row no longer stops its duplicate',
+          isAction: true,
+        }),
     ...(isShort ? unless(`${because(input)}, and that delay is {window.required}`) : { holds: undefined }),
   };
 }
@@ -113,16 +117,17 @@ function insertsOneRow({ profile }: DesignContext): Condition {
   };
 }
 
-function explainUniqueRow({ profile }: DesignContext): Rationale {
+function explainUniqueRow(context: DesignContext): Rationale {
+  const { profile } = context;
   const instruction =
     storeOf(profile).rowId ??
     'Store the dedup key in the row that you insert, with a unique index, and ignore conflicts on it.';
   return {
     headline: `${instruction} You need no dedup table${findLaterCall(profile) ? '' : ' and no cleanup job'}.`,
+    reason: `An inbox table would ${describeInbox(context)} for the same result.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
       'The key and its index add {uniqueKey.monthBytes} to your table in 30 days.',
-      'An inbox table would store {inbox.rows} and write {design.keyedInbox.writesPerSecond} for the same result.',
       'It rejects {duplicates.total} as duplicates.',
     ],
     uncovered: [describeOtherEffects(profile), 'Duplicates that arrive after their row was deleted or archived.'],

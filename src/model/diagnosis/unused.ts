@@ -2,7 +2,7 @@
 // again with other values of the input, and the metrics and aspects are compared. An aspect is a result other than a
 // metric, such as the recommended design or the finding of one rule.
 import { findStatedNode } from '../cost/headline.ts';
-import { keysLaterCall } from '../delivery/effects.ts';
+import { deniesProviderKey, keysLaterCall } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { listTables } from '../designs/design.ts';
 import { derivedInputs } from '../evaluation/derived.ts';
@@ -179,7 +179,7 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
     return readOptionalChoice(profile, path) === 'lambda' || readOptionalChoice(profile, 'source.kind') !== 'log';
   if (path === 'inbox.window') return hasOneWindow(profile);
   // It ends the retries of a call after the write, which are in the steps and in the code that `ddl` prints.
-  if (path === 'effect.idempotencyKeyWindow' && keysLaterCall(profile)) return true;
+  if (path === 'effect.idempotencyKeyWindow' && (keysLaterCall(profile) || deniesProviderKey(profile))) return true;
   // If this input names a database server or a cache node, it decides which cost metric is the headline figure.
   if (path === 'cost.existing.instance')
     return (

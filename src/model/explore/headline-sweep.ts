@@ -25,7 +25,7 @@ export interface HeadlineSweep extends Sweep {
  */
 const mostImportantFirst: readonly HeadlineId[] = [
   'size',
-  'cost',
+  'bill',
   'window',
   'duplicates',
   'disk',

@@ -95,9 +95,9 @@ export const effect = {
     kind: 'quantity',
     unit: 's',
     label: 'idempotency key window',
-    note: 'How long the external provider retains an idempotency key. Omit it if the provider does not support them.',
+    note: 'How long the external provider retains an idempotency key. Set none if the provider does not support them.',
     example: '24 h',
-    positive: true,
+    none: true,
     onlyWhen: { path: 'effect.kind', orPath: 'effect.then', is: ['external-call'] },
   },
   'effect.dedupBlocks': {

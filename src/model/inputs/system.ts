@@ -147,7 +147,7 @@ export interface SystemRequirement {
   readonly designs?: readonly string[];
   /** The id of the fact that the requirement follows from. The fact names the source. */
   readonly fact: string;
-  /** One sentence without its period: what must hold, and what happens otherwise. */
+  /** One sentence without its period: what to do, in the imperative, and what happens otherwise. */
   readonly text: string;
   /** What a summary prints in place of `text`: usually its start, without the reason. */
   readonly condition?: string;
@@ -187,6 +187,8 @@ export interface SystemRequirement {
    * profile states when they are sent and has dead letters.
    */
   readonly isAboutAcks?: true;
+  /** The requirement concerns only a serverless function or the KCL. The summary omits it unless the profile names that. */
+  readonly runtime?: 'function' | 'kcl';
 }
 
 /** Properties of systems. The model tests for these traits instead of for the ids of particular systems. */

@@ -7,12 +7,12 @@ import {
   hasPartitionedInbox,
   hasTable,
   listOwnTables,
-  listConsumerTables,
 } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { configureFor, restate } from '../recommend/configuration.ts';
+import { estimateBill } from '../recommend/price.ts';
 import { type Headline, headlineIds } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Miss } from '../results/summary.ts';
@@ -69,17 +69,6 @@ function nameRow(design: Design, figures: Headline): string {
   return hasDedupTable(design) ? 'state store' : (design.briefName ?? design.name);
 }
 
-/**
- * The whole monthly bill of the database with this design. For a design that stores no keys, that is the plan's bill
- * minus the cost of dedup. Undefined if the bill is unknown, or if keys are stored outside the design's tables.
- */
-function findBill(plan: Plan, design: Design): number | undefined {
-  if (listConsumerTables(plan.profile, design).length > 0)
-    return findResources(plan, design)?.totalMonthly ?? undefined;
-  const base = (plan.cost?.totalMonthly ?? Number.NaN) - (plan.cost?.monthly ?? Number.NaN);
-  return findKeyPlace(plan.profile, design) !== undefined || Number.isNaN(base) ? undefined : base;
-}
-
 /** One version of a plan: for the profile as stated, or with its fixes applied (`isFixed`). */
 export interface Side {
   readonly plan: Plan;
@@ -102,7 +91,6 @@ export function measureRow({ plan, context, isFixed }: Side, design: Design): Co
     figures,
     shards: findResources(plan, design)?.shards ?? 1,
     interval: findResources(plan, design)?.partitionInterval,
-    bill: findBill(plan, design),
     isStateless: design.tables.length === 0 && findKeyPlace(plan.profile, design) === undefined,
     misses,
     expiry: findExpiry(context, design, figures, misses),
@@ -111,6 +99,13 @@ export function measureRow({ plan, context, isFixed }: Side, design: Design): Co
     isRecommended: false,
     isOwn: false,
   };
+}
+
+/** The monthly bill of a row: at the profile's prices, or else at the AWS list prices. Undefined if it has none. */
+export function estimateRowBill({ plan, design, figures }: ComparedDesign): number | undefined {
+  if (plan.cost !== undefined || design.tables.length === 0) return figures.bill?.value;
+  const bill = estimateBill(configureFor(plan.profile, design).context, design);
+  return bill === Infinity ? undefined : bill;
 }
 
 /** Plans again with these input values, and returns the row of the same design with its new figures. */

@@ -8,11 +8,10 @@ import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Miss } from '../results/summary.ts';
-import { keysAreSeparate } from '../stores/index.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
 import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
 import { addCoveringInbox } from './covering-inbox.ts';
-import { affectsBill, isClearlyCheaper, type LoadMeasure, needsFarLess, rankBillsDifferently } from './expense.ts';
+import { isClearlyCheaper, type LoadMeasure, needsFarLess } from './expense.ts';
 import { measureFilter } from './headline.ts';
 import { losesMessages } from './misses.ts';
 import { planCorrected } from './plan.ts';
@@ -22,6 +21,8 @@ export interface DesignComparison {
   readonly rows: readonly ComparedDesign[];
   /** The row of what to build: the user's design if it is correct, and otherwise the recommended one. */
   readonly advised: ComparedDesign | undefined;
+  /** Correct alternatives that save too little for a row. */
+  readonly unlisted: readonly ComparedDesign[];
   /** The column by which the designs are compared, besides their size. */
   readonly load: LoadMeasure;
 }
@@ -46,7 +47,7 @@ function listFilterRows(side: Side, design: Design): readonly ComparedDesign[] {
   if (figures === undefined) return [];
   const row = measureRow(side, findPlainInbox(side.plan.profile));
   const misses: readonly Miss[] = [losesMessages, ...row.misses.filter(({ kind }) => kind === 'late')];
-  return [{ ...row, name: figures.design, figures, bill: undefined, misses, isFilter: true }];
+  return [{ ...row, name: figures.design, figures, misses, isFilter: true }];
 }
 
 /** A smaller change of a size or a price is not worth a row. */
@@ -73,48 +74,32 @@ function isSameRow(one: ComparedDesign, other: ComparedDesign): boolean {
 const isSized = ({ review, selected }: Plan): boolean =>
   review?.verdict !== 'impossible' || usesWindow(designOf(selected));
 
-/**
- * Chooses the load column: IOPS or writes if nothing is priced, otherwise the cost that dedup adds or the whole bill.
- * Bills of different cloud services are not compared, because only one of them includes the user's own writes.
- * `needsBills` says whether these rows call for whole bills.
- */
-function chooseLoad(
-  { cost, profile }: Plan,
-  rows: readonly ComparedDesign[],
-  needsBills = rankBillsDifferently,
-): LoadMeasure {
-  if (cost === undefined) return rows.some(({ figures }) => figures.iops !== undefined) ? 'iops' : 'writes';
-  const isOneService = rows.every(
-    ({ plan }) => plan.cost?.service === cost.service && keysAreSeparate(plan.profile) === keysAreSeparate(profile),
-  );
-  return cost.instance !== undefined && isOneService && needsBills(rows) ? 'bill' : 'cost';
+/** Chooses the load column: the bill, or without prices the IOPS or writes. */
+function chooseLoad({ cost }: Plan, rows: readonly ComparedDesign[]): LoadMeasure {
+  if (cost !== undefined) return 'bill';
+  return rows.some(({ figures }) => figures.iops !== undefined) ? 'iops' : 'writes';
 }
 
-/**
- * Rows for two further alternatives: the time-partitioned inbox, and stored offsets with a dedup table. If the
- * recommended design is a small plain inbox or has no key table, an alternative is shown only if it is far smaller,
- * needs far fewer IOPS or is clearly cheaper.
- */
-function listContenders(side: Side, recommended: ComparedDesign): readonly ComparedDesign[] {
-  const { plan, context } = side;
-  const isContested =
-    findKeyTable(recommended.design) !== undefined &&
-    (recommended.design !== findPlainInbox(plan.profile) || exceededSmallLimit(context) !== undefined);
-  return plan.provisioning.designs
+/** Two further alternatives: the time-partitioned inbox, and stored offsets with a dedup table. */
+const listContenders = (side: Side): readonly ComparedDesign[] =>
+  side.plan.provisioning.designs
     .filter(({ weaker }) => !weaker)
     .map(designOf)
     .filter(
       (design) => design.tables.includes(partitionedTable) || (hasTable(design, 'offsets') && hasDedupTable(design)),
     )
-    .map((design) => measureRow(side, design))
-    .filter(
-      (row) =>
-        isContested ||
-        needsFarLess(row, recommended, 'size') ||
-        needsFarLess(row, recommended, 'iops') ||
-        isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended])),
-    );
-}
+    .map((design) => measureRow(side, design));
+
+/**
+ * If the recommended design is a small plain inbox or has no key table, an alternative gets a row only if it is far
+ * smaller, needs far fewer IOPS or is clearly cheaper.
+ */
+const deservesRow = ({ plan, context }: Side, row: ComparedDesign, recommended: ComparedDesign): boolean =>
+  (findKeyTable(recommended.design) !== undefined &&
+    (recommended.design !== findPlainInbox(plan.profile) || exceededSmallLimit(context) !== undefined)) ||
+  needsFarLess(row, recommended, 'size') ||
+  needsFarLess(row, recommended, 'iops') ||
+  isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended]));
 
 /**
  * An extra row for an inbox whose window is just long enough, if that makes it far smaller. For example, a log that
@@ -147,7 +132,8 @@ const planOwnInterval = (row: ComparedDesign): ComparedDesign =>
  * also has a row without the fix.
  */
 export function compareDesigns(stated: Plan): DesignComparison {
-  if (publishesOnly(stated.profile)) return { rows: [], advised: undefined, load: chooseLoad(stated, []) };
+  if (publishesOnly(stated.profile))
+    return { rows: [], advised: undefined, unlisted: [], load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;
   const before = createSide(stated, false);
   const after = fixed === stated ? before : createSide(fixed, true);
@@ -177,8 +163,9 @@ export function compareDesigns(stated: Plan): DesignComparison {
     const equal = all.filter((other) => isSameRow(row, other));
     return equal[0] === row ? { ...(equal.at(-1) ?? row), isOwn: equal.some((each) => each.isOwn) } : [];
   });
-  const contenders = baselines.length === 0 ? [] : listContenders(after, recommended);
-  const withContenders = [...distinct, ...contenders.filter((row) => !distinct.some((other) => isSameRow(row, other)))];
+  const contenders = listContenders(after).filter((row) => !distinct.some((other) => isSameRow(row, other)));
+  const listed = contenders.filter((row) => baselines.length > 0 && deservesRow(after, row, recommended));
+  const withContenders = [...distinct, ...listed];
   const kept = keepsOwnDesign(stated)
     ? distinct.find((row) => row.design === selected && row.plan === fixed)
     : undefined;
@@ -186,5 +173,6 @@ export function compareDesigns(stated: Plan): DesignComparison {
   const rows = addCoveringInbox(after, [...withContenders, ...listShortened(after, withContenders)], advised).map(
     (row) => (row === advised ? row : planOwnInterval(row)),
   );
-  return { rows: [...filters, ...rows], advised, load: chooseLoad(fixed, rows, affectsBill) };
+  const unlisted = contenders.filter((row) => !listed.includes(row));
+  return { rows: [...filters, ...rows], advised, unlisted, load: chooseLoad(fixed, rows) };
 }

@@ -2,6 +2,7 @@ import { joinKeys } from '../capacity/demand-figures.ts';
 import { chooseHeadline } from '../cost/headline.ts';
 import { type Design, listConsumerTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
 import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
@@ -12,6 +13,14 @@ import { lacksKeyLoad } from './partial.ts';
 export function findResources({ profile, provisioning }: Plan, design: Design): DesignResources | undefined {
   const joinTables = (each: Design): string => joinKeys(listConsumerTables(profile, each));
   return provisioning.designs.find((each) => joinTables(designOf(each)) === joinTables(design));
+}
+
+/** The monthly bill without deduplication. Undefined if the plan has no bill. */
+export function findBaseBill({ figures }: Plan): number | undefined {
+  const [total, added, surcharge = 0] = ['total', 'monthly', 'effectSurcharge'].map(
+    (name) => figures.get(`cost.${name}`)?.value,
+  );
+  return total === undefined || added === undefined ? undefined : total - added - surcharge;
 }
 
 /** A headline figure with a value that was computed elsewhere. */
@@ -39,6 +48,14 @@ export function measureDesign(plan: Plan, design: Design): Headline {
     ['vcpus', own?.vcpus],
     ['iops', own?.iops],
     ['cost', isPriced ? (price ?? undefined) : undefined],
+    [
+      'bill',
+      hasTables
+        ? (own?.totalMonthly ?? undefined)
+        : findKeyPlace(plan.profile, design)
+          ? undefined
+          : findBaseBill(plan),
+    ],
   ];
   for (const [id, value] of values) {
     if (value === undefined) delete figures[id];

@@ -1,6 +1,5 @@
-// Compares designs by the resources that they need. Of the two prices, `bill` is the whole monthly bill of the database
-// service, and `cost` is the part of it that dedup adds. `rows` are the designs in the summary's comparison table.
-import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
+// Compares designs by the resources that they need.
+import { clearlyBelow, type Measure } from '../recommend/clear-saving.ts';
 import type { HeadlineFigures, HeadlineId } from '../results/headline.ts';
 
 /** The resources that a design needs in its dedup store. */
@@ -8,33 +7,26 @@ export interface Expenses {
   readonly figures: HeadlineFigures;
   /** The number of shards. RAM, disk, vCPUs and IOPS in `figures` are per shard. */
   readonly shards: number;
-  /** The whole bill in USD per month, if a service was priced. */
-  readonly bill: number | undefined;
   /** Whether the design stores no keys, in which case a missing size means 0. */
   readonly isStateless?: boolean;
 }
 
 /** The measure that the comparison table uses to rank designs, in addition to their size. */
-export type LoadMeasure = Extract<Measure, 'bill' | 'cost' | 'iops' | 'writes'>;
+export type LoadMeasure = Extract<Measure, 'bill' | 'iops' | 'writes'>;
 
 export const isPerShard = (measure: Measure | HeadlineId): boolean =>
   ['iops', 'vcpus', 'ram', 'disk'].includes(measure);
 
 /** The total over all shards. NaN if it is unknown, or if only its growth per 30 days is known. */
-export function readExpense({ figures, shards, bill, isStateless }: Expenses, measure: Measure): number {
-  if (measure === 'bill') return bill ?? Number.NaN;
+export function readExpense({ figures, shards, isStateless }: Expenses, measure: Measure): number {
   const { value = isStateless && measure === 'size' ? 0 : Number.NaN, basis } = figures[measure] ?? {};
   if (basis === 'per 30 d' || basis === 'after 30 d') return Number.NaN;
   return isPerShard(measure) ? shards * value : value;
 }
 
-/**
- * Whether `one` needs over 10% less than `other`. A smaller difference is within the accuracy of the estimates. A lower
- * `cost` counts only if the whole bill is lower too.
- */
+/** Whether `one` needs over 10% less than `other`. A smaller difference is within the accuracy of the estimates. */
 export const needsLess = (one: Expenses, other: Expenses, measure: Measure): boolean =>
-  readExpense(one, measure) < 0.9 * readExpense(other, measure) &&
-  !(measure === 'cost' && readExpense(one, 'bill') >= readExpense(other, 'bill'));
+  readExpense(one, measure) < 0.9 * readExpense(other, measure);
 
 /** Whether `one` needs so much less than `other`, as a fraction and as an amount, that switching is worthwhile. */
 export const needsFarLess = (one: Expenses, other: Expenses, measure: Measure): boolean =>
@@ -45,30 +37,12 @@ export const needsFarLess = (one: Expenses, other: Expenses, measure: Measure): 
  * `one` must save a lot in load or in size, and be no worse in the other.
  */
 export function isClearlyCheaper(one: Expenses, other: Expenses, load: LoadMeasure): boolean {
-  const isPriced = (load === 'bill' || load === 'cost') && !Number.isNaN(readExpense(one, load));
+  const isPriced = load === 'bill' && !Number.isNaN(readExpense(one, load));
   const measures: readonly Measure[] = isPriced ? [load] : [load, 'size'];
   return (
     measures.some((each) => needsFarLess(one, other, each)) && !measures.some((each) => needsLess(other, one, each))
   );
 }
-
-/**
- * Whether ranking the designs by `cost` would mislead. Bills jump at each instance size, so a design with a lower
- * `cost` can have a higher bill, and a design with a much lower `cost` can have the same bill.
- */
-export const rankBillsDifferently = (rows: readonly Expenses[]): boolean =>
-  rows.some((one) =>
-    rows.some(
-      (other) =>
-        readExpense(one, 'cost') < readExpense(other, 'cost') &&
-        readExpense(one, 'bill') >=
-          readExpense(other, 'bill') + (matters(readExpense(other, 'cost') - readExpense(one, 'cost'), 'cost') ? 0 : 1),
-    ),
-  );
-
-/** Whether the choice between these designs shows in the whole bill. */
-export const affectsBill = (rows: readonly Expenses[]): boolean =>
-  rankBillsDifferently(rows) || rows.some((one) => rows.some((other) => needsLess(one, other, 'bill')));
 
 /**
  * Whether `one` has the lower load. Row writes do not predict I/O, so fewer writes do not count if `other` has a far

@@ -103,6 +103,12 @@ const selectDemand =
   ({ profile, tables }) =>
     tables.length > 0 && (medium === undefined || storeOf(profile).medium === medium) ? [id] : [];
 
+/** A unique key is written with the user's own rows, which are not priced. */
+const selectPrice =
+  (choose: (subject: Subject) => string): Declaration['select'] =>
+  (subject) =>
+    subject.design.hasUniqueRow && subject.tables.length === 0 ? [] : [choose(subject)];
+
 /** What every command reports of a design, unless the user names other metrics. */
 export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   duplicates: { label: 'duplicates', unit: 'msg/day', select: () => ['duplicates.total'] },
@@ -114,11 +120,8 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   writes: { label: 'writes', unit: 'row/s', select: (subject) => selectState(subject, 'writesPerSecond') },
   vcpus: { label: 'vCPUs', unit: '1', select: selectDemand('provision.vcpus') },
   iops: { label: 'IOPS', unit: '1', select: selectDemand('provision.iops') },
-  cost: {
-    label: 'cost per month',
-    unit: 'USD',
-    select: (subject) => (subject.design.hasUniqueRow && subject.tables.length === 0 ? [] : [headlineMetric(subject)]),
-  },
+  cost: { label: 'added cost per month', unit: 'USD', select: selectPrice(headlineMetric) },
+  bill: { label: 'monthly bill', unit: 'USD', select: selectPrice(() => 'cost.total') },
 };
 
 function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
@@ -158,7 +161,7 @@ function nameState({ profile, design, tables }: Subject): string {
 }
 
 /**
- * The headline figures of a design, or of some of its tables. Disk, RAM, vCPUs, IOPS and cost always describe the
+ * The headline figures of a design, or of some of its tables. Disk, RAM, vCPUs, IOPS and prices always describe the
  * design that the plan selected, whatever `design` is.
  */
 export function measureTables(

@@ -17,6 +17,7 @@ import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
+import { findRival } from './rival.ts';
 import { applySaving, listChanges, listModes } from './savings.ts';
 import { type Suggestion, suggestValues } from './suggestion.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
@@ -26,6 +27,8 @@ export interface LargeSaving {
   readonly change: Correction;
   readonly measure: Measure;
   readonly result: Expenses;
+  /** The strongest rival with the same change, if that alters which of the two needs less. */
+  readonly rival?: ComparedDesign;
 }
 
 function measureExpenses(context: DesignContext, design: Design): Expenses {
@@ -35,7 +38,7 @@ function measureExpenses(context: DesignContext, design: Design): Expenses {
     toSource(profile, (id) => value(id) ?? read(id)),
     design,
   );
-  return { figures, shards: countShards(profile), bill: profile.pricing && read('cost.total') };
+  return { figures, shards: countShards(profile) };
 }
 
 /** The size, load and cost of a compared design after a change. */
@@ -67,7 +70,6 @@ export function measureOrderedIds(row: ComparedDesign): Expenses | undefined {
  */
 const measures: Readonly<Record<LoadMeasure, readonly Measure[]>> = {
   bill: ['bill'],
-  cost: ['bill', 'cost'],
   iops: ['iops', 'vcpus'],
   writes: ['ram', 'size'],
 };
@@ -82,7 +84,7 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
   const change = { input: intervalInput, value, text: 'Use hourly partitions' };
   if (!addsNoProblem(row.plan, change)) return undefined;
   const result = measureChanged(row, change);
-  const isBilled = row.plan.cost?.instance !== undefined && load !== 'iops' && needsLess(result, row, 'bill');
+  const isBilled = load === 'bill' && needsLess(result, row, 'bill');
   return { change, result, measure: isBilled ? 'bill' : 'iops' };
 }
 
@@ -90,34 +92,45 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
  * Finds the change to the advised design that saves most, if any saving is large.
  * @param taken input values that the summary already suggests elsewhere. These inputs are not suggested again.
  */
-export function findLargeSaving(
-  { rows, advised: row, load }: DesignComparison,
-  taken: Values = {},
-): LargeSaving | undefined {
+export function findLargeSaving(comparison: DesignComparison, taken: Values = {}): LargeSaving | undefined {
+  const { rows, advised: row, load } = comparison;
   if (row === undefined) return undefined;
   const { design, plan } = row;
   const interval = findIntervalSaving(row, load);
   if (interval !== undefined) return interval;
-  // Without an instance, the summary prints no bill to compare with.
-  const wanted = measures[load].filter((measure) => measure !== 'bill' || plan.cost?.instance !== undefined);
+  const wanted = measures[load];
+  // No change saves more of the bill than the design adds to it.
   const isWorthSearching = wanted.some((measure) =>
-    matters(readExpense(row, measure === 'bill' ? 'cost' : measure), measure),
+    matters(measure === 'bill' ? (row.figures.cost?.value ?? 0) : readExpense(row, measure), measure),
   );
   if (design.tables.length === 0 || design.key !== plan.selected.key || !isWorthSearching) return undefined;
   const tried = listChanges(contextOf(plan.profile), design)
     .filter((change) => isOffered(plan.profile, change) && !(change.input in taken))
     .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
     .concat(listModes(plan.profile))
-    .map((change) => ({ change, result: measureChanged(row, change) }))
-    // Require the whole bill to fall. Using less of the same instance saves no money.
-    .filter(({ result }) => row.bill === undefined || matters(row.bill - readExpense(result, 'bill'), 'bill'));
+    .map((change) => ({ change, result: measureChanged(row, change) }));
   const large = wanted.flatMap((measure) =>
     tried
       .filter(({ result }) => needsFarLess(result, row, measure))
       .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
       .map((each) => ({ ...each, measure })),
   );
-  return large.find(({ change }) => addsNoProblem(plan, change));
+  const saving = large.find(({ change }) => addsNoProblem(plan, change));
+  return saving && applyToRival(saving, findRival(comparison));
+}
+
+function applyToRival(saving: LargeSaving, rival: ComparedDesign | undefined): LargeSaving {
+  const { change, measure, result } = saving;
+  if (
+    rival === undefined ||
+    !listChanges(contextOf(rival.plan.profile), rival.design).some(({ input }) => input === change.input)
+  )
+    return saving;
+  const changed = measureChanged(rival, change);
+  const isLower = (other: Expenses): boolean => readExpense(result, measure) < readExpense(other, measure);
+  return isLower(rival) && !isLower(changed)
+    ? { ...saving, rival: { ...rival, ...changed, figures: { ...rival.figures, ...changed.figures } } }
+    : saving;
 }
 
 /**

@@ -134,6 +134,7 @@ function listResources(context: DesignContext, design: Design): Resources {
     memoryBytes: medium === 'items' ? Number.NaN : read('provision.memoryBytes'),
     walPerSecond: read(designFigure(design, 'walPerSecond')),
     peakWriteUnits: read('provision.peakWriteUnits'),
+    totalWriteUnits: read('provision.totalWriteUnits'),
     vcpus: read('provision.vcpus'),
     iops: machine.iops === Infinity ? Number.NaN : read('provision.iops'),
     replicas: service?.billing === 'cache-capacity' ? Number.NaN : read('provision.nodes') - 1,

@@ -7,10 +7,18 @@ import { roundDuration } from '../capacity/usual-values.ts';
 import { findDelay } from '../delivery/delays.ts';
 import { isQueue } from '../delivery/deliveries.ts';
 import { findLaterCall } from '../delivery/effects.ts';
+import { lacksDeadLetters } from '../delivery/loss.ts';
 import { findAssumedDelay } from '../delivery/oldest-messages.ts';
 import { hasUnknownResends } from '../delivery/unknown-delays.ts';
 import { nameChoice } from '../designs/choices.ts';
-import { hasPartitionedInbox, haveSameTables, usesWindow, listConsumerOutbox } from '../designs/design.ts';
+import {
+  type Design,
+  hasPartitionedInbox,
+  hasTable,
+  haveSameTables,
+  usesWindow,
+  listConsumerOutbox,
+} from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { limitsResends } from '../designs/warehouse.ts';
@@ -23,7 +31,7 @@ import type { Plan } from '../results/plan.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import { listMainLimits } from '../verdict/limits.ts';
-import { type ComparedDesign, isPartitioned, needsEventTime } from './compared-design.ts';
+import { type ComparedDesign, estimateRowBill, isPartitioned, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, type LoadMeasure } from './expense.ts';
 import { listRivals } from './rival.ts';
@@ -46,6 +54,16 @@ export interface Question extends Suggestion {
   readonly fact: OpenFact;
   /** The row of the comparison that it offers, if it offers one. */
   readonly row?: ComparedDesign;
+  /** For a delay: a longer one, and the design that would be recommended for it, if that is another. */
+  readonly otherwise?: { readonly seconds: number; readonly design: Design };
+}
+
+/** A question with what its answer does to the bill. */
+export interface PricedQuestion extends Question {
+  /** The monthly bills without and with the answer: at the profile's prices, or else at the AWS list prices. */
+  readonly bills?: readonly [now: number, then: number];
+  /** The answer saves so much that it should be asked before anyone builds the design. */
+  readonly isUrgent: boolean;
 }
 
 interface Subject {
@@ -145,6 +163,13 @@ function askForEventTime(subject: Subject): Question | undefined {
   return question && { ...question, row };
 }
 
+function tryLateResends({ stated, advised }: Subject): Pick<Question, 'otherwise'> {
+  const seconds = constants.usualWindow.value;
+  if (advised.isOwn || advised.reach.resends >= seconds) return {};
+  const design = reconfigure(stated.profile, { 'producer.upstreamHorizon': seconds }).choice.recommended;
+  return hasTable(design, 'keys') ? { otherwise: { seconds, design } } : {};
+}
+
 /**
  * Asks how late a resend can arrive, if the window rests on the assumed delay. It tries a delay that makes the design
  * cheaper: ten minutes for a dedup table, and one hour for a data warehouse that deduplicates with MERGE.
@@ -156,7 +181,8 @@ function askForResendDelay(subject: Subject): Question | undefined {
   if (hasDedupTable(advised.design)) {
     const isLeast = advised.reach.resends <= (stated.figures.get('narrowCheck.safeWindow')?.value ?? 0);
     if (isLeast || !isOpen(profile, dedupTableWindowPath)) return undefined;
-    return ask(subject, 'resend-delay', { 'producer.upstreamHorizon': constants.leastResendDelay.value });
+    const question = ask(subject, 'resend-delay', { 'producer.upstreamHorizon': constants.leastResendDelay.value });
+    return question && { ...question, ...tryLateResends(subject) };
   }
   const context = contextOf(profile);
   if (!limitsResends(context) || advised.design.tables.length > 0 || !isOpen(profile, 'inbox.window')) return undefined;
@@ -209,7 +235,7 @@ function askForReplay(subject: Subject): Question | undefined {
 function askForRedrive(subject: Subject): Question | undefined {
   const { stated, advised, load } = subject;
   const input = 'horizons.deadLetter';
-  if (!isQueue(stated.profile) || !isLimitedBy(subject, input)) return undefined;
+  if (!isQueue(stated.profile) || lacksDeadLetters(stated.profile) || !isLimitedBy(subject, input)) return undefined;
   if (advised.reach.replays < SECONDS.day) return askAboutWindow(subject, 'redrive', { [input]: 3 * SECONDS.day });
   if (!hasGuessedWindow(stated) || stated.corrected !== undefined) return undefined;
   const shorter = askAboutWindow(subject, 'redrive', { [input]: SECONDS.day, 'inbox.window': SECONDS.day });
@@ -229,18 +255,32 @@ const rankedQuestions = [
   askForRedrive,
 ];
 
+/** A question is urgent if its answer saves more than this fraction of the bill, and this many USD per month. */
+const highStakes = { fraction: 0.5, amount: 1000 };
+
+/** Without `--cost`, the bills are given only if they decide: for time partitions, and for an urgent question. */
+function priceQuestion(question: Question, advised: ComparedDesign): PricedQuestion {
+  const now = estimateRowBill(advised);
+  const isShown = advised.plan.cost !== undefined || question.fact === 'stable-event-time';
+  const then =
+    now !== undefined && (isShown || now > highStakes.amount) ? estimateRowBill(question.outcome) : undefined;
+  if (now === undefined || then === undefined) return { ...question, isUrgent: false };
+  const isUrgent = now - then > Math.max(highStakes.fraction * now, highStakes.amount);
+  return { ...question, isUrgent, ...((isShown || isUrgent) && { bills: [now, then] }) };
+}
+
 /**
  * The first question that applies. If a library owns the inbox or the plan has a fix, only the window can still change,
  * so only the redrive question is tried.
  */
-export function findQuestion(stated: Plan, comparison: DesignComparison): Question | undefined {
+export function findQuestion(stated: Plan, comparison: DesignComparison): PricedQuestion | undefined {
   const { advised, load } = comparison;
   if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.selected.key) return undefined;
   const subject = { stated, advised, rivals: listRivals(comparison), load };
   const isOpenToAll = stated.corrected === undefined && findOwningLibrary(stated.profile) === undefined;
   for (const askFor of isOpenToAll ? rankedQuestions : [askForRedrive]) {
     const question = askFor(subject);
-    if (question !== undefined) return question;
+    if (question !== undefined) return priceQuestion(question, advised);
   }
   return undefined;
 }

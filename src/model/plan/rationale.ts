@@ -33,13 +33,17 @@ const keyRetention =
   'The provider retains a key for {effect.idempotencyKeyWindow}, and the longest duplicate delay is {window.required}.';
 
 const sendKey = (storesResult: boolean): string =>
-  `Send a stable idempotency key with each call${storesResult ? ', and store the result in a table of your own' : ''}.`;
+  `Send the event's id as the idempotency key of each call${storesResult ? ', and store the result in a table of your own' : ''}.`;
+
+const againstClaims =
+  "Claimed keys would repeat a call that a crash interrupts. Only the provider's key prevents that.";
 
 function explainProviderKey(context: DesignContext, design: Design): Rationale {
   const { value } = context;
   const rejection = compareWith(context, designs.externalKeyStoredResults, design);
   return {
     headline: sendKey(rejection === undefined),
+    reason: `${againstClaims}${rejection ? '' : ' The stored results answer a duplicate without a call.'}`,
     reasons: [
       ...(rejection ? [`Storing the results was rejected. ${rejection.reason}`] : []),
       value('window.required') === undefined || knowsOnlyTimeout(context.profile, value)
@@ -54,21 +58,29 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
   };
 }
 
-const whyReconcile = (profile: Profile): string =>
+const explainUnprotected = (profile: Profile): Pick<Rationale, 'headline' | 'reason'> =>
   choice(profile, 'effect.kind') === 'broker-write'
-    ? 'the output cannot commit together with the input. Deduplicate downstream, or reconcile.'
-    : 'no key can protect this effect. Find duplicates afterwards, and undo them.';
+    ? {
+        headline: "Put the event's id in the output, and deduplicate downstream, or find duplicates and undo them.",
+        reason: 'The output cannot commit together with the input or with an inbox table.',
+      }
+    : {
+        headline: 'Find duplicates afterwards, and undo them.',
+        reason: 'No key can protect this effect, so an inbox table would only add rows.',
+      };
 
 function explainReconciliation(context: DesignContext, design: Design): Rationale {
   const hasKey = hasTable(design, 'call-results');
   const isReplayed = hasKey && (context.value('keys.escaping') ?? 0) > 0;
   const [producerSide, consumerSide] = [designFigure(design, 'hop1Left'), designFigure(design, 'hop2Left')];
   return {
-    headline:
-      (context.value('keys.window') === undefined && !hasKey) ||
-      choice(context.profile, 'effect.kind') === 'broker-write'
-        ? `Exactly-once cannot be guaranteed: ${whyReconcile(context.profile)}`
-        : `${sendKey(hasKey)} Exactly-once cannot be guaranteed after the key has expired.`,
+    ...((context.value('keys.window') === undefined && !hasKey) ||
+    choice(context.profile, 'effect.kind') === 'broker-write'
+      ? explainUnprotected(context.profile)
+      : {
+          headline: sendKey(hasKey),
+          reason: `${againstClaims} A duplicate can outlast that key, so you must also reconcile.`,
+        }),
     reasons: [
       lacksKeyRetention(context.profile)
         ? "The provider's key retention is unknown, so it does not count as long enough."

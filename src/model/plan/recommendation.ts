@@ -62,8 +62,8 @@ function explainChoice(context: DesignContext, design: Design): Rationale {
     findOwningLibrary(context.profile, publishesOnly(context.profile) ? 'outbox' : 'inbox'),
   ];
   if (library === undefined || !suitsLibrary(context.profile, design)) return rationale;
-  const reasons = [`This is the design of ${library.name}. To compare it with others, plan without the library.`];
-  return { ...rationale, headline: library.summary, reason: undefined, reasons };
+  const reason = `This is the design of ${library.name}. To compare it with others, plan without the library.`;
+  return { ...rationale, headline: library.summary, reason, reasons: [reason] };
 }
 
 /**

@@ -1,9 +1,9 @@
 import { nameChoice } from '../designs/choices.ts';
 import { hasTable } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
-import type { ComparedDesign } from './compared-design.ts';
+import { type ComparedDesign, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
-import { readExpense } from './expense.ts';
+import { isClearlyCheaper, readExpense } from './expense.ts';
 
 /**
  * The rows of the comparison table that are alternatives to `advised`, the row of the design to build. They are sorted
@@ -33,4 +33,15 @@ export function listRivals({ rows, advised, load }: DesignComparison): readonly 
           0,
       )
   );
+}
+
+/**
+ * The alternative that a reviewer is most likely to propose. One that rests on unconfirmed event times counts only if it
+ * is clearly cheaper, or the only one.
+ */
+export function findRival(comparison: DesignComparison): ComparedDesign | undefined {
+  const { advised, unlisted, load } = comparison;
+  if (advised === undefined) return undefined;
+  const rivals = [...listRivals(comparison), ...listRivals({ ...comparison, rows: unlisted })];
+  return rivals.find((row) => !needsEventTime(row) || isClearlyCheaper(row, advised, load)) ?? rivals[0];
 }

@@ -39,8 +39,11 @@ const proposeChange = (input: InputPath, value: string | number, advice: string)
 });
 
 /** The other billing modes for the same store, such as provisioned instead of on demand. */
-export const listModes = ({ pricing }: Profile): readonly Correction[] =>
-  (pricing?.otherModes ?? []).map(({ id, name }) => proposeChange('cost.service', id, `Use ${name}`));
+export const listModes = (profile: Profile): readonly Correction[] =>
+  (profile.pricing?.otherModes ?? [])
+    // A fix can have moved the keys to another store.
+    .filter((service) => runsStore(service, storeOf(profile).id))
+    .map(({ id, name }) => proposeChange('cost.service', id, `Use ${name}`));
 
 const findMode = ({ pricing }: Profile, { value }: Correction): Service | undefined =>
   pricing?.otherModes?.find(({ id }) => id === value);

@@ -92,6 +92,7 @@ export function summarizeFigures(results: HeadlineFigures = {}): SummaryFigures 
     vcpus: toNumber(results.vcpus),
     iops: toNumber(results.iops),
     cost: toNumber(results.cost),
+    bill: toNumber(results.bill),
     qualifiers: listQualifiers(results, headlineIds),
   };
 }
@@ -118,7 +119,7 @@ export const summarizeDesign = (plan: Plan): PlanSummary => ({
 
 const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
   compareDesigns(stated).rows.map(
-    ({ design, plan, name, figures, shards, interval, bill, misses, expiry, isOwn, isFixed, isRecommended }) => {
+    ({ design, plan, name, figures, shards, interval, misses, expiry, isOwn, isFixed, isRecommended }) => {
       const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
       const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
       const results = design.tables.length === 0 && design.key === plan.selected.key ? readResults(plan) : figures;
@@ -136,8 +137,8 @@ const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
         shards,
         partitionInterval: interval ?? null,
         cost: toNumber(results.cost),
-        bill: bill ?? null,
-        qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost']),
+        bill: toNumber(results.bill),
+        qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'bill']),
         misses: expiry && isShorter ? [...misses, expiry] : misses,
       };
     },

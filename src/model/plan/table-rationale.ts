@@ -9,6 +9,7 @@ import { listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
   type DesignContext,
+  dropsKeyPartitions,
   findKeyTable,
   hasSeparateKeys,
   hasTable,
@@ -26,7 +27,7 @@ import { hasTrait } from '../inputs/system.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
-import { storeName, storeOf } from '../stores/index.ts';
+import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
@@ -38,6 +39,12 @@ const crashBetweenWrites =
 
 const withoutKeys =
   'Offsets alone apply a message twice if it is published twice, as after a producer restart. If that can happen, set producer.upstreamHorizon to add a dedup table.';
+
+/** Without a rate, the summary has no figures by which to compare the two designs. */
+const weighWithoutRate = ({ value }: DesignContext): string | undefined =>
+  value('traffic.perSecond') === undefined
+    ? 'An inbox table needs less code, but keeps each id for as long as a replay can go back. Offsets catch every replay, so ids are kept only for resends.'
+    : undefined;
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -56,7 +63,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(isIdempotent, retries),
       keys,
     ],
-    reason: weighUniqueKey(context, design) ?? (hasKeys ? undefined : withoutKeys),
+    reason: weighUniqueKey(context, design) ?? (hasKeys ? weighWithoutRate(context) : withoutKeys),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${describeRowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(
@@ -111,42 +118,29 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   ];
 }
 
-/**
- * Says when to acknowledge. Empty for a log, whose client commits offsets itself, and for a library, which acknowledges
- * for its handler.
- */
-function describeAcknowledgement({ profile }: DesignContext): string {
-  if (choice(profile, 'source.kind') === 'log' || profile.library !== undefined) return '';
-  const reply = flag(profile, 'source.pushes') === true ? 'Respond with success' : 'Acknowledge';
-  return `${reply} only after the ${storeOf(profile).scripts === true ? 'script' : 'commit'}.`;
-}
-
 /** What the handler of an inbox does. */
 function listInboxInstructions(context: DesignContext, design: Design): readonly string[] {
   const { profile } = context;
   const isSeparate = hasSeparateKeys(profile, design);
+  const isApi = hasTrait(profile, 'source', 'answers-callers');
+  const id = isApi ? "the request's idempotency key" : "the event's id";
+  const place = dropsKeyPartitions(profile, design) ? 'into' : 'as the primary key of';
   const keys = isSeparate
-    ? `Record each message's dedup key in ${storeName(profile)}`
+    ? `Record ${id} in ${storeName(profile)}`
     : storeOf(profile).scripts === true
-      ? `Set each message's dedup key and make your writes in one ${storeName(profile)} script`
-      : 'Insert a dedup key into an inbox table in the same transaction as your writes';
+      ? `In one ${storeName(profile)} script with your writes, set ${id} as a key`
+      : `In the same transaction as your writes, insert ${id} ${place} an inbox table`;
   const response =
     quantity(profile, 'inbox.responseSize') === 0
-      ? 'if the key exists, rebuild the first response from your data'
-      : 'store the response with it. If the key exists, return that response';
-  const onDuplicate = hasTrait(profile, 'source', 'answers-callers') ? response : 'skip the message if the key exists';
+      ? 'if it exists, rebuild the first response from your data'
+      : 'store the response with it. If it exists, return that response';
   return [
-    `${keys}, and ${onDuplicate}. ${isSeparate ? '' : describeAcknowledgement(context)}`.trimEnd(),
+    `${keys}, and ${isApi ? response : 'skip the event if it exists'}.`,
     ...when(
       !isSeparate && storeOf(profile).scripts === true && countShards(profile) > 1,
       'Give the key and your data the same hash tag, because a script runs on one shard.',
     ),
   ];
-}
-
-export function describeCleanup(method: CleanupMethod): string {
-  if (method === 'drop-partitions') return 'Drop old partitions by event time.';
-  return method === 'ttl' ? 'Let keys expire by TTL.' : 'Delete old rows in batches.';
 }
 
 export function explainInbox(context: DesignContext, design: Design): Rationale {
@@ -182,11 +176,14 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
 const ruleOutOffsets = ({ profile }: DesignContext): string =>
   flag(profile, 'source.pushes') === true
     ? `${hasTrait(profile, 'source', 'answers-callers') ? 'Requests' : 'Pushed messages'} have no offsets to store instead.`
-    : 'Messages are acknowledged one by one, so there are no offsets to store instead.';
+    : 'A queue has no offsets to store instead.';
 
 /** Why a queue needs an inbox. If the broker can deduplicate, that is the obvious alternative, so it is ruled out. */
 function weighOnQueue(context: DesignContext): string {
-  if (supportsDesign(context, 'source', 'broker-dedup') !== true) return ruleOutOffsets(context);
+  const { profile } = context;
+  const hasCacheAsRival = storeOf(profile).medium !== 'memory' && !keysAreSeparate(profile);
+  if (supportsDesign(context, 'source', 'broker-dedup') !== true)
+    return `${ruleOutOffsets(context)}${hasCacheAsRival ? ' Ids in a cache could not commit with your writes.' : ''}`;
   const isOff = context.profile.systems?.source?.window?.onByDefault === false && !context.value('broker.window');
   return isOff
     ? "Unless you enable the broker's own deduplication, it stores a producer retry twice, and even then it does not stop redeliveries."
@@ -194,7 +191,6 @@ function weighOnQueue(context: DesignContext): string {
 }
 
 function weighInbox(context: DesignContext, design: Design, method: CleanupMethod): string | undefined {
-  if (context.value('traffic.perSecond') === undefined) return undefined;
   if (choice(context.profile, 'source.kind') === 'queue')
     return method === 'drop-partitions' ? undefined : weighOnQueue(context);
   if (
@@ -208,8 +204,9 @@ function weighInbox(context: DesignContext, design: Design, method: CleanupMetho
     return storeOf(context.profile).scripts === true
       ? 'The script could also store the offset, so that keys need not outlast a replay. The planner does not size that design.'
       : 'Stored offsets cannot be used for this service.';
-  if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined)
-    return 'Stored offsets would need more code and still a table for resends, so an inbox is simpler at this size.';
+  const isSmall = method !== 'drop-partitions' && exceededSmallLimit(context) === undefined;
+  if (isSmall || context.value('traffic.perSecond') === undefined)
+    return 'Stored offsets would need more code, and still a table for resends.';
   // If stored offsets lost only on cost, give no reason, because the comparison table already shows their cost.
   const isUnfit = compareDeployed(context, findOffsets(context), design)?.step !== 'cost';
   return isUnfit ? explainInboxChoice(context, design, method)[0] : undefined;

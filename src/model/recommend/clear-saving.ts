@@ -1,8 +1,8 @@
 /**
- * The smallest saving that is worth changing a service for. `bill` (the whole bill) and `cost` (the part that
- * dedup adds) are in USD per month, `writes` in writes/s, and `ram` and `size` in bytes.
+ * The smallest saving that is worth changing a service for. `bill` is in USD per month, `writes` in writes/s, and `ram`
+ * and `size` in bytes.
  */
-const leastSavings = { bill: 100, cost: 100, iops: 500, vcpus: 2, writes: 500, ram: 10e9, size: 20e9 } as const;
+const leastSavings = { bill: 100, iops: 500, vcpus: 2, writes: 500, ram: 10e9, size: 20e9 } as const;
 
 const leastFraction = 0.25;
 

@@ -13,6 +13,8 @@ export interface Condition {
   readonly input?: string;
   /** The sentence, without a period, that the summary prints under "Safe if" while the condition is undecided. */
   readonly limit?: string;
+  /** `limit` is an instruction, which the summary prints as a step. */
+  readonly isAction?: true;
   /**
    * Whether the profile meets the condition; `undefined` if the profile does not say, so that the code needs a review.
    */

@@ -12,6 +12,7 @@ export const headlineIds = [
   'vcpus',
   'iops',
   'cost',
+  'bill',
 ] as const;
 
 export type HeadlineId = (typeof headlineIds)[number];

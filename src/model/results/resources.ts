@@ -7,6 +7,8 @@ export interface Resources {
   readonly memoryBytes?: number;
   readonly walPerSecond?: number;
   readonly peakWriteUnits?: number;
+  /** The mean, including the effect's writes if they join the transaction. */
+  readonly totalWriteUnits?: number;
   /** At peak and per shard, including the effect. */
   readonly vcpus?: number;
   readonly iops?: number;

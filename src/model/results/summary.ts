@@ -18,7 +18,8 @@ export const summaryFigures = v.object({
   writes: described(figure, 'Rows written per second.'),
   vcpus: described(figure, 'Database vCPUs at peak.'),
   iops: described(figure, 'I/O operations per second at peak, on each shard.'),
-  cost: described(figure, 'USD per month.'),
+  cost: described(figure, 'The added cost: the part of the bill that deduplication causes, in USD per month.'),
+  bill: described(figure, 'The whole bill in USD per month, including your own writes if they share the store.'),
   qualifiers: described(v.record(text, v.picklist(qualifiers)), 'The figures that are a bound, or are not a total.'),
 });
 
@@ -63,10 +64,9 @@ const comparisonRow = v.object({
   stated: described(flag, 'Whether the profile states this design.'),
   recommended: flag,
   fixed: described(flag, 'Whether the figures include the fixes in corrected.'),
-  ...v.pick(result, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'qualifiers']).entries,
+  ...v.pick(result, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'bill', 'qualifiers']).entries,
   shards: count,
   partitionInterval: described(figure, 'Seconds per partition of a time-partitioned inbox.'),
-  bill: described(figure, 'The whole bill in USD per month, of which cost is the part that dedup adds.'),
   misses: described(v.array(miss), 'What the design lets through even if its open requirements hold.'),
 });
 

@@ -17,7 +17,8 @@ export const requirement = v.object({
   inputs: described(texts, 'The inputs that settle it.'),
   problem: v.exactOptional(described(text, 'How the profile, or an assumed value, contradicts it.')),
   risk: v.exactOptional(described(text, 'How messages are then lost or applied twice, however long the window is.')),
-  limit: v.exactOptional(described(text, 'Of an open requirement: its sentence under "Safe if", without a period.')),
+  limit: v.exactOptional(described(text, 'Of an open requirement: its sentence in the summary, without a period.')),
+  action: v.exactOptional(described(flag, 'Present if the limit is a step. Otherwise it is a fact under "Safe if".')),
   seconds: v.exactOptional(described(number, 'Of a delay: the longest that is safe.')),
   minor: v.exactOptional(
     described(flag, 'Present if the limit is much the same for every service, or rarely reached.'),

@@ -18,7 +18,7 @@ export interface RiskDeclaration {
   readonly limit?: string;
 }
 
-export const recoversFailures = 'You recover failed deliveries, which are never retried';
+export const recoversFailures = 'Recover failed deliveries yourself, because they are never retried';
 
 const declared = {
   'aborted-records': { text: 'aborted records are read' },

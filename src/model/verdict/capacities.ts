@@ -14,7 +14,7 @@ import { listRuns } from '../delivery/runs.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
 import { readerOf } from '../evaluation/input-values.ts';
 import { applies, isOpen, isStated } from '../inputs/profile.ts';
-import { leaveOpen, type Need } from './need.ts';
+import { leaveOpen, type Need, requireAction } from './need.ts';
 import { namePartition } from '../inputs/system.ts';
 
 /** In msg/s. One handler reaches this rate without any tuning. */
@@ -96,9 +96,9 @@ function requireDeadline(context: DesignContext, design: Design): readonly Need[
 function requirePrefetch({ profile, value }: DesignContext): readonly Need[] {
   const safe = value('lease.safePrefetch');
   if (safe === undefined || bufferOf(profile) !== Infinity || isStated(profile, 'consumer.prefetch')) return [];
-  const limit = 'The prefetch is below {lease.safePrefetch}, so that no message times out while it waits';
+  const limit = 'Keep the prefetch below {lease.safePrefetch}, so that no message times out while it waits';
   return [
-    leaveOpen(
+    requireAction(
       { id: 'prefetch-is-limited', kind: 'capacity', inputs: ['consumer.prefetch'] },
       limit,
       safe > largePrefetch,

@@ -16,7 +16,7 @@ import {
   listOwnTables,
 } from '../designs/design.ts';
 import { listSecondEffectConditions } from '../designs/second-effect.ts';
-import { listSetup, type Setup } from '../designs/setup.ts';
+import { describeMissingStep, listSetup, type Setup } from '../designs/setup.ts';
 import { constants } from '../formula/constants.ts';
 import { readOptionalChoice, isOpen, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';
@@ -29,15 +29,16 @@ import { storeName } from '../stores/index.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { requireFullBatches } from './batches.ts';
 import { lateDuplicateRules } from './delays.ts';
-import { leaveOpen, type Need } from './need.ts';
+import { leaveOpen, type Need, requireAction } from './need.ts';
 
 const advice = 'Use the recommended design.';
 
 function requireCondition(condition: Condition): Need {
-  const { id, text, holds, input, limit, risk, compares, isPractice } = condition;
+  const { id, text, holds, input, limit, risk, compares, isPractice, isAction } = condition;
   const heading = { id, kind: 'condition', text, inputs: input === undefined ? [] : [input] } as const;
   if (holds === true) return { state: 'met', ...heading };
-  if (holds === undefined) return { state: 'open', ...heading, ...(limit !== undefined && { limit }) };
+  if (holds === undefined)
+    return { state: 'open', ...heading, ...(limit !== undefined && { limit, ...(isAction && { action: true }) }) };
   return {
     state: 'broken',
     ...heading,
@@ -59,8 +60,8 @@ function requireCondition(condition: Condition): Need {
  */
 function requireProviderKey(isWeaker: boolean): Need {
   const heading = { id: 'keys-commit-with-the-effect', kind: 'guarantee', inputs: [] } as const;
-  const text = "Each call also carries the provider's idempotency key, so that a crash cannot repeat it";
-  if (!isWeaker) return leaveOpen(heading, text);
+  const text = "Send the provider's idempotency key with each call too, so that a crash cannot repeat it";
+  if (!isWeaker) return requireAction(heading, text);
   return {
     ...heading,
     state: 'broken',
@@ -135,12 +136,13 @@ function requireSettingsRead(context: DesignContext, design: Design): readonly N
   return [{ ...leaveOpen(heading, limit), doubtedBy: unreadRule.id }];
 }
 
-function requireSetup({ id, text, setting, metBy, holds, brief }: Setup): Need {
+function requireSetup({ id, text, setting, metBy, holds, brief, isForOtherRuntime }: Setup): Need {
   const condition = { id, text: `${text}.`, holds, isPractice: true, ...(metBy && { input: metBy.path }) } as const;
-  const need = requireCondition({ ...condition, ...(setting === undefined && { limit: text }) });
-  if (holds !== false) return brief === undefined ? { ...need, isSetup: true } : { ...need, minor: true };
+  if (brief !== undefined) return { ...requireCondition({ ...condition, limit: text }), minor: true };
+  const need = requireCondition({ ...condition, ...(setting === undefined && { limit: text, isAction: true }) });
+  if (holds !== false) return { ...need, isSetup: true, ...(isForOtherRuntime && { minor: true }) };
   const unreported = { ...need.unreported, ...(setting !== undefined && { advice: `Set ${setting}.` }) };
-  return { ...need, isSetup: true, problem: `This condition is not met: ${text}.`, unreported };
+  return { ...need, isSetup: true, problem: describeMissingStep(text), unreported };
 }
 
 /**
@@ -181,7 +183,9 @@ function requireLateCommit({ profile }: DesignContext, design: Design): readonly
   const isInDoubt =
     readOptionalChoice(profile, 'practices.progress') === 'auto-commit' && isOpen(profile, 'practices.handsOff');
   const heading = { id: 'commit-follows-the-effect', kind: 'guarantee', inputs: ['practices.handsOff'] } as const;
-  return isInDoubt && !hasTable(design, 'offsets') ? [leaveOpen(heading, 'Processing ends before the next poll')] : [];
+  return isInDoubt && !hasTable(design, 'offsets')
+    ? [requireAction(heading, 'Finish every record before the next poll')]
+    : [];
 }
 
 /**

@@ -2,7 +2,7 @@
 // it finds the longest that is safe and compares the profile's value with it. A `Need` is a requirement before the
 // rules have run. All times are in seconds.
 import type { RuleId } from '../../generated/ids.ts';
-import { printEstimate, SECONDS } from '../../units/index.ts';
+import { printEstimate } from '../../units/index.ts';
 import { chooseWindow } from '../capacity/covering-window.ts';
 import {
   allDelays,
@@ -25,7 +25,7 @@ import type { UncoveredDelay } from '../results/protection.ts';
 import { recoversFailures } from '../rules/risks.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { assumeDelay, listAssumedDelays } from '../tables/dedup-table.ts';
-import { leaveOpen, type Need } from './need.ts';
+import { leaveOpen, type Need, requireAction } from './need.ts';
 
 /**
  * The rules that report a delay longer than the window, or a backlog that never drains and so makes a delay unbounded.
@@ -168,13 +168,8 @@ function describeLimit({ profile, value }: DesignContext, { id, words }: InputDe
   const time = printEstimate(seconds, 's');
   if (id === 'outage' && seconds === value('sender.retryTime'))
     return `No outage outlasts the sender's retries of ${time}, which would lose messages`;
-  // Few users keep a default retention of less than a day, so the sentence says that the default is assumed.
-  const retention =
-    isFromSystem(profile, 'source.retention') &&
-    seconds === quantity(profile, 'source.retention') &&
-    seconds < SECONDS.day
-      ? 'assumed default retention'
-      : 'retention';
+  const isAssumed = isFromSystem(profile, 'source.retention') && seconds === quantity(profile, 'source.retention');
+  const retention = isAssumed ? 'assumed retention' : 'retention';
   if (id === 'outage' && seconds === value('retention.effective'))
     return `No outage outlasts the ${retention} of ${time}`;
   if (id === 'outage' && seconds === value('retention.longestOutage'))
@@ -216,7 +211,7 @@ function requireDelay(
 function listEarlyEnds({ profile, value }: DesignContext, design: Design): readonly Need[] {
   const needs: Need[] = [];
   if (value('sender.retryTime') === 0 && isOpen(profile, 'horizons.outage'))
-    needs.push(leaveOpen({ id: 'delay.outage', kind: 'delay', inputs: ['horizons.outage'] }, recoversFailures));
+    needs.push(requireAction({ id: 'delay.outage', kind: 'delay', inputs: ['horizons.outage'] }, recoversFailures));
   if (quantity(profile, 'producer.transactionTimeout') !== undefined && isOpen(profile, 'horizons.outage')) {
     const limit =
       'A job that commits its transaction during recovery is down for less than {producer.transactionTimeout}';

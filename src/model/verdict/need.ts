@@ -26,3 +26,6 @@ export const leaveOpen = (
   limit: string,
   isMinor = false,
 ): Need => ({ id, kind, state: 'open', text: `${limit}.`, inputs, limit, ...(isMinor && { minor: true }) });
+
+/** Like `leaveOpen`, for something that the user must do. The summary prints the instruction as a step. */
+export const requireAction = (...open: Parameters<typeof leaveOpen>): Need => ({ ...leaveOpen(...open), action: true });

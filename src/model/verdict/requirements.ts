@@ -12,7 +12,7 @@ import { unreadRule } from '../rules/unread-settings.ts';
 import { listCapacityNeeds, listConsumerNeeds } from './capacities.ts';
 import { listDesignNeeds } from './conditions.ts';
 import { listDelayNeeds } from './delays.ts';
-import { leaveOpen, type Need } from './need.ts';
+import { type Need, requireAction } from './need.ts';
 
 const likelyFirst: readonly Need['kind'][] = ['rule', 'delay', 'condition', 'capacity', 'guarantee'];
 
@@ -159,7 +159,7 @@ export function listRequirements(
 
 /**
  * Adds a requirement for each failure or warning that is not linked to one yet. An unlinked note adds an open
- * requirement if its risk has a `limit`: the condition under which the design is safe.
+ * requirement if its risk has a `limit`: what the user must do for the design to be safe.
  */
 export function addFindings(
   requirements: readonly Requirement[],
@@ -173,7 +173,7 @@ export function addFindings(
       if (level !== 'info')
         return attach({ ...heading, state: 'broken', text: `The rule ${id} passes.`, problem }, finding);
       const risk = findRisk(id);
-      return risk?.limit === undefined ? [] : { ...leaveOpen(heading, risk.limit), risk: risk.text };
+      return risk?.limit === undefined ? [] : { ...requireAction(heading, risk.limit), risk: risk.text };
     });
   return [...others, ...requirements];
 }

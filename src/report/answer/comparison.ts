@@ -10,7 +10,6 @@ import {
   isPartitioned,
   isQueue,
   listRivals,
-  type LoadMeasure,
   metricOf,
   needsEventTime,
   type Plan,
@@ -18,15 +17,16 @@ import {
   usesWindow,
   measureConsumerOutbox,
 } from '../../model/index.ts';
-import { isFromPreset, isStated, isUserEntered, namePartition, quantity } from '../../model/inputs.ts';
+import { isFromPreset, isStated, isUserEntered, joinWords, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
-import { type Cell, plainText, printTable, type Table } from '../content.ts';
+import { type Cell, plainText, printTable, type Table, type TableColumn } from '../content.ts';
 import { listHeadlineColumns, printExpense } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
 import { omitUndefined } from '../template.ts';
 import { type Depth, form, formWidth } from './form.ts';
 import type { Comparison } from './parts.ts';
 import { boundsMerge } from './sizes.ts';
+import { explainWriteUnits, listWriteUnits } from './write-units.ts';
 
 const arrow = '→ ';
 
@@ -93,10 +93,8 @@ function introduce(row: ComparedDesign, { rows, advised }: DesignComparison): st
 
 function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison, isBrief: boolean): Cell {
   const hourly = isBrief ? 'inbox, hourly' : `hourly ${labelRow(row)}`;
-  const [prefix, name] = [
-    introduce(row, comparison),
-    row.interval === SECONDS.hour && !row.isFilter ? hourly : labelRow(row),
-  ];
+  const usual = isBrief ? labelRow(row).replace('inbox table with', 'inbox with') : labelRow(row);
+  const [prefix, name] = [introduce(row, comparison), row.interval === SECONDS.hour && !row.isFilter ? hourly : usual];
   // A table that is never cleaned keeps growing, so the label says that its size is the one after a year.
   if (row.figures.size?.grows) return [prefix, `${name} in a year`];
   const window = prefix === '' && row === findTypedRow(stated, comparison) && quantity(stated.profile, 'inbox.window');
@@ -156,14 +154,15 @@ function tabulate(
   isBrief: boolean,
 ): Table {
   const { load } = comparison;
-  const ids = ['rows', 'size', load === 'bill' ? 'cost' : load] as const;
+  const units = listWriteUnits(rows);
+  const ids = ['rows', 'size', ...(units && load !== 'bill' ? [] : [load])] as const;
   const columns = listHeadlineColumns(
     ids,
     rows.map(({ figures }) => figures),
   );
   const printFigures = (row: ComparedDesign): readonly Cell[] =>
     ids.map((id, at) => {
-      if (id === 'iops' || id === 'cost') return printExpense(row, load);
+      if (id === 'iops' || id === 'bill') return printExpense(row, load);
       const { figures } = row;
       const figure = figures[id];
       // The label says when a growing table reaches its size.
@@ -173,19 +172,21 @@ function tabulate(
       return isQualified ? [cell, printBasis(figure, namePartition(stated.profile))].flat() : cell;
     });
   const isOnQueue = isQueue(stated.profile);
-  const priceHeads: Partial<Record<LoadMeasure, string>> = { bill: 'monthly bill', cost: 'per month' };
+  // Write units follow the size, because the bill follows from both.
+  const addUnits = <Item>(items: readonly Item[], item: Item): readonly Item[] =>
+    units ? items.toSpliced(2, 0, item) : items;
   return {
     kind: 'table',
     columns: [
       { head: title, align: 'left' },
-      ...columns.map((column, at) => ({ ...column, head: (ids[at] === 'cost' && priceHeads[load]) || column.head })),
+      ...addUnits<TableColumn>(columns, { head: 'write units/s', align: 'right' }),
       ...(isOnQueue ? ['catches duplicates'] : ['catches replays', 'catches resends']).map(
         (head) => ({ head, align: 'right' }) as const,
       ),
     ],
-    rows: rows.map((row) => [
+    rows: rows.map((row, at) => [
       writeLabel(row, stated, comparison, isBrief),
-      ...printFigures(row),
+      ...addUnits(printFigures(row), units?.[at] ?? ''),
       ...printCatches(row, isOnQueue),
     ]),
   };
@@ -217,15 +218,30 @@ function fitWidth(whole: Table, draw: (isBrief: boolean) => Table): Table {
   return { kind: 'table', columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) };
 }
 
-/**
- * A footnote for the rows whose batch size differs from that of the advised design, because batching lowers the load.
- */
-function explainBatches(rows: readonly ComparedDesign[], advised: ComparedDesign | undefined): string | undefined {
-  const findBatch = ({ plan, design }: ComparedDesign): number => findResources(plan, design)?.batch ?? 1;
-  const others = rows
-    .filter((row) => row.isFixed === advised?.isFixed && row.figures.writes && findBatch(row) !== findBatch(advised))
-    .map((row) => `${findBatch(row)} for ${labelRow(row)}`);
-  return others.length === 0 ? undefined : `Messages per transaction: ${[...new Set(others)].join(', ')}.`;
+/** The messages per transaction of each row that writes, because batching lowers the load. */
+const listBatches = (rows: readonly ComparedDesign[]): readonly (readonly [batch: number, label: string])[] =>
+  rows
+    .filter(({ figures }) => figures.writes)
+    .map((row) => [findResources(row.plan, row.design)?.batch ?? 1, labelRow(row)]);
+
+/** The title of the table. It names the batch that all rows share, and says if they all have the fix. */
+function titleTable(rows: readonly ComparedDesign[], isFixed: boolean): string {
+  const [batch = 1, ...others] = new Set(listBatches(rows).map(([size]) => size));
+  if (isFixed) return 'Design, with the fix';
+  return batch > 1 && others.length === 0 ? `Design, batches of ${batch}` : 'Design';
+}
+
+/** A footnote for batches that the title does not name. */
+function explainBatches(rows: readonly ComparedDesign[], title: string): string | undefined {
+  const batches = listBatches(rows);
+  const sizes = [...new Set(batches.map(([size]) => size))];
+  if (sizes.every((size) => size === 1) || title.includes('batches')) return undefined;
+  const name = (size: number): string =>
+    joinWords([...new Set(batches.flatMap(([each, label]) => (each === size ? label : [])))]);
+  // The most common size needs no list of its rows.
+  const count = (size: number): number => batches.filter(([each]) => each === size).length;
+  const [usual, ...others] = sizes.toSorted((one, other) => count(other) - count(one));
+  return `Messages per transaction: ${usual}${others.map((size) => `, but ${size} for ${name(size)}`).join('')}.`;
 }
 
 /** The consumer's outbox is the same under every design that can have it, so the labels do not name it. */
@@ -257,7 +273,7 @@ export function tabulateDesigns(
   );
   const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
   if (rows.length === 0 || (!isGrowing && (rows.length < 2 || !isSized))) return undefined;
-  const title = !isGrowing && rows.every(({ isFixed }) => isFixed) ? 'Design, with the fix' : 'Design';
+  const title = titleTable(rows, !isGrowing && rows.every(({ isFixed }) => isFixed));
   const draw = (isBrief: boolean): Table => tabulate(title, rows, stated, comparison, isBrief);
   const sentences = provisos
     .filter(({ limits }) => rows.some((row) => limits(row) && nameFlaw(row) === undefined))
@@ -266,7 +282,11 @@ export function tabulateDesigns(
     sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
     isGrowing ? describeToday(stated) : undefined,
     describeIncludedOutbox(comparison.advised),
-    explainBatches(rows, comparison.advised),
+    explainBatches(
+      rows.filter(({ isFixed }) => isFixed === comparison.advised?.isFixed),
+      title,
+    ),
+    explainWriteUnits(rows, comparison.advised),
     nameFormerService(fixed, rows),
   ]).join(' ');
   const details = isSummary ? [] : listRowDetails(stated, fixed, comparison);
@@ -293,9 +313,9 @@ function describeToday({ profile, figures }: Plan): string | undefined {
 
 /**
  * A footnote for a fix that moves the keys to another cloud service. The "Provision" part of the summary names only the
- * new service, so this names the one that the prices before the fix are for.
+ * new service, so this names the one that the bill before the fix is for.
  */
 function nameFormerService({ cost }: Plan, rows: readonly ComparedDesign[]): string | undefined {
-  const former = rows.find((row) => !row.isFixed && row.figures.cost !== undefined)?.plan.cost?.serviceName;
-  return cost && former && former !== cost.serviceName ? `The price before the fix is for ${former}.` : undefined;
+  const former = rows.find((row) => !row.isFixed && row.figures.bill !== undefined)?.plan.cost?.serviceName;
+  return cost && former && former !== cost.serviceName ? `The bill before the fix is for ${former} alone.` : undefined;
 }

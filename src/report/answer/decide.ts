@@ -7,48 +7,71 @@ import {
   type LoadMeasure,
   needsLess,
   type OpenFact,
-  type Question,
+  type PricedQuestion,
   usesWindow,
   findLaterCall,
 } from '../../model/index.ts';
-import { namePartition, sentenceCase } from '../../model/inputs.ts';
+import { joinWords, namePartition, sentenceCase } from '../../model/inputs.ts';
 import { printArgument } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
-import { plainText } from '../content.ts';
+import { printMoney } from '../../units/money.ts';
+import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
 import { countLines, form } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import type { LabelledLine } from './parts.ts';
 import { boundsMerge } from './sizes.ts';
-import { nameInProse } from './why.ts';
+import { nameAsAdvice, nameInProse } from './why.ts';
 
 /** A question with the design to build now (`advised`) and the metric by which designs are compared (`load`). */
-interface Asked extends Question {
+interface Asked extends PricedQuestion {
   readonly advised: ComparedDesign;
   readonly load: LoadMeasure;
+  /** Leaves out what the rest of the summary says too, because the whole text has no room. */
+  readonly isBrief: boolean;
 }
 
 const printTime = (seconds: unknown): string => printEstimate(Number(seconds), 's');
 
-const printFigure = (row: ComparedDesign, measure: LoadMeasure | 'size'): string =>
-  plainText(printExpense(row, measure));
+/** What an answer can raise or lower besides the bill, as a verb and the words after the figure. */
+const expenses = { size: ['takes', ''], iops: ['needs', ' IOPS'], writes: ['writes', ''] } as const;
 
-/** The size, load or price of the outcome, as the end of a sentence, such as "needs 1,400 IOPS". */
-function describeExpense({ outcome, advised, load }: Asked): string {
-  if (!needsLess(outcome, advised, load) || (load === 'writes' && needsLess(outcome, advised, 'size')))
-    return `takes ${printFigure(outcome, 'size')}`;
-  if (load === 'writes') return `writes ${printFigure(outcome, load)}`;
-  if (load === 'iops') return `needs ${printFigure(outcome, load)} IOPS`;
-  return `${load === 'bill' ? 'lowers the bill to' : 'costs'} ${printFigure(outcome, load)} per month`;
+type Expense = keyof typeof expenses;
+
+function describeExpense({ outcome, advised, isBrief }: Asked, measure: Expense): string {
+  const [verb, unit] = expenses[measure];
+  const [then, now] = [outcome, advised].map((row) => plainText(printExpense(row, measure)));
+  const isCompared = !isBrief && then !== now && advised.figures[measure] !== undefined;
+  return `${verb} ${then}${unit}${isCompared ? ` instead of ${now}` : ''}`;
 }
 
+/** The whole price of the answer as the end of a sentence: what it lowers most, and everything that it raises. */
+function describePrice(asked: Asked): string {
+  const { outcome, advised, load, bills: [now = 0, then = 0] = [] } = asked;
+  const measures: readonly Expense[] = load === 'bill' ? ['size'] : ['size', load];
+  const lowered = measures.find((measure) => needsLess(outcome, advised, measure));
+  const raised = measures
+    .filter((measure) => needsLess(advised, outcome, measure))
+    .map((each) => describeExpense(asked, each));
+  const basis = advised.plan.cost === undefined ? ' at AWS list prices' : '';
+  const bill = `costs ${printMoney(then)} a month instead of ${printMoney(now)}${basis}`;
+  const gain = then < 0.9 * now ? bill : lowered && describeExpense(asked, lowered);
+  const losses = [...raised, ...(now < 0.9 * then ? [bill] : [])];
+  if (gain === undefined) return losses.length === 0 ? describeExpense(asked, 'size') : joinWords(losses);
+  return losses.length === 0 ? gain : `${gain}, but ${joinWords(losses)}`;
+}
+
+/** For a question that precedes the steps, which define the word. */
+const definition = ' (an event that is published again)';
+
 /** What must hold for the outcome, but not for the advised design, as questions. */
-function listPremises({ outcome, advised, values }: Asked): readonly string[] {
+function listPremises({ outcome, advised, values, isUrgent, isBrief }: Asked): readonly string[] {
   const { resends, replays } = outcome.reach;
   const isOrdered = hasTable(outcome.design, 'offsets') && !hasTable(advised.design, 'offsets');
   const isShorter = replays < advised.reach.replays && ('horizons.replay' in values || replays < advised.reach.resends);
   return [
-    'producer.stableEventTime' in values && "does a resend keep the event's time",
+    'producer.stableEventTime' in values &&
+      `does a resend${isUrgent && !isBrief ? definition : ''} keep the event's time`,
     isOrdered && `is each ${namePartition(outcome.plan.profile)} processed in order`,
     isShorter
       ? `do duplicates come within ${printTime(replays)}`
@@ -60,46 +83,49 @@ function askAboutRow(asked: Asked): string {
   const premises = listPremises(asked);
   const question = premises.length === 0 ? 'Can you change the design' : sentenceCase(premises.join(', and '));
   const { outcome } = asked;
-  const gain = outcome.design.tables.length === 0 ? 'needs no table' : describeExpense(asked);
+  const gain = outcome.design.tables.length === 0 ? 'needs no table' : describePrice(asked);
   return `${question}? Then ${nameInProse(outcome)} ${gain}`;
 }
 
-/** What follows from the suggested `delay`: another recommended design, or else a new window, bill or size. */
-function describeOutcome({ outcome, advised }: Asked, delay: unknown): string {
-  const window = `a window of ${printTime(outcome.reach.resends)}`;
+/** What follows from the suggested delay: the design that is then recommended, and its price. */
+function describeOutcome(asked: Asked): string {
+  const { outcome, advised } = asked;
   const merged = boundsMerge(outcome.plan, outcome.design)
     ? outcome.plan.figures.get('warehouse.mergeBytes')
     : undefined;
-  if (merged !== undefined) return `${window} is enough, and each MERGE reads ${printEstimate(merged.value, 'B')}`;
-  if (outcome.name !== advised.name) return `${nameInProse(outcome)} is recommended`;
-  return needsLess(outcome, advised, 'bill')
-    ? `the bill falls to ${printFigure(outcome, 'bill')}`
-    : `${delay === outcome.reach.resends ? 'this design' : window} takes ${printFigure(outcome, 'size')}`;
+  if (merged !== undefined)
+    return `a window of ${printTime(outcome.reach.resends)} is enough, and each MERGE reads ${printEstimate(merged.value, 'B')}`;
+  const subject = outcome.name === advised.name ? 'this design' : `use ${nameInProse(outcome)}, which`;
+  return `${subject} ${describePrice(asked)}`;
 }
 
 const askAboutDelay = (question: string, input: string, asked: Asked): string =>
-  `${question} For ${printTime(asked.values[input])}, ${describeOutcome(asked, asked.values[input])}`;
+  `${question} For ${printTime(asked.values[input])}, ${describeOutcome(asked)}`;
 
 function askAboutResends(asked: Asked): string {
-  const { design, reach, plan } = asked.advised;
-  const origin =
-    findResendWindow(plan.profile) === undefined ? 'is a guess, so state yours' : 'follows from your window';
-  // For an inbox, the summary already says that the window is a guess, so that is not repeated here.
-  const guess = usesWindow(design) ? '' : ` ${printTime(reach.resends)} ${origin}.`;
-  return askAboutDelay(`How late can a resend come?${guess}`, 'producer.upstreamHorizon', asked);
+  const { advised, otherwise, isUrgent, isBrief } = asked;
+  const { design, reach, plan } = advised;
+  const origin = findResendWindow(plan.profile) === undefined ? 'is assumed' : 'follows from your window';
+  const sentences = [
+    `How late can a resend${isUrgent && !isBrief ? definition : ''} come?`,
+    // For an inbox, the summary already says that the window is a guess, so that is not repeated here.
+    ...(usesWindow(design) ? [] : [`${printTime(reach.resends)} ${origin}.`]),
+    ...(otherwise && !isUrgent ? [`For ${printTime(otherwise.seconds)}, use ${nameAsAdvice(otherwise.design)}.`] : []),
+  ];
+  return askAboutDelay(sentences.join(' '), 'producer.upstreamHorizon', asked);
 }
 
 /** For each unknown fact, writes the question and what follows from the answer. The caller appends the flags. */
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
-  'provider-key': ({ values, advised }) => {
+  'provider-key': ({ values, advised, outcome }) => {
     const period = printTime(values['effect.idempotencyKeyWindow']);
-    if (findLaterCall(advised.plan.profile))
-      return `Does the provider accept an idempotency key, and for how long? If for ${period}, send one. A crash then cannot repeat a call`;
-    return hasTable(advised.design, 'call-results')
-      ? `How long does the provider retain a key? If for ${period}, a crash cannot repeat a call, and you need not reconcile`
-      : `Does the provider accept an idempotency key, and for how long? If for ${period}, send one and store each result. A crash then cannot repeat a call`;
+    if (hasTable(advised.design, 'call-results'))
+      return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
+    const size = outcome.figures.size && ` (${plainText(printExpense(outcome, 'size'))})`;
+    const results = findLaterCall(advised.plan.profile) ? '' : ` and store each result${size ?? ''}`;
+    return `Does the provider accept an idempotency key? Then send one${results}, so that a crash cannot repeat a call. Say how long it keeps keys, or none`;
   },
-  'unique-key': () => "Do your rows already have a unique key on the event's id? Then you need no dedup table",
+  'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no dedup table",
   'cheaper-row': askAboutRow,
   'stable-event-time': askAboutRow,
   'resend-delay': askAboutResends,
@@ -108,7 +134,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
 };
 
 /** The open question, what follows from an answer, and the flags that give it. */
-export function describeQuestion(question: Question, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
+export function describeQuestion(question: PricedQuestion, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
   const { fact, outcome } = question;
   // `unique-key` is a synonym of this design name, and describes the outcome more clearly.
   const values = {
@@ -119,14 +145,18 @@ export function describeQuestion(question: Question, advised: ComparedDesign, lo
   const flags = entries.map(([input, value]) => writeFlag(input, value, advised.plan.profile));
   // Flags that do not fit on one line are broken between them.
   const pieces = countLines({ code: flags.join(' ') }) > 1 ? flags : [flags.join(' ')];
-  const words = questions[fact]({ ...question, advised, load });
+  const write = (words: string): Text => [`${words}:`, ...pieces.flatMap((code) => [' ', { code }])];
+  const ask = (isBrief: boolean): string => questions[fact]({ ...question, advised, load, isBrief });
+  const whole = ask(false);
+  const words = countLines(write(whole)) > form.decide.lines ? ask(true) : whole;
+  const topic = question.isUrgent ? 'decide-first' : 'decide';
   return {
     kind: 'line',
-    topic: 'decide',
-    label: form.decide.label,
-    sentences: [[`${words}:`, ...pieces.flatMap((code) => [' ', { code }])]],
+    topic,
+    label: form[topic].label,
+    sentences: [write(words)],
     offer: {
-      text: `${words}.`,
+      text: `${whole}.`,
       values: Object.fromEntries(entries.map(([input, value]) => [input, printArgument(input, value)])),
     },
   };

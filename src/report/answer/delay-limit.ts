@@ -3,6 +3,7 @@ import {
   hasDedupTable,
   inputDelays,
   isQueue,
+  lacksDeadLetters,
   missesOnlyTimeouts,
   reliesOnWindow,
   type Design,
@@ -13,10 +14,12 @@ import { hasTrait, isFromPreset, isOpen, isUserEntered, quantity } from '../../m
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
 import { omitUndefined, templateText } from '../template.ts';
-import { endSentence, hasFlag, withFlags } from './input-hints.ts';
+import { hasFlag, withFlags } from './input-hints.ts';
 
 const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefined =>
   inputDelays.find(({ input }) => input === inputs[0]);
+
+export const hasRedrives = ({ profile }: Plan): boolean => isQueue(profile) && !lacksDeadLetters(profile);
 
 const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
 
@@ -35,13 +38,13 @@ function describeSum(delays: readonly Requirement[]): string {
 }
 
 /**
- * The "Safe if" condition of a design with reconciliation: look up an old call at the provider before repeating it.
- * Such a design expects late duplicates, so this condition replaces the limit on their delay.
+ * The step of a design with reconciliation: look up an old call at the provider before repeating it.
+ * Such a design expects late duplicates, so this step replaces the limit on their delay.
  */
 function describeLookup(plan: Plan, design: Design): Text | undefined {
   if (design.guarantee?.(plan.profile) !== 'reconciled' || !reliesOnWindow(design, 'keys.window')) return undefined;
   const call = plan.figures.has('keys.window') ? 'older than {keys.window}' : 'whose key may have expired';
-  return templateText(`You reconcile: before you repeat a call ${call}, you look it up at the provider`, plan);
+  return templateText(`Before you repeat a call ${call}, look it up at the provider`, plan);
 }
 
 /**
@@ -54,12 +57,18 @@ function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Req
   return Math.min(limit, ...others.filter((seconds) => seconds >= least));
 }
 
-interface DelayLimit {
-  readonly text: Text;
+/** Sentences without their period. */
+export interface DelayLimit {
+  /** The limit on the likeliest delay. */
+  readonly limit?: Text;
+  /** What the user must do about a later duplicate, for a design that expects them. */
+  readonly action?: Text;
+  /** A further limit, usually on an outage. */
+  readonly more?: Text;
   /** The ids of the requirements whose own sentence the text contains, so that no report repeats them. */
   readonly quoted: readonly string[];
-  /** Whether the text already says that a resend keeps its event id. */
-  readonly saysId?: boolean;
+  /** Whether `limit` is that on resends. */
+  readonly namesResend?: boolean;
 }
 
 /**
@@ -80,11 +89,11 @@ function explainMargin({ profile }: Plan, seconds: number): string {
 }
 
 /**
- * Writes one "Safe if" condition for all the delays that the planner could not verify. It names the likeliest delay
+ * Writes one condition for all the delays that the planner could not verify. It names the likeliest delay
  * that the user can set with a flag, and a second one only if that has a tighter limit.
  * @param delays the unverified delays, the likeliest first. Each has its limit in `seconds`, and as a sentence in
  * `limit`.
- * @param isAsked whether the summary already asks the user for the resend delay, and so need not call it a guess here
+ * @param isAsked whether the summary already asks the user for the resend delay, and so need not call it assumed here
  */
 export function describeDelays(
   plan: Plan,
@@ -102,7 +111,8 @@ export function describeDelays(
     describeLookup(plan, design) === undefined
   )
     return {
-      text: `Your API documents that a retry after ${printEstimate(seconds, 's')} counts as a new request.`,
+      limit: `A caller retries within ${printEstimate(seconds, 's')}`,
+      action: 'Document that a later retry counts as a new request',
       quoted: [],
     };
   const usesDedupTable = hasDedupTable(design);
@@ -113,9 +123,9 @@ export function describeDelays(
         ? each.seconds === seconds
         : (each.seconds ?? 0) >= seconds,
   );
-  // Name a delay that has a flag. Avoid the redrive delay on a log, which has no dead-letter queue of its own.
+  // Name a delay that has a flag. Avoid the redrive delay if the source has no dead-letter queue of its own.
   const flagged = covered.filter((each) => each.inputs.some((input) => hasFlag(plan, input)));
-  const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || isQueue(plan.profile)) ?? flagged[0] ?? lead;
+  const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || hasRedrives(plan)) ?? flagged[0] ?? lead;
   const shared = usesDedupTable
     ? describeSum(covered)
     : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
@@ -124,21 +134,24 @@ export function describeDelays(
   const isGeneral =
     covered.length > 1 && (usesDedupTable || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
   const lookup = describeLookup(plan, design);
-  const saysId =
+  const namesResend =
     design.explain === 'offsets' &&
     !isGeneral &&
     named.id === 'delay.upstream' &&
     delays.every((each) => each === named || each.limit !== named.limit);
   const within = named.seconds ?? seconds;
-  const ofResend = `A resend keeps the event's id, and comes within ${printEstimate(within, 's')}${explainMargin(plan, within)}`;
-  const words = saysId ? ofResend : isGeneral ? shared : (named.limit ?? limit);
+  const ofResend = `A producer that publishes an event again does so within ${printEstimate(within, 's')}${explainMargin(plan, within)}`;
+  const words = namesResend ? ofResend : isGeneral ? shared : (named.limit ?? limit);
   const isGuess =
     usesDedupTable &&
     !isAsked &&
     (['producer.upstreamHorizon', 'inbox.shortWindow.length'] as const).every((input) => isOpen(plan.profile, input)) &&
     named.id === 'delay.upstream';
-  const opening =
-    lookup ?? withFlags(plan, isGuess ? `${words}, which is a guess` : words, isAsked && saysId ? [] : named.inputs);
+  const opening = withFlags(
+    plan,
+    isGuess ? `${words}, which is assumed` : words,
+    isAsked && namesResend ? [] : named.inputs,
+  );
   // Add the tightest limit that the first sentence leaves out. A limit on every duplicate implies the limits on longer
   // outages, but the limit for a dedup table concerns only resends and implies none.
   const [tighter] = delays
@@ -146,7 +159,7 @@ export function describeDelays(
       (each) => !covered.includes(each) && (usesDedupTable || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)),
     )
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
-  const more = tighter === undefined ? [] : ['. ', withFlags(plan, tighter.limit ?? '', tighter.inputs)];
+  const more = tighter && withFlags(plan, tighter.limit ?? '', tighter.inputs);
   const quoted = omitUndefined([isGeneral || lookup ? undefined : named.id, tighter?.id]);
-  return { text: endSentence([opening, ...more].flat()), quoted, saysId };
+  return { ...(lookup ? { action: lookup } : { limit: opening }), ...(more && { more }), quoted, namesResend };
 }

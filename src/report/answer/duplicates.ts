@@ -9,7 +9,6 @@ import { listCauses } from '../sections/duplicates.ts';
 import { hasFlag } from './input-hints.ts';
 import { describeInterruption, type Interruption } from './interruption.ts';
 import { type Answer, labelLine, type Part } from './parts.ts';
-import { describeTimeout } from './timeout.ts';
 
 /** The mean and the worst case per day: Infinity if unbounded, undefined if unknown. */
 type Counts = readonly (number | undefined)[];
@@ -49,13 +48,15 @@ function listCounted(plan: Plan): readonly Cause[] {
     .filter(({ counts }) => counts.some((count = 0) => count > 0));
 }
 
-/** Rounds the counts of a column to the same place, so that it adds up. One that would vanish stays above zero. */
+/**
+ * Rounds all counts to the same place, so that each column adds up and no mean exceeds its worst case. One that would
+ * vanish stays above zero.
+ */
 function roundAlike(causes: readonly Cause[]): readonly Cause[] {
-  const scales = sumCounts(causes).map((sum = 0) => (sum >= 100 ? 1 : sum >= 10 ? 10 : 100));
-  const round = (count: number | undefined, column: number): number | undefined => {
-    const scale = scales[column] ?? 1;
-    return count === undefined || count === 0 ? count : Math.round(count * scale) / scale || Number.MIN_VALUE;
-  };
+  const least = Math.min(...sumCounts(causes).map((sum) => sum || Infinity));
+  const scale = least >= 100 ? 1 : least >= 10 ? 10 : 100;
+  const round = (count: number | undefined): number | undefined =>
+    count === undefined || count === 0 ? count : Math.round(count * scale) / scale || Number.MIN_VALUE;
   return causes.map((cause) => ({ ...cause, counts: cause.counts.map(round) }));
 }
 
@@ -133,27 +134,26 @@ function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefin
   return names.length > most ? 'causes of unknown rate' : joinWords(names);
 }
 
-/** The text for a plan in which no cause has a count. It says "Unknown" if the rate of any cause is missing. */
-function describeUncounted(plan: Plan): readonly Text[] {
+/** The flags that give a count of duplicates. Empty if the plan has one. */
+export function listCountFlags(plan: Plan): readonly string[] {
+  if (listCounted(plan).length > 0 || plan.figures.get('sender.retryTime')?.value === 0 || describeInterruption(plan))
+    return [];
   const flags = plan.unknownCauses
     .flatMap(({ inputs: [input = '', ...others] }) => (others.length === 0 && hasFlag(plan, input) ? input : []))
     .map((input) => nameFlagOrKey(input, plan.profile));
-  const rate = plan.figures.has('traffic.perSecond') ? [] : ['--throughput'];
-  const advice = flags.length === 0 ? '' : ` For a count, add ${joinWords([...rate, ...new Set(flags)])}.`;
-  const timeout = describeTimeout(plan);
-  return plan.unknownCauses.length === 0 ? timeout : [joinSentences([`Unknown.${advice}`, ...timeout])];
+  return [...new Set(flags)];
 }
 
 /**
  * Duplicates per day by cause. The result is a table, or a single line if `isBrief` is set, fewer than two causes have
- * a count, or only the duplicates per crash are known for one cause.
+ * a count, or only the duplicates per crash are known for one cause. Undefined if nothing is known: "Next" then names the
+ * flags.
  */
 export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: NameRemedy): Part | undefined {
   const counted = listCounted(plan);
   const interruption = describeInterruption(plan);
   if (counted.length === 0 && interruption === undefined && plan.figures.get('sender.retryTime')?.value === 0)
     return labelLine('duplicates', ['None from crashes, because the sender never retries by itself.']);
-  if (counted.length === 0 && interruption === undefined) return labelLine('duplicates', describeUncounted(plan));
   const concurrency = describeConcurrency(plan);
   const line = labelLine('duplicates', [
     ...(counted.length === 0
@@ -172,6 +172,7 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: N
     topic: 'duplicates',
     table: tabulateCauses(plan, title, mostCauses, nameRemedy),
     notes: concurrency,
+    shorten: () => line,
   };
 }
 

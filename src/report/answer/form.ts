@@ -3,11 +3,12 @@ import { keepCodeUnbroken, linesOf, wordsOf } from '../text/wrap.ts';
 
 /**
  * The layout of a summary: its parts in reading order, each with its label and its maximum number of steps, table rows,
- * lines, conditions or values. `withOutbox` replaces `conditions` if the service has an outbox. The limits are fixed,
- * so a new sentence must displace a less important one. Lines are counted at `formWidth`.
+ * lines, conditions or values. The limits are fixed, so
+ * a new sentence must displace a less important one. Lines are counted at `formWidth`.
  */
 export const form = {
   problem: {},
+  'decide-first': { label: 'Decide first', lines: 3 },
   design: { steps: 4 },
   duplicates: { label: 'Duplicates' },
   size: { label: 'Size', rows: 4 },
@@ -19,7 +20,7 @@ export const form = {
   growth: { label: 'Growth' },
   saving: { label: 'Saving', lines: 2 },
   library: { label: 'Library' },
-  'safe-if': { label: 'Safe if', conditions: 4, withOutbox: 5 },
+  'safe-if': { label: 'Safe if', conditions: 3 },
   assumed: { label: 'Assumed', values: 2 },
   // The labelled parts below appear only in response to something that the user supplied, such as a table or a budget.
   harmless: { label: 'Harmless' },
@@ -34,6 +35,15 @@ export const form = {
   next: { lines: 2 },
 } as const;
 
+/**
+ * The most lines of a summary. Problems, and the parts that answer something that the user supplied, are never cut and
+ * do not count.
+ */
+export const mostLines = 42;
+
+/** If a summary is too long, these parts are shortened in this order. */
+export const weakestFirst = ['why', 'provision', 'duplicates', 'saving'] as const;
+
 export type Topic = keyof typeof form;
 
 export type LabelledTopic = { [Key in Topic]: (typeof form)[Key] extends { label: string } ? Key : never }[Topic];
@@ -41,7 +51,7 @@ export type LabelledTopic = { [Key in Topic]: (typeof form)[Key] extends { label
 /** The width at which lines are counted. It is fixed, so that a summary has the same content in every terminal. */
 export const formWidth = 80;
 
-/** The longest label and two spaces. */
+/** The longest label and a space. */
 export const labelWidth = 13;
 
 /** `summary` applies the limits in `form`. `full` prints every fact of each part. */

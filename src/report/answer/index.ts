@@ -1,6 +1,7 @@
 // Assembles the summary of a plan, which the code calls the answer. Quoted names such as "Why" and "Safe if" are the
 // labels of its parts. `form` lists the parts in order, with the number of lines that each may take.
 import {
+  type ComparedDesign,
   compareDesigns,
   type Design,
   type DesignComparison,
@@ -10,7 +11,7 @@ import {
   findQuestion,
   type Gate,
   keepsOwnDesign,
-  listRivals,
+  findRival,
   listTables,
   once,
   type Plan,
@@ -26,6 +27,7 @@ import { omitUndefined } from '../template.ts';
 import { markFixed } from './after-fix.ts';
 import { type ListedAssumption, listAssumptions, printAssumptions, selectAssumptions } from './assumptions.ts';
 import { type LabelledRow, labelRow, tabulateDesigns } from './comparison.ts';
+import { type Conditions, joinConditions, listConditions } from './conditions.ts';
 import { describeQuestion } from './decide.ts';
 import { summarizeDuplicates } from './duplicates.ts';
 import { type Depth, form, type LabelledTopic, selectFacts, type Selection, toFacts } from './form.ts';
@@ -42,7 +44,6 @@ import {
   describeStatedMemory,
 } from './provision.ts';
 import { listRecommendations } from './recommendation.ts';
-import { listConditions } from './safe-if.ts';
 import { describeSaving, describeShorterMerge } from './saving.ts';
 import { describeMerge, describeOutbox, describeSizes } from './sizes.ts';
 import { listSteps, nameRemedies } from './steps.ts';
@@ -62,15 +63,15 @@ export interface FullAnswer extends Answer {
   readonly comparison: DesignComparison;
   /** The rows that the comparison table shows. Without a table, the one design that "Size" describes. */
   readonly rows: readonly LabelledRow[];
-  /** The key of the alternative design that "Why" compares with. */
-  readonly rivalKey: string | undefined;
+  /** The alternative design that "Why" compares with. */
+  readonly rival: ComparedDesign | undefined;
   /** The input that "Saving" suggests changing. */
   readonly savingInput: string | undefined;
-  /** The ids of the requirements that "Safe if" prints in full, so that the full report need not repeat them. */
+  /** The ids of the requirements that the summary prints in full, so that the full report need not repeat them. */
   readonly quotedLimits: readonly string[];
   /** The conditions of "Safe if", before any are joined to fit a terminal. */
   readonly conditions: readonly Text[];
-  /** The ids of the requirements that "Safe if" covers without shortening them. */
+  /** The ids of the requirements that the summary covers without shortening them. */
   readonly statedLimits: readonly string[];
   /** The sentences that did not fit in "Why", "Provision" and "Assumed". `assumed` includes those of "Safe if". */
   readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;
@@ -87,19 +88,14 @@ function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
   return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
 }
 
-/**
- * Builds "Safe if" and "Assumed", which must not repeat each other or the question under "Decide".
- * @param asked the paths of the inputs that the question asks for
- */
+/** Builds "Safe if" and "Assumed", which must not repeat each other. */
 function listCaveats(
   stated: Plan,
   fixed: Plan,
   design: Design,
   depth: Depth,
-  asked: readonly string[],
-): Pick<FullAnswer, 'parts' | 'conditions' | 'quotedLimits' | 'statedLimits'> & Pick<Selection, 'omitted'> {
-  const isAsked = asked.includes('producer.upstreamHorizon');
-  const { inputs: limited, namesResendDelay } = listConditions(fixed, design, depth);
+  { inputs: limited, namesResendDelay, facts, omitted }: Conditions,
+): Pick<FullAnswer, 'parts' | 'conditions'> & Pick<Selection, 'omitted'> {
   // An assumption is dropped if "Safe if" has a limit on the same input. A decisive value of a preset stays, because
   // "Safe if" names the preset only for the resend delay.
   const isRepeated = ({ inputs }: ListedAssumption): boolean =>
@@ -113,25 +109,21 @@ function listCaveats(
   // If the assumed kind of effect is wrong, the effect could be applied twice. So if "Assumed" has no room for this
   // assumption, it moves to "Safe if".
   const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
-  const conditions = listConditions(
-    fixed,
-    design,
-    depth,
-    isAsked,
-    displaced.map(({ brief }) => brief),
-  );
+  const conditions = [...facts, ...displaced.map(({ brief }) => brief)];
   const others = mainAssumptions.filter((each) => !selected.includes(each) && !displaced.includes(each));
   return {
     parts: omitUndefined([
-      labelLine('safe-if', conditions.sentences),
+      labelLine('safe-if', joinConditions(conditions)),
       labelLine('assumed', printAssumptions(selected, depth === 'full')),
     ]),
-    conditions: conditions.items,
-    quotedLimits: conditions.quoted,
-    statedLimits: conditions.stated,
-    omitted: [...conditions.omitted, ...printAssumptions(others, false)],
+    conditions,
+    omitted: [...omitted, ...printAssumptions(others, false)],
   };
 }
+
+/** Adds the shorter version of a part. Few summaries need it, so it is written on demand. */
+const withBrief = (line: LabelledLine | undefined, write: () => LabelledLine | undefined): LabelledLine | undefined =>
+  line && { ...line, shorten: write };
 
 const topics = Object.keys(form);
 
@@ -147,12 +139,15 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   // If the user's table seems to belong to a library that they have not named, its design is unknown. There are then no
   // steps and no comparison.
   const isKnown = !awaitsLibrary(stated);
-  const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], advised: undefined }) };
+  const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], unlisted: [], advised: undefined }) };
   const { advised, load } = comparison;
-  const steps = isKnown ? listSteps(stated, fixed, key) : [];
   const question = findQuestion(stated, comparison);
-  const table = tabulateDesigns(stated, fixed, comparison, depth, question?.row);
-  const why = selectFacts(listReasons(stated, fixed, design, comparison, question), depth, form.why.lines);
+  const conditions = listConditions(fixed, design, depth, 'producer.upstreamHorizon' in (question?.values ?? {}));
+  const steps = isKnown ? listSteps(stated, fixed, design, conditions.actions) : [];
+  const rival = fixed.figures.has('traffic.perSecond') ? (question?.row ?? findRival(comparison)) : undefined;
+  const table = tabulateDesigns(stated, fixed, comparison, depth, rival);
+  const reasons = isKnown ? listReasons(stated, fixed, design, comparison, rival) : [];
+  const why = selectFacts(reasons, depth, form.why.lines);
   const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
   const isSmall =
     table === undefined &&
@@ -170,15 +165,15 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     ({ size }) => size?.value,
   );
   const memory = showsStatedRam ? undefined : describeStatedMemory(stated, shownSizes);
-  const provide = (plan: Plan): Selection => {
+  const provide = (plan: Plan, lines: number = form.provision.lines): Selection => {
     const facts = [
       ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
       ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
-      ...listPrices(plan, table && load, depth),
+      ...listPrices(plan, depth),
     ];
     // Reserve room for the prefix that `markFixed` may add.
     const opening = stated.corrected && 'With the fix:';
-    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
+    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, lines, opening);
   };
   const provision = provide(fixed);
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): LabelledLine | undefined =>
@@ -188,11 +183,17 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
       ? undefined
       : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth)));
-  const caveats = listCaveats(stated, fixed, design, depth, Object.keys(question?.values ?? {}));
+  const caveats = listCaveats(stated, fixed, design, depth, conditions);
   const parts = omitUndefined([
     ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
-    ...listRecommendations(stated, fixed, steps),
+    ...listRecommendations(
+      stated,
+      fixed,
+      steps,
+      conditions.proviso,
+      question?.isUrgent === true && question.outcome.name !== advised?.name,
+    ),
     // "Duplicates" shrinks to one line when there is a problem to show. If no system is named, the table of causes
     // stays, because comparing the causes is then the purpose of the plan.
     countsAll(stated, problem)
@@ -204,15 +205,21 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
         ),
     table,
     labelLine('size', omitUndefined([memory, ...(sizes?.sentences ?? [])])),
-    labelLine('why', why.sentences),
+    withBrief(labelLine('why', why.sentences), () => labelLine('why', selectFacts(reasons, depth, 0).sentences)),
     question && advised && describeQuestion(question, advised, load),
-    afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
+    withBrief(
+      afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
+      () => afterFix('provision', (plan) => provide(plan, 0).sentences),
+    ),
     afterFix('merge', (plan) => describeMerge(plan, design)),
     isProducer ? labelLine('size', remarkOnSize(outbox)) : labelLine('outbox', outbox),
     afterFix('growth', (plan) =>
       summarizeGrowth(plan).map((text) => joinSentences([...owner.map((each) => each.text), text])),
     ),
-    labelLine('saving', omitUndefined([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
+    withBrief(
+      labelLine('saving', omitUndefined([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
+      () => undefined,
+    ),
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
     ...caveats.parts,
     ...listNotes(stated, fixed, gate, depth),
@@ -226,11 +233,11 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     key,
     comparison,
     rows: table?.rows ?? (advised ? [{ ...advised, label: labelRow(advised) }] : []),
-    rivalKey: (question?.row ?? listRivals(comparison)[0])?.design.key,
+    rival,
     savingInput: saving?.change.input,
     conditions: caveats.conditions,
-    quotedLimits: caveats.quotedLimits,
-    statedLimits: caveats.statedLimits,
+    quotedLimits: conditions.quoted,
+    statedLimits: conditions.stated,
     omitted: { why: why.omitted, provision: provision.omitted, assumed: caveats.omitted },
     get assumptions() {
       return listAll();

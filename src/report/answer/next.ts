@@ -13,6 +13,7 @@ import {
   findOwningLibrary,
   isExplicit,
   isStated,
+  joinWords,
   lacksCleanup,
   type Origin,
   type Profile,
@@ -21,6 +22,7 @@ import type { Inline, Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { omitUndefined } from '../template.ts';
+import { listCountFlags } from './duplicates.ts';
 import { countLines, form, formWidth } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
@@ -50,17 +52,15 @@ function findArgument({ profile }: Plan): string | undefined {
   return new Set(origins).size === 1 ? origins[0] : undefined;
 }
 
-/**
- * Suggests the `ddl` command. If no file or preset names the profile, the user's arguments are repeated, provided that
- * they fit on one line. Otherwise the text says "with the same arguments".
- */
-function describeDdl(plan: Plan, { ownFlags, words }: Invocation): readonly Inline[] {
-  const write = (service = ''): string => ['dedup-planner ddl', service].filter(Boolean).join(' ');
-  const [named, typed] = [findArgument(plan), words?.map(quoteForShell).join(' ')];
-  const service = named ?? (typed && countLines({ code: write(typed) }, formWidth - 2) === 1 ? typed : undefined);
-  if (service !== undefined) return ['Next: ', { code: write(service) }];
+/** The `ddl` command for the same service. Undefined if its arguments cannot be repeated. */
+function writeDdl(plan: Plan, { words }: Invocation): string | undefined {
+  const service = findArgument(plan) ?? words?.map(quoteForShell).join(' ');
+  return service ? `dedup-planner ddl ${service}` : undefined;
+}
+
+function describeDdl({ ownFlags }: Invocation): readonly Inline[] {
   const except = ownFlags.length === 0 ? '' : `, without ${ownFlags.join(', ')}`;
-  return ['Next: ', { code: write() }, ` with the same arguments${except}. `];
+  return ['Next: ', { code: 'dedup-planner ddl' }, ` with the same arguments${except}. `];
 }
 
 /**
@@ -112,8 +112,8 @@ function askForStore({ profile }: Plan): string | undefined {
   return isElsewhere ? '--store postgres' : '--database postgres';
 }
 
-/** The next step, or an empty list if there is nothing to fix, state or generate. */
-function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
+/** The next step in words, or `ddl` if it is to generate the code. Empty if there is nothing to fix, state or generate. */
+function findNextStep(plan: Plan): readonly Inline[] | 'ddl' {
   const problem = findProblem(plan);
   const { likelyLibrary } = plan.profile;
   if (likelyLibrary && awaitsLibrary(plan))
@@ -127,13 +127,27 @@ function findNextStep(plan: Plan, invocation: Invocation): readonly Inline[] {
     return ['Next: add ', { code: '--throughput' }, ', which gives the size and can change the design. '];
   const store = askForStore(plan);
   if (store !== undefined) return ['Next: add ', { code: store }, ' for CPU, IOPS and SQL. '];
-  return describeDdl(plan, invocation);
+  return 'ddl';
 }
 
 /** What to do after reading the summary. */
-export function describeNextStep(plan: Plan, invocation: Invocation = { ownFlags: [] }): Text {
-  const step = findNextStep(plan, invocation);
-  // After a command, the hint goes in parentheses, because a period would be copied and pasted with the command.
-  const withHint = [...step, typeof step.at(-1) === 'object' ? ' (--full has the details)' : '--full has the details.'];
-  return countLines(withHint, formWidth - 2, formWidth) > form.next.lines ? step : withHint;
+export interface NextStep {
+  /** A command for the first line. It must not be wrapped, so that it runs as it is copied. */
+  readonly command?: string;
+  readonly text: Text;
+}
+
+export function describeNextStep(plan: Plan, invocation: Invocation = { ownFlags: [] }): NextStep {
+  const step = findNextStep(plan);
+  const command = step === 'ddl' ? writeDdl(plan, invocation) : undefined;
+  const words = step !== 'ddl' ? step : command === undefined ? describeDdl(invocation) : [];
+  const flags = plan.figures.has('traffic.perSecond') ? listCountFlags(plan) : [];
+  const hints = [
+    ...(flags.length === 0 ? [] : [`Add ${joinWords(flags)} to count duplicates, or --full for details.`]),
+    '--full has the details.',
+  ].map((hint): Text => [...words, hint]);
+  const lines = form.next.lines - (command === undefined ? 0 : 1);
+  const text =
+    hints.find((each) => countLines(each, formWidth - 2, command ? formWidth - 2 : formWidth) <= lines) ?? words;
+  return { ...(command !== undefined && { command }), text };
 }

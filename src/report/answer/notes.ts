@@ -7,6 +7,7 @@ import {
   rowSizeBasis,
   type Gate,
   type Plan,
+  readResults,
   type Uncertainty,
 } from '../../model/index.ts';
 import { isUserEntered } from '../../model/inputs.ts';
@@ -17,6 +18,7 @@ import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
 import { describeReplaced, isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { listApplicableInputs, omitUndefined, templateText } from '../template.ts';
+import { printHeadline } from '../headline.ts';
 import type { Depth } from './form.ts';
 import { labelLine, type LabelledLine } from './parts.ts';
 import { listPercentileRows } from '../sections/ranges.ts';
@@ -85,12 +87,23 @@ function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
   return sentences.length === 0 ? [] : [sentences.join('. ')];
 }
 
+/** The summary shows the bill, so a budget on `cost` would seem to judge that. */
+function describeAddedCost(plan: Plan, { budgets }: Gate): readonly Text[] {
+  const { cost, bill } = readResults(plan);
+  if (cost === undefined || !budgets.some(({ figures }) => figures.includes('cost'))) return [];
+  const share =
+    cost.metrics.includes('cost.usageMonthly') && plan.cost?.instance ? ", the design's share of the capacity" : '';
+  const whole =
+    bill === undefined ? [] : [' A budget on ', { code: 'bill' }, ' limits the whole ', printHeadline(bill), '.'];
+  return [[{ code: 'cost' }, ' is the added cost: ', printHeadline(cost), ` a month${share}.`, ...whole].flat()];
+}
+
 /**
  * For inputs given as ranges: the fraction of samples with the same recommendation, and the low and high percentiles of
- * cost, duplicates and size.
+ * the bill, duplicates and size.
  */
 function describeRanges(plan: Plan, { designs }: Uncertainty): Text {
-  const leading = (['cost', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
+  const leading = (['bill', 'duplicates', 'size'] as const).map((id) => headlineDeclarations[id].label);
   const spreads = listPercentileRows(plan)
     .filter(([label]) => leading.includes(label))
     .map(([label, low = '', , high = '']): Text => [`${label} `, low, ' to ', high].flat());
@@ -160,6 +173,6 @@ export function listNotes(stated: Plan, fixed: Plan, gate: Gate | undefined, dep
     labelLine('measured', describeMeasured(stated, fixed)),
     labelLine('ranges', stated.uncertainty ? [describeRanges(stated, stated.uncertainty)] : []),
     labelLine('accepted', describeAccepted(stated)),
-    labelLine('budgets', gate ? describeBudgets(gate) : []),
+    labelLine('budgets', gate ? [...describeBudgets(gate), ...describeAddedCost(stated, gate)] : []),
   ]);
 }

@@ -8,8 +8,8 @@ export interface Statement {
   /** The symbol in front of it, such as `✓` or `→`. Without one, it continues the previous statement. */
   readonly mark?: string;
   readonly tone?: Tone;
-  /** Set if the first line is only the name of the recommended design. */
-  readonly startsWithName?: true;
+  /** If the first sentence names the recommended design: what it says besides, for a page that has that name as its title. */
+  readonly withoutName?: Text;
   /** A numbered list after the first sentence. */
   readonly steps?: readonly Text[];
   /** Each starts a new line. */
@@ -24,6 +24,8 @@ export interface Comparison {
   readonly fit?: () => Table;
   /** Sentences below the table. */
   readonly notes?: readonly Text[];
+  /** Returns what a summary that is too long prints instead. */
+  readonly shorten?: () => Part | undefined;
 }
 
 /**
@@ -42,6 +44,8 @@ export interface LabelledLine {
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
   readonly offer?: Offer;
+  /** Returns what a summary that is too long prints instead. */
+  readonly shorten?: () => Part | undefined;
 }
 
 export type Part = Statement | Comparison | LabelledLine;

@@ -1,5 +1,4 @@
 import {
-  chooseHeadline,
   countShards,
   defaultHeadroom,
   designOf,
@@ -7,7 +6,6 @@ import {
   growsByItself,
   hasDedupTable,
   inputNumber,
-  type LoadMeasure,
   metricOf,
   type Plan,
   provenCommits,
@@ -27,6 +25,7 @@ import { describeServerLoad, describeSpare, describeStoreLoad } from '../section
 import { omitUndefined, templateText } from '../template.ts';
 import { describeBill } from '../sections/bill.ts';
 import { type Depth, type Fact, toFacts } from './form.ts';
+import { includesOwnWrites } from './write-units.ts';
 
 const findSelected = ({ provisioning }: Plan): DesignResources | undefined =>
   provisioning.designs.find(({ selected }) => selected);
@@ -184,6 +183,16 @@ export function describeOwnWrites(plan: Plan): Text | undefined {
     : undefined;
 }
 
+/** The one total of write units, in a store that bills by them. */
+function describeWriteUnits(plan: Plan, { totalWriteUnits }: DesignResources): Text | undefined {
+  if (totalWriteUnits === undefined) return undefined;
+  const value = Math.ceil(totalWriteUnits * inputNumber(plan.profile, 'workload.peakFactor'));
+  return [
+    { value, unit: '1' },
+    ` write units/s at peak, ${includesOwnWrites(plan) ? 'including' : 'without'} your writes.`,
+  ];
+}
+
 /** What the selected design needs of its store. */
 export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   const selected = findSelected(plan);
@@ -191,12 +200,10 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   const space = describeSpace(plan, selected, depth);
   const server = describeServerLoad(plan);
   const store = server ? undefined : describeStoreLoad(plan);
-  const { peakWriteUnits } = selected;
-  const units: readonly Inline[] =
-    peakWriteUnits === undefined ? [] : [{ value: Math.ceil(peakWriteUnits), unit: '1' }, ' write units/s, '];
   const needs = [...(space.length === 0 ? [] : [space]), ...(server ?? [])];
   const listed = needs.flatMap((need, at) => [at === 0 ? '' : at === needs.length - 1 ? ' and ' : ', ', need].flat());
   const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
+  const units = describeWriteUnits(plan, selected);
   const [spare, limit] = describeSpare(plan);
   return [
     ...toFacts(
@@ -204,7 +211,11 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
       needs.length === 0 ? undefined : [countShards(plan.profile) > 1 ? 'Per shard, ' : '', ...listed, '.'],
     ),
     ...toFacts('optional', spare),
-    ...toFacts(space.length > 0 ? 'optional' : 'required', store && ['At peak: ', units, store].flat()),
+    ...toFacts('required', units),
+    ...toFacts(
+      space.length > 0 || units ? 'optional' : 'required',
+      store && [units ? 'The added writes take ' : 'At peak: ', store].flat(),
+    ),
     ...toFacts('optional', server || store ? undefined : describeUnchecked(plan), limit),
     ...describeBacklog(plan, selected),
     ...toFacts('optional', wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined),
@@ -238,16 +249,13 @@ function describeKeyPrice({ figures }: Plan): string {
   const storage = figures.get('cost.storage')?.value ?? 0;
   if (storage < 1) return 'The key is stored in your own rows, which are not priced.';
   const when = figures.get('provision.dataBytes')?.grows ? ' after one year' : '';
-  return `Storing the key costs ${printCost(storage)} per month${when}. Your own rows and their writes are not priced.`;
+  return `Storing the key adds ${printCost(storage)} to the monthly bill${when}. Your own rows and their writes are not priced.`;
 }
 
-/**
- * The sentences about the monthly cost of the selected design.
- * @param column the price column of the comparison table, if the report has one
- */
-export function listPrices(plan: Plan, column: LoadMeasure | undefined, depth: Depth): readonly Fact[] {
+/** The sentences about the monthly bill of the selected design. */
+export function listPrices(plan: Plan, depth: Depth): readonly Fact[] {
   // The full report names the price lists and their dates with its bill, so they are not repeated here.
-  const [bill, ...remarks] = describeBill(plan, column, depth !== 'full');
+  const [bill, ...remarks] = describeBill(plan, depth !== 'full');
   if (bill === undefined) return [];
   if (designOf(plan.selected).hasUniqueRow && findSelected(plan) === undefined)
     return toFacts('required', describeKeyPrice(plan));
@@ -260,7 +268,7 @@ export function summarizeGrowth(plan: Plan): readonly Text[] {
   const last = growth?.projections.at(-1);
   if (growth === undefined || last?.dataBytes === undefined) return [];
   const { firstLimit: limit } = growth;
-  const price = plan.cost === undefined ? '' : ` and ${printCost(chooseHeadline(plan, last))} per month`;
+  const price = plan.cost === undefined ? '' : ` and a monthly bill of ${printCost(last.totalMonthly ?? null)}`;
   const when = limit?.month === 0 ? 'already reached' : `month ${limit?.month}`;
   return [
     [

@@ -9,7 +9,6 @@ import {
   hasDedupTable,
   hasTable,
   inputNumber,
-  isQueue,
   listCoveredDelays,
   missesOnlyTimeouts,
   nameBriefly,
@@ -26,6 +25,7 @@ import {
   findOwningLibrary,
   hasTrait,
   isFromPreset,
+  isFromSystem,
   isOpen,
   isOmitted,
   isStated,
@@ -34,6 +34,10 @@ import {
 } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
+import { hasRedrives } from './delay-limit.ts';
+
+/** Templates: how long a design keeps its rows, if it has any, and then the limits that follow from that. */
+type Retention = readonly (string | undefined)[];
 
 /** How a dedup window compares with the longest duplicate delay. */
 interface Coverage {
@@ -62,6 +66,9 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
     const [queue, dead] = [before, kept].map((time) => printEstimate(time, 's'));
     return { fit: 'ample', delay: `${queue} in the queue plus ${dead} as a dead letter` };
   }
+  const retention = isFromSystem(profile, 'source.retention') ? inputNumber(profile, 'source.retention') : undefined;
+  if (seconds === retention && isOpen(profile, findDelay(id)?.input ?? 'horizons.outage'))
+    return { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
   if (seconds === window && condition === '') return { fit: 'exact', delay: label };
   const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` after {${figure}}`;
   return { fit: 'ample', delay: label + length + condition };
@@ -82,7 +89,7 @@ function describeOrigin({ profile, corrected }: Plan): string {
   if (corrected?.changes.some((each) => each.input === input)) return '';
   if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers (--window)';
   if (isOmitted(profile.inputs.get(input))) return ', by default';
-  if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you stated';
+  if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you asked';
   return isOpen(profile, input)
     ? ', as a margin for late duplicates'
     : `, the default of ${findOwningLibrary(profile)?.name ?? 'this system'}`;
@@ -103,16 +110,17 @@ const keepResults = ({ profile }: Plan): string =>
  * Describes how long the provider of an external API retains idempotency keys. That period decides whether a repeated
  * call runs twice, however long the consumer keeps the results of its calls.
  */
-function describeProviderWindow(plan: Plan, design: Design, window: number): string {
-  const results = hasTable(design, 'call-results') ? `${keepResults(plan)} ` : '';
+function describeProviderWindow(plan: Plan, design: Design, window: number): Retention {
+  const results = hasTable(design, 'call-results') ? keepResults(plan) : undefined;
   const coverage = findCoverage(plan, window);
+  const isCovered = writesAfterCall(plan.profile) && (amountOf(plan, 'window.effective')?.value ?? 0) <= window;
   const later =
     coverage?.fit === 'short'
-      ? results && ' A call that a crash interrupted has no stored result, so it can then run twice.'
-      : writesAfterCall(plan.profile) && (amountOf(plan, 'window.effective')?.value ?? 0) <= window
-        ? ''
-        : ' Retry or redrive within {keys.window}. After that, a call that a crash interrupted can run twice, so look it up at the provider first.';
-  return `${results}The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.${later}`;
+      ? results && 'A call that a crash interrupted has no stored result, so it can then run twice.'
+      : isCovered || design.guarantee?.(plan.profile) === 'reconciled'
+        ? undefined
+        : 'Before you retry or redrive an older call, look it up at the provider.';
+  return [results, `The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.`, later];
 }
 
 /** For a provider whose key retention is not stated, says how long it must be: as long as the longest delay. */
@@ -128,19 +136,27 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
   if (id === 'redelivery') return 'which covers retries for {horizon.redelivery} and leaves a week for a redrive';
   if (seconds < window) return `which covers ${findDelay(id)?.label} after {${metric}}`;
   if (id === 'replay')
-    return 'because a replay can go back by the retention of {source.retention} plus the life of a log segment';
+    return `because a replay can go back by the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention} plus the life of a log segment`;
   const kept = inputNumber(profile, 'deadLetter.longestRetention');
   return kept < seconds
     ? `which covers {source.retention} in the queue plus up to ${printEstimate(kept, 's')} as a dead letter`
-    : 'because a dead letter can be kept that long';
+    : 'the longest that a dead letter can be kept';
 }
 
 const operatorLimits: Readonly<Record<AssumedDelay['id'], string>> = {
   replay:
     'Replay by time, at most {window.effective} back, because a log segment can keep records for {assumed.replay}.',
-  deadLetter: 'Redrive no older dead letter, although one can be {assumed.deadLetter} old.',
+  deadLetter: 'Redrive no older dead letter.',
   redelivery: 'Redrive no older message.',
 };
+
+/** Says where a window comes from. One that the user entered is also compared with the longest delay. */
+function explainWindow(stated: Plan, coverage: Coverage | undefined): string {
+  const origin = describeOrigin(stated);
+  return isUserEntered(stated.profile.inputs.get('inbox.window')) && origin !== ''
+    ? origin + appendCoverage(coverage, 'and')
+    : appendCoverage(coverage, 'because') || origin;
+}
 
 /** The sentence on a window that the known delays explain, or that is a guess. */
 function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string {
@@ -149,58 +165,58 @@ function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string 
   const isGuess = hasGuessedWindow(fixed);
   // Delays of less than a day do not explain a guessed window of days, so none of them is given as the reason.
   if (isGuess && fixed.horizons.every(({ seconds, proviso }) => seconds < SECONDS.day && proviso === undefined))
-    return isOpen(fixed.profile, 'horizons.deadLetter') && isQueue(fixed.profile)
-      ? 'Keep keys for {window.effective}, a guess that leaves time to redrive failed messages.'
-      : 'Keep keys for {window.effective}, a guess that leaves a margin for late duplicates.';
+    return isOpen(fixed.profile, 'horizons.deadLetter') && hasRedrives(fixed)
+      ? 'Keep ids for {window.effective}, a guess that leaves time to redrive failed messages.'
+      : 'Keep ids for {window.effective}, a guess that leaves a margin for late duplicates.';
   const longest = findLongest(fixed.horizons);
   if (isGuess && longest && longest.seconds < window && longest.proviso === undefined)
-    return `Keep keys for {window.effective}, which is a guess. The longest known delay is {${longest.figure}}, for ${longest.label}.`;
+    return `Keep ids for {window.effective}, which is a guess. The longest known delay is {${longest.figure}}, for ${longest.label}.`;
   return requested === undefined || requested.value === window
-    ? `Keep keys for {window.effective}${appendCoverage(coverage, 'because') || describeOrigin(stated)}.`
-    : `Keys last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
+    ? `Keep ids for {window.effective}${explainWindow(stated, coverage)}.`
+    : `Ids last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
 }
 
 /**
  * Says how long keys are kept and why. If the source can still have messages whose keys have expired, it also tells
  * operators how far back they may go.
  */
-function describeWindow(stated: Plan, fixed: Plan, window: number): string {
+function describeWindow(stated: Plan, fixed: Plan, window: number): Retention {
   const known = describeKnownDelays(stated, fixed, window);
   if (replaysWithoutEnd(fixed.profile))
-    return `${known} Replay by time, at most {window.effective} back, because the log deletes nothing.`;
+    return [known, 'Replay by time, at most {window.effective} back, because the log deletes nothing.'];
   const assumed = findAssumedDelay((id) => fixed.figures.get(id)?.value);
   const longest = findLongest(fixed.horizons);
-  if (assumed === undefined || longest === undefined || longest.seconds > window) return known;
+  if (assumed === undefined || longest === undefined || longest.seconds > window) return [known];
   // Another sentence would drop a proviso, or the limit that shortens the window.
   const isPlain = longest.proviso === undefined && amountOf(fixed, 'window.requested')?.value === window;
   if (assumed.seconds > window) {
     const opening =
-      isPlain && longest.id === assumed.id ? `Keep keys for {window.effective}${describeOrigin(stated)}.` : known;
-    return `${opening} ${operatorLimits[assumed.id]}`;
+      isPlain && longest.id === assumed.id ? `Keep ids for {window.effective}${describeOrigin(stated)}.` : known;
+    return [opening, operatorLimits[assumed.id]];
   }
   return isPlain && longest.seconds <= assumed.seconds
-    ? `Keep keys for {window.effective}, ${explainAssumed(fixed, assumed, window)}.`
-    : known;
+    ? [
+        `Keep ids for {window.effective}, ${isUserEntered(stated.profile.inputs.get('inbox.window')) && fixed === stated ? 'as you asked, ' : ''}${explainAssumed(fixed, assumed, window)}.`,
+      ]
+    : [known];
 }
 
-/** A template: how long a design keeps its keys, and why. Empty if it keeps none. */
-export function describeRetention(stated: Plan, fixed: Plan, design: Design): string {
+/** How long a design keeps its keys, and why. Empty if it keeps none. */
+export function describeRetention(stated: Plan, fixed: Plan, design: Design): Retention {
   if (
     findKeyTable(design) &&
     fixed.figures.get(hasDedupTable(design) ? 'narrowCheck.window' : 'window.effective')?.grows
   )
-    return 'As stated, keys are kept forever.';
+    return ['As stated, ids are kept forever.'];
   if (hasDedupTable(design))
-    return fixed.figures.has('narrowCheck.window') ? 'Keep keys for {narrowCheck.window}.' : '';
+    return fixed.figures.has('narrowCheck.window') ? ['Keep ids for {narrowCheck.window}.'] : [];
   const provider = amountOf(fixed, 'keys.window');
   if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
     return describeProviderWindow(fixed, design, provider.value);
   const window = amountOf(fixed, 'window.effective');
-  if (window === undefined || !usesWindow(design)) return '';
+  if (window === undefined || !usesWindow(design)) return [];
   if (hasTable(design, 'call-results'))
-    return lacksKeyRetention(fixed.profile)
-      ? `${keepResults(fixed)} ${describeUnknownRetention(fixed)}`
-      : keepResults(fixed);
+    return [keepResults(fixed), lacksKeyRetention(fixed.profile) ? describeUnknownRetention(fixed) : undefined];
   return describeWindow(stated, fixed, window.value);
 }
 

@@ -11,14 +11,15 @@ import { writeValue, writeValues } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
 import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
+import { nameInProse } from './why.ts';
 
-const nameMeasure = (measure: Measure): string =>
-  measure === 'bill' ? 'bill' : measure === 'cost' ? 'price' : headlineDeclarations[measure].label;
+const nameMeasure = (measure: Measure): string => (measure === 'bill' ? 'bill' : headlineDeclarations[measure].label);
 
-export function describeSaving({ change, measure, result }: LargeSaving): Text {
-  const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}.`;
+export function describeSaving({ change, measure, result, rival }: LargeSaving): Text {
+  const other = rival ? `, and for ${nameInProse(rival)} to ${plainText(printExpense(rival, measure))}` : '';
+  const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}${other}.`;
   const flag = { code: writeValue(change.input, change.value) };
-  if (change.input === 'inbox.key.order') return `A time-ordered id (UUIDv7) ${effect}`;
+  if (change.input === 'inbox.key.order') return ['A time-ordered id such as a UUIDv7 (', flag, `) ${effect}`];
   if (change.input === intervalInput) return ['Partitioning by hour (', flag, `) ${effect}`];
   if (change.input === 'cost.service') return ['Another billing mode (', flag, `) ${effect}`];
   if (change.input === 'inbox.messagesPerTransaction')

@@ -4,10 +4,11 @@ import {
   cleanupOf,
   contextOf,
   describeBatch,
-  describeCleanup,
+  dropsKeyPartitions,
+  readsKafka,
+  writesAfterCall,
   describeShards,
   type Design,
-  designOf,
   type DuplicateCause,
   findKeyTable,
   findResources,
@@ -27,10 +28,12 @@ import {
   describeSecondEffect,
 } from '../../model/index.ts';
 import { findOwningLibrary, flag, isOpen, namePartition, quantity } from '../../model/inputs.ts';
-import { printEstimate } from '../../units/index.ts';
+import { printEstimate, SECONDS } from '../../units/index.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { classifyCause } from '../diagram/missed.ts';
 import { omitUndefined, templateText } from '../template.ts';
+import { describeAcknowledgement } from './acknowledgement.ts';
+import type { Action } from './actions.ts';
 import { form } from './form.ts';
 import { boundsMerge } from './sizes.ts';
 import { describeCovered, describeRedrive, describeRetention } from './retention.ts';
@@ -43,13 +46,23 @@ export interface Step {
 
 type Template = string | undefined;
 
-function writeStep(plan: Plan, templates: readonly Template[], ...removes: Step['removes']): readonly Step[] {
-  const sentences = omitUndefined(templates).filter((template) => template !== '');
-  const text = joinSentences(sentences.map((template) => templateText(template, plan)));
-  return sentences.length === 0 ? [] : [{ text, removes }];
+/** A template, or a text that is filled in already. */
+type Sentence = Template | Action;
+
+function writeStep(plan: Plan, sentences: readonly Sentence[], ...removes: Step['removes']): readonly Step[] {
+  const texts = omitUndefined(sentences)
+    .filter((sentence) => sentence !== '')
+    .map((sentence) => (typeof sentence === 'string' ? templateText(sentence, plan) : sentence.text));
+  return texts.length === 0 ? [] : [{ text: joinSentences(texts), removes }];
 }
 
-const resend = 'a resend: an event that an application publishes again';
+/** The design to build, in the plan as stated and in that with its fixes, from which the numbers come. */
+interface Subject {
+  readonly stated: Plan;
+  readonly fixed: Plan;
+  readonly design: Design;
+  readonly listActions: (place: Action['place']) => readonly Action[];
+}
 
 /** Explains why there are more rows than messages. */
 function countHandlers({ profile }: Plan, design: Design): Template {
@@ -74,27 +87,50 @@ function describeShare(
 }
 
 /** The remarks that follow the sentence on the window: which events need it, redrives, covered delays and handlers. */
-const qualifyWindow = (stated: Plan, fixed: Plan, design: Design): readonly Template[] => [
+const qualifyWindow = ({ stated, fixed, design }: Subject): readonly Template[] => [
   describeShare(fixed, design).remark,
   describeRedrive(fixed, design),
   stated.verdict.safe && design.key === stated.selected.key ? describeCovered(fixed, design) : undefined,
   countHandlers(fixed, design),
 ];
 
-function describeIdCleanup({ profile, figures }: Plan): string {
+/** The cleanup counts from the oldest unprocessed message. A sender that pushes leaves none waiting. */
+const allowForLag = ({ profile }: Plan): string =>
+  flag(profile, 'source.pushes') === true ? '' : ', but wait as long as the consumers lag';
+
+function describeIdCleanup(plan: Plan): string {
+  const { profile, figures } = plan;
   if (isUncleaned(profile, dedupTable.role)) return 'As stated, ids are kept forever.';
   const method = cleanupOf(profile, dedupTable);
-  // With a resend delay, the "Safe if" part of the summary explains the window, so it is not explained here.
+  // With a resend delay, the headline of the summary explains the window, so it is not explained here.
   const isDerived =
     isOpen(profile, 'inbox.shortWindow.length') && !(inputNumber(profile, 'narrowCheck.upstreamDelay') > 0);
   const isOfRelay = figures.get('narrowCheck.relayDelay')?.value === figures.get('narrowCheck.required')?.value;
   const origin = ` (${isOfRelay ? 'a relay outage' : 'retries and outages'} of {narrowCheck.required} plus a margin)`;
   const window = `{narrowCheck.window}${isDerived ? origin : ''}`;
   if (method === 'ttl') return `Let ids expire after ${window}.`;
-  return `${method === 'delete' ? 'Delete ids' : 'Drop partitions of ids'} after ${window}, but not during a backlog.`;
+  return `${method === 'delete' ? 'Delete ids' : 'Drop partitions of ids'} after ${window}${allowForLag(plan)}.`;
 }
 
-function listOffsetSteps(stated: Plan, fixed: Plan, design: Design): readonly Step[] {
+/** Says which id is the event's. `isNamed` says whether the sentence before speaks of that id, and not of a dedup key. */
+function describeKey({ profile }: Plan, isNamed: boolean): readonly Template[] {
+  const { use, id, isUnknown, avoid } = adviseKey(profile);
+  const duty = `The producer must keep ${isNamed ? 'the id' : 'it'} if it publishes the event again (a resend).`;
+  if (isUnknown) return [isNamed ? undefined : "As the dedup key, use the event's id.", duty, avoid];
+  return [id === undefined ? `Dedup key: ${use}` : isNamed ? use : `As the dedup key, use ${id}.`, avoid];
+}
+
+const namePeriod = (seconds: number): string =>
+  seconds === SECONDS.hour ? 'event hour' : seconds === SECONDS.day ? 'event day' : 'event time slot';
+
+function describePrimaryKey(plan: Plan, design: Design): Template {
+  if (!dropsKeyPartitions(plan.profile, design) || findOwningLibrary(plan.profile)) return undefined;
+  const period = namePeriod(findResources(plan, design)?.partitionInterval ?? 0);
+  return `The primary key is (${period}, event id). Take both from the payload.`;
+}
+
+function listOffsetSteps(subject: Subject): readonly Step[] {
+  const { fixed, design, listActions } = subject;
   const { profile } = fixed;
   const resume = findOffsetsObjection(profile)
     ? 'Skip the records up to it.'
@@ -102,26 +138,33 @@ function listOffsetSteps(stated: Plan, fixed: Plan, design: Design): readonly St
   const offset = writeStep(fixed, [
     'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
     resume,
+    ...listActions('progress'),
+    ...describeScale(subject),
+    ...describeAcknowledgement(fixed, design, true),
   ]);
-  if (!hasDedupTable(design)) return offset;
-  const { id, isUnknown, avoid } = adviseKey(profile);
   const place = hasSeparateKeys(profile, design) ? `In ${storeName(profile)}` : 'In that transaction';
   const { only } = describeShare(fixed, design);
   const keys = [
-    isUnknown
-      ? `${place}, record ${only ? `the ids of ${only}` : "each event's id"}, and skip known ids. This catches ${resend}.`
-      : `${place}, record ${id}. Skip known ids.${only ? ` Only ${only} need a row.` : ''}`,
-    avoid,
+    `${place}, insert the event's id, and skip the event if the id exists.`,
+    describePrimaryKey(fixed, design),
+    ...describeKey(fixed, true),
+    only && `Only ${only} need a row.`,
     describeIdCleanup(fixed),
-    ...qualifyWindow(stated, fixed, design),
+    ...qualifyWindow(subject),
   ];
-  return [...offset, ...writeStep(fixed, keys, 'producerRetry', 'upstreamResend', 'outboxRelay')];
-}
-
-function describeKey({ profile }: Plan): readonly Template[] {
-  const { use, id, isUnknown, avoid } = adviseKey(profile);
-  if (isUnknown) return [`Use the event's id as the key. It must stay the same in ${resend}.`, avoid];
-  return [id === undefined ? `Dedup key: ${use}` : `As the key, use ${id}.`, avoid];
+  const producer = describeProducer(fixed, design);
+  return [
+    ...offset,
+    ...writeStep(
+      fixed,
+      [...(hasDedupTable(design) ? keys : []), ...listActions('retention')],
+      'producerRetry',
+      'upstreamResend',
+      'outboxRelay',
+    ),
+    ...writeStep(fixed, describeSecondEffect(profile, design)),
+    ...writeStep(fixed, [producer, ...listActions('setup')], ...(producer ? (['producerRetry'] as const) : [])),
+  ];
 }
 
 /**
@@ -136,38 +179,65 @@ const describeMergeBound = (plan: Plan, design: Design): readonly Template[] | u
       ]
     : undefined;
 
-function listKeySteps(stated: Plan, fixed: Plan, design: Design): readonly Step[] {
+function describeCleanup(plan: Plan, design: Design): Template {
+  const table = findOwningLibrary(plan.profile) ? undefined : findKeyTable(design);
+  if (table === undefined || isUncleaned(plan.profile, table.role)) return undefined;
+  const method = cleanupOf(plan.profile, table);
+  const interval = findResources(plan, design)?.partitionInterval;
+  if (method === 'ttl') return 'Let them expire by TTL.';
+  return method === 'delete'
+    ? `Then delete them in batches${allowForLag(plan)}.`
+    : `Then drop their partitions${interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`}${allowForLag(plan)}.`;
+}
+
+function listKeySteps(subject: Subject): readonly Step[] {
+  const { stated, fixed, design, listActions } = subject;
   const { profile } = fixed;
   const context = contextOf(profile);
   const needsKey = design
     .conditions(context)
     .some(({ id, input }) => input === 'practices.key' || id === 'effect-has-a-key');
-  const table = findOwningLibrary(profile) ? undefined : findKeyTable(design);
-  const fence = table?.role === 'claims' ? 'Complete a claim only while you hold it.' : undefined;
-  const cleanup = table && !isUncleaned(profile, table.role) ? describeCleanup(cleanupOf(profile, table)) : undefined;
   const { only } = describeShare(fixed, design);
-  const retention = describeRetention(stated, fixed, design);
-  const remarks = [only && `Only ${only} need a key.`, ...qualifyWindow(stated, fixed, design)];
-  const seconds = findResources(fixed, design)?.partitionInterval;
-  const interval = table && seconds !== undefined ? `Each covers ${printEstimate(seconds, 's')}.` : undefined;
-  // The remarks are not a step by themselves. If there is no step on retention, they are appended to the first step.
-  const window = writeStep(fixed, retention === '' ? [] : [retention, ...remarks, cleanup, interval]);
-  return [
-    ...writeStep(fixed, [
-      ...(describeMergeBound(fixed, design) ?? listInstructions(context, design)),
-      fence,
-      ...(retention === '' ? remarks : []),
-    ]),
-    ...writeStep(fixed, needsKey ? describeKey(fixed) : []),
-    ...window,
+  const [retention, ...limits] = describeRetention(stated, fixed, design);
+  const remarks = [only && `Only ${only} need a key.`, ...qualifyWindow(subject)];
+  const instructions = describeMergeBound(fixed, design) ?? listInstructions(context, design);
+  const key = needsKey
+    ? describeKey(
+        fixed,
+        instructions.some((each) => /event's id|request's/.test(each ?? '')),
+      )
+    : [];
+  const second = describeSecondEffect(profile, design);
+  const progress = [
+    ...describeScale(subject),
+    ...describeAcknowledgement(fixed, design, listActions('progress').length > 0),
+    ...listActions('progress'),
   ];
+  const [first, held, ...ending] = instructions;
+  // A claim has three moments, and each is a step. A write after the call completes the claim.
+  const handler =
+    hasTable(design, 'claims') && held !== undefined
+      ? [
+          [first, ...key],
+          [held],
+          writesAfterCall(profile) ? [...second, ...ending, ...progress] : [...ending, ...second, ...progress],
+        ]
+      : [[...instructions, describePrimaryKey(fixed, design), ...key], second, progress];
+  const window = [
+    retention,
+    retention && describeCleanup(fixed, design),
+    ...limits,
+    ...remarks,
+    ...listActions('retention'),
+  ];
+  return [...handler, window, listActions('setup')].flatMap((sentences) => writeStep(fixed, sentences));
 }
 
 /**
  * Sentences on the batch size and the shards that the planner chose. `decisions` has them only for the selected design,
  * so those of another design are read from its resources.
  */
-function describeScale(stated: Plan, fixed: Plan, design: Design): readonly Template[] {
+function describeScale({ stated, fixed, design }: Subject): readonly Template[] {
   const { profile, decisions, selected } = fixed;
   const [batchInput, shardInput] = ['inbox.messagesPerTransaction', 'provision.shards'] as const;
   if (design.key === selected.key)
@@ -185,25 +255,20 @@ function describeScale(stated: Plan, fixed: Plan, design: Design): readonly Temp
 
 function describeProducer({ profile }: Plan, { components }: Design): Template {
   if (components?.includes(idempotentProducer) !== true) return undefined;
-  return flag(profile, 'producer.idempotent') ? 'Keep the idempotent producer on.' : 'Enable the idempotent producer.';
+  if (flag(profile, 'producer.idempotent')) return 'Keep the idempotent producer on.';
+  return readsKafka(profile) ? 'Set enable.idempotence=true on the producer.' : 'Enable the idempotent producer.';
 }
 
 /**
- * The steps that build the design with this key, the consumer's first.
+ * The steps that build a design, the consumer's first.
  * @param stated the plan as the user stated it
  * @param fixed that plan with the suggested fixes applied, from which the numbers come
+ * @param actions what the design and the systems require besides
  */
-export function listSteps(stated: Plan, fixed: Plan, key: string): readonly Step[] {
-  const design = designOf({ key });
+export function listSteps(stated: Plan, fixed: Plan, design: Design, actions: readonly Action[]): readonly Step[] {
   const hasOffsets = design.explain === 'offsets' && findOwningLibrary(fixed.profile) === undefined;
-  const own = (hasOffsets ? listOffsetSteps : listKeySteps)(stated, fixed, design);
-  // The second effect follows the steps that make up the handler's transaction.
-  const second = writeStep(fixed, describeSecondEffect(fixed.profile, design));
-  const steps = [
-    ...own.toSpliced(hasOffsets ? own.length : 1, 0, ...second),
-    ...writeStep(fixed, describeScale(stated, fixed, design)),
-    ...writeStep(fixed, [hasOffsets ? describeProducer(fixed, design) : undefined], 'producerRetry'),
-  ];
+  const listActions: Subject['listActions'] = (wanted) => actions.filter(({ place }) => place === wanted);
+  const steps = (hasOffsets ? listOffsetSteps : listKeySteps)({ stated, fixed, design, listActions });
   const last = form.design.steps - 1;
   const rest = steps.slice(last);
   return rest.length <= 1
@@ -213,6 +278,10 @@ export function listSteps(stated: Plan, fixed: Plan, key: string): readonly Step
         { text: joinSentences(rest.map(({ text }) => text)), removes: rest.flatMap(({ removes }) => removes) },
       ];
 }
+
+/** Whether the broker's own deduplication outlasts the producer's retries, so that none reaches the consumer. */
+const absorbsRetries = ({ figures }: Plan): boolean =>
+  (figures.get('broker.window')?.value ?? -1) >= (figures.get('horizon.producerRetry')?.value ?? Infinity);
 
 /** The step that removes the duplicates with this metric. Undefined if the design removes none. */
 export function nameRemedies(
@@ -228,6 +297,7 @@ export function nameRemedies(
     return undefined;
   return (figure) => {
     const cause = classifyCause(figure);
+    if (cause === 'producerRetry' && absorbsRetries(plan)) return 'the broker';
     if (design.hasIdempotentEffect !== true && (design.passes?.[cause] ?? 'all') === 'all') return 'nothing';
     const at = Math.max(
       0,

@@ -2,19 +2,21 @@
 // its rival. A row is one design in the comparison table, and `load` is the measure of load or cost that the table
 // shows.
 import {
+  allowsPartitions,
   type ComparedDesign,
+  type DecidingRate,
   type Design,
   type DesignComparison,
-  deliversOnce,
+  estimateRowBill,
+  findDecidingRate,
   findResendWindow,
+  findResources,
   hasDedupTable,
   hasTable,
-  isCheaper,
   isPartitioned,
   isQueue,
   isSimpler,
   storeOf,
-  listRivals,
   type LoadMeasure,
   needsEventTime,
   measureOrderedIds,
@@ -22,78 +24,111 @@ import {
   needsLess,
   type Plan,
   publishesOnly,
-  type Question,
+  readExpense,
   usesWindow,
 } from '../../model/index.ts';
-import { hasOneWindow, isOpen, isUserEntered, joinWords } from '../../model/inputs.ts';
-import { printEstimate } from '../../units/index.ts';
+import { hasOneWindow, isOpen, isUserEntered, joinWords, sentenceCase } from '../../model/inputs.ts';
+import { printEstimate, printSignificant } from '../../units/index.ts';
+import { printMoney } from '../../units/money.ts';
 import { plainText } from '../content.ts';
 import { printExpense } from '../headline.ts';
-import { templateText } from '../template.ts';
+import { omitUndefined, templateText } from '../template.ts';
 import { findTypedRow, labelRow } from './comparison.ts';
 import { type Fact, toFacts } from './form.ts';
 import { boundsMerge } from './sizes.ts';
 
 export function nameInProse(row: ComparedDesign): string {
   if (hasTable(row.design, 'keys')) return `the ${row.isShortened ? 'shorter ' : ''}${labelRow(row)}`;
-  return `the ${hasTable(row.design, 'offsets') ? 'offset' : row.name} design`;
+  return hasTable(row.design, 'offsets') ? row.name : `the ${row.name} design`;
+}
+
+/** The name of a design that has no row, for a sentence such as "use an inbox table". */
+export function nameAsAdvice(design: Design): string {
+  if (hasTable(design, 'offsets')) return 'stored offsets';
+  if (hasTable(design, 'keys')) return isPartitioned({ design }) ? 'a partitioned inbox' : 'an inbox table';
+  return design.hasUniqueRow ? 'a unique key' : (design.briefName ?? design.name);
 }
 
 type Expense = LoadMeasure | 'size';
 
-/** The words for each expense: a verb phrase for needing less of it, and a noun phrase for needing more. */
-const expenseWords: Readonly<Record<Expense, readonly [less: string, more: string]>> = {
-  size: ['takes less space', 'more space'],
-  bill: ['costs less', 'a higher bill'],
-  cost: ['costs less', 'a larger share of the bill'],
-  iops: ['needs fewer IOPS', 'more IOPS'],
-  writes: ['needs fewer writes', 'more writes'],
+const round = (value: number, digits: number): number => Number(value.toPrecision(digits));
+
+/** How to print the difference of two expenses, as a number and its unit. IOPS are first rounded as in the table. */
+const differences: Readonly<Record<Expense, (more: number, less: number) => readonly [string, string?]>> = {
+  size: (more, less) => [printEstimate(round(more - less, 3), 'B')],
+  bill: (more, less) => [printMoney(more - less), 'a month'],
+  iops: (more, less) => [printSignificant(Math.max(1, Math.round(round(more, 2) - round(less, 2))), '1', 2), 'IOPS'],
+  writes: (more, less) => [printEstimate(round(more - less, 3), '1'), 'writes/s'],
 };
 
-const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly Expense[] =>
-  (['size', load] as const).filter((measure) => needsLess(one, other, measure));
+/** How much less `one` needs than `other`, such as `122 GB`. `word` goes between each number and its unit. */
+const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure, word?: string): readonly string[] =>
+  (['size', load] as const)
+    .filter((measure) => needsLess(one, other, measure))
+    .map((measure) => differences[measure](readExpense(other, measure), readExpense(one, measure)))
+    .map(([number, unit]) => omitUndefined([number, word, unit]).join(' '));
 
-/** The advantages of one design over another, as verb phrases such as `is simpler`. */
+/** The advantages of one design over another, as verb phrases such as `needs less code`. */
 export function listGains(one: ComparedDesign, other: ComparedDesign, load: LoadMeasure): readonly string[] {
+  const saved = listSaved(one, other, load);
   return [
-    isSimpler(one.design, other.design) && 'is simpler',
+    isSimpler(one.design, other.design) && 'needs less code',
     one.reach.resends > other.reach.resends
       ? 'catches later resends'
       : one.reach.replays > other.reach.replays && 'catches older replays',
     other.figures.size?.basis?.endsWith('30 d') === true &&
       one.figures.window !== undefined &&
       'stops growing after its window',
-    ...listSaved(one, other, load).map((measure) => expenseWords[measure][0]),
     needsEventTime(other) && !needsEventTime(one) && 'does not rely on event times',
+    saved.length > 0 && `saves ${joinWords(saved)}`,
   ].filter((gain) => gain !== false);
 }
 
-/** A sentence on the disadvantages of the advised design: more space, load, cost or code than the rival. */
-function describePrice(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+/** The trade between the advised design and its rival, in numbers. */
+function describeTrade(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
+  const name = nameInProse(rival);
+  // The sentence on offsets, or the table, says which replays each design catches.
+  const gains = listGains(advised, rival, load).filter(
+    (gain, _at, all) => gain !== 'catches older replays' || all.length === 1,
+  );
+  if (gains.length === 0) {
+    const losses = listGains(rival, advised, load);
+    return losses.length === 0 ? `It differs little from ${name}.` : `It works, but ${name} ${joinWords(losses)}.`;
+  }
   const prices = [
-    ...listSaved(rival, advised, load).map((measure) => expenseWords[measure][1]),
+    ...listSaved(rival, advised, load, 'more'),
     ...(isSimpler(rival.design, advised.design) ? ['more code'] : []),
   ];
-  return prices.length === 0 ? undefined : `The price is ${joinWords(prices)}.`;
+  return `Compared with ${name}, it ${joinWords(gains)}${prices.length === 0 ? '' : `, for ${joinWords(prices)}`}.`;
+}
+
+/** For a rival that saves too little for a row of the table. */
+function dismissRival(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
+  const saved = listSaved(rival, advised, load);
+  const needs = omitUndefined([
+    isSimpler(advised.design, rival.design) ? 'more code' : undefined,
+    needsEventTime(rival) ? 'the same event time in every resend' : undefined,
+  ]);
+  const gain = saved.length === 0 ? 'would save nothing' : `would save only ${joinWords(saved)}`;
+  return `${sentenceCase(nameAsAdvice(rival.design))} ${gain}${needs.length === 0 ? '' : `, and would need ${joinWords(needs)}`}.`;
 }
 
 /**
- * Compares stored offsets with an inbox by the window that the inbox needs. If the user stated a window, the text names
- * it, so that they see why it is not used.
+ * The bills that decided for or against time partitions, if the table does not have them. Without a price list of the
+ * user's, the planner compares the AWS list prices.
  */
-function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design): string {
-  const statedWindowRow = findTypedRow(stated, comparison);
-  const inbox = statedWindowRow ?? comparison.rows.find((row) => hasTable(row.design, 'keys'));
-  const seconds = inbox?.figures.window?.value ?? Infinity;
-  const window = `${statedWindowRow ? 'your window of ' : ''}${printEstimate(seconds, 's')}`;
-  const result = hasDedupTable(design) ? 'so ids have to outlast only a resend' : 'and need no ids';
-  if (inbox === undefined || inbox.figures.window?.grows) return `Offsets catch every replay, ${result}.`;
-  const replay = stated.horizons.find(({ id }) => id === 'replay')?.seconds;
-  if (inbox.misses.some(({ id }) => id === 'replay'))
-    return `With ${window}, an inbox misses ${replay && replay < Infinity ? `replays of up to ${printEstimate(replay, 's')}` : 'older replays'}. Offsets catch those, ${result}.`;
-  return (stated.figures.get('assumed.replay')?.value ?? replay) === seconds
-    ? `An inbox needs ${window} to catch replays. Offsets catch those, ${result}.`
-    : `An inbox would keep ids for ${window}. Offsets catch every replay, ${result}.`;
+function describeBills(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+  if (load === 'bill' || isPartitioned(advised) === isPartitioned(rival) || !allowsPartitions(advised.plan.profile))
+    return undefined;
+  const [own, other] = [advised, rival].map(estimateRowBill);
+  return own === undefined || other === undefined
+    ? undefined
+    : `At AWS list prices, it costs ${printMoney(own)} a month, and ${nameInProse(rival)} ${printMoney(other)}.`;
+}
+
+function describeRate({ rate, side, design, isRough }: DecidingRate): string {
+  const amount = isRough ? `about ${printSignificant(rate, 'msg/s', 2)}` : printEstimate(rate, 'msg/s');
+  return `${sentenceCase(side)} a mean of ${amount}, use ${nameAsAdvice(design)}.`;
 }
 
 /**
@@ -101,41 +136,39 @@ function weighOffsets(stated: Plan, comparison: DesignComparison, design: Design
  * be the main reason why deleting rows is more expensive than dropping partitions.
  */
 function describeOrderedIds(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
-  const ordered = needsFarLess(advised, rival, load) ? measureOrderedIds(rival) : undefined;
+  const ordered = isPartitioned(advised) && needsFarLess(advised, rival, load) ? measureOrderedIds(rival) : undefined;
   if (ordered === undefined || !needsFarLess(ordered, rival, load)) return undefined;
   const figure = plainText(printExpense(ordered, load));
-  return `With time-ordered ids (UUIDv7), ${nameInProse(rival)} ${load === 'iops' ? `needs ${figure} IOPS` : `costs ${figure}`}.`;
+  return `With UUIDv7 ids, ${nameInProse(rival)} ${load === 'iops' ? `needs ${figure} IOPS` : `costs ${figure}`}.`;
 }
 
 function weighRival(
-  stated: Plan,
-  comparison: DesignComparison,
   advised: ComparedDesign,
   rival: ComparedDesign,
+  { load, unlisted }: DesignComparison,
 ): readonly Fact[] {
-  const { load } = comparison;
-  const price = describePrice(advised, rival, load);
-  if (hasTable(advised.design, 'offsets') && hasTable(rival.design, 'keys')) {
-    const hasCondition = needsEventTime(rival) && !needsEventTime(advised) && isCheaper(rival, advised, load);
-    const condition = `The partitioned inbox ${expenseWords[load][0]}, but relies on event times.`;
-    return toFacts('required', weighOffsets(stated, comparison, advised.design), hasCondition ? condition : price);
-  }
-  const saved = listSaved(advised, rival, load).map((measure) => expenseWords[measure][0]);
-  if (isPartitioned(advised) && !isPartitioned(rival) && hasTable(rival.design, 'keys') && saved.length > 0)
-    return [
-      ...toFacts('required', `Dropping partitions ${saved.join(' and ')} than deleting rows.`, price),
-      ...toFacts('optional', describeOrderedIds(advised, rival, load)),
-    ];
-  const gains = listGains(advised, rival, load);
-  const losses = listGains(rival, advised, load);
-  if (gains.length === 0)
-    return toFacts(
-      'required',
-      losses.length === 0
-        ? `It differs little from ${nameInProse(rival)}.`
-        : `It works, but ${nameInProse(rival)} ${joinWords(losses)}.`,
-    );
-  return toFacts('required', `Compared with ${nameInProse(rival)}, it ${joinWords(gains)}.`, price);
+  const bills = describeBills(advised, rival, load);
+  const result = hasDedupTable(advised.design) ? 'so ids are kept only for resends' : 'and need no ids';
+  const isOffsets = hasTable(advised.design, 'offsets') && hasTable(rival.design, 'keys');
+  const isSmallSaving =
+    isPartitioned(rival) &&
+    advised.isRecommended &&
+    allowsPartitions(advised.plan.profile) &&
+    (bills ?? load === 'bill');
+  return [
+    ...toFacts('required', bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(advised, rival, load)),
+    ...toFacts(
+      'optional',
+      isSmallSaving ? 'Partitions must save 25% and $100 to justify their code.' : undefined,
+      isOffsets ? `Offsets catch every replay, ${result}.` : undefined,
+      describeOrderedIds(advised, rival, load),
+      hasTable(rival.design, 'offsets') &&
+        hasDedupTable(rival.design) &&
+        findResources(rival.plan, rival.design)?.totalWriteUnits
+        ? 'Batches would save only the units of the offset.'
+        : undefined,
+    ),
+  ];
 }
 
 /** Tells the user that their stated window has no effect, if the design does not use it. */
@@ -154,25 +187,27 @@ function describeIdleWindow(plan: Plan, design: Design): string | undefined {
  * recommendation.
  * @param stated the plan for the profile as given
  * @param fixed the plan after its fixes
- * @param question the open question that the summary asks the user, if any
+ * @param rival the strongest alternative, if one has figures
  */
 export function listReasons(
   stated: Plan,
   fixed: Plan,
   design: Design,
   comparison: DesignComparison,
-  question: Question | undefined,
+  rival: ComparedDesign | undefined,
 ): readonly Fact[] {
-  const { advised, rows } = comparison;
-  const rivals = fixed.figures.has('traffic.perSecond') ? listRivals(comparison) : [];
-  const rival = rivals.find((row) => row === question?.row) ?? rivals[0];
-  const weighed = advised && rival ? weighRival(stated, comparison, advised, rival) : [];
+  const { advised } = comparison;
+  const weighed = advised && rival ? weighRival(advised, rival, comparison) : [];
+  const isRecommended = design.key === fixed.recommendation.key;
+  const rate = isRecommended ? findDecidingRate(fixed) : undefined;
   const hasOffsets = hasTable(design, 'offsets');
   const isExplained = hasOffsets && rival && hasTable(rival.design, 'keys') && findTypedRow(stated, comparison);
-  const isClaimCompared = hasTable(design, 'claims') && rows.length > 1;
-  // The reason for the recommendation is left out if the question or the sentence on claims below already gives it.
-  const isRepeated = question?.fact === 'provider-key' || question?.fact === 'unique-key' || isClaimCompared;
-  const reason = design.key === fixed.recommendation.key && !isRepeated ? fixed.recommendation.reason : undefined;
+  const { reason = weighed.length === 0 ? fixed.recommendation.reasons[0] : undefined } = fixed.recommendation;
+  const ofDesign = isRecommended
+    ? reason
+    : weighed.length === 0
+      ? `The planner would recommend: ${fixed.recommendation.name}.`
+      : undefined;
   // The reason is left to the longer reports in two cases. For offsets without a dedup table, it only explains a
   // condition. For an inbox in a store with scripts (Redis) on a log, it describes a design that the planner does not
   // size.
@@ -183,12 +218,10 @@ export function listReasons(
   return [
     ...weighed,
     ...toFacts(
-      'required',
-      isClaimCompared && !deliversOnce(fixed.profile)
-        ? 'A claim completes after the effect, so a crash loses no message.'
-        : undefined,
+      weighed.length === 0 ? 'required' : isDetail ? 'detail' : 'optional',
+      ofDesign && templateText(ofDesign, fixed),
     ),
-    ...toFacts(isDetail ? 'detail' : 'optional', reason && templateText(reason, fixed)),
-    ...toFacts('required', idle && templateText(idle, fixed)),
+    ...toFacts('required', rate && describeRate(rate)),
+    ...toFacts('optional', idle && templateText(idle, fixed)),
   ];
 }

@@ -239,11 +239,11 @@ function describeCostChange({ base, head, inputs }: PlanDiff): string | undefine
   const [before, after] = sides.map(({ monthly }) => monthly);
   if (before === undefined || after === undefined) {
     const amounts = sides.map(({ isPriced, monthly }) => (isPriced ? printCost(monthly ?? null) : 'not priced'));
-    return `Cost per month: ${amounts.join(' → ')}${listCauses(inputs)}`;
+    return `Added cost per month: ${amounts.join(' → ')}${listCauses(inputs)}`;
   }
   const change = after - before;
-  if (Math.abs(change) < 0.005) return `Cost unchanged at ${printMoney(after)} per month`;
-  return `${change > 0 ? '+' : ''}${printMoney(change)} per month${listCauses(inputs)}`;
+  if (Math.abs(change) < 0.005) return `Added cost unchanged at ${printMoney(after)} per month`;
+  return `Added cost ${change > 0 ? '+' : ''}${printMoney(change)} per month${listCauses(inputs)}`;
 }
 
 function listCauses(changes: readonly InputChange[]): string {

@@ -92,8 +92,9 @@ function explainMetric(plan: Plan, declared: SheetFigure): Whiteboard {
 }
 
 function explainAbsence(plan: Plan, id: HeadlineId): string {
-  if (id === 'cost' && plan.cost === undefined) return 'Add --cost for a price, such as --cost aws.';
-  if (id === 'cost' && plan.cost?.problem !== undefined) return plan.cost.problem;
+  const isPrice = headlineDeclarations[id].unit === 'USD';
+  if (isPrice && plan.cost === undefined) return 'Add --cost for a price, such as --cost aws.';
+  if (isPrice && plan.cost?.problem !== undefined) return plan.cost.problem;
   if (id === 'duplicates') return 'No cause of duplicates has a known rate.';
   return plan.profile.inputs.has('workload.throughput') || id === 'window'
     ? 'The plan has no such figure for this design and store.'

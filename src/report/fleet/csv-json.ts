@@ -1,6 +1,13 @@
 import { stringify } from 'csv-stringify/sync';
 import type { CheckDocument } from '../../documents/check.ts';
-import { type Fleet, type FleetRow, headlineDeclarations, headlineIds, summarizeFigures } from '../../model/index.ts';
+import {
+  type Fleet,
+  type FleetRow,
+  headlineDeclarations,
+  type HeadlineId,
+  headlineIds,
+  summarizeFigures,
+} from '../../model/index.ts';
 import { changeDocument } from '../diff/json.ts';
 import { budgetDocument } from '../plan/json.ts';
 import { isBroken } from '../sections/budgets.ts';
@@ -14,6 +21,11 @@ type Column = readonly [head: string, cell: (row: FleetRow) => string | number |
 
 const nameColumn = (id: string, unit: string): string => (unit === '1' ? id : `${id} [${unit}]`);
 
+const toColumn = (id: HeadlineId): Column => [
+  nameColumn(id, headlineDeclarations[id].unit),
+  ({ summary }) => summary[id] ?? undefined,
+];
+
 /** The CSV columns. A header gives the unit in brackets. Keep the order stable, and add new columns at the end. */
 const columns: readonly Column[] = [
   ['profile', ({ profile }) => profile],
@@ -23,10 +35,7 @@ const columns: readonly Column[] = [
   ['recommended', ({ summary }) => summary.recommended ?? undefined],
   ['design', ({ summary }) => summary.design ?? undefined],
   ['safe', ({ summary }) => summary.safe?.toString()],
-  ...headlineIds.map((id): Column => [
-    nameColumn(id, headlineDeclarations[id].unit),
-    ({ summary }) => summary[id] ?? undefined,
-  ]),
+  ...headlineIds.filter((id) => id !== 'bill').map(toColumn),
   ['shards', ({ printed, shards = 1 }) => printed && shards],
   [
     'qualifiers',
@@ -46,6 +55,7 @@ const columns: readonly Column[] = [
   ['fault', ({ faults }) => faults[0] && `${faults[0].at}: ${faults[0].message}`],
   ['subject', ({ subject }) => subject],
   ['ignoredQueues', ({ ignoredQueues = [] }) => ignoredQueues.map(nameQueue).join('; ')],
+  toColumn('bill'),
 ];
 
 /**

@@ -24,6 +24,7 @@ const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
   ['vcpus', 2],
   ['iops', 5],
   ['cost'],
+  ['bill', 1],
 ];
 
 const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
@@ -65,7 +66,7 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
     });
   // The cost column can show another price than `cost.monthly`, so a budget on that metric adds a column for it.
   if (budgets.some((budget) => budget.figures.includes('cost.monthly')))
-    columns.push({ head: 'added to the bill', align: 'right', priority: 8, print: printAddedCost, hasTotal: true });
+    columns.push({ head: 'change in the bill', align: 'right', priority: 8, print: printAddedCost, hasTotal: true });
   if (budgets.length > 0)
     columns.push({ head: 'budgets', align: 'right', priority: 4, print: countBudgets, hasTotal: true });
   return columns;

@@ -50,7 +50,10 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
       : undefined;
     return html`<div class="${part.topic}-table">${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}</div>`;
   }
-  const sentences = part.sentences.map((sentence) => linkFields(plan, prepare(sentence)));
+  const opening = omitsName && part.kind === 'statement' ? part.withoutName : undefined;
+  const sentences = part.sentences.map((sentence, at) =>
+    linkFields(plan, prepare((at === 0 ? opening : undefined) ?? sentence)),
+  );
   if (part.kind === 'statement') {
     const paragraphs = sentences.map((sentence) => html`<p>${sentence}</p> `);
     const steps = part.steps?.map((step) => html`<li>${linkFields(plan, prepare(step))}</li> `);
@@ -64,7 +67,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
               ${steps}
             </ol>`,
           );
-    return renderStatement(part, blocks.slice(omitsName && part.startsWithName ? 1 : 0));
+    return renderStatement(part, blocks.slice(opening === '' ? 1 : 0));
   }
   const body = part.offer
     ? html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`

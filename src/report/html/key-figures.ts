@@ -1,6 +1,7 @@
 import {
   type Design,
   designOf,
+  findBaseBill,
   type Headline,
   measureDesign,
   type Plan,
@@ -59,19 +60,20 @@ function showDuplicates(plan: Plan, { duplicates }: Headline): Tile {
   return input === undefined ? ['unknown', ''] : askFor(input);
 }
 
-/** @param bill the whole monthly database bill, if the table of designs compares bills */
-function showCost({ cost: estimate }: Plan, { cost, size }: Headline, bill: number | undefined): Tile {
+function showBill(plan: Plan, { bill, size }: Headline): Tile {
+  const { cost: estimate } = plan;
   if (size === undefined) return ['–', 'nothing to price'];
   if (estimate === undefined) return ['–', html`select a ${linkField('cost.service', 'cloud')}`];
-  if (cost === undefined) return ['–', 'not priced'];
-  const whole = bill === undefined ? '' : `, of a bill of ${printCost(bill)}`;
-  return [printHeadline(cost), html`per month on ${linkField('cost.service', nameService(estimate))}${whole}`];
+  if (bill === undefined) return ['–', 'not priced'];
+  const base = findBaseBill(plan);
+  const without = base ? `; ${printCost(base)} without deduplication` : '';
+  return [printHeadline(bill), html`per month on ${linkField('cost.service', nameService(estimate))}${without}`];
 }
 
 /**
- * Renders the name of the advised design and tiles for its window, size, duplicates and cost, with any fixes applied.
+ * Renders the name of the advised design and tiles for its window, size, duplicates and bill, with any fixes applied.
  */
-export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAnswer): Html {
+export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html {
   const design = designOf({ key });
   const headline = measureDesign(plan, design);
   const library = key === plan.selected.key ? findOwningLibrary(plan.profile) : undefined;
@@ -88,13 +90,13 @@ export function renderKeyFigures(stated: Plan, { plan, key, comparison }: FullAn
     window: showWindow(design, headline),
     size: unsized ?? showSize(headline),
     duplicates: showDuplicates(plan, headline),
-    cost: unsized ?? showCost(plan, headline, comparison.load === 'bill' ? comparison.advised?.bill : undefined),
+    bill: unsized ?? showBill(plan, headline),
   };
-  // The tiles that get a button to show their calculation. Size and cost are sums, so they have no single metric to
+  // The tiles that get a button to show their calculation. Size and bill are sums, so they have no single metric to
   // link to, and their calculation is available only for the design that the plan assesses.
   const sums =
     key === plan.selected.key
-      ? omitUndefined([headline.size && 'size', headline.cost?.value ? 'cost' : undefined])
+      ? omitUndefined([headline.size && 'size', headline.bill?.value ? 'bill' : undefined])
       : [];
   return html`<div class="design-name">
       <h2>${sentenceCase(nameDesign(plan.profile, design).name)}</h2>

@@ -13,7 +13,7 @@ import { listThresholds } from './thresholds.ts';
  * Lists the rejected designs that the summary does not already explain. Its "Why" paragraph explains the main design
  * and its rival, and its comparison table explains the rows that were rejected for missing duplicates.
  */
-function listUndiscussed({ plan, key, rivalKey, comparison, rows, parts, omitted }: FullAnswer): readonly ListItem[] {
+function listUndiscussed({ plan, key, rival, comparison, rows, parts, omitted }: FullAnswer): readonly ListItem[] {
   const why = parts.flatMap((part) => (part.kind === 'line' && part.topic === 'why' ? part.sentences : []));
   const isInWhy = (reason: string): boolean =>
     [...why, ...omitted.why].map(plainText).includes(plainText(templateText(reason, plan)));
@@ -21,7 +21,7 @@ function listUndiscussed({ plan, key, rivalKey, comparison, rows, parts, omitted
     .filter(
       (each) =>
         each.key === key ||
-        each.key === rivalKey ||
+        each.key === rival?.design.key ||
         (each.rejection !== undefined && isInWhy(each.rejection.reason)) ||
         (each.rejection?.step === 'correct' && rows.length > 1 && rows.some(({ design }) => design === designOf(each))),
     )

@@ -43,7 +43,7 @@ function describeRowSize(today: Plan, grown: Plan): string {
 /** The design, its size and what else changes at ten times the throughput. */
 function describeTenfold(today: Plan, rate: number): Text {
   const grown = planAtRate(today, 10 * rate);
-  const { design, window, size, cost } = readHeadline(grown);
+  const { design, window, size, bill } = readHeadline(grown);
   const print = (figure: HeadlineFigure): string => plainText(printHeadline(figure));
   const isSame = grown.recommendation.key === today.recommendation.key;
   const steps = grown.decisions.filter(
@@ -65,7 +65,7 @@ function describeTenfold(today: Plan, rate: number): Text {
     size && print(size),
     describeRowSize(today, grown),
     window && !window.grows ? ` for a window of ${print(window)}` : '',
-    cost?.value ? `, and costs ${print(cost)} per month` : '',
+    bill?.value ? `, and the bill is ${print(bill)} a month` : '',
   ];
   return joinSentences(
     omitUndefined([

@@ -11,7 +11,10 @@ export function renderFullText(plan: Plan, layout: Layout, gate?: Gate): string 
   const parts = [
     renderAnswer(answer, layout),
     ...listDetails(plan, answer, gate).map((section) => renderSection(section, layout)),
-    renderNext([{ code: 'dedup-planner explain' }, ' lists every metric, and shows how one is computed.'], layout),
+    renderNext(
+      { text: [{ code: 'dedup-planner explain' }, ' lists every metric, and shows how one is computed.'] },
+      layout,
+    ),
   ];
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

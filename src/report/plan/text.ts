@@ -1,7 +1,7 @@
 import type { Gate, Plan } from '../../model/index.ts';
-import { labelWidth } from '../answer/form.ts';
+import { form, formWidth, labelWidth, mostLines, weakestFirst } from '../answer/form.ts';
 import { answerOf } from '../answer/index.ts';
-import { describeNextStep, type Invocation } from '../answer/next.ts';
+import { describeNextStep, type Invocation, type NextStep } from '../answer/next.ts';
 import type { Answer, LabelledLine, Part, Statement } from '../answer/parts.ts';
 import { piecesOf, type Text } from '../content.ts';
 import { renderTable } from '../text/table.ts';
@@ -17,7 +17,10 @@ function renderProse(text: Text, { width, color }: Layout, first: number, rest: 
   return wrapHanging(wordsOf(keepCodeUnbroken(piecesOf(text), most - rest), color), most, first, rest);
 }
 
-export const renderNext = (text: Text, layout: Layout): string[] => renderProse(text, layout, 0, indent);
+export const renderNext = ({ command, text }: NextStep, layout: Layout): string[] =>
+  command === undefined
+    ? renderProse(text, layout, 0, indent)
+    : [`Next: ${toSingleLine(command)}`, ...renderProse(text, layout, indent, indent)];
 
 function renderStatement({ mark, tone, sentences, steps = [] }: Statement, layout: Layout): string[] {
   const [first = [], ...rest] = sentences.map((sentence, index) =>
@@ -59,8 +62,28 @@ export function renderAnswer({ name, workload, parts }: Answer, layout: Layout):
   ];
 }
 
+const topics = Object.keys(form);
+
+const isCounted = ({ topic }: Part): boolean =>
+  topic !== 'problem' && topics.indexOf(topic) <= topics.indexOf('assumed');
+
+/** Shortens the weakest parts until the summary fits its form. */
+function fitLines(answer: Answer, layout: Layout): Answer {
+  const fits = ({ parts }: Answer): boolean =>
+    renderAnswer({ ...answer, parts: parts.filter(isCounted) }, { ...layout, width: formWidth }).length <=
+    mostLines - 1 - form.next.lines;
+  let fitted = answer;
+  for (const topic of weakestFirst) {
+    if (fits(fitted)) break;
+    const shorten = (part: Part): Part | undefined =>
+      part.topic === topic && part.kind !== 'statement' && part.shorten ? part.shorten() : part;
+    fitted = { ...fitted, parts: fitted.parts.flatMap((part) => shorten(part) ?? []) };
+  }
+  return fitted;
+}
+
 /** The summary of a plan; ends with a line break. It has the same content at every width. */
 export function renderText(plan: Plan, layout: Layout, gate?: Gate, invocation?: Invocation): string {
   const next = renderNext(describeNextStep(plan, invocation), layout);
-  return `${[...renderAnswer(answerOf(plan, gate), layout), '', ...next].join('\n')}\n`;
+  return `${[...renderAnswer(fitLines(answerOf(plan, gate), layout), layout), '', ...next].join('\n')}\n`;
 }

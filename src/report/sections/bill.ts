@@ -1,35 +1,16 @@
 import {
   chooseHeadline,
   type CostEstimate,
+  findBaseBill,
   findStatedNode,
-  headlineMetric,
-  type LoadMeasure,
   type Plan,
   publishesOnly,
   sharesCache,
 } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import { shortenPaths } from '../../profile/input-names.ts';
-import { printMoney } from '../../units/money.ts';
 import { omitUndefined } from '../template.ts';
 import { nameService, printCost } from './cost.ts';
-
-/**
- * Describes the charges of a service without instances, such as DynamoDB. The text does not call them the whole bill,
- * because they exclude the effect's own writes.
- * @param isCompared whether a comparison table already shows the prices
- */
-function describeCharges(cost: CostEstimate, price: number | null, isCompared: boolean): readonly string[] {
-  const billed = cost.lines.filter(({ component }) => component !== 'effectSurcharge').map(({ label }) => label);
-  const subject = `${billed.join(' and ').toLowerCase()} on ${nameService(cost)}`;
-  const opening = isCompared ? `Prices are for ${subject}.` : `${printCost(price)} per month for ${subject}.`;
-  const surcharge = cost.lines.find(({ component }) => component === 'effectSurcharge')?.monthly ?? 0;
-  const total =
-    isCompared || price === null
-      ? ' per month to your own writes'
-      : ` to your own writes: ${printMoney(price + surcharge)} in all`;
-  return surcharge < 0.005 ? [opening] : [opening, `Transactions add ${printMoney(surcharge)}${total}.`];
-}
 
 /** The replicas are named because the bill includes them. */
 function nameNodes({ profile, provisioning }: Plan, placement: string): string {
@@ -53,46 +34,29 @@ function explainSize({ provisioning }: Plan): string | undefined {
     : undefined;
 }
 
-/** Describes the bill for the instances, and then the design's price: its share of that bill, or what it adds to it. */
-function describeInstanceBill(
-  plan: Plan,
-  cost: CostEstimate,
-  instance: string,
-  column?: LoadMeasure,
-): readonly string[] {
-  const [price, bill] = [printCost(chooseHeadline(plan, cost)), printCost(cost.totalMonthly)];
-  const nodes = nameNodes(plan, instance);
+/** The monthly bill, what it pays for, and the bill without deduplication. */
+function describeTotal(plan: Plan, cost: CostEstimate): string {
+  const [bill, base] = [printCost(cost.totalMonthly, cost.isLowerBound), findBaseBill(plan)];
   if (sharesCache(plan)) {
     const stated = findStatedNode(plan.profile);
-    const cache = stated ? `your ${stated}` : `a cache that you already run. A new one would cost ${bill} per month`;
-    return [`${column ? 'Prices are' : `${price} per month is`} the keys' share of ${cache}.`];
+    return `A cache of their own would cost ${bill} a month, but the keys fit in ${stated ? `your ${stated}` : 'one that you already run'}.`;
   }
-  const isAdded = headlineMetric(plan) === 'cost.monthly';
-  const part = publishesOnly(plan.profile) ? 'The outbox' : 'This design';
-  const share = `${part} ${isAdded ? `adds ${price} to the bill` : `accounts for ${price} of the bill`}.`;
-  if (column === 'bill') return [`The bill is for ${nodes}.`, ...(price === bill ? [] : [share])];
-  if (price === bill)
-    return [
-      column ? `Prices are whole bills, and this one is for ${nodes}.` : `The bill is ${bill} per month for ${nodes}.`,
-    ];
-  // The bill of a server says nothing about a design that uses a small part of it.
-  const isSlight = !isAdded && (cost.usageMonthly ?? Infinity) < 0.1 * (cost.totalMonthly ?? 0);
-  const hasBill = !isSlight && cost.totalMonthly !== null;
-  if (column)
-    return [
-      `Prices are ${isAdded ? 'what each design adds to' : 'shares of'} ${hasBill ? `a bill of ${bill} for ` : ''}${nodes}.`,
-    ];
-  return hasBill
-    ? [`The bill is ${bill} per month for ${nodes}.`, share]
-    : [`${part} ${isAdded ? `adds ${price} per month to` : `uses ${price} per month of`} ${nodes}.`];
+  const isJoined = cost.lines.some(({ component, monthly }) => component === 'effectSurcharge' && monthly);
+  const place = cost.instance ? `for ${nameNodes(plan, cost.instance.name)}` : `on ${nameService(cost)}`;
+  const opening = `The bill is ${bill} a month ${place}${isJoined ? ', including your writes' : ''}`;
+  const part = publishesOnly(plan.profile) ? 'the outbox' : 'deduplication';
+  if (base === undefined) return `${opening}.`;
+  if (base < 0.005) return `${opening}, all of it for ${part}.`;
+  return printCost(base) === bill
+    ? `${opening}, with or without ${part}.`
+    : `${opening}, and ${printCost(base)} without ${part}.`;
 }
 
 /**
- * Returns a sentence on what the price of a design pays for, followed by remarks. Empty if no cloud service is priced.
- * @param column the price column of the comparison table, if the text accompanies one
+ * Returns a sentence on the bill, followed by remarks. Empty if no cloud service is priced.
  * @param withBasis whether to name the price lists and their dates
  */
-export function describeBill(plan: Plan, column?: LoadMeasure, withBasis = true): readonly string[] {
+export function describeBill(plan: Plan, withBasis = true): readonly string[] {
   const { cost } = plan;
   if (cost === undefined) return [];
   const { sources, unpriced } = cost.parts;
@@ -106,9 +70,7 @@ export function describeBill(plan: Plan, column?: LoadMeasure, withBasis = true)
   if (cost.lines.length === 0) return [`This design stores nothing in ${cost.serviceName}.`];
   const basis = sources.map(({ owner, dates }) => omitUndefined([`${owner} prices`, dates]).join(', ')).join(' and ');
   return [
-    ...(cost.instance
-      ? describeInstanceBill(plan, cost, cost.instance.name, column)
-      : describeCharges(cost, price, column !== undefined)),
+    describeTotal(plan, cost),
     ...omitUndefined([cost.instance && explainSize(plan)]),
     ...(basis === '' || !withBasis ? [] : [`Basis: ${cost.instance ? `${nameService(cost)}, ` : ''}${basis}.`]),
   ];

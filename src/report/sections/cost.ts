@@ -41,7 +41,10 @@ export function costSection(plan: Plan, shown?: string): Section | undefined {
   return {
     title: 'Cost',
     blocks: [
-      paragraph([{ strong: printCost(price, cost.isLowerBound) }, ` for ${cost.name} on ${cost.serviceName}`]),
+      paragraph([
+        { strong: printCost(price, cost.isLowerBound) },
+        ` is the added cost of ${cost.name} on ${cost.serviceName}`,
+      ]),
       paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...listOf(undefined, remarks.map(toItem)),
@@ -62,10 +65,10 @@ function explainShare(plan: Plan, { monthly, usageMonthly }: CostEstimate): read
       ];
 }
 
-function tabulateBill({ design, lines, monthly, totalMonthly, instance }: CostEstimate): Table {
+function tabulateBill({ lines, monthly, totalMonthly }: CostEstimate): Table {
   const surcharges = lines.filter(({ component }) => component === 'effectSurcharge');
   const own = lines.filter((line) => !surcharges.includes(line) && line.monthly !== 0);
-  const isShared = instance !== undefined && totalMonthly !== null && printCost(totalMonthly) !== printCost(monthly);
+  const isShared = totalMonthly !== null && printCost(totalMonthly) !== printCost(monthly);
   return {
     kind: 'table',
     columns: [
@@ -74,9 +77,18 @@ function tabulateBill({ design, lines, monthly, totalMonthly, instance }: CostEs
     ],
     rows: [
       ...own.map(printLine),
-      [design === null ? 'Added by the outbox' : 'Added by dedup', '', '', printCost(monthly)],
+      ['Change in the bill', '', '', printCost(monthly)],
       ...surcharges.map(printLine),
-      ...(isShared ? [['Whole bill', '', '', printCost(totalMonthly)]] : []),
+      ...(isShared
+        ? [
+            [
+              surcharges.some((line) => line.monthly) ? 'Whole bill, with your writes' : 'Whole bill',
+              '',
+              '',
+              printCost(totalMonthly),
+            ],
+          ]
+        : []),
     ],
   };
 }
@@ -101,7 +113,7 @@ export function servicesSection(plan: Plan): Section | undefined {
     columns: [
       { head: 'service', align: 'left' },
       { head: headlineDeclarations.cost.label, align: 'right' },
-      { head: 'bill', align: 'right' },
+      { head: headlineDeclarations.bill.label, align: 'right' },
       { head: 'guarantee', align: 'left' },
       { head: 'design', align: 'left' },
     ],

@@ -59,7 +59,7 @@ export function describeServerLoad(plan: Plan): readonly Text[] | undefined {
   const { machine } = plan.provisioning;
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
   if (machine === undefined || low === undefined || high === undefined || iops === undefined) return undefined;
-  const scope = holdsEffect(plan.profile) ? `, including ${nameEffect(plan)}` : '';
+  const scope = holdsEffect(plan.profile) ? `, including ${nameEffect(plan)}` : ', for deduplication alone';
   const vcpus = `${printVcpus(low.value, high.value)} at peak${scope}`;
   return machine.iops === undefined ? [vcpus] : [describeIops(plan, iops), vcpus];
 }
@@ -135,7 +135,9 @@ export function describeProducer(plan: Plan): Text | undefined {
   const count = (value: number): Amount => ({ value, unit: '1', digits: 2 });
   const iops: readonly Inline[] = outbox.iops === undefined ? [] : [', ', count(Math.ceil(outbox.iops)), ' IOPS'];
   const price =
-    outbox.usageMonthly === undefined ? '' : ` The outbox costs ${printCost(outbox.usageMonthly)} per month.`;
+    outbox.usageMonthly === undefined
+      ? ''
+      : ` The added cost of the outbox is ${printCost(outbox.usageMonthly)} per month.`;
   return [
     `${findOwningLibrary(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
     ...iops,

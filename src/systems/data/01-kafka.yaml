@@ -211,7 +211,7 @@ systems:
         designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
         unless: [practices.progress]
         fact: commit-past-failure
-        text: Only finished records are committed (enable.auto.commit=false)
+        text: Commit offsets only for finished records (enable.auto.commit=false)
         because: auto-commit can skip and lose a failed or buffered one
       - &no-auto-commit
         id: no-auto-commit
@@ -293,7 +293,7 @@ systems:
         role: effect
         designs: [broker-transactions]
         fact: abort-does-not-rewind
-        text: The consumer seeks to its committed offsets after an abort
+        text: Seek to the committed offsets after an abort
         because: the next commit would otherwise skip the aborted records
     facts:
       - official kafka:
@@ -388,13 +388,12 @@ systems:
         role: source
         designs: [keyed-inbox, natural-idempotence, claim, provider-key]
         fact: output-topics
-        text: >-
-          Every write outside Kafka goes through this design, because even exactly_once_v2 repeats it after a crash
+        text: Use this design for every write outside Kafka, because even exactly_once_v2 repeats it after a crash
       - id: exactly-once-upstream
         role: producer
         designs: [stored-position]
         fact: guarantee-setting
-        text: The Streams application that writes this topic uses exactly_once_v2
+        text: Use exactly_once_v2 in the Streams application that writes this topic
         because: by default a crash republishes up to 30 s of output
     facts:
       - official kafka:
@@ -490,12 +489,12 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: delivery-limit
-        text: The handler retries until the error ends, or dead-letters the record
+        text: Retry until the error ends, or dead-letter the record
         because: Kafka drops it after 5 deliveries by default
         ifStated:
           source.deliveries: >-
-            The handler retries until the error ends, or dead-letters the record, because Kafka drops it after
-            delivery {source.deliveries}
+            Retry until the error ends, or dead-letter the record, because Kafka drops it after delivery
+            {source.deliveries}
       - id: explicit-acknowledgement
         role: source
         setting: share.acknowledgement.mode=explicit
@@ -550,19 +549,19 @@ systems:
         designs: [stored-position, broker-transactions]
         unless: [outbox.workerExactlyOnce]
         fact: worker-setting
-        text: The Connect workers enable exactly.once.source.support, and the connector supports it
+        text: Enable exactly.once.source.support on the Connect workers, and use a connector that supports it
         otherwise: a crash republishes up to 60 s of records
         ifStated:
           outbox.flushInterval: >-
-            The Connect workers enable exactly.once.source.support, and the connector supports it; otherwise, a crash
-            republishes up to {outbox.flushInterval} of records
+            Enable exactly.once.source.support on the Connect workers, and use a connector that supports it; otherwise,
+            a crash republishes up to {outbox.flushInterval} of records
       - id: exactly-once-connector
         role: producer
         designs: [stored-position, broker-transactions]
         onlyWith: [outbox.workerExactlyOnce]
         unless: [outbox.connectorExactlyOnce]
         fact: connector-setting
-        text: The connector supports exactly-once delivery (exactly.once.support=required checks that)
+        text: Use a connector that supports exactly-once delivery (exactly.once.support=required checks that)
         otherwise: a crash republishes records
     facts:
       - official kafka:
@@ -598,7 +597,8 @@ systems:
         exceptWhen: { path: outbox.store, is: [mysql, sqlserver, mongodb] }
         fact: slot-at-failover
         text: >-
-          On PostgreSQL, Debezium's slot is copied to the standby (slot.failover and synchronized_standby_slots, which need version 17)
+          On PostgreSQL, copy Debezium's slot to the standby (slot.failover and synchronized_standby_slots, which need
+          version 17)
         because: a new slot skips unpublished events
     facts:
       - official debezium:
@@ -670,7 +670,7 @@ systems:
       - id: retry-failed-record
         role: source
         fact: offset-store-trap
-        text: A failed record is retried before any later offset is stored
+        text: Retry a failed record before you store any later offset
         otherwise: the commit moves past the record and loses it
       - *no-auto-commit
     facts:
@@ -759,7 +759,7 @@ systems:
       - id: rethrow-errors
         role: source
         fact: auto-resolve
-        text: The handler awaits its writes and rethrows errors
+        text: Await your writes and rethrow errors
         because: by default kafkajs commits the message, or the whole batch, when it returns
       - id: no-auto-commit
         role: source
@@ -838,17 +838,17 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: error-handler
-        text: The error handler retries until an outage ends
+        text: Let the error handler retry until an outage ends
         because: Spring's default skips a record after 10 attempts, which loses it
         ifStated:
           consumer.retryLimit: >-
-            The error handler dead-letters a record at its retry limit of {consumer.retryLimit}, because Spring
+            Let the error handler dead-letter a record at its retry limit of {consumer.retryLimit}, because Spring
             otherwise skips the record, which loses it
       - id: ignore-rest-of-poll
         role: source
         designs: [stored-position]
         fact: poll-after-seek
-        text: After a seek, the listener ignores the rest of that poll
+        text: After a seek, ignore the rest of that poll
         because: Spring still delivers it, and applying it skips the failed record
     facts:
       - official springRebalance:
@@ -900,14 +900,14 @@ systems:
     traits: [kafka-protocol]
     requires:
       - <<: *commit-finished-records
-        text: Only finished records are committed
+        text: Commit offsets only for finished records
         because: an automatic commit can skip and lose a failed one
       - id: safe-reads
         role: source
         fact: unsafe-reads
         text: >-
-          The client skips aborted transactions (read committed), and does not jump to the newest record if its offset
-          is missing
+          Make the client skip aborted transactions (read committed), and not jump to the newest record if its offset is
+          missing
     facts:
       - *log-facts
       - *topic-facts

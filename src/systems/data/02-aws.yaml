@@ -119,15 +119,16 @@ systems:
       - id: report-failures
         role: source
         isAboutAcks: true
+        runtime: function
         fact: batch-deleted
-        text: On Lambda, the handler throws or reports each failed message (ReportBatchItemFailures)
+        text: On Lambda, throw or report each failed message (ReportBatchItemFailures)
         otherwise: Lambda deletes the message
       - &resend-failed-entries
         id: resend-failed-entries
         role: producer
         fact: partial-send
         text: >-
-          The producer resends the failed entries of SendMessageBatch, which returns HTTP 200 even if some messages
+          In the producer, resend the failed entries of SendMessageBatch, which returns HTTP 200 even if some messages
           were not stored
       - &several-receives
         id: batch-fills
@@ -136,7 +137,8 @@ systems:
         # Lambda collects its BatchSize itself.
         exceptWhen: { path: consumer.framework, is: [lambda] }
         fact: competing-receivers
-        text: You fill a batch of {inbox.messagesPerTransaction} from several receives, of at most 10 each
+        text: >-
+          Receive repeatedly until you have {inbox.messagesPerTransaction} messages, because one call returns at most 10
     facts:
       - official awsApi:
           competing-receivers: Consumers compete for messages. A receive returns up to 10 messages and waits up to 20 s.
@@ -233,10 +235,16 @@ systems:
         id: report-failures
         role: source
         isAboutAcks: true
+        runtime: function
         fact: ordered-failures
-        text: >-
-          On Lambda, the handler stops at the first failure, and throws or reports it and all later ones (ReportBatchItemFailures)
+        text: On Lambda, stop at the first failure, and throw or report it and all later ones (ReportBatchItemFailures)
         otherwise: messages are lost or reordered
+      - &deduplication-id
+        id: deduplication-id
+        role: source
+        fact: content-based
+        text: In the producer, set MessageDeduplicationId to the event's id
+        because: content-based deduplication drops another event with the same body
       - *resend-failed-entries
       - &fifo-batch { <<: *several-receives, fact: receives-batches }
     facts:
@@ -288,6 +296,7 @@ systems:
       - queue-item-failures
     requires:
       - *stop-at-first-failure
+      - *deduplication-id
       - *resend-failed-entries
       - *fifo-batch
     facts:
@@ -339,7 +348,7 @@ systems:
         role: producer
         fact: partial-send
         text: >-
-          The producer resends the failed entries of PublishBatch, which returns HTTP 200 even if some messages were
+          In the producer, resend the failed entries of PublishBatch, which returns HTTP 200 even if some messages were
           not published
     facts:
       - official awsApi:
@@ -407,14 +416,15 @@ systems:
           - consumer.retryScope
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
+        runtime: kcl
         fact: skipped-batch
-        text: With the KCL, processRecords retries errors itself
+        text: With the KCL, catch errors in processRecords and retry them there
         because: the KCL skips the batch after an exception, which loses its records
       - id: resend-failed-records
         role: producer
         fact: partial-failure
         text: >-
-          The producer resends the failed records of PutRecords, which succeeds even if only part of its batch was
+          In the producer, resend the failed records of PutRecords, which succeeds even if only part of its batch was
           stored
     facts:
       - official awsApi:
@@ -479,12 +489,12 @@ systems:
         metBy: { path: source.deadLetters, is: [true] }
         fact: discarded-batch
         text: >-
-          The mapping has an on-failure destination, because Lambda discards a batch after its last retry; unless it
-          is S3, you reread those records before they expire
+          Give the mapping an on-failure destination, because Lambda discards a batch after its last retry; unless it is
+          S3, reread those records before they expire
       - id: report-failures
         role: source
         fact: batch-checkpointed
-        text: The function throws or reports each failed record (ReportBatchItemFailures)
+        text: Throw or report each failed record (ReportBatchItemFailures)
         otherwise: Lambda skips the record
     facts:
       - official lambdaStreams:
@@ -535,21 +545,21 @@ systems:
         role: source
         metBy: { path: source.deadLetters, is: [true] }
         fact: function-errors
-        text: The target and any Lambda function each have a dead-letter queue
+        text: Give the target and any Lambda function a dead-letter queue each
         otherwise: EventBridge drops an event after 24 h, and Lambda after three attempts
         ifStated:
           horizons.redelivery: >-
-            The target and any Lambda function each have a dead-letter queue; otherwise, EventBridge drops an event
+            Give the target and any Lambda function a dead-letter queue each; otherwise, EventBridge drops an event
             after {horizons.redelivery}, and Lambda after its last attempt
           source.deliveries: >-
-            The target and any Lambda function each have a dead-letter queue; otherwise, an event is dropped after
+            Give the target and any Lambda function a dead-letter queue each; otherwise, an event is dropped after
             delivery {source.deliveries}
       - &resend-failed-events
         id: resend-failed-events
         role: producer
         fact: partial-put
         text: >-
-          The producer resends the failed entries of PutEvents, which succeeds even if some events were not published
+          In the producer, resend the failed entries of PutEvents, which succeeds even if some events were not published
     facts:
       - official eventBridge:
           retry-policy: Delivery is retried with exponential backoff for 24 h, up to 185 attempts.
@@ -602,14 +612,14 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: retry-policy
-        text: The subscriber has a dead-letter queue
+        text: Give the subscriber a dead-letter queue
         because: by default EventBridge gives up on an event after 5 retries or 5 min
         ifStated:
           source.deliveries: >-
-            The subscriber has a dead-letter queue, because EventBridge gives up on an event after delivery
+            Give the subscriber a dead-letter queue, because EventBridge gives up on an event after delivery
             {source.deliveries} at the latest
           horizons.redelivery: >-
-            The subscriber has a dead-letter queue, because EventBridge gives up on an event after
+            Give the subscriber a dead-letter queue, because EventBridge gives up on an event after
             {horizons.redelivery} at the latest
       - *resend-failed-events
     facts:

@@ -50,19 +50,20 @@ systems:
     requires:
       - id: redeliver-failures
         role: source
+        runtime: function
         fact: function-not-retried
-        text: The handler does not acknowledge a failed message, and any Cloud Function has retries enabled
+        text: Do not acknowledge a failed message, and enable retries on any Cloud Function
         otherwise: one error loses it
       - id: redelivery-after-ack
         role: source
         designs: [keyed-inbox, claim]
         fact: redelivered-after-ack
         text: >-
-          Every delivery checks its key, because Pub/Sub redelivers when the ack deadline (10 s by default)
-          expires and, without exactly-once delivery, even after an ack
+          Check the id in every delivery, because Pub/Sub redelivers when the ack deadline (10 s by default) expires
+          and, without exactly-once delivery, even after an ack
         ifStated:
           source.lease: >-
-            Every delivery checks its key, because Pub/Sub redelivers when the ack deadline ({source.lease}) expires
+            Check the id in every delivery, because Pub/Sub redelivers when the ack deadline ({source.lease}) expires
             and, without exactly-once delivery, even after an ack
     facts:
       - official pubsub:
@@ -132,8 +133,7 @@ systems:
         role: source
         fact: check-the-result
         text: >-
-          Every message goes through this design, because exactly-once delivery still repeats one whose
-          acknowledgement fails
+          Use this design for every message, because exactly-once delivery still repeats one whose acknowledgement fails
     facts:
       - official pubsub:
           off-by-default: enableExactlyOnceDelivery=false.

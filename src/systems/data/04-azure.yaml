@@ -56,16 +56,16 @@ systems:
       - id: redrive-dead-letters
         role: source
         fact: delivery-count
-        text: Someone redrives the dead-letter queue
+        text: Monitor and redrive the dead-letter queue
         because: immediate retries use up the default of 10 deliveries even in a short outage
         ifStated:
           source.deliveries: >-
-            Someone redrives the dead-letter queue, because immediate retries reach the delivery limit of
+            Monitor and redrive the dead-letter queue, because immediate retries reach the delivery limit of
             {source.deliveries} even in a short outage
       - id: new-id-for-redrive
         role: producer
         fact: dropped-silently
-        text: A redriven message gets a new MessageId
+        text: Give a redriven message a new MessageId
         because: duplicate detection silently drops the old one within its window
     facts:
       - official serviceBus:
@@ -149,8 +149,8 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: checkpoint-after-error
-        condition: Your handler retries its own errors, because a checkpoint skips a failed event
-        text: The handler retries errors itself
+        condition: Retry errors inside the handler, because a checkpoint skips a failed event
+        text: Retry errors inside the handler
         because: the next checkpoint skips a failed event, and Azure Functions checkpoints even after an exception
     facts:
       - official eventHubsTransactions:

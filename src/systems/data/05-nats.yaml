@@ -41,12 +41,12 @@ systems:
       - id: explicit-acknowledgement
         role: source
         fact: no-acknowledgement
-        text: The consumer is durable and has AckPolicy explicit
+        text: Use a durable consumer with AckPolicy explicit
         otherwise: JetStream may never redeliver a failed message
       - id: survive-power-failure
         role: producer
         fact: sync-interval
-        text: The stream has sync_interval always, or 3 replicas that cannot lose power together
+        text: Give the stream sync_interval always, or 3 replicas that cannot lose power together
         because: a power failure loses up to 2 min of confirmed messages
     facts:
       - official nats:

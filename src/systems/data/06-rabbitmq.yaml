@@ -44,15 +44,15 @@ systems:
         role: source
         isAboutAcks: true
         fact: delivery-limit
-        text: autoAck is off, and the queue has a dead-letter exchange
+        text: Turn autoAck off, and give the queue a dead-letter exchange
         otherwise: a crash, a reject without requeue, or 20 redeliveries on a quorum queue lose the message
         ifStated:
           source.deliveries: >-
-            autoAck is off, and the queue has a dead-letter exchange; otherwise, a crash, a reject without requeue, or
-            the delivery limit of {source.deliveries} loses the message
+            Turn autoAck off, and give the queue a dead-letter exchange; otherwise, a crash, a reject without requeue,
+            or the delivery limit of {source.deliveries} loses the message
       - id: publisher-confirms
         fact: unconfirmed-publish
-        text: Publishers use confirms, persistent messages and a durable queue
+        text: Publish persistent messages to a durable queue, with publisher confirms
         otherwise: a broker restart silently loses messages
     facts:
       - official rabbitmq:
@@ -137,12 +137,12 @@ systems:
       - id: resume-from-offset
         role: source
         fact: starts-at-next
-        text: The consumer subscribes from its last offset
+        text: Subscribe from the last offset
         because: the default, next, skips every message that was published while it was down
       - id: increasing-ids
         role: producer
         fact: out-of-order-loss
-        text: A named producer sends its publishing ids in increasing order
+        text: Send the publishing ids of a named producer in increasing order
         because: the broker confirms and drops a new message with a lower id
     facts:
       - official rabbitmq:

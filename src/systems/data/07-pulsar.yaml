@@ -40,12 +40,12 @@ systems:
       - id: negative-acknowledgement
         role: source
         fact: acknowledgement-timeout
-        text: The handler calls negativeAcknowledge after an error
+        text: Call negativeAcknowledge after an error
         because: by default Pulsar redelivers nothing while the consumer is connected
       - id: subscribe-first
         role: producer
         fact: no-subscription
-        text: The subscription exists before the first publish
+        text: Create the subscription before the first publish
         because: by default Pulsar retains nothing without one
     facts:
       - official pulsar:

@@ -47,12 +47,12 @@ systems:
       - id: claim-pending-entries
         role: source
         fact: pending-entries
-        text: A consumer runs XAUTOCLAIM regularly
+        text: Run XAUTOCLAIM regularly
         because: Redis never redelivers the pending entries of a crashed consumer by itself
       - id: republish-after-failover
         role: producer
         fact: asynchronous-replication
-        text: Redis has appendonly yes or a replica, and the producer can republish recent entries
+        text: Give Redis appendonly yes or a replica, and let the producer republish recent entries after a failover
         because: a restart or failover can lose an acknowledged XADD
     facts:
       - official redis:

@@ -67,14 +67,15 @@ systems:
         skipsFailures: true
         metBy: { path: practices.dropsFailedRecords, is: [false] }
         fact: failed-task
-        text: The task retries temporary errors (autoretry_for) with @task(max_retries=None)
+        text: Retry temporary errors (autoretry_for) with @task(max_retries=None)
         because: Celery acknowledges and drops a failed task
       - &short-countdown
         id: short-countdown
         role: source
         fact: long-countdown
         text: >-
-          Every countdown or ETA is shorter than the broker's timeout (visibility_timeout, or consumer_timeout on RabbitMQ)
+          Keep every countdown or ETA shorter than the broker's timeout (visibility_timeout, or consumer_timeout on
+          RabbitMQ)
         otherwise: the task is delivered again
       - &requeue-killed-task
         id: requeue-killed-task
@@ -91,15 +92,14 @@ systems:
         onlyWith: [consumer.timeLimit, consumer.onTimeLimit]
         metBy: { path: consumer.onTimeLimit, is: [requeue, soft-limit] }
         fact: hard-time-limit
-        text: >-
-          task_acks_on_failure_or_timeout is false (Celery 5.5 or later), or a lower task_soft_time_limit triggers a retry
+        text: Turn off task_acks_on_failure_or_timeout (Celery 5.5 or later), or retry at a lower task_soft_time_limit
         otherwise: task_time_limit drops the task
       - &interruptible-task
         id: interruptible-task
         role: source
         onlyWhen: { path: consumer.onTimeLimit, is: [soft-limit] }
         fact: blocked-in-driver
-        text: Calls into C code, such as psycopg2 queries, have their own timeout
+        text: Give calls into C code, such as psycopg2 queries, their own timeout
         because: the soft time limit cannot interrupt them and the hard limit drops the task
       - &collect-tasks
         id: batch-fills
@@ -107,14 +107,14 @@ systems:
         aboveBatch: 1
         fact: prefetch
         text: >-
-          A worker reserves {inbox.messagesPerTransaction} tasks and collects them into one transaction, because a task
-          gets only one message; each is acknowledged after the commit
+          Let a worker reserve {inbox.messagesPerTransaction} tasks and collect them into one transaction, because a
+          task gets only one message; acknowledge each after the commit
       - id: durable-broker
         role: source
         isOfBroker: true
         fact: lost-from-redis
         text: >-
-          Redis has appendonly yes or a replica, because a crash otherwise loses waiting tasks; even then, a killed
+          Give Redis appendonly yes or a replica, because a crash otherwise loses waiting tasks; even then, a killed
           worker can lose the task that it is fetching
     facts:
       - official celery:

@@ -93,7 +93,7 @@ systems:
       - id: reconcile-missed-events
         role: source
         fact: missed-events
-        text: A job reconciles data and subscriptions through the Admin API
+        text: Run a job that reconciles data and subscriptions through the Admin API
         because: Shopify stops retrying and deletes a failing subscription
     facts:
       - official shopifyRetries:
@@ -127,7 +127,7 @@ systems:
       - id: store-before-response
         role: source
         fact: bolt-responds-first
-        text: The app stores each event and then responds, within 3 s
+        text: Store each event and then respond, within 3 s
         because: Bolt by default responds first, which loses the event after an error
     facts:
       - quoted slack:
@@ -169,13 +169,13 @@ systems:
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: stored-response
-        text: A retry waits for a request that still runs, or gets 409, and later gets its response
+        text: While a request still runs, let its retry wait or return 409
         otherwise: the caller may try a new key
       - id: compare-request
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: status-codes
-        text: A known key with a different request body gets 422
+        text: Return 422 for a known key with a different request body
         because: returning the first response would silently lose that request
     facts:
       - official ietf:

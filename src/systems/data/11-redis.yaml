@@ -33,8 +33,8 @@ systems:
         role: effect
         designs: [keyed-inbox, natural-idempotence]
         fact: asynchronous-replication
-        condition: You replay recent messages after a Redis failover, which can lose writes
-        text: You can replay recent messages after a Redis failover
+        condition: Replay recent messages after a Redis failover, which can lose writes
+        text: Replay recent messages after a Redis failover
         because: replication is asynchronous and loses acknowledged writes
       - &append-only-file
         id: append-only-file

@@ -36,13 +36,14 @@ systems:
         role: effect
         designs: [broker-transactions]
         fact: delivery-guarantee
-        text: The sink uses DeliveryGuarantee.EXACTLY_ONCE with checkpointing
+        text: Give the sink DeliveryGuarantee.EXACTLY_ONCE with checkpointing
         because: both are off by default, so a restart loses or repeats records
       - id: transaction-timeout
         unless: [producer.transactionTimeout]
         fact: safe-timeout
         text: >-
-          transaction.timeout.ms and the broker's maximum (15 min by default) exceed a checkpoint plus the longest restart
+          Raise transaction.timeout.ms and the broker's maximum (15 min by default) above a checkpoint plus the longest
+          restart
         otherwise: records are lost
     facts:
       - official flink:
@@ -100,7 +101,7 @@ systems:
       - id: idempotent-batch
         role: effect
         fact: batch-reruns
-        text: Every write in foreachBatch is by key
+        text: Make every write in foreachBatch by key
         because: Spark runs a batch again after a failure, which repeats a plain append
     facts:
       - official spark:

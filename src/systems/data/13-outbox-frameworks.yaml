@@ -18,7 +18,7 @@ systems:
       - id: no-cursor
         role: producer
         fact: ids-out-of-order
-        text: The relay selects unpublished rows, not ids above the last one
+        text: Let the relay select unpublished rows, not ids above the last one
         because: ids commit out of order, so a cursor skips events
     facts:
       - derived:
@@ -75,7 +75,7 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: per-endpoint
-        text: Each endpoint calls UseEntityFrameworkOutbox
+        text: Call UseEntityFrameworkOutbox on each endpoint
         otherwise: it has no inbox and applies every duplicate
     facts:
       - official massTransit:
@@ -123,7 +123,7 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: shared-session
-        text: The outbox is enabled, and handlers write through its session
+        text: Enable the outbox, and write through its session
         because: a retry repeats a write on another connection
     facts:
       - official nServiceBus:
@@ -168,7 +168,7 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: durable-only
-        text: The endpoint is durable, and handlers use transactional middleware
+        text: Make the endpoint durable, and give handlers transactional middleware
         otherwise: a redelivery repeats their writes
     facts:
       - official wolverine:
@@ -209,7 +209,7 @@ systems:
         role: effect
         designs: [keyed-inbox]
         fact: expiry
-        text: Someone requeues failed messages
+        text: Monitor and requeue failed messages
         because: CAP stops after 50 retries and deletes them 15 d later
     facts:
       - official cap:

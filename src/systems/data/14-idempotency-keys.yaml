@@ -72,22 +72,22 @@ systems:
         designs: [keyed-inbox, unique-key, upsert-by-key, claim, provider-key]
         fact: object-id
         text: >-
-          An action that must happen once per object is also unique by data.object.id and event type, because Stripe
+          If an action must happen once per object, also make it unique by data.object.id and event type, because Stripe
           can send one change as two events with different ids
       - id: partition-by-created
         role: source
         designs: [time-partitioned-inbox]
         fact: event-time
-        text: The event time is the event's created field, not the timestamp in Stripe-Signature
+        text: Take the event time from the event's created field, not from the timestamp in Stripe-Signature
         because: each delivery attempt has a new signature timestamp
       - &own-key
         id: own-key
         role: effect
         designs: [provider-key]
         fact: automatic-key
-        condition: You derive the key from the message, and do not use the SDK's automatic key
+        condition: Derive the key from the message, and do not use the SDK's automatic key
         text: >-
-          The key comes from the message, because the SDK's automatic key is new for each call, so a redelivery would
+          Derive the key from the message, because the SDK's automatic key is new for each call, so a redelivery would
           charge again
     facts:
       - official stripe:
@@ -161,7 +161,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: one-region
-        text: Retries use the same regional endpoint
+        text: Send retries to the same regional endpoint
         because: Adyen does not compare keys across regions, so a failover can charge twice
     facts:
       - quoted adyen:
@@ -184,7 +184,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: not-every-api
-        text: The endpoint supports PayPal-Request-Id
+        text: Check that the endpoint supports PayPal-Request-Id
         because: not every PayPal API does, and the others repeat the operation
     facts:
       - official paypal:
@@ -210,7 +210,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: key-in-body
-        text: The key is in the field idempotency_key of the request body
+        text: Put the key in the field idempotency_key of the request body
         because: a new value there creates a second payment
     facts:
       - official square:
@@ -236,7 +236,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: changed-body
-        text: A retry sends the same body
+        text: Send the same body in a retry
         because: TrueLayer rejects a changed one, and a new key would pay twice
     facts:
       - official truelayer:
@@ -267,7 +267,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: body-not-compared
-        text: Each operation has its own key
+        text: Give each operation its own key
         because: Qonto returns the first response even for another body, which loses the second operation
     facts:
       - official qonto:
@@ -294,7 +294,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: header
-        text: The key is sent as Request-Idempotency-Key
+        text: Send the key as Request-Idempotency-Key
         because: PPRO accepts a request without that header and runs it again
     facts:
       - official ppro:
@@ -321,7 +321,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: key-scope
-        text: The endpoint supports idempotency keys, and a retry uses the same one
+        text: Check that the endpoint supports idempotency keys, and retry on the same one
         because: ePay runs any other call again
     facts:
       - official epay:
@@ -365,7 +365,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: header
-        text: The key is sent as privy-idempotency-key
+        text: Send the key as privy-idempotency-key
         because: Privy accepts a request without that header and runs it again
     facts:
       - official privy:
@@ -387,7 +387,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: status-codes
-        text: A 409 response is retried with the same key
+        text: Retry a 409 response with the same key
         because: the first request can still fail, so acknowledging it loses the message
     facts:
       - official ietf:
@@ -423,7 +423,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: express
-        text: The workflow is Standard, and the key is the name of its execution
+        text: Use a Standard workflow, with the key as the name of its execution
         because: an Express or unnamed one starts again for each duplicate
     facts:
       - official awsApi:
@@ -454,7 +454,7 @@ systems:
         role: effect
         designs: [provider-key]
         fact: token-window
-        text: The transaction also puts the dedup key conditionally
+        text: Also put the dedup key conditionally in the transaction
         because: its token expires after 10 min, so a later duplicate writes again
     facts:
       - official awsApi:

@@ -37,14 +37,13 @@ systems:
         designs: [keyed-inbox, stored-position]
         fact: cancellation-reasons
         text: >-
-          TransactWriteItems puts the key with attribute_not_exists; taking any other failure for a duplicate loses
-          the message
+          Use TransactWriteItems, and take only a failed condition on the dedup item for a duplicate, because any other
+          failure would lose the message
       - id: check-each-item
         role: effect
         designs: [natural-idempotence]
         fact: partial-batch
-        text: >-
-          The handler retries the UnprocessedItems of BatchWriteItem, which succeeds even if some items were not written
+        text: Retry the UnprocessedItems of BatchWriteItem, which succeeds even if some items were not written
     facts:
       - official awsApi:
           partial-batch: BatchWriteItem is not atomic, and returns the items that it did not write as UnprocessedItems.
@@ -93,7 +92,7 @@ systems:
         role: effect
         designs: [unique-key, upsert-by-key]
         fact: arrival-partitions
-        text: The table is not partitioned by insertion time
+        text: Do not partition the table by insertion time
         because: its unique index must then include that time, and accepts every duplicate
     facts:
       - measured postgresMeasured:
@@ -131,9 +130,9 @@ systems:
         designs: [keyed-inbox, dedup-table, unique-key, claim]
         unless: [inbox.table.columns, library]
         fact: default-collation
-        condition: The key column has a binary type or collation, so that ids which differ in case stay distinct
+        condition: Give the id column a binary type or collation
         text: >-
-          The key column is binary, because the default collation takes ids that differ only in case for duplicates,
+          Make the key column binary, because the default collation takes ids that differ only in case for duplicates,
           which loses messages
     facts:
       - measured mariadbMeasured:
@@ -170,7 +169,7 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: statement-rollback
-        text: XACT_ABORT is ON
+        text: Set XACT_ABORT ON
         because: by default a transaction can commit after a failed statement, which loses or repeats the message
       - *binary-key
     facts:
@@ -200,7 +199,7 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: statement-rollback
-        text: The handler rolls back after every error
+        text: Roll back after every error
         because: SQLite undoes only that statement, so a commit would store the key without its writes
     facts:
       - measured sqliteMeasured:
@@ -235,13 +234,13 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: explicit-session
-        text: The key is the _id or has a unique index, and every operation is given the session of the transaction
+        text: Make the key the _id or give it a unique index, and pass the transaction's session to every operation
         otherwise: a retry repeats or loses the write
       - id: unique-filter
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-upserts
-        text: The key is the _id or has a unique index
+        text: Make the key the _id or give it a unique index
         because: concurrent deliveries otherwise each insert a document
     facts:
       - official mongodbTransactions:
@@ -278,7 +277,7 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: not-idempotent
-        text: The statement uses no counter, list append, now() or uuid()
+        text: Use no counter, list append, now() or uuid()
         because: a duplicate applies those again
     facts:
       - official cassandraBatch:

@@ -24,13 +24,13 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: unmatched-rows
-        text: One MERGE runs at a time, on one row per key (QUALIFY ROW_NUMBER)
+        text: Run one MERGE at a time, on one row per key (QUALIFY ROW_NUMBER)
         because: Snowflake enforces no unique key and inserts both rows
       - id: resume-after-token
         role: effect
         designs: [kept-by-the-sink]
         fact: offset-token
-        text: Each partition reopens its Snowpipe Streaming channel and resumes after its offset token
+        text: For each partition, reopen its Snowpipe Streaming channel and resume after its offset token
         otherwise: replayed rows are inserted again
     facts:
       - official snowflake:
@@ -84,13 +84,13 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-merges
-        text: One MERGE runs at a time
+        text: Run one MERGE at a time
         because: no key is enforced, so two concurrent MERGEs can both insert the same key
       - id: committed-stream
         role: effect
         designs: [kept-by-the-sink]
         fact: default-stream
-        text: A restart resumes the same committed write stream at the matching row offset
+        text: After a restart, resume the same committed write stream at the matching row offset
         because: the default stream appends replayed rows again
     facts:
       - official bigquery:
@@ -134,7 +134,7 @@ systems:
         role: effect
         designs: [kept-by-the-sink]
         fact: flink-checkpoint
-        text: Snapshot expiry keeps the sink's last snapshot
+        text: Exempt the sink's last snapshot from expiry
         because: recovery can commit rows twice without the checkpoint in it
     facts:
       - official iceberg:
@@ -177,13 +177,13 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-merges
-        text: Every batch is merged, one at a time
+        text: Merge every batch, one at a time
         because: a retry (as of foreachBatch in Spark) repeats a plain append, and a concurrent MERGE fails
       - id: new-application-id
         role: effect
         designs: [kept-by-the-sink]
         fact: new-query-trap
-        text: A new checkpoint gets a new txnAppId
+        text: Give a new checkpoint a new txnAppId
         because: batch ids restart at zero, and Delta silently skips those writes
     facts:
       - official delta:
@@ -218,13 +218,13 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: key-generation
-        text: The table has your key as its record key
+        text: Make your key the table's record key
         because: Hudi otherwise generates a new one for every duplicate
       - id: same-partition
         role: effect
         designs: [natural-idempotence]
         fact: key-generation
-        text: A resend has the same partition path, or the index is global
+        text: Give a resend the same partition path, or use a global index
         because: Hudi otherwise stores both rows
     facts:
       - memory:
@@ -257,14 +257,14 @@ systems:
         role: effect
         designs: [kept-by-the-sink]
         fact: reset-trap
-        text: Nobody resets the Kafka or Kinesis supervisor
+        text: Never reset the Kafka or Kinesis supervisor
         because: a reset makes Druid skip records or count them twice
       - id: start-at-earliest
         role: effect
         metBy: { path: consumer.offsetReset, is: [earliest, none] }
         designs: [kept-by-the-sink]
         fact: start-latest
-        text: The supervisor sets useEarliestOffset (useEarliestSequenceNumber on Kinesis)
+        text: In the supervisor, set useEarliestOffset (useEarliestSequenceNumber on Kinesis)
         because: by default a new one skips existing records
     facts:
       - official druid:
@@ -316,14 +316,14 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: replaced-rows
-        text: Queries use FINAL, and no materialized view aggregates the inserts
+        text: Query with FINAL, and let no materialized view aggregate the inserts
         because: plain queries and such views count duplicates
       - &stable-sorting-key
         id: stable-sorting-key
         role: effect
         designs: [natural-idempotence]
         fact: replaced-rows
-        text: Every column that sorts, partitions or shards a row is set, and is the same in a resend
+        text: Set every column that sorts, partitions or shards a row, to the same value in a resend
         otherwise: ClickHouse can merge different messages or keep a duplicate
     facts:
       - official clickhouse:

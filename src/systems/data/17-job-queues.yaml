@@ -33,17 +33,17 @@ systems:
       - id: retry-failed-job
         role: source
         fact: no-retry
-        text: Jobs have attempts and backoff, and you redrive the failed set
+        text: Give jobs attempts and backoff, and redrive the failed set
         because: by default one error or two crashes leave a job unprocessed
         ifStated:
           source.deliveries: >-
-            Jobs have a backoff, and you redrive the failed set, because the limit of {source.deliveries} on attempts,
-            or two crashes, leave a job unprocessed
+            Give jobs a backoff, and redrive the failed set, because the limit of {source.deliveries} on attempts, or
+            two crashes, leave a job unprocessed
       - &durable-broker
         id: durable-broker
         role: source
         fact: snapshots-only
-        text: The Redis of the queue has noeviction, and appendonly yes or a replica
+        text: Give the queue's Redis noeviction, and appendonly yes or a replica
         because: it otherwise loses waiting jobs
       - &collect-jobs
         id: batch-fills
@@ -51,8 +51,8 @@ systems:
         aboveBatch: 1
         fact: one-job
         text: >-
-          A worker runs {inbox.messagesPerTransaction} jobs at once and collects them into one transaction, because a
-          handler gets only one job; each job ends after the commit
+          Let a worker run {inbox.messagesPerTransaction} jobs at once and collect them into one transaction, because a
+          handler gets only one job; end each job after the commit
     facts:
       - official bullmq:
           lock: lockDuration and stalledInterval default to 30 s, and a worker renews its lock after half of that time.
@@ -125,18 +125,18 @@ systems:
         skipsFailures: true
         metBy: { path: source.deadLetters, is: [true] }
         fact: attempts
-        text: The address has a dead-letter-address
+        text: Give the address a dead-letter-address
         because: Artemis otherwise drops a message after its last delivery, by default the tenth
         ifStated:
           source.deliveries: >-
-            The address has a dead-letter-address, because Artemis otherwise drops a message after delivery
+            Give the address a dead-letter-address, because Artemis otherwise drops a message after delivery
             {source.deliveries}
       - id: transacted-session
         role: source
         isAboutAcks: true
         unless: [practices.progress]
         fact: auto-acknowledge
-        text: The session is transacted
+        text: Use a transacted session
         because: by default receive() acknowledges a message before it is processed, so a crash loses it
     facts:
       - official artemis:
@@ -164,20 +164,20 @@ systems:
       - id: keep-session
         role: source
         fact: session
-        text: You use QoS 1 and a persistent session, and the broker stores the whole backlog of an outage
+        text: Use QoS 1 and a persistent session, and let the broker store the whole backlog of an outage
         because: it drops messages beyond its queue limit
       - id: acknowledge-late
         role: source
         fact: listener
-        text: >-
-          The client acknowledges only after your write, which many do not by default, and the handler retries errors itself
+        text: Turn off the client's automatic acknowledgement, and retry errors inside the handler
         because: MQTT cannot requeue a message
       - id: batch-fills
         role: source
         aboveBatch: 1
         fact: in-flight
         text: >-
-          The in-flight limit is at least {inbox.messagesPerTransaction} (Receive Maximum, and max_inflight_messages, which is 20 on Mosquitto)
+          Raise the in-flight limit to at least {inbox.messagesPerTransaction} (Receive Maximum, and
+          max_inflight_messages, which is 20 on Mosquitto)
         otherwise: a batch never fills
     facts:
       - measured queuesMeasured:

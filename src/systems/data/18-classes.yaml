@@ -47,15 +47,15 @@ systems:
         isAboutAcks: true
         fact: unsafe-defaults
         text: >-
-          The queue redelivers a message after a crash and after an error, and keeps it after its last attempt, as in a
-          dead-letter queue
+          Make the queue redeliver a message after a crash and after an error, and keep it after its last attempt, as in
+          a dead-letter queue
       - id: batch-fills
         role: source
         aboveBatch: 1
         exceptWhen: { path: source.pushes, is: [true] }
         fact: few-at-once
         text: >-
-          Each consumer can hold {inbox.messagesPerTransaction} unacknowledged messages or jobs, and collects them into
+          Let each consumer hold {inbox.messagesPerTransaction} unacknowledged messages or jobs, and collect them into
           one transaction
     facts:
       - measured queuesMeasured:
@@ -102,7 +102,7 @@ systems:
         role: effect
         designs: [keyed-inbox, unique-key]
         fact: one-transaction
-        text: The dedup key and all writes of its message have the same partition or shard key
+        text: Give the dedup key and all writes of its message the same partition or shard key
         otherwise: they may not commit together
     facts:
       - quoted vitessTransactions:
@@ -119,15 +119,13 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: rollover
-        text: A duplicate goes to the same index with the same routing
+        text: Send a duplicate to the same index with the same routing
         because: a new index, as after a rollover, accepts its id again
       - &check-each-item
         id: check-each-item
         role: effect
         fact: partial-batch
-        text: >-
-          The handler checks the result of each item in a bulk request, which can succeed although some items were not
-          written
+        text: Check the result of each item in a bulk request, which can succeed although some items were not written
     facts:
       - official elasticBulk:
           partial-batch: A bulk request succeeds even if some of its actions fail, and has a result for each.

@@ -41,11 +41,3 @@ test.each<[string, Given, string]>([
   // A summary always has the first, and the others if there is room.
   expect(sentences[0]?.length).toBeLessThanOrEqual(130);
 });
-
-test.each<[Given, string]>([
-  [flatInbox, 'Prices are shares of a bill of $366 for a db.r6g.large and its replica'],
-  [{}, 'Prices are shares of a bill of $'],
-  [{ 'cost.existing.instance': 'db.r6g.large' }, 'Prices are what each design adds to a bill of $'],
-])('below several prices, the text for %j says what they mean', (given, expected) => {
-  expect(describeBill(planOn('aws-rds', given), 'cost').join(' ')).toContain(expected);
-});

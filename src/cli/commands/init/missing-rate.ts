@@ -37,5 +37,5 @@ export function renderWithoutRate(profile: Profile, command: string, layout: Lay
     '.',
   ];
   const { name, workload } = answer;
-  return `${[...renderAnswer({ name, workload, parts }, layout), '', ...renderNext(next, layout)].join('\n')}\n`;
+  return `${[...renderAnswer({ name, workload, parts }, layout), '', ...renderNext({ text: next }, layout)].join('\n')}\n`;
 }

@@ -1,0 +1,53 @@
+import { isQueue } from '../delivery/deliveries.ts';
+import type { Design } from '../designs/design.ts';
+import { designOf } from '../designs/index.ts';
+import { insertsRow } from '../designs/unique-row.ts';
+import { bisect } from '../evaluation/intervals.ts';
+import { findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
+import { reconfigure } from '../recommend/configuration.ts';
+import { allowsPartitions, competesWithPartitions } from '../recommend/time-partitions.ts';
+import type { FlipPoint, Plan } from '../results/plan.ts';
+import { isPartitioned } from './compared-design.ts';
+import { findSizeThreshold } from './thresholds.ts';
+
+/** The mean rate, in msg/s, beyond which another design is recommended. */
+export interface DecidingRate {
+  readonly rate: number;
+  readonly side: FlipPoint['side'];
+  readonly design: Design;
+  /** The bill decides. It rises in steps, so the design can change back, and the rate is only a guide. */
+  readonly isRough: boolean;
+}
+
+/** A threshold that is further than this factor from the rate is not searched. */
+const reach = 256;
+
+/** Doubling and then halving this often gives the two digits of a rough rate. */
+const halvings = 7;
+
+/** Searches outwards from the present rate for the one at which time partitions start or stop to pay. */
+function findBillThreshold(profile: Profile, design: Design, now: number): DecidingRate | undefined {
+  const recommendAt = (rate: number): Design =>
+    reconfigure(profile, { 'workload.throughput': rate }).choice.recommended;
+  const [side, factor] = isPartitioned({ design }) ? (['below', 0.5] as const) : (['above', 2] as const);
+  for (let rate = now; rate < now * reach && rate > now / reach; rate *= factor) {
+    if (recommendAt(rate * factor) === design) continue;
+    const { fails } = bisect((each) => recommendAt(each) === design, rate, rate * factor, { steps: halvings });
+    return { rate: fails, side, design: recommendAt(fails), isRough: true };
+  }
+  return undefined;
+}
+
+/** Undefined if no threshold decided the recommendation. */
+export function findDecidingRate(plan: Plan): DecidingRate | undefined {
+  const { profile } = plan;
+  const [design, now] = [designOf(plan.recommendation), quantity(profile, 'workload.throughput')];
+  if (!now || findOwningLibrary(profile)) return undefined;
+  // On a queue, a limit on the size decides only between a unique key and an inbox.
+  const size = isQueue(profile) && !insertsRow(plan) ? undefined : findSizeThreshold(profile, design);
+  if (size?.recommended)
+    return { rate: size.point.value, side: size.point.side, design: size.recommended, isRough: false };
+  return allowsPartitions(profile) && competesWithPartitions(design)
+    ? findBillThreshold(profile, design, now)
+    : undefined;
+}
