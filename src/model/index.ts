@@ -132,7 +132,7 @@ export {
 export { type Measure } from './recommend/clear-saving.ts';
 export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
 export { describeSecondEffect } from './plan/second-step.ts';
-export { findRival, listRivals } from './plan/rival.ts';
+export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';
 export { type PricedQuestion, findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';
 export { type DecidingRate, findDecidingRate } from './plan/deciding-rate.ts';

@@ -169,6 +169,12 @@ const reconciliation: Condition = {
   holds: undefined,
 };
 
+const lookup: Condition = {
+  id: 'duplicates-are-found-and-undone',
+  text: 'A call whose key may have expired is looked up at the provider before it is repeated.',
+  holds: undefined,
+};
+
 export const reconcile: Design = {
   id: 'at-least-once',
   parts: ['reconcile-or-compensate'],
@@ -199,17 +205,17 @@ export const reconcileProviderKey: Design = {
   guarantee: () => 'reconciled',
   name: 'idempotency key + reconciliation',
   summary:
-    'Each call carries a stable key and its result is stored. Duplicates that arrive after the key has expired are found and undone.',
-  uncovered: 'calls repeated after the key has expired, until they are reconciled',
+    'Each call carries a stable key and its result is stored. A call whose key has expired is looked up at the provider before it is repeated.',
+  uncovered: 'calls that are repeated without a lookup after the key has expired',
   conditions: (context) => [
     ...keyConditions(context),
     resultIsStored(context),
     ...listEvictionConditions(context),
     ...listWriteConditions(context),
-    reconciliation,
+    lookup,
   ],
   drawback: ({ profile }) =>
-    `Protects a call ${lacksKeyRetention(profile) ? 'only while the provider retains its key' : 'for {effect.idempotencyKeyWindow} only'}; later duplicates must be found and undone.`,
+    `Protects a call ${lacksKeyRetention(profile) ? 'only while the provider retains its key' : 'for {effect.idempotencyKeyWindow} only'}; a later one must be looked up at the provider first.`,
   explain: 'reconciliation',
   combinesWhen: (context) =>
     isACall(context) && (lacksKeyRetention(context.profile) || (context.value('keys.coverage') ?? 1) < 1),

@@ -103,7 +103,8 @@ export function measureRow({ plan, context, isFixed }: Side, design: Design): Co
 
 /** The monthly bill of a row: at the profile's prices, or else at the AWS list prices. Undefined if it has none. */
 export function estimateRowBill({ plan, design, figures }: ComparedDesign): number | undefined {
-  if (plan.cost !== undefined || design.tables.length === 0) return figures.bill?.value;
+  if (figures.bill !== undefined) return figures.bill.value;
+  if (design.tables.length === 0 && findKeyPlace(plan.profile, design) !== undefined) return undefined;
   const bill = estimateBill(configureFor(plan.profile, design).context, design);
   return bill === Infinity ? undefined : bill;
 }

@@ -79,7 +79,7 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
       ? explainUnprotected(context.profile)
       : {
           headline: sendKey(hasKey),
-          reason: `${againstClaims} A duplicate can outlast that key, so you must also reconcile.`,
+          reason: `${againstClaims} A duplicate can outlast that key, so an old call must be looked up first.`,
         }),
     reasons: [
       lacksKeyRetention(context.profile)
@@ -97,10 +97,7 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
       'Duplicates are {duplicates.shareOfUnique} of unique messages.',
     ],
     uncovered: hasKey
-      ? [
-          'Calls repeated after their key has expired, until they are reconciled.',
-          describeOtherEffects(context.profile),
-        ]
+      ? ['Calls that are repeated without a lookup after their key has expired.', describeOtherEffects(context.profile)]
       : ['Every duplicate until it is reconciled, and effects that cannot be undone.'],
   };
 }

@@ -1,9 +1,11 @@
 import { nameChoice } from '../designs/choices.ts';
-import { hasTable } from '../designs/design.ts';
-import { hasDedupTable } from '../designs/index.ts';
-import { type ComparedDesign, needsEventTime } from './compared-design.ts';
+import { hasProviderKey } from '../designs/condition.ts';
+import { hasTable, haveSameTables } from '../designs/design.ts';
+import { designs, hasDedupTable } from '../designs/index.ts';
+import { findPlainInbox } from '../recommend/alternative.ts';
+import { type ComparedDesign, createSide, measureRow, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
-import { isClearlyCheaper, readExpense } from './expense.ts';
+import { isClearlyCheaper, needsFarLess, readExpense } from './expense.ts';
 
 /**
  * The rows of the comparison table that are alternatives to `advised`, the row of the design to build. They are sorted
@@ -43,5 +45,18 @@ export function findRival(comparison: DesignComparison): ComparedDesign | undefi
   const { advised, unlisted, load } = comparison;
   if (advised === undefined) return undefined;
   const rivals = [...listRivals(comparison), ...listRivals({ ...comparison, rows: unlisted })];
-  return rivals.find((row) => !needsEventTime(row) || isClearlyCheaper(row, advised, load)) ?? rivals[0];
+  // Writes say little about a price, so they count only together with the size.
+  const isCheap = (row: ComparedDesign): boolean =>
+    (load === 'writes' ? isClearlyCheaper : needsFarLess)(row, advised, load);
+  return rivals.find((row) => !needsEventTime(row) || isCheap(row)) ?? rivals[0];
+}
+
+/**
+ * The design that teams usually propose in place of one that has no rival in the comparison: claims for a call with an
+ * idempotency key, and otherwise a plain inbox.
+ */
+export function measureUsualRival({ plan, design, isFixed }: ComparedDesign): ComparedDesign | undefined {
+  const rival =
+    hasProviderKey(plan.profile) && !hasTable(design, 'claims') ? designs.claim : findPlainInbox(plan.profile);
+  return haveSameTables(rival, design) ? undefined : measureRow(createSide(plan, isFixed), rival);
 }

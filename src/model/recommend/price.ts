@@ -15,6 +15,6 @@ export function estimateBill(context: DesignContext, design: Design): number | u
   if (profile?.pricing === undefined) return undefined;
   const priced = profile === context.profile ? context : contextOf(profile);
   const { placement, read } = quoteDesign(priced, design, profile.pricing.service);
-  if (placement === undefined) return Infinity;
+  if (placement === undefined && profile.pricing.service.instances.length > 0) return Infinity;
   return Number.isNaN(read('cost.total')) ? undefined : read('cost.total');
 }

@@ -111,9 +111,9 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, 
 const describePerCrash = ({ count, per, flag, isOfAllTraffic }: Interruption, isAlone: boolean): Text => [
   `${isAlone ? sentenceCase(count) : `In addition, ${count}`} ${per}`,
   ...(isOfAllTraffic ? [', with one instance (', { code: '--instances' }, ')'] : []),
-  '. For a daily count, add ',
+  '. A daily count needs the crash rate (',
   flag,
-  '.',
+  ').',
 ];
 
 /** Names the concurrency behind a count of the duplicates from crashes, if it is assumed and the count depends on it. */

@@ -102,9 +102,12 @@ function describeGuard({ profile }: Plan, design: Design): string | undefined {
 function describeTargets(plan: Plan, design: Design): Pick<Stage, 'title' | 'details' | 'second'> {
   const { profile } = plan;
   const [first, second] = hasSecondEffect(profile) ? listEffectTargets(profile) : [];
+  const { effect } = profile.systems ?? {};
+  // Beside a call or a publish, a named database only holds the keys.
+  const isTarget = nameEffect(profile) === 'write' || effect?.designs.includes('keyed-inbox') !== true;
   return {
     title: targetTitles[nameEffect(profile)],
-    details: omitUndefined([shorten(first ? first.system : profile.systems?.effect?.name)]),
+    details: omitUndefined([shorten(first ? first.system : isTarget ? effect?.name : undefined)]),
     ...(second && {
       second: {
         title: targetTitles[second.effect],
@@ -196,7 +199,13 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
 }
 
 function describeRisk(plan: Plan, verdict: DesignVerdict): HopNote | undefined {
-  if (verdict.guarantee === 'reconciled') return { tone: 'warning', text: 'Found and undone by reconciliation' };
+  if (verdict.guarantee === 'reconciled')
+    return {
+      tone: 'warning',
+      text: hasTable(designOf(verdict), 'call-results')
+        ? 'Looked up at the provider before a call is repeated'
+        : 'Found and undone by reconciliation',
+    };
   if (hasTable(designOf(verdict), 'claims'))
     return { tone: 'warning', text: 'An effect that a crash interrupts is repeated' };
   const call = repeatsLaterCall(plan.profile) && findLaterCall(plan.profile);

@@ -1,31 +1,17 @@
 import type { Plan } from '../../model/index.ts';
-import { inputAt, isDuration, lowerFirst } from '../../model/inputs.ts';
 import { type Piece, piecesOf, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
-import { describeValue, labelInput } from './input-words.ts';
+import { inputName, phraseInput } from '../input-phrase.ts';
+import { labelInput } from './input-words.ts';
 import { type Html, html, piecesHtml } from './markup.ts';
-import { firstEffectPath, splitEffectText } from '../../profile/effect-list.ts';
-import { readSourceKind, resolveKey } from '../../profile/short-names.ts';
-
-/** A flag or a profile key. */
-const name = /(--[a-z][a-z-]*(?: [a-z-]+(?:,[a-z-]+)?(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
 
 /** A link that opens the field of an input in the form. */
 export const linkField = (path: string, words = labelInput(path)): Html =>
   html`<a href="#input-${path}" data-field="${path}" title="${path}">${words}</a>`;
 
 function linkName(text: string, { profile }: Plan): Html | undefined {
-  const [word = '', value] = text.startsWith('--set ') ? text.slice('--set '.length).split('=') : text.split(' ');
-  const path = word.startsWith('--') ? resolveKey(word.slice(2), readSourceKind(profile)) : word;
-  if (inputAt(path) === undefined) return undefined;
-  if (value === undefined) return linkField(path);
-  const values = path === firstEffectPath ? splitEffectText(value) : [value];
-  const words = values.map((each) => describeValue(path, each)).join(', then ');
-  // A design and a time read as part of the sentence.
-  if (path === 'design') return linkField(path, words);
-  const label = labelInput(path);
-  const article = /^[AEIOU]/.test(label) ? 'an' : 'a';
-  return linkField(path, isDuration(path) ? `${article} ${lowerFirst(label)} of ${words}` : `${label}: ${words}`);
+  const phrase = phraseInput(text, profile);
+  return phrase && linkField(phrase.path, phrase.words);
 }
 
 function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {
@@ -39,7 +25,7 @@ function linkPiece(piece: Piece, plan: Plan): readonly (Piece | Html)[] {
   if (piece.kind !== 'words') return [piece];
   // Splitting at a pattern with a group puts the names between the words.
   return piece.text
-    .split(name)
+    .split(inputName)
     .map((text, index) => (index % 2 === 1 ? linkName(text, plan) : undefined) ?? { ...piece, text });
 }
 

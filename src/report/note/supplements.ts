@@ -2,11 +2,11 @@ import { omitOutbox, type Plan, designOf } from '../../model/index.ts';
 import { qualifyTitle } from '../answer/after-fix.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { type ListItem, plainText, type Section, type Text } from '../content.ts';
-import { describeInapplicable } from '../sections/inapplicable.ts';
 import { listAlternatives } from '../sections/recommendation.ts';
 import { compareEqualWindows } from '../sections/row-details.ts';
 import { listOf, paragraph, omitUndefined, sectionOf, templateText, toItem } from '../template.ts';
 import { arithmeticSection } from './arithmetic.ts';
+import { rivalSection } from './rival.ts';
 import { listThresholds } from './thresholds.ts';
 
 /**
@@ -31,7 +31,7 @@ function listUndiscussed({ plan, key, rival, comparison, rows, parts, omitted }:
 }
 
 /**
- * The sections that follow the summary in the Markdown design note: arithmetic, alternatives, thresholds and further
+ * The sections that follow the summary in the Markdown design note: the strongest rival, arithmetic, alternatives, thresholds and further
  * assumptions. `stated` is the plan without fixes.
  */
 export function listSupplements(stated: Plan, answer: FullAnswer): readonly Section[] {
@@ -39,11 +39,11 @@ export function listSupplements(stated: Plan, answer: FullAnswer): readonly Sect
   const list = (title: string, texts: readonly Text[]): Section | undefined =>
     sectionOf(title, listOf(undefined, texts.map(toItem)));
   return omitUndefined([
+    rivalSection(answer),
     arithmeticSection(stated, answer),
-    sectionOf('Alternatives', [
+    sectionOf('Other alternatives', [
       ...omitUndefined([...omitted.why, compareEqualWindows(stated, comparison)]).map(paragraph),
       ...listOf(undefined, listUndiscussed(answer)),
-      ...describeInapplicable(plan),
     ]),
     list(qualifyTitle('Thresholds', stated, plan), listThresholds(plan)),
     list('Other assumptions', omitted.assumed),
