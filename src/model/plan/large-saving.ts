@@ -127,8 +127,7 @@ function applyToRival(saving: LargeSaving, rival: ComparedDesign | undefined): L
   )
     return saving;
   const changed = measureChanged(rival, change);
-  const isLower = (other: Expenses): boolean => readExpense(result, measure) < readExpense(other, measure);
-  return isLower(rival) && !isLower(changed)
+  return readExpense(result, measure) < readExpense(rival, measure) && needsLess(changed, result, measure)
     ? { ...saving, rival: { ...rival, ...changed, figures: { ...rival.figures, ...changed.figures } } }
     : saving;
 }

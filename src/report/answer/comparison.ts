@@ -253,6 +253,7 @@ function describeIncludedOutbox(advised: ComparedDesign | undefined): string | u
 /**
  * The designs side by side. Undefined if there is only one size to give.
  * @param named a row that the text below refers to
+ * @param most the most rows of a summary
  */
 export function tabulateDesigns(
   stated: Plan,
@@ -260,6 +261,7 @@ export function tabulateDesigns(
   comparison: DesignComparison,
   depth: Depth,
   named?: ComparedDesign,
+  most: number = form.size.rows,
 ): (Comparison & { readonly rows: readonly LabelledRow[] }) | undefined {
   const isGrowing = designOf(stated.selected).tables.some(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
@@ -268,7 +270,7 @@ export function tabulateDesigns(
   // If the advised design is a warehouse MERGE, its row already shows the user's window. Impossible designs, such as an
   // inbox with that window, are then left out unless they are the user's own.
   const hasMerge = comparison.advised !== undefined && boundsMerge(fixed, comparison.advised.design);
-  const rows = selectRows(stated, comparison, isSummary ? form.size.rows : Infinity, named).filter(
+  const rows = selectRows(stated, comparison, isSummary ? most : Infinity, named).filter(
     (row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')),
   );
   const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
@@ -300,6 +302,8 @@ export function tabulateDesigns(
     notes,
     rows: labelled,
     ...(isSummary && { fit: () => fitWidth(table, draw) }),
+    shorten: () =>
+      tabulateDesigns(stated, fixed, comparison, depth, named, rows.filter(({ isOwn }) => isOwn).length + 2),
   };
 }
 

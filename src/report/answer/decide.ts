@@ -117,13 +117,13 @@ function askAboutResends(asked: Asked): string {
 
 /** For each unknown fact, writes the question and what follows from the answer. The caller appends the flags. */
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
-  'provider-key': ({ values, advised, outcome }) => {
+  'provider-key': ({ values, advised, outcome, isBrief }) => {
     const period = printTime(values['effect.idempotencyKeyWindow']);
     if (hasTable(advised.design, 'call-results'))
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
     const size = outcome.figures.size && ` (${plainText(printExpense(outcome, 'size'))})`;
     const results = findLaterCall(advised.plan.profile) ? '' : ` and store each result${size ?? ''}`;
-    return `Does the provider accept an idempotency key? Then send one${results}, so that a crash cannot repeat a call. Say how long it keeps keys, or none`;
+    return `Does the provider accept an idempotency key? Then send one${results}${isBrief ? '' : ', so that a crash cannot repeat a call'}. Say how long it keeps keys, or none`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no dedup table",
   'cheaper-row': askAboutRow,

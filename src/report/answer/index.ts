@@ -110,11 +110,15 @@ function listCaveats(
   // assumption, it moves to "Safe if".
   const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
   const conditions = [...facts, ...displaced.map(({ brief }) => brief)];
+  const isKept = ({ ofPreset, inputs }: ListedAssumption, at: number): boolean =>
+    at === 0 || ofPreset !== undefined || inputs.length === 0 || inputs.includes('effect.kind');
   const others = mainAssumptions.filter((each) => !selected.includes(each) && !displaced.includes(each));
   return {
     parts: omitUndefined([
       labelLine('safe-if', joinConditions(conditions)),
-      labelLine('assumed', printAssumptions(selected, depth === 'full')),
+      withBrief(labelLine('assumed', printAssumptions(selected, depth === 'full')), () =>
+        labelLine('assumed', printAssumptions(selected.filter(isKept), false)),
+      ),
     ]),
     conditions,
     omitted: [...omitted, ...printAssumptions(others, false)],

@@ -170,7 +170,7 @@ function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string 
       : 'Keep ids for {window.effective}, a guess that leaves a margin for late duplicates.';
   const longest = findLongest(fixed.horizons);
   if (isGuess && longest && longest.seconds < window && longest.proviso === undefined)
-    return `Keep ids for {window.effective}, which is a guess. The longest known delay is {${longest.figure}}, for ${longest.label}.`;
+    return `Keep ids for {window.effective}, a guess that covers ${longest.label} after {${longest.figure}}.`;
   return requested === undefined || requested.value === window
     ? `Keep ids for {window.effective}${explainWindow(stated, coverage)}.`
     : `Ids last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;

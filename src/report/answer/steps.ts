@@ -237,15 +237,11 @@ function listKeySteps(subject: Subject): readonly Step[] {
  * Sentences on the batch size and the shards that the planner chose. `decisions` has them only for the selected design,
  * so those of another design are read from its resources.
  */
-function describeScale({ stated, fixed, design }: Subject): readonly Template[] {
+function describeScale({ fixed, design }: Subject): readonly Template[] {
   const { profile, decisions, selected } = fixed;
   const [batchInput, shardInput] = ['inbox.messagesPerTransaction', 'provision.shards'] as const;
   if (design.key === selected.key)
-    return decisions.flatMap(({ input, text, reason }) => {
-      // Shards are a large step to take without a reason. The reason for a batch is in the full report.
-      if (input === shardInput) return stated.corrected === undefined ? [text, reason] : text;
-      return input === batchInput ? text : [];
-    });
+    return decisions.filter(({ input }) => input === batchInput || input === shardInput).map(({ text }) => text);
   const { batch, shards } = findResources(fixed, design) ?? {};
   return [
     batch !== undefined && isOpen(profile, batchInput) ? describeBatch(batch) : undefined,

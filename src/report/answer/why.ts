@@ -214,6 +214,11 @@ export function listReasons(
   const isDetail = hasOffsets
     ? !hasDedupTable(design)
     : hasTable(design, 'keys') && storeOf(fixed.profile).scripts === true && !isQueue(fixed.profile);
+  // Shards are a large step to take without a reason. After a fix, the problem gives it.
+  const shards =
+    stated.corrected === undefined && design.key === fixed.selected.key
+      ? fixed.decisions.find(({ input }) => input === 'provision.shards')
+      : undefined;
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [
     ...weighed,
@@ -221,6 +226,7 @@ export function listReasons(
       weighed.length === 0 ? 'required' : isDetail ? 'detail' : 'optional',
       ofDesign && templateText(ofDesign, fixed),
     ),
+    ...toFacts('optional', shards && templateText(shards.reason, fixed)),
     ...toFacts('required', rate && describeRate(rate)),
     ...toFacts('optional', idle && templateText(idle, fixed)),
   ];

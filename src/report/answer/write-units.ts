@@ -1,7 +1,9 @@
 // The column and the footnote by which a reader can check a comparison on a store that bills each write, as DynamoDB does.
 import {
   type ComparedDesign,
+  consumerOutboxTable,
   findResources,
+  listConsumerOutbox,
   findTargetUtilization,
   inputNumber,
   listOwnTables,
@@ -63,11 +65,15 @@ export function explainWriteUnits(
   const offset = rows.some((row) => row.design.tables.some(({ role }) => role === 'offsets'))
     ? ', 2 for an offset'
     : '';
+  // An outbox row is inserted in the transaction and marked after it.
+  const outboxUnits = plan.figures.get(metricOf(consumerOutboxTable, 'writeUnitsPerRow'))?.value;
+  const outbox =
+    listConsumerOutbox(plan.profile, design).length > 0 && outboxUnits ? `, ${3 * outboxUnits} for an outbox row` : '';
   const bytes = read('bytesPerRow');
   const tables = rows.flatMap((row) => listOwnTables(row.design).map((each) => ({ table: each, plan: row.plan })));
   return omitUndefined([
     isJoined
-      ? `${isBatched ? 'Units' : 'Units per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}.`
+      ? `${isBatched ? 'Units' : 'Units per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
       : `The units are without your writes.`,
     bytes === undefined ? undefined : `An id takes ${printEstimate(bytes, 'B')}.`,
     describeExpired(plan, tables),

@@ -66,7 +66,7 @@ function showBill(plan: Plan, { bill, size }: Headline): Tile {
   if (estimate === undefined) return ['–', html`select a ${linkField('cost.service', 'cloud')}`];
   if (bill === undefined) return ['–', 'not priced'];
   const base = findBaseBill(plan);
-  const without = base ? `; ${printCost(base)} without deduplication` : '';
+  const without = base ? `; ${printCost(base)} without dedup` : '';
   return [printHeadline(bill), html`per month on ${linkField('cost.service', nameService(estimate))}${without}`];
 }
 

@@ -131,7 +131,7 @@ function describePrices({ plan: { cost, profile } }: ComparedDesign, bills: Bill
 }
 
 function argue(advised: ComparedDesign, rival: ComparedDesign, bills: Bills): string {
-  const [against, price] = [listDrawbacks(rival, advised, bills), listDrawbacks(advised, rival, bills.toReversed())];
+  const [against, price] = [listDrawbacks(rival, advised, bills.toReversed()), listDrawbacks(advised, rival, bills)];
   const name = sentenceCase(nameInProse(rival));
   return omitUndefined([
     against.length === 0 ? `${name} is a sound choice too.` : `${name} ${joinWords(against)}.`,

@@ -44,7 +44,7 @@ function describeTotal(plan: Plan, cost: CostEstimate): string {
   const isJoined = cost.lines.some(({ component, monthly }) => component === 'effectSurcharge' && monthly);
   const place = cost.instance ? `for ${nameNodes(plan, cost.instance.name)}` : `on ${nameService(cost)}`;
   const opening = `The bill is ${bill} a month ${place}${isJoined ? ', including your writes' : ''}`;
-  const part = publishesOnly(plan.profile) ? 'the outbox' : 'deduplication';
+  const part = publishesOnly(plan.profile) ? 'the outbox' : 'dedup';
   if (base === undefined) return `${opening}.`;
   if (base < 0.005) return `${opening}, all of it for ${part}.`;
   return printCost(base) === bill

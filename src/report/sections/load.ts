@@ -59,7 +59,7 @@ export function describeServerLoad(plan: Plan): readonly Text[] | undefined {
   const { machine } = plan.provisioning;
   const [low, high, iops] = ['vcpusLow', 'vcpusHigh', 'iops'].map((name) => roughly(plan, `provision.${name}`));
   if (machine === undefined || low === undefined || high === undefined || iops === undefined) return undefined;
-  const scope = holdsEffect(plan.profile) ? `, including ${nameEffect(plan)}` : ', for deduplication alone';
+  const scope = holdsEffect(plan.profile) ? `, including ${nameEffect(plan)}` : ', for dedup alone';
   const vcpus = `${printVcpus(low.value, high.value)} at peak${scope}`;
   return machine.iops === undefined ? [vcpus] : [describeIops(plan, iops), vcpus];
 }

@@ -36,9 +36,8 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: cancellation-reasons
-        text: >-
-          Use TransactWriteItems, and take only a failed condition on the dedup item for a duplicate, because any other
-          failure would lose the message
+        text: Use TransactWriteItems, and skip an event only if attribute_not_exists fails on its id
+        because: taking any other failure for a duplicate loses the message
       - id: check-each-item
         role: effect
         designs: [natural-idempotence]
