@@ -66,6 +66,8 @@ export type Positionals = Readonly<Record<string, Positional>>;
 export interface GivenFlag {
   readonly name: string;
   readonly text: string;
+  /** The value as the user wrote it, if that is a synonym of `text`, as `insert` is of `append`. */
+  readonly typed?: string | undefined;
 }
 
 /** What the parser adds to the arguments of every command. */

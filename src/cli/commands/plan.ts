@@ -54,7 +54,9 @@ function describeInvocation(args: OrderedArguments & { readonly PROFILE: string 
   // The arguments cannot be repeated if the profile came from standard input, or if an input flag is missing from
   // `givenFlags`, which happens when it was typed under another name.
   if (profile?.startsWith('-') || !Object.entries(args).every(isGiven)) return { ownFlags };
-  const flags = givenFlags.filter(({ name }) => !(name in planFlags)).flatMap(({ name, text }) => [`--${name}`, text]);
+  const flags = givenFlags
+    .filter(({ name }) => !(name in planFlags))
+    .flatMap(({ name, text, typed = text }) => [`--${name}`, typed]);
   return { ownFlags, words: [...(profile === undefined ? [] : [profile]), ...flags] };
 }
 

@@ -202,7 +202,7 @@ function resolveRepeatedFlags(
     const flag = flags[name];
     const value = [args[name]].flat()[names.slice(0, index).filter((each) => each === name).length];
     if (flag === undefined || typeof value !== 'string') return [];
-    return { flag: `--${name}`, path: name, text: findChoice(value, flag) ?? value };
+    return { flag: `--${name}`, path: name, text: findChoice(value, flag) ?? value, typed: value };
   });
   const isSingle = (name: string): boolean => flags[name]?.array !== true && !flags[name]?.isJoined;
   const effectiveFlags = keepLast(
@@ -217,7 +217,9 @@ function resolveRepeatedFlags(
       args[name] = occurrences
         .filter(({ path }) => path === name)
         .flatMap(({ text }) => splitEffectText(text).map((item) => findChoice(item, flag) ?? item));
-  return effectiveFlags.map(({ path, text }) => ({ name: path, text }));
+  return occurrences
+    .filter((each) => effectiveFlags.includes(each))
+    .map(({ path, text, typed }) => ({ name: path, text, typed }));
 }
 
 async function runParser(parser: Argv, argv: readonly string[], io: Io): Promise<void> {

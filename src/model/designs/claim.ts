@@ -65,12 +65,12 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: [
-      `Before the ${kind}, claim the event's id in ${storeName(profile)} for {claim.expiry}, or take over a claim that has expired.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
+      `Before the ${kind}, claim the event's id in ${storeName(profile)} with one atomic write and a random token, or take over a claim that has expired. A claim lasts {claim.expiry}, so give the ${kind} a shorter timeout.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
       'Skip the event if its claim is complete. If another worker holds the claim, try the message again later.',
-      ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it is still yours.`),
-      `If the ${kind} fails, release the claim, but not after a timeout.`,
+      ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it still has your token.`),
+      `Release the claim only if the ${kind} has certainly failed, and so not after a timeout.`,
     ],
-    reason: `The ${kind} cannot share a transaction with the id. An inbox table would lose it in a crash if the id is written first, or let two workers make it at once if the id is written last.`,
+    reason: `The ${kind} cannot share a transaction with the id. An inbox table would lose the ${kind} in a crash if the id is written first, or let two workers make it at once if it is written last.`,
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isDeliveredOnce ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} a ${kind} that a crash interrupts can be ${isDeliveredOnce ? 'lost' : 'repeated'}.`,
       ...when((value('duplicates.total') ?? 0) > 0, 'Without it, {duplicates.total} are applied twice.'),

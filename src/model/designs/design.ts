@@ -36,7 +36,7 @@ export const describeRowsAndBytes = ({ value }: DesignContext, rows: string, byt
 /** A verb phrase for the overhead of a plain inbox, which is the rival of every design without a table of keys. */
 export const describeInbox = (context: DesignContext): string =>
   context.value('inbox.rows') === undefined
-    ? 'add a row per message and a cleanup job'
+    ? 'add a row per message'
     : `store ${describeRowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')} and write {design.keyedInbox.writesPerSecond}`;
 
 /** Two metrics or inputs that may cross as `input` changes: a possible threshold. */

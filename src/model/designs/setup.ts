@@ -12,7 +12,7 @@ import { hasTrait, type Role, type SystemRequirement, type SystemTerms } from '.
 import { placeholder } from '../inputs/template.ts';
 import { databaseOf, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { findKeyHolder } from '../stores/product.ts';
-import { type Design, findKeyTable, sharesTransaction } from './design.ts';
+import { type Design, findKeyTable, hasTable, sharesTransaction } from './design.ts';
 import { isReadByEngine } from './log-conditions.ts';
 import { externalIdempotencyKey } from './provider-key.ts';
 
@@ -154,9 +154,12 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
     (classifyEffect(choice(profile, 'effect.kind')) === 'write' &&
       (effect === undefined ? flag(profile, 'effect.transactional') === true : databaseOf(profile)?.medium === 'disk'));
   const seeks = design.id === 'stored-position' && !isReadByLambda(profile);
-  if (!writesToDatabase || seeks || design.acknowledgesFirst) return [];
+  const keepsClaims =
+    hasTable(design, 'claims') && storeOf(profile).medium === 'disk' && storeOf(profile).load !== undefined;
+  if ((!writesToDatabase && !keepsClaims) || seeks || design.acknowledgesFirst) return [];
   const rewind = choice(profile, 'source.kind') === 'log' ? ' until you rewind the consumer' : '';
-  const text = `Commits survive a database crash or failover (synchronous commit and replication); otherwise, acknowledged messages are lost${rewind}`;
+  const harm = writesToDatabase ? `acknowledged messages are lost${rewind}` : 'a lost claim lets a duplicate through';
+  const text = `Commits survive a database crash or failover (synchronous commit and replication); otherwise, ${harm}`;
   return [
     {
       id: 'commits-survive-failover',

@@ -99,7 +99,7 @@ function rowsOutlastDuplicates({ profile, value }: DesignContext): Condition {
       ? { limit: `No duplicate comes more than {${input}} late` }
       : {
           limit:
-            'Keep the inserted rows for at least {window.default}, because a deleted row no longer stops its duplicate',
+            'Keep the inserted rows for as long as a duplicate or a redrive can come, and for at least {window.default}',
           isAction: true,
         }),
     ...(isShort ? unless(`${because(input)}, and that delay is {window.required}`) : { holds: undefined }),
@@ -112,7 +112,7 @@ function insertsOneRow({ profile }: DesignContext): Condition {
   return {
     id: 'effect-is-one-insert',
     text: `${text}.`,
-    limit: `${text}. Otherwise, use a dedup table (--effect update${call === undefined ? '' : `,${call}`})`,
+    limit: `${text}. Otherwise, use an inbox table (--effect update${call === undefined ? '' : `,${call}`})`,
     holds: undefined,
   };
 }
@@ -121,10 +121,10 @@ function explainUniqueRow(context: DesignContext): Rationale {
   const { profile } = context;
   const instruction =
     storeOf(profile).rowId ??
-    'Store the dedup key in the row that you insert, with a unique index, and ignore conflicts on it.';
+    'Store the dedup key in the row that you insert, with a unique index, and skip the event if that index rejects it.';
   return {
-    headline: `${instruction} You need no dedup table${findLaterCall(profile) ? '' : ' and no cleanup job'}.`,
-    reason: `An inbox table would ${describeInbox(context)} for the same result.`,
+    headline: `${instruction} You need no other table${findLaterCall(profile) ? ' for ids' : ''}.`,
+    reason: `An inbox table would stop growing, but would ${describeInbox(context)}, and need a cleanup job.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
       'The key and its index add {uniqueKey.monthBytes} to your table in 30 days.',

@@ -6,7 +6,7 @@ import { findKeyPlace } from '../designs/key-place.ts';
 import type { DesignResources } from '../results/cost.ts';
 import type { Headline, HeadlineFigure, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
-import { headlineDeclarations, measureTables } from './headline.ts';
+import { headlineDeclarations, measureTables, type Source } from './headline.ts';
 import { lacksKeyLoad } from './partial.ts';
 
 /** The resources that a design needs. Designs with the same tables share one entry, so the lookup compares tables. */
@@ -16,7 +16,7 @@ export function findResources({ profile, provisioning }: Plan, design: Design): 
 }
 
 /** The monthly bill without deduplication. Undefined if the plan has no bill. */
-export function findBaseBill({ figures }: Plan): number | undefined {
+export function findBaseBill({ figures }: Source): number | undefined {
   const [total, added, surcharge = 0] = ['total', 'monthly', 'effectSurcharge'].map(
     (name) => figures.get(`cost.${name}`)?.value,
   );

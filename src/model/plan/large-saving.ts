@@ -15,6 +15,7 @@ import { countShards } from '../tables/load-settings.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
+import { findBaseBill } from './design-headline.ts';
 import { type Expenses, type LoadMeasure, needsFarLess, needsLess, readExpense } from './expense.ts';
 import { measureTables, toSource } from './headline.ts';
 import { findRival } from './rival.ts';
@@ -27,22 +28,21 @@ export interface LargeSaving {
   readonly change: Correction;
   readonly measure: Measure;
   readonly result: Expenses;
+  /** The monthly bill without dedup after the change, which can lower it too. */
+  readonly baseBill?: number | undefined;
   /** The strongest rival with the same change, if that alters which of the two needs less. */
   readonly rival?: ComparedDesign;
 }
 
-function measureExpenses(context: DesignContext, design: Design): Expenses {
+function measureExpenses(context: DesignContext, design: Design): Expenses & Pick<LargeSaving, 'baseBill'> {
   const { profile, value } = context;
   const { read } = evaluateDesign(context, design);
-  const figures = measureTables(
-    toSource(profile, (id) => value(id) ?? read(id)),
-    design,
-  );
-  return { figures, shards: countShards(profile) };
+  const source = toSource(profile, (id) => value(id) ?? read(id));
+  return { figures: measureTables(source, design), shards: countShards(profile), baseBill: findBaseBill(source) };
 }
 
 /** The size, load and cost of a compared design after a change. */
-const measureChanged = (row: ComparedDesign, change: Correction): Expenses =>
+const measureChanged = (row: ComparedDesign, change: Correction): ReturnType<typeof measureExpenses> =>
   measureExpenses(configureFor(applySaving(row.plan.profile, change), row.design).context, row.design);
 
 const addsNoProblem = (plan: Plan, change: Correction): boolean =>
@@ -113,7 +113,7 @@ export function findLargeSaving(comparison: DesignComparison, taken: Values = {}
     tried
       .filter(({ result }) => needsFarLess(result, row, measure))
       .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
-      .map((each) => ({ ...each, measure })),
+      .map((each) => ({ ...each, measure, baseBill: each.result.baseBill })),
   );
   const saving = large.find(({ change }) => addsNoProblem(plan, change));
   return saving && applyToRival(saving, findRival(comparison));

@@ -81,7 +81,9 @@ export function describeAcknowledgement(plan: Plan, design: Design, isSaid: bool
       : [];
   if (!acknowledges(plan, design)) return limit;
   if (flag(profile, 'source.pushes') === true)
-    return [`Respond with success only once ${describeMoment(plan, design, 'the message')}.`];
+    return [
+      `Respond with success only once ${describeMoment(plan, design, 'the message')}${(quantity(profile, 'source.lease') ?? Infinity) <= shortTimeout ? ', and within {source.lease}' : ''}.`,
+    ];
   if (!isQueue(profile)) return isSaid ? limit : [describeLogProgress(plan), ...limit];
   const moment = describeMoment(plan, design, 'it');
   const action = hasTrait(profile, 'source', 'lambda-queue')

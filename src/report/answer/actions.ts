@@ -20,10 +20,7 @@ export const placeAction = ({ id }: Requirement, setup?: ReturnType<typeof listS
   places[id] ?? (setup?.isAboutAcks || setup?.aboveBatch !== undefined ? 'progress' : 'setup');
 
 /** The instruction for the settings that a design and its systems need, unless the profile confirms them. */
-export function describeSettings(
-  { profile }: Plan,
-  design: Design,
-): { readonly instruction?: Text; readonly remark?: Text } {
+export function describeSettings({ profile }: Plan, design: Design): Text | undefined {
   const open = [...listSetup(profile, design), ...design.conditions(contextOf(profile))].filter(
     ({ holds }) => holds !== true,
   );
@@ -34,9 +31,9 @@ export function describeSettings(
     const [code = '', ...aside] = setting.split(/(?= \()/);
     return [at === 0 ? 'Set ' : at === settings.length - 1 ? last : ', ', { code }, ...aside];
   });
-  const [code] = /auto\.offset\.reset=(?:none|error)/.exec(settings.join()) ?? [];
-  return {
-    ...(clauses.length > 0 && { instruction: [...clauses, '.'] }),
-    ...(code && { remark: ['With ', { code }, ', a new group fails to start until you set its offsets.'] }),
-  };
+  // Without a reset policy, a group that has no committed offsets fails to start.
+  const needsOffsets = settings.some((setting) => /^auto\.offset\.reset=(?:none|error)$/.test(setting));
+  return clauses.length === 0
+    ? undefined
+    : [...clauses, `.${needsOffsets ? " Commit a new group's first offsets yourself." : ''}`];
 }

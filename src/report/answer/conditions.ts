@@ -120,7 +120,6 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
   const risk = verdict && describeResidual(plan, verdict);
   // What holds for every service is no reason to choose this design, and does not take its headline.
   const first = risk === undefined && (hasLimit || ofDesign.length > 0) ? all[0] : undefined;
-  const settings = describeSettings(plan, design);
   const hasOnlyFlags = (limit: string): boolean => listLimitInputs(open, limit).every((input) => hasFlag(plan, input));
   const isQuoted = ({ id, limit = '', seconds }: Requirement): boolean =>
     seconds === undefined
@@ -131,8 +130,7 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
       .filter(({ action }) => action)
       .map((each) => [placeAction(each, setups.get(each.id)), describe(each)] as const),
     ['retention', delay?.action && endSentence(delay.action)],
-    ['setup', settings.instruction],
-    ['setup', isSummary ? undefined : settings.remark],
+    ['setup', describeSettings(plan, design)],
     [
       'setup',
       hasTable(design, 'outbox') && design.tables.length > 1
@@ -144,10 +142,7 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
     proviso: risk ? { kind: 'risk', text: risk } : first === undefined ? undefined : { kind: 'condition', text: first },
     actions: actions.flatMap(([place, text]) => (text ? { place, text } : [])),
     facts: all.filter((text) => text !== first),
-    omitted: omitUndefined([
-      ...others.filter((each) => !printed.includes(each)).map(describe),
-      isSummary ? settings.remark : undefined,
-    ]),
+    omitted: others.filter((each) => !printed.includes(each)).map(describe),
     stated: open.filter(({ id, limit }) => (setups.get(id)?.condition ?? limit) === limit).map(({ id }) => id),
     namesResendDelay: delay?.namesResend === true,
     quoted: open.filter(isQuoted).map(({ id }) => id),

@@ -153,7 +153,9 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: N
   const counted = listCounted(plan);
   const interruption = describeInterruption(plan);
   if (counted.length === 0 && interruption === undefined && plan.figures.get('sender.retryTime')?.value === 0)
-    return labelLine('duplicates', ['None from crashes, because the sender never retries by itself.']);
+    return labelLine('duplicates', [
+      'The sender never retries by itself, so only a redelivery that you ask for can repeat an event.',
+    ]);
   const concurrency = describeConcurrency(plan);
   const line = labelLine('duplicates', [
     ...(counted.length === 0

@@ -42,7 +42,7 @@ export const form = {
 export const mostLines = 42;
 
 /** If a summary is too long, these parts are shortened in this order. */
-export const weakestFirst = ['why', 'provision', 'duplicates', 'saving', 'size', 'assumed'] as const;
+export const weakestFirst = ['why', 'provision', 'saving', 'duplicates', 'size', 'assumed'] as const;
 
 export type Topic = keyof typeof form;
 

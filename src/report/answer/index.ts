@@ -221,7 +221,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
       summarizeGrowth(plan).map((text) => joinSentences([...owner.map((each) => each.text), text])),
     ),
     withBrief(
-      labelLine('saving', omitUndefined([saving ? describeSaving(saving) : describeShorterMerge(fixed)])),
+      labelLine('saving', omitUndefined([saving ? describeSaving(saving, fixed) : describeShorterMerge(fixed)])),
       () => undefined,
     ),
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),

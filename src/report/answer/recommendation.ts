@@ -78,7 +78,7 @@ export function listRecommendations(
         'Without the library, this plan knows neither its cleanup nor its writes, and sizes a table of your own.',
       ),
     ];
-  const usualRole = isFallback ? 'Otherwise' : 'Recommended';
+  const usualRole = isFallback ? 'Otherwise recommended' : 'Recommended';
   const recommend = (isVerdict: boolean, role = usualRole, ...rest: readonly Text[]): Statement => {
     const name = { strong: `${role}: ${recommendation.name}` };
     const more = proviso && (proviso.kind === 'risk' ? ['. ', proviso.text] : [', if ', toClause(proviso.text)]);

@@ -70,7 +70,7 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   if (seconds === retention && isOpen(profile, findDelay(id)?.input ?? 'horizons.outage'))
     return { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
   if (seconds === window && condition === '') return { fit: 'exact', delay: label };
-  const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` after {${figure}}`;
+  const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` up to {${figure}} late`;
   return { fit: 'ample', delay: label + length + condition };
 }
 
@@ -134,7 +134,7 @@ function describeUnknownRetention(plan: Plan): string {
 /** The clause that explains a window which covers an assumed delay. */
 function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay, window: number): string {
   if (id === 'redelivery') return 'which covers retries for {horizon.redelivery} and leaves a week for a redrive';
-  if (seconds < window) return `which covers ${findDelay(id)?.label} after {${metric}}`;
+  if (seconds < window) return `which covers ${findDelay(id)?.label} up to {${metric}} late`;
   if (id === 'replay')
     return `because a replay can go back by the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention} plus the life of a log segment`;
   const kept = inputNumber(profile, 'deadLetter.longestRetention');
@@ -146,8 +146,8 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
 const operatorLimits: Readonly<Record<AssumedDelay['id'], string>> = {
   replay:
     'Replay by time, at most {window.effective} back, because a log segment can keep records for {assumed.replay}.',
-  deadLetter: 'Redrive no older dead letter.',
-  redelivery: 'Redrive no older message.',
+  deadLetter: 'Before you redrive an older dead letter, check that it was not applied.',
+  redelivery: 'Before you redrive an older message, check that it was not applied.',
 };
 
 /** Says where a window comes from. One that the user entered is also compared with the longest delay. */
@@ -170,7 +170,7 @@ function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string 
       : 'Keep ids for {window.effective}, a guess that leaves a margin for late duplicates.';
   const longest = findLongest(fixed.horizons);
   if (isGuess && longest && longest.seconds < window && longest.proviso === undefined)
-    return `Keep ids for {window.effective}, a guess that covers ${longest.label} after {${longest.figure}}.`;
+    return `Keep ids for {window.effective}, a guess that covers ${longest.label} up to {${longest.figure}} late.`;
   return requested === undefined || requested.value === window
     ? `Keep ids for {window.effective}${explainWindow(stated, coverage)}.`
     : `Ids last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
@@ -191,7 +191,9 @@ function describeWindow(stated: Plan, fixed: Plan, window: number): Retention {
   const isPlain = longest.proviso === undefined && amountOf(fixed, 'window.requested')?.value === window;
   if (assumed.seconds > window) {
     const opening =
-      isPlain && longest.id === assumed.id ? `Keep ids for {window.effective}${describeOrigin(stated)}.` : known;
+      isPlain && longest.id === assumed.id && longest.seconds === window
+        ? `Keep ids for {window.effective}${describeOrigin(stated)}.`
+        : known;
     return [opening, operatorLimits[assumed.id]];
   }
   return isPlain && longest.seconds <= assumed.seconds

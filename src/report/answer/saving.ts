@@ -1,5 +1,6 @@
 // Sentences that suggest a change of one input which would make the same design much smaller or cheaper.
 import {
+  findBaseBill,
   findShorterMerge,
   headlineDeclarations,
   intervalInput,
@@ -9,15 +10,19 @@ import {
 } from '../../model/index.ts';
 import { writeValue, writeValues } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
+import { printMoney } from '../../units/money.ts';
 import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
 import { nameInProse } from './why.ts';
 
 const nameMeasure = (measure: Measure): string => (measure === 'bill' ? 'bill' : headlineDeclarations[measure].label);
 
-export function describeSaving({ change, measure, result, rival }: LargeSaving): Text {
+export function describeSaving({ change, measure, result, rival, baseBill }: LargeSaving, plan: Plan): Text {
+  // Without the new baseline, the design could seem to cost less than no dedup at all.
+  const isBaseLower = measure === 'bill' && baseBill !== undefined && baseBill < 0.9 * (findBaseBill(plan) ?? 0);
+  const base = isBaseLower ? ` (${printMoney(baseBill)} without dedup)` : '';
   const other = rival ? `, and for ${nameInProse(rival)} to ${plainText(printExpense(rival, measure))}` : '';
-  const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}${other}.`;
+  const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}${base}${other}.`;
   const flag = { code: writeValue(change.input, change.value) };
   if (change.input === 'inbox.key.order') return ['A time-ordered id such as a UUIDv7 (', flag, `) ${effect}`];
   if (change.input === intervalInput) return ['Partitioning by hour (', flag, `) ${effect}`];

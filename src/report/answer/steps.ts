@@ -95,8 +95,7 @@ const qualifyWindow = ({ stated, fixed, design }: Subject): readonly Template[] 
 ];
 
 /** The cleanup counts from the oldest unprocessed message. A sender that pushes leaves none waiting. */
-const allowForLag = ({ profile }: Plan): string =>
-  flag(profile, 'source.pushes') === true ? '' : ', but wait as long as the consumers lag';
+const canLag = ({ profile }: Plan): boolean => flag(profile, 'source.pushes') !== true;
 
 function describeIdCleanup(plan: Plan): string {
   const { profile, figures } = plan;
@@ -109,15 +108,18 @@ function describeIdCleanup(plan: Plan): string {
   const origin = ` (${isOfRelay ? 'a relay outage' : 'retries and outages'} of {narrowCheck.required} plus a margin)`;
   const window = `{narrowCheck.window}${isDerived ? origin : ''}`;
   if (method === 'ttl') return `Let ids expire after ${window}.`;
-  return `${method === 'delete' ? 'Delete ids' : 'Drop partitions of ids'} after ${window}${allowForLag(plan)}.`;
+  return `${method === 'delete' ? 'Delete ids' : 'Drop partitions of ids'} after ${window}${canLag(plan) ? ' plus any consumer lag' : ''}.`;
 }
 
 /** Says which id is the event's. `isNamed` says whether the sentence before speaks of that id, and not of a dedup key. */
-function describeKey({ profile }: Plan, isNamed: boolean): readonly Template[] {
+function describeKey({ profile }: Plan, design: Design, isNamed: boolean): readonly Template[] {
   const { use, id, isUnknown, avoid } = adviseKey(profile);
-  const duty = `The producer must keep ${isNamed ? 'the id' : 'it'} if it publishes the event again (a resend).`;
+  const hasTime = dropsKeyPartitions(profile, design);
+  const kept = hasTime ? 'the id and the time' : isNamed ? 'the id' : 'it';
+  const duty = `The producer must keep ${kept} if it publishes the event again (a resend).`;
   if (isUnknown) return [isNamed ? undefined : "As the dedup key, use the event's id.", duty, avoid];
-  return [id === undefined ? `Dedup key: ${use}` : isNamed ? use : `As the dedup key, use ${id}.`, avoid];
+  const advice = id === undefined ? `Dedup key: ${use}` : isNamed ? use : `As the dedup key, use ${id}.`;
+  return [advice, avoid, hasTime ? 'The time must be the same in every resend too.' : undefined];
 }
 
 const namePeriod = (seconds: number): string =>
@@ -134,7 +136,7 @@ function listOffsetSteps(subject: Subject): readonly Step[] {
   const { profile } = fixed;
   const resume = findOffsetsObjection(profile)
     ? 'Skip the records up to it.'
-    : `Seek to it when a ${namePartition(profile)} is assigned.`;
+    : `Seek to it then, and when a ${namePartition(profile)} is assigned.`;
   const offset = writeStep(fixed, [
     'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
     resume,
@@ -145,9 +147,9 @@ function listOffsetSteps(subject: Subject): readonly Step[] {
   const place = hasSeparateKeys(profile, design) ? `In ${storeName(profile)}` : 'In that transaction';
   const { only } = describeShare(fixed, design);
   const keys = [
-    `${place}, insert the event's id, and skip the event if the id exists.`,
+    `${place}, insert the event's id, and skip your writes if the id exists.`,
     describePrimaryKey(fixed, design),
-    ...describeKey(fixed, true),
+    ...describeKey(fixed, design, true),
     only && `Only ${only} need a row.`,
     describeIdCleanup(fixed),
     ...qualifyWindow(subject),
@@ -184,10 +186,12 @@ function describeCleanup(plan: Plan, design: Design): Template {
   if (table === undefined || isUncleaned(plan.profile, table.role)) return undefined;
   const method = cleanupOf(plan.profile, table);
   const interval = findResources(plan, design)?.partitionInterval;
-  if (method === 'ttl') return 'Let them expire by TTL.';
+  if (method === 'ttl')
+    return `Let them expire by TTL${canLag(plan) ? ', which does not wait for consumers that lag' : ''}.`;
+  const opening = canLag(plan) ? 'Add any consumer lag, and then' : 'Then';
   return method === 'delete'
-    ? `Then delete them in batches${allowForLag(plan)}.`
-    : `Then drop their partitions${interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`}${allowForLag(plan)}.`;
+    ? `${opening} delete them in batches.`
+    : `${opening} drop their partitions${interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`}. Create new ones ahead.`;
 }
 
 function listKeySteps(subject: Subject): readonly Step[] {
@@ -204,6 +208,7 @@ function listKeySteps(subject: Subject): readonly Step[] {
   const key = needsKey
     ? describeKey(
         fixed,
+        design,
         instructions.some((each) => /event's id|request's/.test(each ?? '')),
       )
     : [];
@@ -240,12 +245,18 @@ function listKeySteps(subject: Subject): readonly Step[] {
 function describeScale({ fixed, design }: Subject): readonly Template[] {
   const { profile, decisions, selected } = fixed;
   const [batchInput, shardInput] = ['inbox.messagesPerTransaction', 'provision.shards'] as const;
-  if (design.key === selected.key)
-    return decisions.filter(({ input }) => input === batchInput || input === shardInput).map(({ text }) => text);
   const { batch, shards } = findResources(fixed, design) ?? {};
+  const findChosen = (input: typeof batchInput | typeof shardInput, otherwise: Template): Template =>
+    design.key === selected.key
+      ? decisions.find((each) => each.input === input)?.text
+      : isOpen(profile, input)
+        ? otherwise
+        : undefined;
+  const ofBatch = findChosen(batchInput, batch === undefined ? undefined : describeBatch(batch));
   return [
-    batch !== undefined && isOpen(profile, batchInput) ? describeBatch(batch) : undefined,
-    shards !== undefined && isOpen(profile, shardInput) ? describeShards(shards, storeName(profile)) : undefined,
+    ofBatch,
+    ofBatch && 'Retry a failed batch one by one.',
+    findChosen(shardInput, shards === undefined ? undefined : describeShards(shards, storeName(profile))),
   ];
 }
 

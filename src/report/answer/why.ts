@@ -165,7 +165,7 @@ function weighRival(
       hasTable(rival.design, 'offsets') &&
         hasDedupTable(rival.design) &&
         findResources(rival.plan, rival.design)?.totalWriteUnits
-        ? 'Batches would save only the units of the offset.'
+        ? "Batches would remove only that design's offset writes."
         : undefined,
     ),
   ];

@@ -1,10 +1,10 @@
 // The column and the footnote by which a reader can check a comparison on a store that bills each write, as DynamoDB does.
 import {
   type ComparedDesign,
-  consumerOutboxTable,
   findResources,
   listConsumerOutbox,
   findTargetUtilization,
+  hasTable,
   inputNumber,
   listOwnTables,
   metricOf,
@@ -62,18 +62,18 @@ export function explainWriteUnits(
   const isBatched = rows.some((row) => findResources(row.plan, row.design)?.batch !== undefined);
   const perItem = (isJoined ? 2 : 1) * (read('writeUnitsPerRow') ?? 1);
   const own = 2 * (inputNumber(plan.profile, 'cost.effectWriteUnits') || 1);
-  const offset = rows.some((row) => row.design.tables.some(({ role }) => role === 'offsets'))
-    ? ', 2 for an offset'
+  const offset = rows.some((row) => hasTable(row.design, 'offsets')) ? ', 2 for an offset' : '';
+  // The outbox has an insert, a mark and an index, so its units are what the other writes leave of the total.
+  const rest = (readUnits(advised) ?? 0) / (plan.figures.get('inbox.insertsPerSecond')?.value ?? 1) - own - perItem;
+  const hasOutbox = listConsumerOutbox(plan.profile, design).length > 0;
+  const outbox = hasOutbox
+    ? `, ${Math.round(rest - (hasTable(design, 'offsets') ? 2 / (findResources(plan, design)?.batch ?? 1) : 0))} for an outbox row`
     : '';
-  // An outbox row is inserted in the transaction and marked after it.
-  const outboxUnits = plan.figures.get(metricOf(consumerOutboxTable, 'writeUnitsPerRow'))?.value;
-  const outbox =
-    listConsumerOutbox(plan.profile, design).length > 0 && outboxUnits ? `, ${3 * outboxUnits} for an outbox row` : '';
   const bytes = read('bytesPerRow');
   const tables = rows.flatMap((row) => listOwnTables(row.design).map((each) => ({ table: each, plan: row.plan })));
   return omitUndefined([
     isJoined
-      ? `${isBatched ? 'Units' : 'Units per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
+      ? `A transaction doubles the units. ${isBatched ? 'They are' : 'Per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
       : `The units are without your writes.`,
     bytes === undefined ? undefined : `An id takes ${printEstimate(bytes, 'B')}.`,
     describeExpired(plan, tables),

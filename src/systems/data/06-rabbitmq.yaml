@@ -44,11 +44,11 @@ systems:
         role: source
         isAboutAcks: true
         fact: delivery-limit
-        text: Turn autoAck off, and give the queue a dead-letter exchange
+        text: Turn autoAck off, and add a dead-letter exchange and queue
         otherwise: a crash, a reject without requeue, or 20 redeliveries on a quorum queue lose the message
         ifStated:
           source.deliveries: >-
-            Turn autoAck off, and give the queue a dead-letter exchange; otherwise, a crash, a reject without requeue,
+            Turn autoAck off, and add a dead-letter exchange and queue; otherwise, a crash, a reject without requeue,
             or the delivery limit of {source.deliveries} loses the message
       - id: publisher-confirms
         fact: unconfirmed-publish

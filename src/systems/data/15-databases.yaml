@@ -36,8 +36,9 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: cancellation-reasons
-        text: Use TransactWriteItems, and skip an event only if attribute_not_exists fails on its id
-        because: taking any other failure for a duplicate loses the message
+        text: >-
+          Use TransactWriteItems, and take only a failed attribute_not_exists on the id for a duplicate, or you lose
+          messages
       - id: check-each-item
         role: effect
         designs: [natural-idempotence]
@@ -129,7 +130,7 @@ systems:
         designs: [keyed-inbox, dedup-table, unique-key, claim]
         unless: [inbox.table.columns, library]
         fact: default-collation
-        condition: Give the id column a binary type or collation
+        condition: Give the id column a binary type or collation, so that ids which differ in case stay distinct
         text: >-
           Make the key column binary, because the default collation takes ids that differ only in case for duplicates,
           which loses messages
