@@ -33,7 +33,5 @@ export function describeSettings({ profile }: Plan, design: Design): Text | unde
   });
   // Without a reset policy, a group that has no committed offsets fails to start.
   const needsOffsets = settings.some((setting) => /^auto\.offset\.reset=(?:none|error)$/.test(setting));
-  return clauses.length === 0
-    ? undefined
-    : [...clauses, `.${needsOffsets ? " Commit a new group's first offsets yourself." : ''}`];
+  return clauses.length === 0 ? undefined : [...clauses, `.${needsOffsets ? " Seed a new group's offsets." : ''}`];
 }

@@ -20,11 +20,11 @@ import {
 import { isFromPreset, isStated, isUserEntered, joinWords, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { type Cell, plainText, printTable, type Table, type TableColumn } from '../content.ts';
-import { listHeadlineColumns, printExpense } from '../headline.ts';
+import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
 import { omitUndefined } from '../template.ts';
 import { type Depth, form, formWidth } from './form.ts';
-import type { Comparison } from './parts.ts';
+import { type Comparison, labelLine, type LabelledLine } from './parts.ts';
 import { boundsMerge } from './sizes.ts';
 import { explainWriteUnits, listWriteUnits } from './write-units.ts';
 
@@ -303,8 +303,20 @@ export function tabulateDesigns(
     rows: labelled,
     ...(isSummary && { fit: () => fitWidth(table, draw) }),
     shorten: () =>
-      tabulateDesigns(stated, fixed, comparison, depth, named, rows.filter(({ isOwn }) => isOwn).length + 2),
+      rows.filter(({ isOwn }) => !isOwn).length > 2
+        ? tabulateDesigns(stated, fixed, comparison, depth, named, rows.length - 1)
+        : (describeInLine(comparison.advised, rows) ?? tabulateDesigns(stated, fixed, comparison, depth, named, most)),
   };
+}
+
+/** The size of the advised design alone, which can replace a table that has no other design of the user's. */
+function describeInLine(
+  advised: ComparedDesign | undefined,
+  rows: readonly ComparedDesign[],
+): LabelledLine | undefined {
+  if (advised?.figures.size === undefined || rows.some((row) => row.isOwn && row !== advised)) return undefined;
+  const outbox = measureConsumerOutbox(advised.plan, advised.design) ? ', with the consumer outbox' : '';
+  return labelLine('size', [[printHeadline(advised.figures.size), `${outbox}.`].flat()]);
 }
 
 function describeToday({ profile, figures }: Plan): string | undefined {

@@ -104,6 +104,25 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, 
   ];
 }
 
+/** The table of causes as one sentence, which keeps the mean and the remedy of the two largest. */
+function listInProse(plan: Plan, counted: readonly Cause[], nameRemedy?: NameRemedy): Text {
+  const causes = roundAlike(counted).toSorted(bySize);
+  const [mean, worst] = countTotal(plan, causes).map((count, column) => printCell(count, totalIds[column]));
+  const largest = causes.slice(0, 2).flatMap(({ label, ids: [id = ''], counts: [count] }, at) => {
+    const remedy = nameRemedy ? ` (${nameRemedy(id)})` : '';
+    return [at === 0 ? ': ' : ', ', printCell(count, id), ` from ${label}${remedy}`].flat();
+  });
+  const unknown = describeUnknown(plan, undefined, 1);
+  return [
+    mean ?? '',
+    ' per day (',
+    worst ?? '',
+    ' at worst)',
+    ...largest,
+    unknown === '' ? '.' : `, without ${unknown}.`,
+  ].flat();
+}
+
 /**
  * Gives the duplicates per crash, for a profile without a crash rate, and names the flag that sets that rate.
  * @param isAlone no daily count precedes this sentence
@@ -174,7 +193,7 @@ export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: N
     topic: 'duplicates',
     table: tabulateCauses(plan, title, mostCauses, nameRemedy),
     notes: concurrency,
-    shorten: () => line,
+    shorten: () => labelLine('duplicates', [listInProse(plan, counted, nameRemedy)]),
   };
 }
 

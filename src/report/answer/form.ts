@@ -41,8 +41,8 @@ export const form = {
  */
 export const mostLines = 42;
 
-/** If a summary is too long, these parts are shortened in this order. */
-export const weakestFirst = ['why', 'provision', 'saving', 'duplicates', 'size', 'assumed'] as const;
+/** If a summary is too long, these parts are shortened in this order. The comparison loses a row each time, and at last becomes a line. */
+export const weakestFirst = ['why', 'provision', 'saving', 'duplicates', 'size', 'assumed', 'size', 'size'] as const;
 
 export type Topic = keyof typeof form;
 

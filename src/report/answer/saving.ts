@@ -24,7 +24,7 @@ export function describeSaving({ change, measure, result, rival, baseBill }: Lar
   const other = rival ? `, and for ${nameInProse(rival)} to ${plainText(printExpense(rival, measure))}` : '';
   const effect = `lowers the ${nameMeasure(measure)} to ${plainText(printExpense(result, measure))}${base}${other}.`;
   const flag = { code: writeValue(change.input, change.value) };
-  if (change.input === 'inbox.key.order') return ['A time-ordered id such as a UUIDv7 (', flag, `) ${effect}`];
+  if (change.input === 'inbox.key.order') return ['A UUIDv7 as the id (', flag, `) ${effect}`];
   if (change.input === intervalInput) return ['Partitioning by hour (', flag, `) ${effect}`];
   if (change.input === 'cost.service') return ['Another billing mode (', flag, `) ${effect}`];
   if (change.input === 'inbox.messagesPerTransaction')
