@@ -123,7 +123,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
     const size = outcome.figures.size && ` (${plainText(printExpense(outcome, 'size'))})`;
     const results = findLaterCall(advised.plan.profile) ? '' : ` and store each result${size ?? ''}`;
-    return `Does the provider accept an idempotency key? If it keeps one for ${period}, send it${results}${isBrief ? '' : ', so that a crash cannot repeat a call'}. State its time, or none`;
+    return `Does the provider accept an idempotency key? If it keeps one for ${period}, send it${results}${isBrief ? '' : ', so that a repeated call has no effect'}. Enter its own time, or none`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
   'cheaper-row': askAboutRow,

@@ -44,6 +44,8 @@ interface Coverage {
   readonly fit: 'short' | 'exact' | 'ample';
   /** If the window is short, a clause on how late a duplicate can come. Otherwise the name of the delay. */
   readonly delay: string;
+  /** If the window is ample: the shortest that would do, with its reason. */
+  readonly least?: string;
 }
 
 const findLongest = (horizons: Plan['horizons']): Plan['horizons'][number] | undefined =>
@@ -71,7 +73,11 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
     return { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
   if (seconds === window && condition === '') return { fit: 'exact', delay: label };
   const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` up to {${figure}} late`;
-  return { fit: 'ample', delay: label + length + condition };
+  return {
+    fit: 'ample',
+    delay: label + length + condition,
+    ...(condition === '' && { least: `{${figure}}, for ${label}` }),
+  };
 }
 
 /** The clause on the longest delay that ends a sentence on the window. `link` introduces it if the two are equal. */
@@ -154,7 +160,7 @@ const operatorLimits: Readonly<Record<AssumedDelay['id'], string>> = {
 function explainWindow(stated: Plan, coverage: Coverage | undefined): string {
   const origin = describeOrigin(stated);
   return isUserEntered(stated.profile.inputs.get('inbox.window')) && origin !== ''
-    ? origin + appendCoverage(coverage, 'and')
+    ? origin + (coverage?.least === undefined ? appendCoverage(coverage, 'and') : `; the least is ${coverage.least}`)
     : appendCoverage(coverage, 'because') || origin;
 }
 

@@ -136,7 +136,7 @@ function listOffsetSteps(subject: Subject): readonly Step[] {
   const { profile } = fixed;
   const resume = findOffsetsObjection(profile)
     ? 'Skip the records up to it.'
-    : `Seek to it then, and when a ${namePartition(profile)} is assigned.`;
+    : `Seek to it after a rollback, and when a ${namePartition(profile)} is assigned.`;
   const offset = writeStep(fixed, [
     'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
     resume,
@@ -187,11 +187,11 @@ function describeCleanup(plan: Plan, design: Design): Template {
   const method = cleanupOf(plan.profile, table);
   const interval = findResources(plan, design)?.partitionInterval;
   if (method === 'ttl')
-    return `Let them expire by TTL${canLag(plan) ? ', which does not wait for consumers that lag' : ''}.`;
-  const opening = canLag(plan) ? 'Add any consumer lag, and then' : 'Then';
+    return `Let them expire by TTL${canLag(plan) ? ', so consumer lag counts towards that time' : ''}.`;
+  const when = `after that time${canLag(plan) ? ' plus any consumer lag' : ''}`;
   return method === 'delete'
-    ? `${opening} delete them in batches.`
-    : `${opening} drop their partitions${interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`}. Create new ones ahead.`;
+    ? `Delete them in batches ${when}.`
+    : `Create partitions${interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`} ahead, and drop them ${when}.`;
 }
 
 function listKeySteps(subject: Subject): readonly Step[] {

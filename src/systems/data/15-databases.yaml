@@ -36,9 +36,7 @@ systems:
         role: effect
         designs: [keyed-inbox, stored-position]
         fact: cancellation-reasons
-        text: >-
-          Use TransactWriteItems, and take only a failed attribute_not_exists on the id for a duplicate, or you lose
-          messages
+        text: Use TransactWriteItems with attribute_not_exists on the id; skipping after any other error loses the event
       - id: check-each-item
         role: effect
         designs: [natural-idempotence]
