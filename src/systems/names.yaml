@@ -28,7 +28,7 @@
 - { system: flink-kafka-sink, names: [{ words: [flink] }] }
 - { system: dynamodb, names: [{ words: [dynamo] }] }
 - { system: dynamodb-streams, names: [{ words: [dynamodb, dynamodb-stream] }] }
-- { system: kinesis, names: [{ words: [kinesis-data-streams, kinesis-streams, kcl] }] }
+- { system: kinesis, names: [{ words: [kinesis-data-streams, kinesis-streams] }, { name: KCL, words: [kcl] }] }
 - { system: celery, names: [{ words: [celery-redis] }] }
 - { system: artemis, names: [{ words: [activemq-artemis] }, { name: Red Hat AMQ, words: [red-hat-amq] }] }
 - { system: stripe, names: [{ words: [stripe-webhooks, stripe-webhook] }] }

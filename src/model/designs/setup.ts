@@ -92,12 +92,8 @@ const fillInputs = (profile: Profile, template: string): string =>
 
 export const describeMissingStep = (text: string): string => `This required step is missing: ${text}.`;
 
-function namesRuntime(profile: Profile, runtime: NonNullable<SystemRequirement['runtime']>): boolean {
-  const { alias, written } = profile.inputs.get('source.system') ?? {};
-  return runtime === 'function'
-    ? isFunction(profile)
-    : [alias, written].some((name) => name?.toLowerCase() === runtime);
-}
+const namesRuntime = (profile: Profile, runtime: NonNullable<SystemRequirement['runtime']>): boolean =>
+  runtime === 'function' ? isFunction(profile) : profile.inputs.get('source.system')?.alias === runtime;
 
 function judgeSetup(profile: Profile, system: SystemTerms, requirement: SystemRequirement): Setup {
   const { metBy, skipsFailures, fact, ifStated = {}, isBuiltIn, runtime } = requirement;

@@ -15,7 +15,7 @@ export function readSummary(text: string): SummaryParts {
   const body = table.slice(table.findIndex((line) => line.startsWith('Design')) + 1);
   const end = body.findIndex((line) => !/\S {2,}\S/.test(line));
   const labelled = blocks
-    .filter((block) => /^(?=.{11} {2}\S)[A-Z]/.test(block) && !/^Design\b/m.test(block))
+    .filter((block) => /^(?=.{11} {2}\S|Decide first)[A-Z]/.test(block) && !/^Design\b/m.test(block))
     .flatMap((block) => block.split(/\n(?=\S)/))
     .map((part): [string, string[]] => [part.slice(0, 13).trim(), part.split('\n').map((line) => line.slice(13))]);
   return {
@@ -29,3 +29,9 @@ export function readSummary(text: string): SummaryParts {
 
 /** One labelled part as a paragraph. Empty if the summary does not have it. */
 export const readPart = (text: string, label: string): string => readSummary(text).lines.get(label)?.join(' ') ?? '';
+
+/** The sentence that names the design to build, with its condition or risk. */
+export const readHeadline = (text: string): string =>
+  (
+    [...text.matchAll(/^[✓→] (?:Rec|Otherwise|Your|With the fix|Built).*(?:\n {2}(?!\d\. ).*)*/gm)].at(-1)?.[0] ?? ''
+  ).replaceAll(/\s+/g, ' ');
