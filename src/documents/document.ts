@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { columnTypes, levels } from '../model/inputs.ts';
-import { budgetVerdict, described, flag, ignoredQueue, number, text, texts } from '../model/shapes.ts';
+import { budgetVerdict, described, flag, ignoredQueue, number, origin, text, texts, unit } from '../model/shapes.ts';
 
 export {
   count,
@@ -69,6 +69,23 @@ export const inputValue = described(
   v.union([number, text, flag, v.array(number), texts, v.array(column), v.array(texts), v.array(v.record(text, text))]),
   'A number in the base unit, a string, a boolean or a list.',
 );
+
+/** An input of the profile. `written` is its original text, such as `7 d`. */
+export const input = v.object({
+  value: inputValue,
+  unit: v.exactOptional(unit),
+  written: text,
+  alias: v.exactOptional(
+    described(text, 'The name in the profile, if it stands for another value, as a product does.'),
+  ),
+  range: v.exactOptional(
+    described(
+      v.object({ low: number, likely: v.exactOptional(number), high: number }),
+      'The bounds of an input given as a range. Its value is the likely value, or else the midpoint.',
+    ),
+  ),
+  origin,
+});
 
 /** The distribution of a metric when inputs with ranges are sampled. */
 export const spread = described(

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { described, type DocumentOf, documentSchema, number, text, texts, unit } from './document.ts';
-import { figure, input } from './plan.ts';
+import { described, type DocumentOf, documentSchema, input, number, text, texts, unit } from './document.ts';
+import { figure } from './plan.ts';
 
 const explainedFigure = v.object({
   ...figure.entries,

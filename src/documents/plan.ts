@@ -20,33 +20,15 @@ import {
   documentSchema,
   flag,
   ignoredQueues,
-  inputValue,
+  input,
   level,
   number,
-  origin,
   replacedBudgets,
   spread,
   text,
   texts,
   unit,
 } from './document.ts';
-
-/** An input of the profile. `written` is its original text, such as `7 d`. */
-export const input = v.object({
-  value: inputValue,
-  unit: v.exactOptional(unit),
-  written: text,
-  alias: v.exactOptional(
-    described(text, 'The name in the profile, if it stands for another value, as a product does.'),
-  ),
-  range: v.exactOptional(
-    described(
-      v.object({ low: number, likely: v.exactOptional(number), high: number }),
-      'The bounds of an input given as a range. Its value is the likely value, or else the midpoint.',
-    ),
-  ),
-  origin,
-});
 
 export const figure = v.object({
   value: number,

@@ -2,8 +2,8 @@
 // validated, because releases up to 0.6.0 wrote null in them for unlimited or unknown numbers.
 import * as v from 'valibot';
 import { designIdentity, snapshotFinding } from '../model/shapes.ts';
-import { type DocumentOf, text, texts } from './document.ts';
-import { figure, input, planSchema } from './plan.ts';
+import { type DocumentOf, input, text, texts } from './document.ts';
+import { figure, planSchema } from './plan.ts';
 
 const { schema, version, profile, accepted } = planSchema.entries;
 

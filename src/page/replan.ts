@@ -1,28 +1,34 @@
 import * as v from 'valibot';
-import { inputValue, origin } from '../documents/document.ts';
-import { inputAt, isExplicit, type Profile } from '../model/inputs.ts';
+import { ignoredQueues, input } from '../documents/document.ts';
+import { inputAt, isExplicit, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
 import { type Fault, InputError, loadProfile } from '../profile/index.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
+import { dedupTableWindowPath } from '../profile/short-values.ts';
 
-/** The schema of a `ResolvedInput`, one input of a loaded profile, as the page embeds it. */
-const inputSchema = v.object({
+const mark = v.exactOptional(v.literal(true));
+
+/**
+ * An input of a JSON plan, and what else the planner knows about it. Parsing drops an unlisted field, so the compiler
+ * checks that each is listed. The page never has `excerpts`.
+ */
+const inputSchema: v.GenericSchema<ResolvedInput> = v.object({
+  ...input.entries,
   path: v.string(),
-  value: inputValue,
-  range: v.exactOptional(v.object({ low: v.number(), high: v.number(), likely: v.exactOptional(v.number()) })),
-  written: v.string(),
-  alias: v.exactOptional(v.string()),
-  followsWindow: v.exactOptional(v.literal(true)),
+  isMeasured: mark,
+  outranksWindow: mark,
+  followsWindow: mark,
   growth: v.exactOptional(v.object({ factor: v.number(), least: v.number() })),
-  origin,
-  hides: v.exactOptional(v.object({ path: v.string(), value: inputValue, written: v.string(), origin })),
-});
+  hides: v.exactOptional(v.lazy(() => inputSchema)),
+} satisfies Record<Exclude<keyof ResolvedInput, 'excerpts'> | keyof typeof input.entries, v.GenericSchema>);
 
 const embeddedSchema = v.object({
   name: v.exactOptional(v.string()),
   description: v.exactOptional(v.string()),
   inputs: v.array(inputSchema),
+  hasOneWindow: v.exactOptional(v.boolean()),
+  ignoredQueues,
   priceFile: v.exactOptional(v.object({ name: v.string(), text: v.string() })),
   sampling: v.exactOptional(v.object({ samples: v.number(), seed: v.number() })),
   markdown: v.exactOptional(v.string()),
@@ -39,8 +45,18 @@ export interface EmbeddedData {
 
 /** Parses and validates the JSON that is embedded in the page. */
 export function parseEmbeddedData(text: string): EmbeddedData {
-  const { inputs, sampling, markdown, ...headings } = v.parse(embeddedSchema, JSON.parse(text));
-  return { profile: { ...headings, inputs: new Map(inputs.map((one) => [one.path, one])) }, sampling, markdown };
+  const {
+    inputs: listed,
+    hasOneWindow: isShared,
+    sampling,
+    markdown,
+    ...rest
+  } = v.parse(embeddedSchema, JSON.parse(text));
+  const inputs = new Map(listed.map((one) => [one.path, one]));
+  const [window, copy] = [inputs.get('inbox.window'), inputs.get(dedupTableWindowPath)];
+  // Two windows that one value set have the same origin object, which JSON cannot express.
+  if (isShared && window && copy) inputs.set(copy.path, { ...copy, origin: window.origin });
+  return { profile: { ...rest, inputs }, sampling, markdown };
 }
 
 /** The user's changes: the new text for each input path, as `--set` accepts it. An empty text removes the input. */

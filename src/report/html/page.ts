@@ -11,7 +11,7 @@ import { titlePage } from './heading.ts';
 import { Html, html, renderHtmlFile, scriptData } from './markup.ts';
 import { renderRegions } from './regions.ts';
 import { renderDefinitions } from './terms.ts';
-import type { ResolvedInput } from '../../model/inputs.ts';
+import { hasOneWindow, type ResolvedInput } from '../../model/inputs.ts';
 
 /** The script and styles of the page, and the hashes by which its Content-Security-Policy allows only these two. */
 export interface PageAsset {
@@ -163,7 +163,9 @@ const omitExcerpts = ({ excerpts: _excerpts, hides, ...input }: ResolvedInput): 
 });
 
 /** The data from which the page's script replans: the profile, and how its input ranges were sampled. */
-function buildEmbeddedData({ profile: { name, description, inputs, priceFile }, uncertainty }: Plan) {
+function buildEmbeddedData({ profile, uncertainty }: Plan): Readonly<Record<string, unknown>> {
+  const { name, description, priceFile, ignoredQueues } = profile;
+  const inputs = [...profile.inputs.values()].map(omitExcerpts);
   const sampling = uncertainty && { samples: uncertainty.samples, seed: uncertainty.seed };
-  return { name, description, inputs: [...inputs.values()].map(omitExcerpts), priceFile, sampling };
+  return { name, description, inputs, hasOneWindow: hasOneWindow(profile), ignoredQueues, priceFile, sampling };
 }
