@@ -1,11 +1,13 @@
 import * as v from 'valibot';
 import { ignoredQueues, input } from '../documents/document.ts';
-import { inputAt, isExplicit, type Profile, type ResolvedInput } from '../model/inputs.ts';
+import { hasOneWindow, inputAt, isExplicit, isUserEntered, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
 import { type Sampling, withUncertainty } from '../model/explore.ts';
-import { type Fault, InputError, loadProfile } from '../profile/index.ts';
+import { type Fault, type FlagValue, InputError, loadProfile } from '../profile/index.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
-import { dedupTableWindowPath } from '../profile/short-values.ts';
+import { firstEffectPath } from '../profile/effect-list.ts';
+import { findShortNameOf } from '../profile/short-names.ts';
+import { dedupTableWindowPath, keptForever } from '../profile/short-values.ts';
 
 const mark = v.exactOptional(v.literal(true));
 
@@ -59,7 +61,7 @@ export function parseEmbeddedData(text: string): EmbeddedData {
   return { profile: { ...rest, inputs }, sampling, markdown };
 }
 
-/** The user's changes: the new text for each input path, as `--set` accepts it. An empty text removes the input. */
+/** The user's changes: the new text for each input path, as its flag accepts it. An empty text removes the input. */
 export type Changes = ReadonlyMap<string, string>;
 
 /** Everything that the user has changed on the page. */
@@ -77,7 +79,7 @@ export const findBase = ({ profile }: EmbeddedData, { preset }: Edits): Profile 
 export type ReplanResult =
   { readonly ok: true; readonly plan: Plan } | { readonly ok: false; readonly faults: readonly Fault[] };
 
-/** Plans again as the command line would with the same `--preset` and `--set` flags. */
+/** Plans again as the command line would with the same `--preset` and the flags of the changed inputs. */
 export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
   try {
     return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
@@ -91,9 +93,50 @@ export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
   }
 }
 
-function applyChanges(base: Profile, changes: Changes): Profile {
+/**
+ * The flag that a field stands for. A short name can mean more than its path: `--window` also takes `forever`, and sets
+ * the window of a dedup table. `--effect` is the exception, because it would remove the field of the second effect.
+ */
+function toFlag(path: string, text: string): FlagValue {
+  const name = path === firstEffectPath ? undefined : findShortNameOf(path)?.name;
+  return name === undefined ? { flag: '--set', path, text } : { flag: `--${name}`, path: name, text };
+}
+
+/**
+ * A loaded profile has only the inputs that `window` set under its design. If the window or the design changes, this
+ * takes them out, and states an unchanged window again.
+ */
+function reopenWindow(
+  base: Profile,
+  changes: Changes,
+): { readonly base: Profile; readonly flags: readonly FlagValue[] } {
+  // `window` is settled before inputs are unset, so it would still follow a design that the user cleared.
+  const cleared = changes.get('design') === '' ? ['design'] : [];
+  const omit = (...paths: readonly string[]): Profile => ({
+    ...base,
+    inputs: new Map([...base.inputs].filter(([path]) => ![...cleared, ...paths].includes(path))),
+  });
+  const [window, expiry] = [base.inputs.get('inbox.window'), base.inputs.get(keptForever.path)];
+  const copies = hasOneWindow(base) ? [dedupTableWindowPath] : [];
+  if (changes.has('inbox.window')) {
+    const isForever = isUserEntered(expiry) && expiry?.value === keptForever.text;
+    // `forever` sets another input, so it would not override an earlier duration.
+    const replaced = isUserEntered(window) ? ['inbox.window'] : isForever ? [keptForever.path] : [];
+    return { base: omit(...copies, ...replaced), flags: [] };
+  }
+  const isShortName = hasOneWindow(base) || (window?.origin.kind === 'flag' && window.origin.flag === '--window');
+  return window && isShortName && changes.has('design')
+    ? { base: omit(...copies), flags: [toFlag(window.path, window.written)] }
+    : { base, flags: [] };
+}
+
+function applyChanges(loaded: Profile, changes: Changes): Profile {
+  const { base, flags: restated } = reopenWindow(loaded, changes);
   const unset = [...changes.keys()].filter((path) => changes.get(path) === '' && inputAt(path) !== undefined);
-  const flags = [...changes].flatMap(([path, text]) => (unset.includes(path) ? [] : { flag: '--set', path, text }));
+  const flags = [
+    ...restated,
+    ...[...changes].flatMap(([path, text]) => (unset.includes(path) ? [] : toFlag(path, text))),
+  ];
   const changedProfile = loadProfile({ flags, unset, base }, presetSources);
   const presetName = unset.length === 0 ? undefined : findExtendedPreset(changedProfile);
   // A profile cannot unset a value that it inherits from a preset. In that case, copy the remaining values into the

@@ -50,7 +50,7 @@ export const sharesWindow = (design: unknown): boolean =>
  * on `--window` overriding that path in a file.
  */
 export const outranksWindow = (statement: Statement | undefined): boolean =>
-  statement?.short?.path === dedupTableWindowPath;
+  statement?.outranksWindow ?? statement?.short?.path === dedupTableWindowPath;
 
 /** The inputs that a key would set in this profile. */
 export function listPathsSet(key: string, profile: Profile): readonly [string, ...string[]] {

@@ -120,7 +120,7 @@ it('copies the Markdown and the SQL of the command line, before and after a chan
   });
   expect(await copyWith(page, 'Copy Markdown')).toBe(await print('plan', '--format=markdown', budget));
   await page.getByLabel('Design to review').selectOption('time-partitioned-inbox');
-  const design = '--set=design=time-partitioned-inbox';
+  const design = '--design=time-partitioned-inbox';
   expect(await copyWith(page, 'Copy Markdown')).toBe(await print('plan', '--format=markdown', design));
   await page.getByRole('heading', { name: 'SQL' }).click();
   const script = await copyWith(page, 'Copy script');

@@ -123,15 +123,15 @@ describe('a changed input', () => {
   });
 
   it.each([
-    ['inbox.window', '1 d'],
-    ['producer.retryRate', '0.02%..0.2%'],
-    ['effect.kind', 'external-call'],
-    ['inbox.store', 'mysql'],
-    ['design', 'inbox-table'],
-  ])('gives the same report as the command line: %s = %s', async (path, text) => {
+    ['inbox.window', '1 d', '--window'],
+    ['producer.retryRate', '0.02%..0.2%', '--retry-rate'],
+    ['effect.kind', 'external-call', '--set=effect.kind'],
+    ['inbox.store', 'mysql', '--store'],
+    ['design', 'inbox-table', '--design'],
+  ])('gives the same report as the command line: %s = %s', async (path, text, flag) => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
     const changed = await openForm(browser, preset, { fragment: `#${setting}` });
-    const made = await openForm(browser, [...preset, '--set', `${path}=${text}`], { javaScriptEnabled: false });
+    const made = await openForm(browser, [...preset, `${flag}=${text}`], { javaScriptEnabled: false });
     for (const id of Object.keys(renderRegions(planProfile(loadPreset('payments-ledger'))))) {
       expect(await wordsOf(changed.page, id), id).toBe(await wordsOf(made.page, id));
     }

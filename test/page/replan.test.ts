@@ -33,3 +33,21 @@ it('still knows which flag set the window of the dedup table', async () => {
   expect(hasOneWindow(own.profile)).toBe(false);
   expect(own.profile.inputs.get('inbox.shortWindow.length')?.outranksWindow).toBe(true);
 });
+
+const offsets = `${kafka} --design=stored-offsets`;
+
+it.each<[string, Record<string, string>, string]>([
+  [offsets, { 'inbox.window': '2h' }, `${offsets} --window=2h`],
+  [`${offsets} --window=3d`, { 'inbox.window': '2h' }, `${offsets} --window=2h`],
+  [`${offsets} --window=3d`, { 'inbox.window': '' }, offsets],
+  [`${offsets} --window=3d`, { design: '' }, `${kafka} --window=3d`],
+  [`${kafka} --window=3d`, { design: 'stored-offsets' }, `${offsets} --window=3d`],
+  [`${offsets} --resend-window=1h`, { 'inbox.window': '2h' }, `${offsets} --resend-window=1h --window=2h`],
+  [kafka, { 'inbox.window': 'forever' }, `${kafka} --window=forever`],
+  [`${kafka} --window=7d`, { 'inbox.window': 'forever' }, `${kafka} --window=forever`],
+  [`${kafka} --window=forever`, { 'inbox.window': '9d' }, `${kafka} --window=9d`],
+  [kafka, { 'workload.peakFactor': '6000/s' }, `${kafka} --peak=6000/s`],
+  [`${kafka} --effect=insert,call`, { 'effect.kind': 'relative' }, `${kafka} --effect=update,call`],
+])('the page of %s with %j plans as %s', async (flags, changes, expected) => {
+  await expectPlanOf(await replanPage(flags, changes), expected);
+});
