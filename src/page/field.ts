@@ -1,11 +1,12 @@
 import type { Plan } from '../model/index.ts';
-import { inputAt, sentenceCase } from '../model/inputs.ts';
+import { inputAt } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { type InputMark, showInput } from '../report/html/input-value.ts';
 import { labelInput, listOptions, type Options } from '../report/html/input-words.ts';
 import { parseQuantity, type Unit } from '../units/index.ts';
 import { defineInput } from './core-inputs.ts';
 import { element } from './element.ts';
+import { describeFault } from './fault-words.ts';
 import { groupOptions } from './option-groups.ts';
 import { findNearestStop, listStops, type Stop } from './stops.ts';
 
@@ -159,11 +160,4 @@ function buildSlider(
       );
     },
   };
-}
-
-/** Formats a validation error, with the expected value and a suggestion if it has them. */
-export function describeFault({ message, expected, suggestion }: Fault): string {
-  const expectation = expected === undefined ? '' : ` Expected ${expected}.`;
-  const proposal = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;
-  return `${sentenceCase(message)}.${expectation}${proposal}`;
 }

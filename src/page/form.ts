@@ -6,6 +6,7 @@ import { plainText } from '../report/content.ts';
 import { omitUndefined } from '../report/template.ts';
 import { listCoreInputs } from './core-inputs.ts';
 import { element } from './element.ts';
+import { findFaultyInput } from './fault-words.ts';
 import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
 import { mainInputs } from './main-inputs.ts';
 import { goTo, unfold } from './navigation.ts';
@@ -118,7 +119,7 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
       if (path !== editedPath && field.element.parentElement !== parent) parent.append(field.element);
       field.element.hidden = !requiredPaths.has(path) && !(mainPaths.has(path) && applies(plan.profile, path));
       field.show(plan, changes.get(path), assumptions.get(path));
-      const fieldErrors = faults.filter((fault) => fault.path === path);
+      const fieldErrors = faults.filter((fault) => findFaultyInput(fault) === path);
       field.showFaults(fieldErrors);
       if (fieldErrors.length > 0) unfold(field.element);
     }
@@ -126,7 +127,10 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
     changesGroup.hidden = changes.size === 0;
     changeList.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
     // A field that the user did not edit may be out of view, so its errors are returned too.
-    return faults.filter(({ path = '' }) => !fields.has(path) || !changes.has(path));
+    return faults.filter((fault) => {
+      const path = findFaultyInput(fault) ?? '';
+      return !fields.has(path) || !changes.has(path);
+    });
   };
 
   document.addEventListener('click', (event) => {

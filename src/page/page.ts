@@ -7,7 +7,7 @@ import { renderRegions } from '../report/html/regions.ts';
 import { takeAnswers } from './answers.ts';
 import { byId, element } from './element.ts';
 import { installExplanationDialog } from './explanations.ts';
-import { describeFault } from './field.ts';
+import { describeFault } from './fault-words.ts';
 import { buildForm } from './form.ts';
 import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
@@ -68,7 +68,7 @@ function start(): void {
     }
     announce(result.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
     const generalErrors = showForm(plan, answer, edits, result.ok ? [] : result.faults);
-    warn(generalErrors.map((fault) => `${fault.place}: ${describeFault(fault)}`).join(' '));
+    warn(generalErrors.map(describeFault).join(' '));
     // `#kept` is the notice that the last valid plan is still shown.
     byId('kept').hidden = result.ok;
     if (!result.ok)
