@@ -4,6 +4,7 @@ import { answerOf } from '../report/answer/index.ts';
 import { renderMarkdown } from '../report/note/design-note.ts';
 import { titlePage } from '../report/html/heading.ts';
 import { renderRegions } from '../report/html/regions.ts';
+import { omitUndefined } from '../report/template.ts';
 import { takeAnswers } from './answers.ts';
 import { byId, element } from './element.ts';
 import { installExplanationDialog } from './explanations.ts';
@@ -67,8 +68,11 @@ function start(): void {
       showPlan();
     }
     announce(result.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
-    const generalErrors = showForm(plan, answer, edits, result.ok ? [] : result.faults);
-    warn(generalErrors.map(describeFault).join(' '));
+    const faults = result.ok ? omitUndefined([result.unpriced]) : result.faults;
+    // A cloud that the user did not select here is no error of its field.
+    const isRemark = result.ok && !edits.changes.has('cost.service');
+    const generalErrors = showForm(plan, answer, edits, isRemark ? [] : faults);
+    warn((isRemark ? faults : generalErrors).map(describeFault).join(' '));
     // `#kept` is the notice that the last valid plan is still shown.
     byId('kept').hidden = result.ok;
     if (!result.ok)
@@ -90,8 +94,10 @@ function start(): void {
     const link = fromFragment(window.location.hash, embedded.profile);
     if (link === undefined) return goTo(window.location.hash.slice(1));
     edit(link);
-    if (!link.samePage && byId('warning').hidden)
-      warn('This link comes from a report with other inputs or defaults. Its changes were applied to this report.');
+    if (!link.samePage && byId('kept').hidden)
+      warn(
+        `This link comes from a report with other inputs or defaults. Its changes were applied to this report. ${byId('warning').textContent}`.trim(),
+      );
   }
 
   installExplanationDialog(() => plan);

@@ -8,6 +8,7 @@ import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../
 import { firstEffectPath } from '../profile/effect-list.ts';
 import { findShortNameOf } from '../profile/short-names.ts';
 import { dedupTableWindowPath, keptForever } from '../profile/short-values.ts';
+import { listOptions } from '../report/html/input-words.ts';
 
 const mark = v.exactOptional(v.literal(true));
 
@@ -75,9 +76,15 @@ export interface Edits {
 export const findBase = ({ profile }: EmbeddedData, { preset }: Edits): Profile =>
   preset === undefined ? profile : loadPreset(preset);
 
-/** The plan for the changed inputs, or their validation errors. */
+/** The plan for the changed inputs, or their validation errors. `unpriced` says why the plan has no cost. */
 export type ReplanResult =
-  { readonly ok: true; readonly plan: Plan } | { readonly ok: false; readonly faults: readonly Fault[] };
+  | { readonly ok: true; readonly plan: Plan; readonly unpriced?: Fault }
+  | { readonly ok: false; readonly faults: readonly Fault[] };
+
+const describeUnpriced = ({ profile }: Plan): Fault => ({
+  place: 'cost.service',
+  message: `its price list has no service for ${profile.inputs.get('inbox.store')?.written ?? 'this store'}, so the plan shows no cost`,
+});
 
 /** Plans again as the command line would with the same `--preset` and the flags of the changed inputs. */
 export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
@@ -85,11 +92,13 @@ export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
     return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // The price service (`cost.service`) may have no price for the database that the user selected. Unless the user
-    // also chose that service, plan without prices rather than report an error.
-    if (error.faults.some(({ path }) => path === 'cost.service') && !edits.changes.has('cost.service'))
-      return replan(page, { ...edits, changes: new Map([...edits.changes, ['cost.service', '']]) });
-    return { ok: false, faults: error.faults };
+    const cloud = edits.changes.get('cost.service');
+    const isKnown = cloud === undefined || listOptions('cost.service')?.has(cloud) === true;
+    if (!isKnown || !error.faults.some(({ path }) => path === 'cost.service'))
+      return { ok: false, faults: error.faults };
+    // The cloud has no price for the selected database. It stays in the edits, so the prices return with another one.
+    const result = replan(page, { ...edits, changes: new Map([...edits.changes, ['cost.service', '']]) });
+    return result.ok ? { ...result, unpriced: describeUnpriced(result.plan) } : result;
   }
 }
 

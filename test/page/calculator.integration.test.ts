@@ -128,3 +128,20 @@ it('copies the Markdown and the SQL of the command line, before and after a chan
   expect(script).toBe(await print('ddl', design));
   await close();
 });
+
+it.each(['profile', 'form'])(
+  'plans MongoDB without the prices of a cloud from the %s, which then return',
+  async (place) => {
+    const text = 'source: kafka\ndatabase: postgres\nthroughput: 2000/s\n';
+    const folder = folderWith({ 'form.yaml': text, 'profile.yaml': `${text}cost: aws\n` });
+    const { page, close } = await openForm(browser, [join(folder, `${place}.yaml`)]);
+    if (place === 'form') await page.getByLabel('Cloud').selectOption('aws');
+    await page.getByLabel('Database or service').selectOption('mongodb');
+    await expectPlanOf(page, [join(folder, 'form.yaml'), '--database=mongodb']);
+    expect(await page.locator('.fault:visible').innerText()).toContain('mongodb, so the plan shows no cost');
+    await page.getByLabel('Database or service').selectOption('postgres');
+    await expectPlanOf(page, [join(folder, 'profile.yaml')]);
+    expect(await page.locator('.fault:visible').count()).toBe(0);
+    await close();
+  },
+);
