@@ -6,6 +6,7 @@ import { titlePage } from '../report/html/heading.ts';
 import { renderRegions } from '../report/html/regions.ts';
 import { omitUndefined } from '../report/template.ts';
 import { takeAnswers } from './answers.ts';
+import { scheduleDrawings } from './drawing.ts';
 import { byId, element } from './element.ts';
 import { installExplanationDialog } from './explanations.ts';
 import { describeFault } from './fault-words.ts';
@@ -14,7 +15,7 @@ import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
 import { presetSources } from '../profile/embedded-presets.ts';
 import { listProfileFiles } from '../report/plan/profile-files.ts';
-import { type Changes, type Edits, parseEmbeddedData, findBase, replan } from './replan.ts';
+import { type Changes, type Edits, parseEmbeddedData, findBase, replan, type ReplanResult } from './replan.ts';
 import { buildTools } from './tools.ts';
 
 const noEdits: Edits = { changes: new Map() };
@@ -32,6 +33,7 @@ function start(): void {
   let isOriginal = true;
   let edits = noEdits;
   let announceTimer: ReturnType<typeof setTimeout> | undefined;
+  const schedule = scheduleDrawings();
 
   const announce = (message: string): void => {
     clearTimeout(announceTimer);
@@ -65,8 +67,13 @@ function start(): void {
       plan = result.plan;
       answer = answerOf(plan);
       isOriginal = fragment === '';
-      showPlan();
     }
+    window.history.replaceState(null, '', fragment || window.location.pathname);
+    schedule(() => showResult(result));
+  }
+
+  function showResult(result: ReplanResult): void {
+    if (result.ok) showPlan();
     announce(result.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
     const faults = result.ok ? omitUndefined([result.unpriced]) : result.faults;
     // A cloud that the user did not select here is no error of its field.
@@ -79,7 +86,6 @@ function start(): void {
       byId('brief').replaceChildren(
         element('a', { class: 'failure', href: '#main', 'data-go': 'main' }, 'An input is invalid.'),
       );
-    window.history.replaceState(null, '', fragment || window.location.pathname);
   }
 
   function showPlan(): void {
