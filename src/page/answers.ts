@@ -1,12 +1,17 @@
+import type { Plan } from '../model/index.ts';
 import { byId } from './element.ts';
 import { goTo } from './navigation.ts';
+import { completeAnswer } from './own-answer.ts';
 import type { Changes } from './replan.ts';
 
 /**
  * Lets the buttons and forms in the plan's "Decide" section set inputs. They are re-rendered with every new plan, so
  * the listeners are attached to the document.
  */
-export function takeAnswers(change: (values: Changes) => void): void {
+export function takeAnswers(
+  change: (values: Changes) => void,
+  tryChanges: (values: Changes) => Plan | undefined,
+): void {
   const answer = (values: Changes): void => {
     change(values);
     // A new plan removes the focused control, so focus moves to the result, or else to what prevents one.
@@ -18,8 +23,9 @@ export function takeAnswers(change: (values: Changes) => void): void {
   });
   document.addEventListener('submit', (event) => {
     const { target: form } = event;
-    if (!(form instanceof HTMLFormElement) || form.dataset['input'] === undefined) return;
+    if (!(form instanceof HTMLFormElement) || form.dataset['suggested'] === undefined) return;
     event.preventDefault();
-    answer(new Map([[form.dataset['input'], form.querySelector('input')?.value.trim() ?? '']]));
+    const suggested = new Map(new URLSearchParams(form.dataset['suggested']));
+    answer(completeAnswer(suggested, form.querySelector('input')?.value.trim() ?? '', tryChanges));
   });
 }

@@ -15,6 +15,8 @@ const days = [1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 90].map((count) => co
 const hours = [1, 2, 3, 4, 6, 8, 12, 18].map((count) => count * hour);
 const minutes = [1, 2, 3, 5, 10, 15, 20, 30, 45].map((count) => count * minute);
 const seconds = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 3, 5, 10, 15, 20, 30, 45];
+/** The lengths that people give an inbox window, in seconds, ascending. */
+export const usualWindows: readonly number[] = [...minutes, ...hours, ...days];
 
 const keepIntegers = (stops: readonly number[]): number[] => stops.filter(Number.isInteger);
 /** 0 to 100% in steps of 5%. */
@@ -46,7 +48,7 @@ export const mainInputs: readonly { readonly title: string; readonly inputs: rea
     inputs: [
       { path: 'design' },
       { path: 'library' },
-      { path: 'inbox.window', stops: [...minutes, ...hours, ...days] },
+      { path: 'inbox.window', stops: usualWindows },
       { path: 'inbox.shortWindow.length', stops: [...minutes, ...hours, ...days.slice(0, 7)] },
       { path: 'inbox.rowSize', stops: [32, 48, 64, 80, 100, 120, 150, 200, 250, 300, 400, 500, 750, 1000, 2000] },
       { path: 'inbox.messagesPerTransaction', stops: keepIntegers(listLogSteps(0, 3)) },

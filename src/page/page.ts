@@ -115,7 +115,10 @@ function start(): void {
     announce,
   );
   followLinksWithinPage();
-  takeAnswers(change);
+  takeAnswers(change, (values) => {
+    const result = replan(embedded, { ...edits, changes: new Map([...edits.changes, ...values]) });
+    return result.ok ? result.plan : undefined;
+  });
   showPlan();
   showForm(plan, answer, edits, []);
   openLink();

@@ -1,8 +1,8 @@
 // Turns a flag or a profile key into words, for a reader who has no command line.
-import { inputAt, isDuration, lowerFirst, type Profile } from '../model/inputs.ts';
+import { inputAt, isDuration, type Profile } from '../model/inputs.ts';
 import { firstEffectPath, splitEffectText } from '../profile/effect-list.ts';
 import { readSourceKind, resolveKey } from '../profile/short-names.ts';
-import { describeValue, labelInput } from './html/input-words.ts';
+import { describeDuration, describeValue, labelInput } from './html/input-words.ts';
 
 /** A flag or a profile key within a sentence. The group makes `split` keep it. */
 export const inputName = /(--[a-z][a-z-]*(?: [a-z-]+(?:,[a-z-]+)?(?=\)|$))?|\b[a-z]+(?:\.[a-zA-Z]\w*)+)/;
@@ -24,6 +24,5 @@ export function phraseInput(text: string, profile: Profile): InputPhrase | undef
   const words = values.map((each) => describeValue(path, each)).join(', then ');
   // A design and a time read as part of the sentence.
   if (path === 'design') return { path, words };
-  const article = /^[AEIOU]/.test(label) ? 'an' : 'a';
-  return { path, words: isDuration(path) ? `${article} ${lowerFirst(label)} of ${words}` : `${label}: ${words}` };
+  return { path, words: isDuration(path) ? describeDuration(path, value) : `${label}: ${words}` };
 }

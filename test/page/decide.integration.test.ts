@@ -26,7 +26,7 @@ describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
 
   it('is answered by its button, and the link keeps the answer', async () => {
     const first = await openPlan(browser, six, { viewport });
-    await first.page.getByRole('button', { name: 'Set resend delay to 10 min' }).click();
+    await first.page.getByRole('button', { name: 'Plan with a resend delay of 10 min' }).click();
     expect(await readWindow(first.page)).toBe('12 min');
     expect(await first.page.locator('#answer :focus').count()).toBe(1);
     const fragment = new URL(first.page.url()).hash;
@@ -40,7 +40,7 @@ describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
 
   it('states a stable event time, which the form then shows and can take back', async () => {
     const { page, close } = await openPlan(browser, queue, { viewport });
-    await page.getByRole('button', { name: 'Yes, set stable event time to yes' }).click();
+    await page.getByRole('button', { name: 'Plan for resends that keep their event time' }).click();
     expect(await readDesign(page)).toBe('Time-partitioned inbox');
     expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...queue, '--stable-event-time'])));
     await unfoldForm(page);
@@ -55,10 +55,26 @@ describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
     const { page, close } = await openPlan(browser, priced, { viewport });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
     await page
-      .getByRole('button', { name: /^Yes, set stable event time to yes, design to time-partitioned inbox/ })
+      .getByRole('button', {
+        name: /^Plan for resends that keep their event time, with the time-partitioned inbox design/,
+      })
       .press('Enter');
     const flags = ['--stable-event-time', '--design=time-partitioned-inbox', '--partition-interval=1h'];
     expect(await shownFigures(page)).toEqual(numbersOf(await commandLinePlan([...priced, ...flags])));
+    await close();
+  });
+
+  it.each([
+    ['--source=kafka --design=inbox-table', '--replay', '3d', '3 d'],
+    ['--source=sqs', '--redrive', '2d', '2 d'],
+  ])('moves the window of %s with an own delay', async (source, flag, delay, window) => {
+    const service = [...source.split(' '), '--database=postgres', '--throughput=100/s'];
+    const { page, close } = await openPlan(browser, service, { viewport });
+    await page.getByLabel('or another time').fill(delay);
+    await page.getByRole('button', { name: 'Plan with it' }).click();
+    expect(await readWindow(page)).toBe(window);
+    const expected = await commandLinePlan([...service, `${flag}=${delay}`, `--window=${delay}`]);
+    expect(await shownFigures(page)).toEqual(numbersOf(expected));
     await close();
   });
 

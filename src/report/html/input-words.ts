@@ -1,7 +1,7 @@
 // The labels and drop-down options that the HTML form shows for profile inputs.
 import { listPriceFiles } from '../../generated/prices.ts';
 import { allDesigns, modelledStores } from '../../model/index.ts';
-import { inputAt, type Role, sentenceCase } from '../../model/inputs.ts';
+import { inputAt, lowerFirst, type Role, sentenceCase } from '../../model/inputs.ts';
 import { labelSystem, listNames } from '../../systems/index.ts';
 import { libraries } from '../../systems/libraries.ts';
 
@@ -82,4 +82,11 @@ export function describeValue(path: string, text: string): string {
   if (input?.kind === 'quantity') return text.replaceAll(/(?<=\d)(?=[a-z])|(?<=[a-z])(?=\d)/gi, ' ');
   if (text === 'unique-key') return 'unique key';
   return listOptions(path)?.get((input?.kind === 'choice' ? input.synonyms?.[text] : undefined) ?? text) ?? text;
+}
+
+/** A duration as part of a sentence: "an inbox window of 7 d", "no resend delay". */
+export function describeDuration(path: string, text: string): string {
+  const label = lowerFirst(labelInput(path));
+  if (text === 'none') return `no ${label}`;
+  return `${/^[aeiou]/i.test(label) ? 'an' : 'a'} ${label} of ${describeValue(path, text)}`;
 }
