@@ -17,7 +17,12 @@ export function buildTools({ markdown, profileFiles }: Exports, announce: Announ
   const place = byId('tools');
   place.append(
     buildCopyButton('Markdown', markdown, announce),
-    buildButton('Download profile', () => profileFiles().forEach(download)),
+    buildButton('Download profile', () => {
+      profileFiles().forEach(download);
+      const command = byId('download-command');
+      command.hidden = false;
+      announce(command.textContent);
+    }),
     buildCopyButton('link', () => window.location.href, announce),
     buildButton('Print', () => window.print()),
     buildThemeChoice(),

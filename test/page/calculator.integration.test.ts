@@ -145,3 +145,23 @@ it.each(['profile', 'form'])(
     await close();
   },
 );
+
+it.each([
+  ['--throughput=2000/s --partitions=24 --row-size=120B --window=7d', 'service.yaml --for postgres', 'CREATE TABLE'],
+  ['--preset=sqs-to-postgres', 'sqs-to-postgres.yaml', 'CREATE TABLE'],
+  ['--source=sqs --database=dynamodb --throughput=50/s', 'service.yaml', 'export '],
+  ['--source=sqs --database=stripe --throughput=50/s', 'service.yaml --for postgres', 'CREATE TABLE'],
+])('names a command that turns the downloaded profile of %s into code', async (flags, args, code) => {
+  const { page, close } = await openForm(browser, flags.split(' '));
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download profile' }).click(),
+  ]);
+  const cwd = folderWith({});
+  await download.saveAs(join(cwd, download.suggestedFilename()));
+  expect(await page.locator('#download-command code:visible').innerText()).toBe(`dedup-planner ddl ${args}`);
+  const run = await runInMemory(['ddl', ...args.split(' ')], { cwd });
+  expect(run.code, run.stderr).toBe(0);
+  expect(run.stdout).toContain(code);
+  await close();
+});

@@ -50,6 +50,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
     <header class="top">
       <div id="heading">${content.heading}</div>
       <div id="tools" class="tools" hidden></div>
+      <p id="download-command" class="screen-only" hidden>${content['download-command']}</p>
       ${
         manual &&
         html`<p class="purpose screen-only">
@@ -98,6 +99,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
         <div id="plan">
           <details class="section">
             <summary><h2 id="script-title">${content['script-title']}</h2></summary>
+            <p id="script-command" class="screen-only">${content['script-command']}</p>
             <p id="script-tools" class="tools"></p>
             <pre id="script" class="scroll" role="group" aria-labelledby="script-title">${content.script}</pre>
           </details>

@@ -7,7 +7,7 @@ import { renderHeading } from './heading.ts';
 import { renderBrief } from './key-figures.ts';
 import { type Html, html, markIfAdvised } from './markup.ts';
 import { renderPrintedInputs } from './printed-inputs.ts';
-import { printScript, titleScript } from './script.ts';
+import { printScript, renderCommand, titleScript } from './script.ts';
 import { renderSizeChart } from './size-chart.ts';
 import { defineTerms } from './terms.ts';
 import { renderTimeline } from './timeline.ts';
@@ -23,6 +23,8 @@ type RegionId =
   | 'printed-inputs'
   | 'script-title'
   | 'script'
+  | 'script-command'
+  | 'download-command'
   | keyof ReturnType<typeof renderAppendix>;
 
 /**
@@ -31,6 +33,7 @@ type RegionId =
  */
 export function renderRegions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
   const wrapAdvised = (part: Html): Html => markIfAdvised(answer.plan, plan, defineTerms(part));
+  const command = renderCommand(plan);
   return {
     heading: renderHeading(plan),
     brief: renderBrief(plan, answer),
@@ -42,6 +45,8 @@ export function renderRegions(plan: Plan, answer: FullAnswer = answerOf(plan)): 
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,
     script: html`${printScript(plan)}`,
+    'script-command': command,
+    'download-command': command,
     ...renderAppendix(plan, answer),
   };
 }

@@ -1,10 +1,13 @@
 import { adaptPlan } from '../../ddl/adapt.ts';
 import { renderDdl } from '../../ddl/index.ts';
-import { chooseTarget, isDialect } from '../../ddl/targets.ts';
+import { chooseTarget, isDialect, requireStore } from '../../ddl/targets.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { type Plan, planToBuild } from '../../model/index.ts';
 import { listDesignProblems } from '../plan/design-problems.ts';
+import { nameDownload } from '../plan/profile-files.ts';
 import { fillRounded } from '../template.ts';
+import { linkField } from './field-links.ts';
+import { type Html, html } from './markup.ts';
 
 export function titleScript(plan: Plan): string {
   const target = chooseTarget(planToBuild(plan), undefined, 'consumer');
@@ -24,4 +27,27 @@ export function printScript(stated: Plan): string {
     if (error instanceof InputError) return error.message;
     throw error;
   }
+}
+
+function namesStore(plan: Plan): boolean {
+  try {
+    requireStore(plan, undefined, {});
+    return true;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
+/** Says which command turns the downloaded profile into code. */
+export function renderCommand(stated: Plan): Html {
+  const plan = planToBuild(stated);
+  if (plan.review?.verdict === 'impossible') return html`This design is not possible here, so it has no code.`;
+  const command = `dedup-planner ddl ${nameDownload(stated.profile)}.yaml`;
+  if (namesStore(plan)) {
+    const output = chooseTarget(plan, undefined, 'consumer') === 'steps' ? 'handler steps' : 'code';
+    return html`To get the ${output} from the downloaded profile, run <code>${command}</code>.`;
+  }
+  return html`To get PostgreSQL code from the downloaded profile, run <code>${command} --for postgres</code>. For other
+    code, select your ${linkField('effect.system', 'database')} and download the profile again.`;
 }

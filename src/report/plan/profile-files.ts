@@ -17,13 +17,16 @@ export interface Download {
   readonly text: string;
 }
 
+/** The name of the downloaded profile, without its extension. A shell needs no quotes for it. */
+export const nameDownload = ({ name }: Profile): string =>
+  name?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
+
 /**
  * The files that the interactive HTML report offers for download: the profile in YAML, and its price file if it has
  * one.
  */
 export function listProfileFiles(profile: Profile): readonly Download[] {
-  const { name, priceFile } = profile;
-  const stem = name?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
+  const [{ priceFile }, stem] = [profile, nameDownload(profile)];
   const prices = priceFile && { name: `${stem}.prices.yaml`, text: priceFile.text };
   const { text } = printCopy(profile, prices?.name, (document) => document.toString({ lineWidth: 0 }));
   return [{ name: `${stem}.yaml`, text }, ...(prices ? [prices] : [])];
