@@ -68,9 +68,9 @@ it('places the present rate, the threshold and the sizes on their axes', async (
   expect(readRate(await locate('.now line')) / 2000).toBeCloseTo(1, 1);
   // An inbox is small up to 1,000 rows/s, at which 7 d of 120 B rows take less than 100 GB.
   expect(readRate(await locate('.change line')) / 1000).toBeCloseTo(1, 1);
-  const [low, high] = [await locate('text', /^1 MB$/), await locate('text', /^10 GB$/)];
+  const [low, high] = [await locate('text', /^10 MB$/), await locate('text', /^100 GB$/)];
   const { y } = await locate('.series-1 circle');
-  expect(6 + (4 * (y - low.y)) / (high.y - low.y)).toBeCloseTo(Math.log10(145e9), 0);
+  expect(7 + (4 * (y - low.y)) / (high.y - low.y)).toBeCloseTo(Math.log10(145e9), 0);
   await close();
 });
 

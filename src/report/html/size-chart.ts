@@ -48,6 +48,18 @@ interface Series {
   readonly sizes: SizeCurve;
 }
 
+const listSizes = ({ sizes }: Series): readonly number[] => sizes.flatMap((size) => size || []);
+
+/**
+ * Leaves out a line that stays below all those that grow with the rate, such as that of stored offsets. Its few kB would
+ * stretch the axis, and press the other lines together.
+ */
+function selectPlotted(series: readonly Series[]): readonly Series[] {
+  const growing = series.map(listSizes).filter((sizes) => Math.max(...sizes) > 10 * Math.min(...sizes));
+  const least = growing.length === 0 ? 0 : Math.min(...growing.flat());
+  return series.filter((each) => Math.max(...listSizes(each)) >= least);
+}
+
 function describeChanges([first, ...changes]: readonly DesignChange[], isFixed: boolean): string {
   const scope = isFixed ? 'With the fix, the' : 'The';
   if (changes.length === 0) return `${scope} recommendation is the same at every rate shown.`;
@@ -56,8 +68,9 @@ function describeChanges([first, ...changes]: readonly DesignChange[], isFixed: 
 }
 
 /** The caption that says what the lines assume, and why a line may stop early. */
-const describeLines = (series: readonly Series[]): string =>
+const describeLines = (series: readonly Series[], plotted: readonly Series[]): string =>
   [
+    plotted.length < series.length && 'A design without a line is too small to draw.',
     series.some(({ row }) => row.figures.window) && "Each line keeps today's window, unless a backlog needs more.",
     series.some(({ sizes }) => sizes.includes(undefined)) && 'A line stops where it exceeds a limit of the store.',
   ]
@@ -66,14 +79,18 @@ const describeLines = (series: readonly Series[]): string =>
 
 /**
  * A legend entry, with the design's size at the current throughput. The size is a button that shows its calculation,
- * unless it comes from another plan than `plan`.
+ * unless it comes from another plan than `plan`. A bar compares it with the `largest` size, because the logarithmic axis
+ * puts the lines of similar sizes on top of each other.
  */
-function renderEntry(plan: Plan, { row, style }: Series): Html {
+function renderEntry(plan: Plan, { row, style }: Series, largest: number, isPlotted: boolean): Html {
   const { size } = row.figures;
   return html`<li class="series series-${style}">
-    <svg aria-hidden="true"><line y1="50%" x2="100%" y2="50%" /></svg>
+    <svg aria-hidden="true">${isPlotted ? html`<line y1="50%" x2="100%" y2="50%" />` : undefined}</svg>
     <span>${sentenceCase(row.label)}</span>
     <span>${textHtml(plan, printHeadline(size && row.plan !== plan ? { ...size, metrics: [] } : size))}</span>
+    <svg class="share" aria-hidden="true">
+      <rect width="${toPercent((size?.value ?? 0) / largest)}" height="100%" />
+    </svg>
   </li>`;
 }
 
@@ -85,7 +102,7 @@ function renderPlot(
   now: number,
 ): Html {
   const [rateTicks, period] = [listRateTicks(now), choosePeriod(now)];
-  const all = series.flatMap(({ sizes }) => sizes.flatMap((size) => size || []));
+  const all = series.flatMap(listSizes);
   // The range includes a tick even if all sizes are equal.
   const range = [Math.min(...all) / 2, Math.max(1.5 * Math.max(...all), 6 * Math.min(...all))] as const;
   const [x, y] = [scaleTo(rateTicks), scaleTo(range, true)];
@@ -137,12 +154,14 @@ export function renderSizeChart(stated: Plan, { plan, rows, comparison: { advise
   const byStyle = drawn.toSorted((one, other) => isAdvised(other) - isAdvised(one));
   const series = drawn.map((row, at) => ({ row, style: byStyle.indexOf(row), sizes: curves[at] ?? [] }));
   const recommended = traceRecommendation(plan.profile, rates);
-  return html`${renderPlot(series, rates, recommended.slice(1), rate)}
+  const plotted = selectPlotted(series);
+  const largest = Math.max(...drawn.map(({ figures }) => figures.size?.value ?? 0));
+  return html`${renderPlot(plotted, rates, recommended.slice(1), rate)}
     <ul class="legend">
-      ${series.map((each) => renderEntry(plan, each))}
+      ${series.map((each) => renderEntry(plan, each, largest, plotted.includes(each)))}
     </ul>
     <p>
       ${describeChanges(recommended, stated.corrected !== undefined)}
-      <span class="aside">${describeLines(series)}</span>
+      <span class="aside">${describeLines(series, plotted)}</span>
     </p>`;
 }
