@@ -48,6 +48,20 @@ describe('with the keyboard alone', () => {
     await close();
   });
 
+  it('the user can skip to "Decide" and answer it, and the link goes with the question', async () => {
+    const { page, close } = await openPlan(browser, ['--source=kafka', '--database=postgres', '--throughput=2000/s']);
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    expect(await page.locator(':focus dt').innerText()).toContain('Decide');
+    for (let count = 0; count < 3 && (await page.locator('[data-set]:focus').count()) === 0; count++)
+      await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    expect(page.url()).toContain('producer.upstreamHorizon');
+    await page.getByLabel('Throughput', { exact: true }).fill('');
+    await page.keyboard.press('Enter');
+    expect(await page.locator('.skip').allTextContents()).toEqual(['Skip to the plan']);
+    await close();
+  });
+
   it('the user can reach every control and number, with a visible focus outline', async () => {
     const { page, close } = await openPlan(browser, preset);
     const reachable = await page

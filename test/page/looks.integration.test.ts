@@ -7,7 +7,7 @@ import { startBrowser } from './browser.ts';
 import { csvOf, eventsOf } from '../tools/observe/events.ts';
 import { generateLog } from '../tools/observe/generated-log.ts';
 import { folderWith } from '../cli/folder.ts';
-import { openAnswer, openPlan } from './opened-page.ts';
+import { openAnswer, openPlan, unfoldForm } from './opened-page.ts';
 import { sampleCases } from '../sample-cases.ts';
 
 const findings = v.array(
@@ -46,6 +46,27 @@ describe('the page', () => {
       await opened.close();
     },
   );
+
+  it.each([390, 844])('has touch targets of 44 px on a phone that is %i px wide', async (width) => {
+    const service = ['--source=kafka', '--database=postgres', '--throughput=2000/s'];
+    const phone = { viewport: { width, height: 800 }, hasTouch: true, isMobile: true };
+    const { page, close } = await openPlan(browser, service, { ...phone, fragment: '#set=source.partitions%3D24' });
+    await unfoldForm(page);
+    await page.locator('.key-figures [data-explain="size"]').tap();
+    const sizes = await page
+      .locator('input, select, summary, :is(.tools, .controls, .offer, .bar, .key-figures .value) button, nav a')
+      .evaluateAll((all) =>
+        all
+          .filter((control) => control.checkVisibility())
+          .map((control) => {
+            const box = control.getBoundingClientRect();
+            return { control: control.outerHTML.slice(0, 80), least: Math.round(Math.min(box.width, box.height)) };
+          }),
+      );
+    expect(sizes.length).toBeGreaterThan(50);
+    expect(sizes.filter(({ least }) => least < 44)).toEqual([]);
+    await close();
+  });
 
   it('prefers the theme that the user selects to the system theme', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { colorScheme: 'light' });

@@ -72,15 +72,23 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
   const body = part.offer
     ? html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`
     : sentences.map((sentence) => html`<p>${sentence}</p> `);
-  return html`<dl class="line">
+  const line = html`<dl class="line">
     <dt>${part.label}</dt>
     <dd>${body}</dd>
   </dl>`;
+  return part.topic === 'decide' ? html`<div id="decide" tabindex="-1">${line}</div>` : line;
 }
 
 /** Whether the card's heading names the recommended design, in which case the text below need not repeat the name. */
 const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
   key === plan.recommendation.key && plan.review?.rejection === undefined;
+
+/** The links that let a keyboard pass the form: to the plan, and to its question if it has one. */
+export function renderSkipLinks({ parts }: FullAnswer): Html {
+  const question = parts.find(({ topic }) => topic === 'decide');
+  return html`<a class="skip" href="#main" data-go="main">Skip to the plan</a>
+    ${question?.kind === 'line' ? html`<a class="skip" href="#decide" data-go="decide">Skip to “${question.label}”</a>` : undefined}`;
+}
 
 /** The first card of the page: the design, its figures, and then the parts of the summary in their order. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>

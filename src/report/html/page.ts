@@ -46,7 +46,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
   const usesConfigFiles = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
   const head = { title: titlePage(plan), version, styles: asset.styles, sources };
-  const body = html` <a class="skip" href="#main" data-go="main">Skip to the plan</a>
+  const body = html` <nav id="skip-links" aria-label="Skip links">${content['skip-links']}</nav>
     <header class="top">
       <div id="heading">${content.heading}</div>
       <div id="tools" class="tools" hidden></div>

@@ -1,7 +1,7 @@
 import type { Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { renderAppendix } from './appendix.ts';
-import { renderCard } from './card.ts';
+import { renderCard, renderSkipLinks } from './card.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
 import { renderBrief } from './key-figures.ts';
@@ -13,6 +13,7 @@ import { defineTerms } from './terms.ts';
 import { renderTimeline } from './timeline.ts';
 
 type RegionId =
+  | 'skip-links'
   | 'heading'
   | 'brief'
   | 'answer'
@@ -35,6 +36,7 @@ export function renderRegions(plan: Plan, answer: FullAnswer = answerOf(plan)): 
   const wrapAdvised = (part: Html): Html => markIfAdvised(answer.plan, plan, defineTerms(part));
   const command = renderCommand(plan);
   return {
+    'skip-links': renderSkipLinks(answer),
     heading: renderHeading(plan),
     brief: renderBrief(plan, answer),
     answer: defineTerms(renderCard(plan, answer)),
