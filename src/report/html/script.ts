@@ -1,4 +1,5 @@
 import { adaptPlan } from '../../ddl/adapt.ts';
+import { keysOwnRow, listSpecs } from '../../ddl/design.ts';
 import { renderDdl } from '../../ddl/index.ts';
 import { chooseTarget, isDialect, requireStore } from '../../ddl/targets.ts';
 import { InputError } from '../../errors/input-error.ts';
@@ -48,6 +49,9 @@ export function renderCommand(stated: Plan): Html {
     const output = chooseTarget(plan, undefined, 'consumer') === 'steps' ? 'handler steps' : 'code';
     return html`To get the ${output} from the downloaded profile, run <code>${command}</code>.`;
   }
+  // A design without a table, such as Kafka transactions, needs no database.
+  if (!keysOwnRow(plan) && listSpecs(plan, 'consumer').length + listSpecs(plan, 'producer').length === 0)
+    return html`To get the handler steps from the downloaded profile, run <code>${command} --for steps</code>.`;
   return html`To get PostgreSQL code from the downloaded profile, run <code>${command} --for postgres</code>. For other
     code, select your ${linkField('effect.system', 'database')} and download the profile again.`;
 }
