@@ -8,7 +8,7 @@ import { reconfigure } from '../recommend/configuration.ts';
 import { allowsPartitions, competesWithPartitions } from '../recommend/time-partitions.ts';
 import type { FlipPoint, Plan } from '../results/plan.ts';
 import { isPartitioned } from './compared-design.ts';
-import { findSizeThreshold } from './thresholds.ts';
+import { findSizeLimit, margin } from './thresholds.ts';
 
 /** The mean rate, in msg/s, beyond which another design is recommended. */
 export interface DecidingRate {
@@ -25,15 +25,27 @@ const reach = 256;
 /** Doubling and then halving this often gives the two digits of a rough rate. */
 const halvings = 7;
 
+const recommendAt = (profile: Profile, rate: number): Design =>
+  reconfigure(profile, { 'workload.throughput': rate }).choice.recommended;
+
+function findSizeThreshold(profile: Profile, design: Design): DecidingRate | undefined {
+  const boundary = findSizeLimit(profile, design);
+  if (boundary === undefined) return undefined;
+  const [side, factor] =
+    boundary.holds > boundary.fails ? (['above', 1 + margin] as const) : (['below', 1 - margin] as const);
+  const beyond = recommendAt(profile, boundary.holds * factor);
+  return beyond === design
+    ? undefined
+    : { rate: Number(boundary.fails.toPrecision(6)), side, design: beyond, isRough: false };
+}
+
 /** Searches outwards from the present rate for the one at which time partitions start or stop to pay. */
 function findBillThreshold(profile: Profile, design: Design, now: number): DecidingRate | undefined {
-  const recommendAt = (rate: number): Design =>
-    reconfigure(profile, { 'workload.throughput': rate }).choice.recommended;
   const [side, factor] = isPartitioned({ design }) ? (['below', 0.5] as const) : (['above', 2] as const);
   for (let rate = now; rate < now * reach && rate > now / reach; rate *= factor) {
-    if (recommendAt(rate * factor) === design) continue;
-    const { fails } = bisect((each) => recommendAt(each) === design, rate, rate * factor, { steps: halvings });
-    return { rate: fails, side, design: recommendAt(fails), isRough: true };
+    if (recommendAt(profile, rate * factor) === design) continue;
+    const { fails } = bisect((each) => recommendAt(profile, each) === design, rate, rate * factor, { steps: halvings });
+    return { rate: fails, side, design: recommendAt(profile, fails), isRough: true };
   }
   return undefined;
 }
@@ -44,9 +56,8 @@ export function findDecidingRate(plan: Plan): DecidingRate | undefined {
   const [design, now] = [designOf(plan.recommendation), quantity(profile, 'workload.throughput')];
   if (!now || findOwningLibrary(profile)) return undefined;
   // On a queue, a limit on the size decides only between a unique key and an inbox.
-  const size = isQueue(profile) && !insertsRow(plan) ? undefined : findSizeThreshold(profile, design);
-  if (size?.recommended)
-    return { rate: size.point.value, side: size.point.side, design: size.recommended, isRough: false };
+  const bySize = isQueue(profile) && !insertsRow(plan) ? undefined : findSizeThreshold(profile, design);
+  if (bySize !== undefined) return bySize;
   return allowsPartitions(profile) && competesWithPartitions(design)
     ? findBillThreshold(profile, design, now)
     : undefined;

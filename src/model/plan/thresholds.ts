@@ -30,7 +30,7 @@ const stepsPerDecade = 1;
 const relativeTolerance = 1e-12;
 
 /** How far past a threshold to plan, as a fraction of its value, so that rounding cannot affect the result. */
-const margin = 1e-6;
+export const margin = 1e-6;
 
 /** The significant digits of a reported threshold. */
 const digits = 6;
@@ -68,32 +68,24 @@ export function findThresholds(
     profileWithoutChoices === context.profile ? evaluation : evaluateProfile(profileWithoutChoices);
   for (const crossing of crossings) {
     if (thresholds.length >= maxCount) break;
-    const { point } =
-      thresholdOf(
-        context,
-        design,
-        crossing,
-        smallInboxCrossings.some((each) => each === crossing) ? evaluationWithoutChoices : evaluation,
-      ) ?? {};
+    const point = thresholdOf(
+      context,
+      design,
+      crossing,
+      smallInboxCrossings.some((each) => each === crossing) ? evaluationWithoutChoices : evaluation,
+    );
     if (point !== undefined && !thresholds.some((other) => isSame(other, point))) thresholds.push(point);
   }
   return thresholds;
 }
 
-/** The throughput at which a limit on the size of a table makes another design the recommended one. */
-export function findSizeThreshold(profile: Profile, design: Design): Threshold | undefined {
-  const [context, evaluation] = [contextOf(profile), evaluateProfile(reopen(profile))];
-  return (design.crossings?.(context) ?? [])
-    .filter((each) => smallInboxCrossings.includes(each) || design.hasUniqueRow)
-    .filter((each) => isBinding(each, evaluation.read))
-    .map((each) => thresholdOf(context, design, each, evaluation))
-    .find((threshold) => threshold?.recommended !== undefined);
-}
-
-interface Threshold {
-  readonly point: FlipPoint;
-  /** The design that is recommended beyond the threshold, if that is what changes. */
-  readonly recommended?: Design;
+/** The throughput at which a design's table reaches the limit on its size, or falls below that of its rival. */
+export function findSizeLimit(profile: Profile, design: Design): Boundary | undefined {
+  const evaluation = evaluateProfile(reopen(profile));
+  const crossing = design
+    .crossings?.(contextOf(profile, evaluation.read))
+    .find((each) => (smallInboxCrossings.includes(each) || design.hasUniqueRow) && isBinding(each, evaluation.read));
+  return crossing && findNearestCrossing(profile, crossing, evaluation);
 }
 
 const isDelay = ({ input }: Candidate): boolean => input === 'consumer.slowTime';
@@ -163,7 +155,7 @@ function thresholdOf(
   design: Design,
   crossing: Candidate,
   evaluation: Evaluation,
-): Threshold | undefined {
+): FlipPoint | undefined {
   const boundary = findNearestCrossing(context.profile, crossing, evaluation);
   if (boundary === undefined) return undefined;
   const { input, finding } = crossing;
@@ -171,7 +163,6 @@ function thresholdOf(
   const side = boundary.holds > boundary.fails ? 'above' : 'below';
   const marginFactor = side === 'above' ? 1 + margin : 1 - margin;
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
-  const describe = (text: string, changes: FlipPoint['changes']): Threshold => ({ point: { ...point, text, changes } });
   const planAt = (value: number): Configuration => reconfigure(context.profile, { [input]: value });
   // Most crossings change nothing. One choice of design shows that more cheaply than the two plans below.
   if (
@@ -188,17 +179,18 @@ function thresholdOf(
   const other = beyond.choice.recommended;
   if (other !== design)
     return {
-      ...describe(`The recommendation changes to ${other.name}.`, { kind: 'design', larger, smaller }),
-      recommended: other,
+      ...point,
+      text: `The recommendation changes to ${other.name}.`,
+      changes: { kind: 'design', larger, smaller },
     };
   if (finding === undefined) return undefined;
   const { rule } = finding;
   if (Math.sign(rateFinding(beyond, rule) - rateFinding(within, rule)) === (appears ? 1 : -1))
-    return describe(appears ? finding.appears : finding.clears, { kind: 'finding', rule, appears });
+    return { ...point, text: appears ? finding.appears : finding.clears, changes: { kind: 'finding', rule, appears } };
   // The finding does not change, so the planner may have avoided it with another batch size. Report that instead.
   const [before, after] = [within, beyond].map((each) => quantity(each.context.profile, batchInput) ?? 1);
   const text = `The plan needs ${after} messages per transaction.`;
-  return appears && before !== after ? describe(text, { kind: 'figures', larger, smaller }) : undefined;
+  return appears && before !== after ? { ...point, text, changes: { kind: 'figures', larger, smaller } } : undefined;
 }
 
 /** The severity of a rule's finding: 0 for none or a note, 1 for a warning and 2 for a failure. */

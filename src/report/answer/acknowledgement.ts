@@ -9,6 +9,7 @@ import {
   nameEffect,
   type Plan,
   publishesOnly,
+  tracksProgress,
 } from '../../model/index.ts';
 import { findNativeSetting, flag, hasTrait, isFromSystem, isFunction, quantity } from '../../model/inputs.ts';
 
@@ -62,8 +63,7 @@ function describeLogProgress({ profile }: Plan): string {
 const acknowledges = ({ profile }: Plan, design: Design): boolean =>
   profile.library === undefined &&
   !publishesOnly(profile) &&
-  !design.acknowledgesFirst &&
-  !['stored-position', 'broker-transactions'].includes(design.id) &&
+  !tracksProgress(design) &&
   !hasTrait(profile, 'effect', 'own-consumer') &&
   !isReadByEngine(profile);
 

@@ -1,19 +1,14 @@
 // The section of a design note that argues against the strongest alternative, with money and with code.
 import {
-  cleanupOf,
   type ComparedDesign,
-  type Design,
   estimateRowBill,
-  findKeyTable,
-  hasDedupTable,
-  hasTable,
-  listConsumerOutbox,
+  listCode,
   measureUsualRival,
   isSimpler,
   needsEventTime,
   needsLess,
 } from '../../model/index.ts';
-import { findOwningLibrary, joinWords, type Profile, sentenceCase } from '../../model/inputs.ts';
+import { findOwningLibrary, joinWords, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import type { FullAnswer } from '../answer/index.ts';
@@ -22,53 +17,6 @@ import { nameInProse } from '../answer/why.ts';
 import { type Cell, plainText, type Section, type Table } from '../content.ts';
 import { printExpense } from '../headline.ts';
 import { omitUndefined, paragraph, sectionOf } from '../template.ts';
-
-const cleanupCode = {
-  delete: ['a job that deletes old rows'],
-  ttl: [],
-  never: [],
-  'drop-partitions': [
-    "the event's time in every payload",
-    'a job that creates and drops partitions',
-    'a path for an event whose partition is missing or dropped',
-  ],
-} as const;
-
-/** What the team writes and operates for a design. */
-function listCode(profile: Profile, design: Design): readonly string[] {
-  const table = findKeyTable(design);
-  const cleanup = table && cleanupOf(profile, table);
-  const hasOffsets = hasTable(design, 'offsets');
-  const parts: readonly (readonly [applies: boolean | undefined, ...code: string[]])[] = [
-    [
-      hasOffsets,
-      'a conditional offset update',
-      'a seek on every assignment',
-      'a check that the log was not replaced',
-      'a table for dead letters',
-    ],
-    [hasTable(design, 'keys') || hasTable(design, 'dedup-table'), 'an insert of each id'],
-    [hasOffsets && hasDedupTable(design) && cleanup !== 'ttl', 'progress reports for the cleanup'],
-    [
-      hasTable(design, 'claims'),
-      'statements to claim, take over, complete and release',
-      'a delayed retry for a held claim',
-    ],
-    [design.choices?.includes('provider-key'), 'a key in each call'],
-    [hasTable(design, 'call-results'), 'a lookup and an insert of each result'],
-    [design.guarantee?.(profile) === 'reconciled', 'a reconciliation'],
-    [design.hasUniqueRow, 'a unique index', 'an insert that ignores conflicts'],
-    [design.parts.includes('upsert-by-key'), 'a write by key'],
-    [
-      design.id === 'broker-transactions',
-      'a transactional producer',
-      ...(hasDedupTable(design) ? ['a state store of ids'] : []),
-    ],
-    [listConsumerOutbox(profile, design).length > 0, 'an outbox with its workers'],
-    [true, ...cleanupCode[cleanup ?? 'never']],
-  ];
-  return parts.flatMap(([applies, ...code]) => (applies ? code : []));
-}
 
 function describeReach({ reach: { replays, resends } }: ComparedDesign): string {
   const print = (seconds: number): string =>
