@@ -27,9 +27,7 @@ export function completeAnswer(
 ): Changes {
   const [subject = ''] = suggested.keys();
   const isDelay = inputDelays.some(({ input }) => input === subject);
-  // A duplicate that never comes has no delay, but a key that never expires is still a key.
-  const text = (isDelay ? /^(?:no|never)$/i : /^no$/i).test(typed) ? 'none' : typed;
-  const answer: Changes = new Map([[subject, text]]);
+  const answer: Changes = new Map([[subject, typed]]);
   const planned = isDelay ? tryChanges(answer) : undefined;
   if (planned === undefined) return answer;
 

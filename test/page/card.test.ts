@@ -38,7 +38,8 @@ it.each(presetNames())('the card of %s has every sentence of the answer in order
       ? part.offer
         ? [part.offer.text]
         : part.sentences
-      : [...part.sentences, ...(part.steps ?? [])];
+      : // The heading of the card has the name of the design.
+        [part.withoutName ?? part.sentences[0] ?? '', ...part.sentences.slice(1), ...(part.steps ?? [])];
   })) {
     const words = plainText(sentence)
       .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
@@ -46,9 +47,7 @@ it.each(presetNames())('the card of %s has every sentence of the answer in order
       .replaceAll(/--([a-z-]+)(?: [a-z-]+(?:,[a-z-]+)?(?=[).,]|$)| \d\w+)?/g, (_flag, name: string) =>
         resolveKey(name, readSourceKind(planned.profile)),
       );
-    // The heading of the card has the name of the design.
-    const [, name] = /^Recommended: .(.*)/.exec(words) ?? [];
-    expect(card).toContain(html`${name ?? words}`.text);
+    expect(card).toContain(html`${words}`.text);
   }
 });
 
@@ -60,7 +59,7 @@ it('the card opens with a warning and its fix', () => {
 it('a number that the fix changes does not open the formula of the stated plan', () => {
   const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
   const { text } = renderCard(planned, answerOf(planned));
-  expect(text).toMatch(/Keep keys for 9 d/);
+  expect(text).toMatch(/Keep ids for 9 d/);
   expect(text).toMatch(/window of <button[^>]*>1 d</);
 });
 
@@ -166,5 +165,5 @@ it('the chart shows every design of the comparison, including one whose window m
   expect(stripTags({ text: /<ul.*<\/ul>/.exec(text)?.[0] ?? '' }).trim()).toBe(
     'Inbox table, your 3 d 77.8 GB Hourly partitioned inbox 207 GB Stored offsets alone 1.8 kB Offsets + dedup table 28.5 GB',
   );
-  expect(text.match(/<circle/g)).toHaveLength(4);
+  expect(text.match(/<circle/g)).toHaveLength(3);
 });

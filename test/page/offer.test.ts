@@ -56,7 +56,7 @@ it.each<[Record<string, string>, Record<string, string>, string, readonly string
   [inbox, replay, '30d', ['30d', '30d']],
   [inbox, replay, 'soon', ['soon']],
   [{ ...inbox, outage: '4h' }, replay, '1h', ['1h', '6h']],
-  [inbox, replay, 'never', ['none', '1d']],
+  [inbox, replay, 'never', ['never', '1d']],
   [{ source: 'sqs', database: 'postgres' }, redrive, '5d', ['5d', '5d']],
   [{ source: 'sqs', database: 'postgres', window: '9d' }, redrive, '5d', ['5d']],
   [
@@ -65,7 +65,7 @@ it.each<[Record<string, string>, Record<string, string>, string, readonly string
     '3h',
     ['3h', '4h'],
   ],
-  [{ source: 'sqs', effect: 'call' }, { 'effect.idempotencyKeyWindow': '7d' }, 'no', ['none']],
+  [{ source: 'sqs', effect: 'call' }, { 'effect.idempotencyKeyWindow': '7d' }, 'no', ['no']],
 ])('for %j, in place of %j, the answer %s sets %j', (values, suggested, typed, expected) => {
   const profile = loadProfile({ values: { ...values, throughput: '100/s' } }, presetSources);
   const tryChanges = (changes: Changes): Plan | undefined => {

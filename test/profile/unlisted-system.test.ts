@@ -62,7 +62,7 @@ test.each([
     0,
     /✗ .*in progress: 30 msg.day/,
   ],
-  ['plan --source sidekiq --set super_fetch=true', 0, /✓ .*Keep keys for 28 d/],
+  ['plan --source sidekiq --set super_fetch=true', 0, /✓ .*Keep ids for 28 d/],
   ['plan --effect stripe', 2, /did you mean --database stripe/],
   ['plan --set effect=sendgrid', 2, /did you mean --database sendgrid/],
   ['plan --source redpnada', 2, /did you mean "redpanda"/],

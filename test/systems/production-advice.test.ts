@@ -48,7 +48,7 @@ describe('Lambda on a stream', () => {
     expect({
       code,
       warns: text.includes('is not set, so Lambda discards'),
-      asks: text.includes('The mapping has an on-failure destination'),
+      asks: text.includes('Give the mapping an on-failure destination'),
     }).toEqual({
       code: Number(state === 'dropped'),
       warns: state === 'dropped',
@@ -61,7 +61,7 @@ describe('Lambda on a stream', () => {
     async (setting) => {
       const { code, text } = await plan(`--source kinesis --set ${setting}`);
       expect(code).toBe(0);
-      expect(text).toMatch(/About 50 per crash.*Safe if .*The mapping has an on-failure destination/);
+      expect(text).toMatch(/About 50 per crash.*Safe if .*Give the mapping an on-failure destination/);
     },
   );
 

@@ -19,8 +19,10 @@ async function print(command: string, service: Service) {
   return stdout.replaceAll(/^(?:--|\/\/|#) |[\\`]|&#8203;/gm, '').replaceAll(/\s+/g, ' ');
 }
 
-async function expectEverywhere(service: Service, text: string, brief = text) {
-  expect((await print('plan', service)).split('Safe if')[1]).toContain(brief);
+/** @param command `--full` for a requirement of a runtime that the service does not name */
+async function expectEverywhere(service: Service, text: string, brief = text, command = 'plan') {
+  const summary = await print(command, service);
+  expect(command === 'plan' ? summary.split(/ (?:Why|Size|Duplicates) /)[0] : summary).toContain(brief);
   expect(await print('plan --format markdown', service)).toContain(`- [ ] ${text}.`);
   expect(await print('ddl --for steps', service)).toContain(`Required: ${text}.`);
 }
@@ -90,13 +92,18 @@ describe.each(entries)('$id on $system.id', (entry) => {
         expect(await print(command, findService())).not.toContain(text);
     });
   else if (printed.includes(entry))
-    it('is in the summary, the checklist and the code', () =>
-      expectEverywhere(findService(), text, setting ?? entry.condition?.replace(/\{[\w.]+\}/, batch)));
+    it('is in the steps, the checklist and the code', () =>
+      expectEverywhere(
+        findService(),
+        text,
+        setting ?? entry.condition?.replace(/\{[\w.]+\}/, batch),
+        entry.runtime && 'plan --full',
+      ));
 
   if (setting !== undefined)
     it('has a setting that --set accepts', async () => {
       const [name = '', value = ''] = setting.split(/[= ]/);
-      expect(await print('plan', { ...findService(), [name]: value })).toContain('Safe if');
+      expect(await print('plan', { ...findService(), [name]: value })).toContain('Why');
     });
 
   for (const value of metBy?.is ?? [])
@@ -110,7 +117,7 @@ const fixedNumbers = [
   // Status codes, versions, names and values to set.
   /HTTP \d+|gets 4\d\d|^A 409|version 17|Celery 5\.5|QoS 1|psycopg2|S3|D1|TTL is -1/,
   // Limits that nobody can change.
-  /within 3 s|expires after 10 min|500 writes|at most 10 each/,
+  /within 3 s|expires after 10 min|500 writes|returns at most 10/,
   // Settings that no input describes.
   /30 s of output|2 min of confirmed|CAP stops|20 on Mosquitto/,
 ];
@@ -133,14 +140,14 @@ it.each(['postgres', 'postgres --short', 'mysql', 'redis', 'mongodb', 'dynamodb'
   'ddl --database %s prints the requirements of the source',
   async (target) => {
     expect(await print(`ddl --database ${target}`, { source: 'spring-kafka', throughput: '20/s' })).toContain(
-      'Required: The error handler retries',
+      'Required: Let the error handler retry',
     );
   },
 );
 
-it('a requirement of the source is listed under "Safe if", and the plan keeps its ✓', async () => {
+it('a requirement of the source is a step, and the plan keeps its ✓', async () => {
   expect(await print('plan', { source: 'spring-kafka', database: 'postgres', throughput: '20/s' })).toMatch(
-    /✓ .* Safe if .* The error handler retries/,
+    /✓ .* \d\. .*Let the error handler retry.* Why /,
   );
 });
 
@@ -221,7 +228,7 @@ describe('warehouses', () => {
 
   it.each(['insert', 'upsert', 'versioned'])('ClickHouse is read with FINAL after each %s', async (effect) => {
     for (const database of ['clickhouse', 'clickhouse-replacing'])
-      expect(await print('plan', { ...service, database, effect })).toMatch(/Safe if .*Queries use FINAL/);
+      expect(await print('plan', { ...service, database, effect })).toMatch(/\d\. .*Query with FINAL.* Why /);
   });
 });
 

@@ -71,7 +71,7 @@ describe('prices', () => {
       expect((await run(cwd, line)).code, baseline).toBe(1);
     }
     const { stdout } = await run(cwd, 'diff saved.json .base/services/a.yaml --prices prices.yaml');
-    expect(stdout).toContain('Cost unchanged');
+    expect(stdout).toContain('Added cost unchanged');
   });
 
   it.each(['--cost aws-rds', '--set cost=aws-rds'])(

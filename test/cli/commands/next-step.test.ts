@@ -23,9 +23,11 @@ const omit = (args: readonly string[], names: readonly (string | undefined)[]): 
 /** Does what each summary says, until it gets code or there is no next step. Returns the last output. */
 async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Promise<string> {
   const { code, stdout, stderr } = await runInMemory(['plan', ...args], { cwd });
-  const next = /^Next: (.*?)(?:\.|\. --full has the details\.| \(--full has the details\))? $/s.exec(
-    stdout.split('\n\n').at(-1)?.replaceAll(/\n */g, ' ') ?? '',
-  )?.[1];
+  const last = stdout.split('\n\n').at(-1) ?? '';
+  const hint = /(?:Add [^.]* to count duplicates, or --full for details|--full has the details)\. $/;
+  const next =
+    /^Next: (dedup-planner .*)\n {2}(?:Add|--full)/.exec(last)?.[1] ??
+    /^Next: (.*?)\.? $/s.exec(last.replaceAll(/\n */g, ' ').replace(hint, ''))?.[1];
   const trace = `plan ${args.join(' ')}\n${stdout}${stderr}`;
   expect(code, trace).toBeLessThan(2);
   expect(stepsLeft, trace).toBeGreaterThan(0);
@@ -118,7 +120,7 @@ describe('every next step runs as printed', () => {
 
 test('prices can decide the design, so ddl gets them too', async () => {
   const { stdout } = await runInMemory(['plan', 'my service.yaml', '--cost', 'aws'], { cwd: folderWith(files) });
-  expect(stdout).toContain("Next: dedup-planner ddl 'my service.yaml' --cost aws (");
+  expect(stdout).toContain("Next: dedup-planner ddl 'my service.yaml' --cost aws\n");
 });
 
 test.each(['--work-time 5ms', '--visibility-timeout=9s', '--set design=inbox', '--window 1h --window 9d'])(

@@ -175,7 +175,7 @@ function billUnits(
     ...line('effectSurcharge', surcharge, 'price.writes'),
     total:
       of('price.storage') * (data + existingGiB) +
-      of('price.writes') * (writes + surcharge) +
+      of('price.writes') * (writes + surcharge + perMonth(effects * of('provision.inTransaction'))) +
       optional(perMonth(existingOperations), 'price.reads'),
   };
 }

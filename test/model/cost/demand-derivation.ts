@@ -51,6 +51,12 @@ export function deriveDemand(inputs: Inputs, tables: readonly string[], medium: 
     'provision.rejectedPerSecond': rejected,
     'provision.nodes': firstGiven(read(inputs, 'provision.replicas') + 1, 2),
     'provision.writeUnits': writeUnits,
+    'provision.totalWriteUnits':
+      writeUnits +
+      2 *
+        read(inputs, 'provision.inTransaction') *
+        read(inputs, 'inbox.insertsPerSecond') *
+        firstGiven(read(inputs, 'cost.effectWriteUnits'), 1),
     'provision.peakWriteUnits': writeUnits * read(inputs, 'workload.peakFactor'),
   };
 }

@@ -79,7 +79,7 @@ test.each([
     /resend comes within 1 h.*reset=none or earliest/,
     /oldest event alone/,
   ],
-  ['--window 10s', /Keys last 10 s/, /or earliest|as you stated/],
+  ['--window 10s', /Ids last 10 s/, /or earliest|as you asked/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
     /covers your resends \(30 min\) and replays \(3 d\)\./,

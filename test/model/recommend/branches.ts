@@ -302,7 +302,7 @@ export const branches: readonly Branch[] = [
     design: 'inbox-table',
     parts: ['ttl'],
     headline: 'into an inbox table',
-    reason: 'there are no offsets to store',
+    reason: 'no offsets to store',
     condition: 'keys-expire',
   },
   {
@@ -311,7 +311,7 @@ export const branches: readonly Branch[] = [
     design: 'time-partitioned-inbox',
     parts: ['outbox', 'drop-partitions'],
     headline: 'into an inbox table',
-    reason: 'there are no offsets to store',
+    reason: 'no offsets to store',
     condition: 'event-in-the-business-transaction',
   },
   {

@@ -24,9 +24,12 @@ const planOf = (given: Given): Plan => plan(load({ flags: toFlags(given) }, noSo
 
 const hasTick = (planned: Plan) =>
   answerOf(planned).parts.some((part) => part.kind === 'statement' && part.mark === '✓');
+/** The headline and "Safe if". */
 const readSafeIf = (planned: Plan) =>
   answerOf(planned)
-    .parts.flatMap((part) => (part.kind === 'line' && part.label === 'Safe if' ? part.sentences.map(plainText) : []))
+    .parts.flatMap((part) =>
+      part.kind !== 'table' && ['design', 'safe-if'].includes(part.topic) ? part.sentences.map(plainText) : [],
+    )
     .join(' ');
 
 /** The gate as the manual sets it up. */

@@ -52,7 +52,7 @@ it.each([
   ['--source sqs --effect call --throughput 1/s --design provider-key', '✓', 'and for at least 14 d'],
   [`${stream} --resend-delay 1h`, '✓', 'state store'],
   [`${stream} --resend-delay 1h --design broker-transactions`, '✗', 'Keep dedup keys in a state store for 1 h 12 min'],
-  [`${stream} --resend-delay 1h --design broker-transactions --window 2h`, '✓', 'Keep keys for 2 h'],
+  [`${stream} --resend-delay 1h --design broker-transactions --window 2h`, '✓', 'Keep ids for 2 h'],
   [`${stream} --design broker-transactions --set practices.streamsGuarantee=at-least-once`, '✗', 'exactly_once_v2'],
   [`${stream} --resend-delay none --replay 3d`, '!', 'publish its output again'],
   ['--source sqs --database adyen --throughput 1/s --window 1h', '✓', 'Keep results for 1 h'],

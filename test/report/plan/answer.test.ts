@@ -267,7 +267,7 @@ describe('the summary of a profile with a problem', () => {
     const text = prose(`${queue}inbox: {window: 1 h}`);
     // 100 msg/s × 1 h, and × 5 d, which is the retention of SQS with a margin
     expect(text).toMatch(
-      /Keep keys for 14 d.* as stated: inbox table 360,000 .* within 1 h → inbox table 120,960,000 .* within 14 d/,
+      /Keep ids for 14 d.* as stated: inbox table 360,000 .* within 1 h → inbox table 120,960,000 .* within 14 d/,
     );
   });
 

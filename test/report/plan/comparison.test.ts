@@ -235,7 +235,7 @@ it.each<[Given, string]>([
   [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour (--outage)'],
   [{ source: 'sqs' }, 'Acknowledge only after the commit'],
   [{ source: 'stripe' }, 'Respond with success only after the commit'],
-  [{ source: 'jetstream', redrive: 'none' }, 'Keep keys for 7 d, a guess that leaves a margin'],
+  [{ source: 'jetstream', redrive: 'none' }, 'Keep ids for 7 d, a guess that leaves a margin'],
   // 3,000 keys/s of 30 B for 365 d, and for 10 d.
   [{ database: 'bigquery' }, 'a key of 30 B adds 233 GB to your table every 30 days'],
   [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
