@@ -8,6 +8,7 @@ export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, s
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
 export {
+  findEffectSystem,
   deniesProviderKey,
   findLaterCall,
   hasSecondEffect,

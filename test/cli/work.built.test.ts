@@ -31,10 +31,11 @@ it("the summary of the README's example takes two plans and few evaluations", as
     functions
       .flatMap(({ functionName, ranges }) => (functionName.replace(/\d+$/, '') === name ? ranges.slice(0, 1) : []))
       .toSorted((one, other) => other.endOffset - other.startOffset - (one.endOffset - one.startOffset))[0]?.count;
-  // The second plan checks the answer that "Decide" offers.
+  // The second plan checks the answer that "Decide" offers. The designs for a later resend and for a lower rate are
+  // chosen without a plan.
   expect({ plans: countCalls('plan'), evaluations: countCalls('evaluateProfile') }).toEqual({
     plans: 2,
-    evaluations: 25,
+    evaluations: 35,
   });
 });
 

@@ -1,6 +1,7 @@
 // The effects of a handler. `effect.kind` is the first, which decides the design. `effect.then` is a second one.
 import { classifyEffect } from '../inputs/effect.ts';
 import { choice, type Profile, quantity, readOptionalChoice } from '../inputs/profile.ts';
+import type { NamedSystem } from '../inputs/system.ts';
 
 /** The inputs that the functions of this file read. */
 export const effectPaths = [
@@ -19,6 +20,12 @@ const toNoun = (kind: string): EffectNoun =>
 
 /** The first effect as a noun. */
 export const nameEffect = (profile: Profile): EffectNoun => toNoun(choice(profile, 'effect.kind'));
+
+/** The named system that the first effect goes to. Beside a call or a publish, a named database only holds the keys. */
+export function findEffectSystem(profile: Profile): NamedSystem | undefined {
+  const { effect } = profile.systems ?? {};
+  return nameEffect(profile) !== 'write' && effect?.designs.includes('keyed-inbox') ? undefined : effect;
+}
 
 /** The call or publish that follows the handler's write, if it makes one. */
 export function findLaterCall(profile: Profile): 'call' | 'publish' | undefined {

@@ -65,8 +65,8 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: [
-      `Before the ${kind}, claim the event's id in ${storeName(profile)} with one atomic write and a random token, or take over a claim that has expired. A claim lasts {claim.expiry}, so give the ${kind} a shorter timeout.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
-      'Skip the event if its claim is complete. If another worker holds the claim, try the message again later.',
+      `Before the ${kind}, claim the event's id in ${storeName(profile)} for {claim.expiry}, atomically and with a random token, or take over a claim that has expired. Time the ${kind} out sooner.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
+      'Skip a completed event. If another worker holds the claim, retry later.',
       ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it still has your token.`),
       `Release the claim only if the ${kind} has certainly failed, and so not after a timeout.`,
     ],

@@ -82,7 +82,7 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
     return [
-      'Next: apply the fix and plan again. If no input describes your fix, list ',
+      'Next: apply the fix and plan again. If no input describes it, list ',
       { code: rule },
       ' under accept in a profile. ',
     ];

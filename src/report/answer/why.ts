@@ -171,6 +171,14 @@ function weighRival(
   ];
 }
 
+/** Why an inbox with the user's window, which can be the smallest row, is no alternative to stored offsets. */
+function describeShortWindow(stated: Plan, comparison: DesignComparison): string | undefined {
+  const row = findTypedRow(stated, comparison);
+  if (!row?.misses.some(({ id }) => id === 'replay') || !hasTable((comparison.advised ?? row).design, 'offsets'))
+    return undefined;
+  return `With your ${printEstimate(row.reach.replays, 's')}, an inbox misses older replays.`;
+}
+
 /** Tells the user that their stated window has no effect, if the design does not use it. */
 function describeIdleWindow(plan: Plan, design: Design): string | undefined {
   const { profile } = plan;
@@ -221,7 +229,9 @@ export function listReasons(
       : undefined;
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [
-    ...weighed,
+    ...weighed.slice(0, 1),
+    ...toFacts('optional', describeShortWindow(stated, comparison)),
+    ...weighed.slice(1),
     ...toFacts(
       weighed.length === 0 ? 'required' : isDetail ? 'detail' : 'optional',
       ofDesign && templateText(ofDesign, fixed),

@@ -6,6 +6,7 @@ import {
   type Passage,
   type Plan,
   publishesOnly,
+  findEffectSystem,
   storeName,
   type Design,
   findLaterCall,
@@ -102,12 +103,9 @@ function describeGuard({ profile }: Plan, design: Design): string | undefined {
 function describeTargets(plan: Plan, design: Design): Pick<Stage, 'title' | 'details' | 'second'> {
   const { profile } = plan;
   const [first, second] = hasSecondEffect(profile) ? listEffectTargets(profile) : [];
-  const { effect } = profile.systems ?? {};
-  // Beside a call or a publish, a named database only holds the keys.
-  const isTarget = nameEffect(profile) === 'write' || effect?.designs.includes('keyed-inbox') !== true;
   return {
     title: targetTitles[nameEffect(profile)],
-    details: omitUndefined([shorten(first ? first.system : isTarget ? effect?.name : undefined)]),
+    details: omitUndefined([shorten(first ? first.system : findEffectSystem(profile)?.name)]),
     ...(second && {
       second: {
         title: targetTitles[second.effect],

@@ -67,7 +67,7 @@ describe('the message flow', () => {
 
 it('does not advertise zero missed duplicates for a design whose conditions fail', () => {
   const { text } = renderRegions(ledger({ 'inbox.window': '1 d' })).answer;
-  expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your window of 1 d, an inbox misses replays/);
+  expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your 1 d, an inbox misses older replays/);
 });
 
 it('has each condition of the reviewed and the recommended design once, as a task or as a failure', () => {
@@ -84,12 +84,13 @@ it('has each condition of the reviewed and the recommended design once, as a tas
     conditions.flatMap(([text, holds]) => (holds === state ? fillTemplate(text, planned) : []));
   expect(new Set(tasks).size).toBe(tasks.length);
   expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(listTexts(true).length);
-  // "Safe if" has these two in one sentence.
+  // A step and "Safe if" have these two in other words.
   expect(listTexts(undefined).filter((text) => !note.replaceAll('\\', '').includes(`- [ ] ${text}`))).toEqual([
     'The records of a partition are committed in order.',
     'Consumers do not fail over to another cluster, where offsets differ.',
   ]);
-  expect(tasks).toContain('- [ ] Each partition is processed in order, on one cluster.');
+  expect(note).toMatch(/^1\. .*Process each partition in order\./m);
+  expect(tasks).toContain('- [ ] Consumers stay on one cluster.');
   expect(tasks).toContain('- [ ] **Not met:** See the failures at the top of this note.');
   expect(note).toMatch(/\*\*Failure:\*\* .*1 d/);
 });

@@ -50,7 +50,8 @@ it('has the arithmetic of the worked example', async () => {
     /resend delay is above .*Below 1,000 msg\/s, .* inbox table.*20,000 msg\/s.*228 GB for a window of 1 d/s,
   );
   // 2,000 msg/s × (1 d + 1 h) × 120 B
-  expect(readSection(note, 'Alternatives')).toMatch(/an inbox needs 21\.6 GB.*inbox table:\*\* Needs 145 GB/s);
+  expect(readSection(note, 'Other alternatives')).toContain('an inbox needs 21.6 GB');
+  expect(readSection(note, 'Comparison with the inbox table')).toContain('takes 145 GB instead of 22.8 GB');
   // 2,000 msg/s × 120 B is below 1 GB per hour, and twice as much is above.
   expect(await writeNote(six.replace('2000/s', '4000/s'))).toContain('in an outage, so add 1.73 GB per hour');
   expect(readSection(note, 'Other assumptions')).toContain('83.3 msg/s per partition');
@@ -58,18 +59,16 @@ it('has the arithmetic of the worked example', async () => {
 
 it('names the designs that do not apply in one sentence, without the names of inputs', async () => {
   const flags = '--source sqs --database postgres --throughput 15/s --stable-event-time';
-  const section = readSection(await writeNote(flags), 'Alternatives');
-  expect(section.match(/^These designs do not apply.*/gm)).toEqual([
+  const sentences = readSection(await writeNote(flags), 'Appendix').match(/^These designs do not apply.*/gm);
+  expect(sentences).toEqual([
     expect.stringMatching(/^[^.]*broker transactions[^.;]*of handler\)[^.]*stored offsets[^.;]*in the source\)\.$/),
   ]);
-  expect(section).not.toMatch(/--|[a-z]\.[a-z]/);
+  expect(sentences?.[0]).not.toMatch(/--|[a-z]\.[a-z]/);
 });
 
 it('blames the function, not the source, if stored offsets need a consumer that can seek', async () => {
   const flags = '--source kinesis --database postgres --throughput 800/s --set consumer.framework=lambda';
-  expect(readSection(await writeNote(flags), 'Alternatives')).toContain(
-    '; stored offsets (not in a serverless function)',
-  );
+  expect(readSection(await writeNote(flags), 'Appendix')).toContain('; stored offsets (not in a serverless function)');
 });
 
 it('derives the disk from the size, an outage and the peak', async () => {
@@ -177,7 +176,7 @@ describe('the profile in the note', () => {
 
   it('comes with the description and the values of a preset', async () => {
     expect(await writeNote('own.yaml', files)).toMatch(/^## .*\n\nBooks invoices\.\n/);
-    expect(readSection(await writeNote('--preset payments-ledger'), 'Inputs')).toContain('`rebalance-rate` 20/day');
+    expect(readSection(await writeNote('--preset payments-ledger'), 'Appendix')).toContain('`rebalance-rate` 20/day');
   });
 
   it("keeps a user's text inside its fence", async () => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, renderMarkdown, renderText } from '../../../src/index.ts';
-import { designOf, listOpenLimits, listSetup, usesOutbox } from '../../../src/model/index.ts';
+import { designOf, listOpenLimits, listSetup } from '../../../src/model/index.ts';
 import { answerOf } from '../../../src/report/answer/index.ts';
 import { fillRounded } from '../../../src/report/template.ts';
 import { runInMemory } from '../../cli/program.ts';
@@ -17,11 +17,11 @@ const planOf = (values: Given) => plan(loadProfile({ values }), { details: false
 const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 describe('the length', () => {
-  it("of the README's example is at most 36 lines", async () => {
+  it("of the README's example is at most 38 lines", async () => {
     const [, flags = ''] = /dedup-planner plan (--throughput .*)/.exec(readFileSync('README.md', 'utf8')) ?? [];
     const text = await run(flags);
     expect(text).toContain('186,400');
-    expect(countLines(text)).toBeLessThanOrEqual(36);
+    expect(countLines(text)).toBeLessThanOrEqual(38);
   });
 
   it('of every preset is at most 42 lines', async () => {
@@ -34,8 +34,19 @@ describe('the length', () => {
 });
 
 const order = ['Duplicates', 'Size', 'Why', 'Decide', 'Provision', 'MERGE', 'Outbox', 'Growth', 'Saving', 'Library'];
-const labels = [...order, 'Safe if', 'Assumed', 'Harmless', 'Note', 'Ignored', 'Observed', 'Your table', 'Measured'];
-const mostLines = { Why: 3, Decide: 3, Provision: 3, Saving: 2 };
+const labels = [
+  'Decide first',
+  ...order,
+  'Safe if',
+  'Assumed',
+  'Harmless',
+  'Note',
+  'Ignored',
+  'Observed',
+  'Your table',
+  'Measured',
+];
+const mostLines = { Why: 3, Decide: 3, 'Decide first': 3, Provision: 3, Saving: 2 };
 
 const variants: readonly Given[] = [
   {},
@@ -62,28 +73,38 @@ function listFaults(given: Given): readonly string[] {
   const [safeIf, size, assumed] = [findPart('safe-if'), findPart('size'), findPart('assumed')];
   const printed = [...lines.keys()];
   const setups = listSetup(answer.plan.profile, designOf(answer));
-  // Delays share one sentence, and consumers that fall behind lose nothing.
+  // Delays share one sentence, consumers that fall behind lose nothing, and a step names the timeout.
   const conditions = listOpenLimits(answer.plan, answer.key)
     .filter(({ minor, seconds, id }) => !minor && seconds === undefined && id !== 'consumers-keep-up')
+    .filter(({ id }) => id !== 'handler-meets-its-deadline' || !/ within \w+ \(/.test(steps.join(' ')))
     .map(({ id, limit = '' }) => setups.find((setup) => setup.id === id)?.condition ?? limit)
     .map((limit) => fillRounded(limit, answer.plan));
   const settings = answer.plan.designs.find(({ key }) => key === answer.key)?.conditions ?? [];
+  const said = flatten(
+    `${text.split(/^(?:Duplicates|Size|Why)|^.*\bDesign\b/m)[0]} ${readPart(text, 'Safe if')}`,
+  ).toLowerCase();
   const values = assumed?.kind === 'line' ? flatten(readPart(text, 'Assumed')).match(/\(--[\w-]+\)\./g) : [];
   return [
     steps.length > 4 && `${steps.length} steps`,
     rows.length > 4 && `${rows.length} rows`,
-    size?.kind === 'table' && rows.length !== size.table.rows.length && 'a wrapped cell',
+    // A long summary drops rows, but only whole ones.
+    size?.kind === 'table' &&
+      [...rows, ...footnotes].some(
+        (line) => /^ {3}/.test(line) || (rows.includes(line) && line.trim().split(/ {2,}/).length < 4),
+      ) &&
+      'a wrapped cell',
+    !lines.has('Why') && 'no Why',
     footnotes.filter((line) => line.startsWith('  *')).length > 1 && 'two footnotes',
     rows.some((row) => row.includes('*')) && !footnotes[0]?.startsWith('  * ') && 'a mark without its footnote',
     footnotes[0]?.startsWith('  * ') === true && !rows.some((row) => row.includes('*')) && 'a footnote without a mark',
     next.length > 2 && `${next.length} lines of Next`,
     printed.join() !== labels.filter((label) => lines.has(label)).join() && `the parts ${printed.join()}`,
-    safeIf?.kind === 'line' && safeIf.sentences.length > (usesOutbox(planned.profile) ? 5 : 4) && 'too many conditions',
+    safeIf?.kind === 'line' && safeIf.sentences.length > 3 && 'too many conditions',
     (values?.length ?? 0) > 2 && 'too many assumptions',
     /\b0 (?:per day|msg\/day)/.test(readPart(text, 'Duplicates')) && 'a count of 0',
     ...Object.entries(mostLines).map(([label, most]) => (lines.get(label)?.length ?? 0) > most && `a long ${label}`),
     ...[...conditions, ...settings.flatMap(({ setting, holds }) => (holds ? [] : (setting ?? [])))].map(
-      (condition) => !readPart(text, 'Safe if').includes(condition) && `no "${condition}"`,
+      (condition) => !said.includes(condition.toLowerCase()) && `no "${condition}"`,
     ),
   ].flatMap((fault) => (fault === false ? [] : `${fault}: ${printFlags(given)}`));
 }
@@ -108,8 +129,7 @@ describe('an unknown count', () => {
 
   it.each(['sqs', 'rabbitmq', 'pubsub', 'stripe'])('on %s names flags that give a count', async (source) => {
     const service = `--source ${source} --database postgres --throughput 50/s`;
-    const [, advice = ''] =
-      /^Unknown\. For a count, add ([^.]*)/.exec(readPart(await run(service), 'Duplicates')) ?? [];
+    const [, advice = ''] = /Add (.*) to count duplicates/.exec(readSummary(await run(service)).next.join(' ')) ?? [];
     const values: Given = { '--retry-rate': '0.1%', '--crash-rate': '10/day' };
     const flags = advice.match(/--[\w-]+/g)?.map((flag) => `${flag} ${values[flag]}`) ?? [];
     expect(flags).not.toEqual([]);
@@ -132,8 +152,8 @@ describe('a detail that the summary omits', () => {
 
   it('includes the reason for a condition', async () => {
     const line = '--source rabbitmq --database postgres --throughput 20/s';
-    expect(readPart(await run(line), 'Safe if')).toContain('persistent messages and a durable queue.');
-    expect(flatten(await run(`${line} --full`))).toContain('a durable queue; otherwise, a broker restart');
+    expect(readSummary(await run(line)).steps.at(-1)).toContain('a durable queue, with publisher confirms.');
+    expect(flatten(await run(`${line} --full`))).toContain('publisher confirms; otherwise, a broker restart');
   });
 });
 

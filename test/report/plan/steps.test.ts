@@ -62,7 +62,10 @@ describe('the steps agree with the code of ddl', () => {
     [
       '--source sqs --database postgres --throughput 3/s --effect email',
       [
-        ['take over a claim that has expired. A claim lasts 1 min', /completed_at IS NULL AND received_at < .*'60'/],
+        [
+          'for 1 min, atomically and with a random token, or take over',
+          /completed_at IS NULL AND received_at < .*'60'/,
+        ],
         ['complete the claim if it still has your token', /SET completed_at = .* claim_token = /],
         ['not after a timeout', /After a timeout .* let the claim expire instead/],
         ['within VisibilityTimeout (30 s)', /visibility timeout/],
