@@ -15,6 +15,7 @@ import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
 import { countLines, summaryLines } from './length.ts';
+import { readHeadline, readPart, readSummary } from './summary-parts.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
 const presets = readdirSync(new URL('../../../presets', import.meta.url)).map((file) => file.replace('.yaml', ''));
@@ -78,7 +79,9 @@ describe.each([
     // Two rows of the comparison can be equally large.
     const [table = ''] = /^Design.* rows +size .*(?:\n.+)+/m.exec(text) ?? [];
     const amountsIn = (part: string): string[] => unwrap(part).match(/[\d.]+ [kMGT]B|\$[\d,.]*\d/g) ?? [];
-    const amounts = [...new Set(amountsIn(table)), ...amountsIn(text.replace(table, ''))];
+    // A sentence can quote a cell as the bill or as the base of a saving, and a difference can round to a cell.
+    const rest = unwrap(text.replace(table, '')).replaceAll(/(?:The bill is|instead of|saves) \$?[\d,.]+/g, '');
+    const amounts = [...new Set(amountsIn(table)), ...amountsIn(rest)];
     expect(amounts).toEqual([...new Set(amounts)]);
   });
 
@@ -108,7 +111,9 @@ describe.each([
   it.each([50, 120])('has the same sentences in %d columns', (width) => {
     const other = summary(planned, width);
     const sentences = (each: string) => unwrap(each).match(/[a-z]{4,}\./g);
-    expect(Math.max(...linesOf(other).map(displayWidth))).toBeLessThanOrEqual(width);
+    // The command stays on one line, so that it can be pasted.
+    const wrapped = linesOf(other).filter((line) => !line.startsWith('Next: dedup-planner ddl '));
+    expect(Math.max(...wrapped.map(displayWidth))).toBeLessThanOrEqual(width);
     expect(sentences(other)).toEqual(sentences(text));
   });
 
@@ -120,9 +125,11 @@ describe.each([
     expect(renderMarkdown(brief)).toBe(renderMarkdown(planned));
   });
 
-  it('is a design note of at most 8,000 characters', () => {
+  it('is a design note of at most 8,000 characters, plus 1,500 on the rival', () => {
     const note = renderMarkdown(planned);
-    expect(note.length).toBeLessThanOrEqual(8000);
+    const [onRival = ''] = /^### Comparison with .*?(?=^### )/ms.exec(note) ?? [];
+    expect(note.length - onRival.length).toBeLessThanOrEqual(8000);
+    expect(onRival.length).toBeLessThanOrEqual(1500);
     expect(note).toMatch(/```mermaid.*### Code review checklist/s);
     expect(note).not.toContain('<details>');
   });
@@ -152,7 +159,9 @@ describe('the summary', () => {
       'stored offsets alone 1/partition 120 B/row 2,000 all none → offsets + dedup table 172,800,000 22.8 GB 6,000 all 1 d',
     );
     expect(text).toContain('total (0.11% of messages) 186,400 286,400 (without resends)');
-    expect(text).toContain("A resend keeps the event's id, and comes within 1 d");
+    expect(text).toContain('if a producer that publishes an event again does so within 1 d. 1. ');
+    expect(text).toContain('The producer must keep the id if it publishes the event again (a resend).');
+    expect(text).toContain('How late can a resend come? 1 d is assumed.');
   });
 
   it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
@@ -163,16 +172,19 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 24 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(24);
+  it('needs 27 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(27);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
-    expect(prose(webhook)).toContain('Next: dedup-planner ddl p.yaml (--full');
+    expect(readSummary(summary(ofYaml(webhook))).next).toEqual([
+      'Next: dedup-planner ddl p.yaml',
+      expect.stringContaining('--full'),
+    ]);
   });
 
   it('gives the batch as a step, and its reason in the full report', () => {
     // 48 partitions ÷ (3 ms + 0.2 ms)
-    expect(prose(kafka)).toContain('3. Commit 50 messages per transaction. 4. Enable');
+    expect(readSummary(summary(ofYaml(kafka))).steps[0]).toContain('Commit 50 messages per transaction.');
     expect(unwrap(renderFullText(ofYaml(kafka), { width: 80, color: new Chalk({ level: 0 }) }))).toContain(
       '50 messages per transaction. Without a batch, 48 partitions can commit only 15,000',
     );
@@ -196,8 +208,11 @@ describe('the summary', () => {
     expect(prose(impossible).match(/It requires/g)).toHaveLength(1);
   });
 
-  it.each(['analytics-read-model', 'kafka-to-warehouse', 'telemetry'])('has no size for %s', (preset) => {
-    expect(prose(`extends: ${preset}`)).not.toMatch(/\d [kMGT]B|(?<!both )rows/);
+  it.each(['analytics-read-model', 'kafka-to-warehouse', 'telemetry'])('sizes only the rival of %s', (preset) => {
+    const text = summary(ofYaml(`extends: ${preset}`));
+    const why = readPart(text, 'Why');
+    expect(why).toMatch(/^An inbox table would store [\d,]+ rows \([\d.]+ GB\)/);
+    expect(unwrap(text).replace(why, '')).not.toMatch(/\d [kMGT]B|(?<!both )rows/);
   });
 
   it("labels the user's design and the recommended one", () => {
@@ -274,11 +289,11 @@ describe('the summary of a profile with a problem', () => {
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
     expect(text).toMatch(
-      /set --store to postgres\. → Recommended: inbox table 1\. Insert a dedup key into an inbox table in the same transaction/,
+      /set --store to postgres\. → Recommended: inbox table, if [^.]*\. 1\. In the same transaction as your writes, insert the event's id as the primary key of an inbox table/,
     );
     // The stated row has a price, so its service is named once, as the one before the fix.
     const withPrices = prose(priced(`${queue}inbox: {store: redis}`));
-    expect(withPrices).toContain('The price before the fix is for Amazon ElastiCache for Redis.');
+    expect(withPrices).toContain('The bill before the fix is for Amazon ElastiCache for Redis alone.');
     expect(withPrices.match(/ElastiCache/g)).toHaveLength(1);
   });
 
@@ -332,11 +347,11 @@ describe('the assumptions of the summary', () => {
     expect(listAssumed('extends: iot-ingest\ninbox: {rowSize: 60 B}')).not.toContain('60 B/row');
   });
 
-  it('leave an unknown delay to "Safe if"', () => {
+  it('leave an unknown delay to the headline', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('lease.deliveries-unlimited');
     expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
-    expect(lineOf(yaml, 'Safe if')).toMatch(/^No duplicate arrives more than 7 d late/);
+    expect(readHeadline(summary(ofYaml(yaml)))).toContain(', if no duplicate arrives more than 7 d late');
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
   });
 });

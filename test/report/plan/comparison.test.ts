@@ -51,18 +51,21 @@ describe('the six basic inputs', () => {
     // A summary can lack the room for 259,200,000,000 rows.
     const [summary, note] = [renderText(planned), renderMarkdown(planned).replaceAll('|', '')];
     const isWide = rows > 2e11 && !/^Design.* rows /m.test(summary);
-    for (const text of (isWide ? [renderText(planned, { full: true, width: 100 }), note] : [summary, note, page]).map(
-      unwrap,
-    )) {
+    const renderFull = (): string => renderText(planned, { full: true, width: 100 });
+    const texts = isWide ? [renderFull(), note] : [summary, note, page];
+    for (const text of texts.map(unwrap)) {
       expect(text).toMatch(
         new RegExp(
           `inbox table(?:, your ${window})? ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} \\S+ ${window} ${window}`,
         ),
       );
+    }
+    // "Decide first" can take the room of this row.
+    const isShortened = summary.includes('Decide first') && !summary.includes('stored offsets alone');
+    for (const text of (isShortened ? [renderFull(), note] : texts).map(unwrap))
       expect(text).toMatch(
         new RegExp(`stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ all none`),
       );
-    }
     expect(JSON.parse(renderJson(planned))).toHaveProperty(
       'summary.comparison',
       expect.arrayContaining([
@@ -87,7 +90,10 @@ describe('the summary', () => {
     const text = renderText(planned)
       .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
       .replace(/^Next: apply.*/ms, '');
-    expect(text.split('\n\n')[1]).toMatch(/^[✓→] (?:Recommended:|Built into|(?:With the fix, y|Y)our design)/);
+    const [, first = '', second] = text.split('\n\n');
+    expect(first.startsWith('Decide first') ? second : first).toMatch(
+      /^[✓→] (?:Recommended:|Otherwise recommended:|Built into|(?:With the fix, y|Y)our design)/,
+    );
     expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
     // An argument of --set can be pasted, so it may have a path.
     expect(
@@ -154,7 +160,7 @@ it.each<[Given, string, string[]]>([
 it('says why the stated window is not used, and can keep ids for that long on request', () => {
   const service = { ...kafka, throughput: '3000/s', window: '3 d' };
   expect(say(service)).toMatch(
-    /Delete ids after 1 d.* inbox table, your 3 d .* your window of 3 d, an inbox misses replays/,
+    /Delete ids after 1 d.* inbox table, your 3 d .* With your 3 d, an inbox misses older replays/,
   );
   const longer = planWith({ ...service, 'resend-window': '3 d', design: 'offsets' });
   expect(readHeadline(longer).window?.value).toBe(3 * 86_400);
@@ -175,7 +181,7 @@ it.each<[Given, boolean]>([
   expect(planWith(service).recommendation.key === 'keyedInbox').toBe(isRecommended);
   expect(say(service)).not.toContain('--design inbox');
   const chosen = planWith({ ...service, design: 'inbox' });
-  const isLeftAlone = !/Recommended|--design/.test(renderText(chosen) + renderMarkdown(chosen));
+  const isLeftAlone = !/Recommended|Otherwise recommended|--design/.test(renderText(chosen) + renderMarkdown(chosen));
   expect(chosen.verdict.safe && isLeftAlone).toBe(isRecommended);
 });
 
@@ -207,7 +213,7 @@ describe.each([
 it('quotes the window that the user typed, and shows an inbox that works, with or without a fix', () => {
   const delays = { window: '10 min', replay: '3 d', 'resend-delay': '1 h' };
   const text = say({ ...kafka, throughput: '1200/s', ...delays, 'stable-event-time': 'no' });
-  expect(text).toContain('your window of 10 min, an inbox misses replays');
+  expect(text).toContain('With your 10 min, an inbox misses older replays');
   expect(text).toMatch(/inbox table, your 10 min 720,000 .* 10 min 10 min inbox table 414,720,000 .* 4 d 4 d/);
   expect(say({ ...kafka, throughput: '300/s', ...delays })).toMatch(
     /as stated: inbox table 180,000 .* 10 min 10 min → inbox table 103,680,000 .* 4 d 4 d/,
@@ -216,32 +222,38 @@ it('quotes the window that the user typed, and shows an inbox that works, with o
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
   expect(say({ ...kafka, throughput: '5000/s', design: 'inbox', 'producer.stableEventTime': 'no' })).toMatch(
-    /Decide Is each partition processed in order, and do resends come within 1 d\?.* Safe if No duplicate arrives more than 14 d/,
+    /Decide first Is each partition processed in order, and do resends come within 1 d\?.* ✓ Your design \(inbox table\) is correct if no duplicate arrives more than 14 d/,
   );
 });
 
 it('does not urge a change to a design for which the stated window is too short', () => {
   const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h' });
-  expect(text).toMatch(/✓ Your design .*→ offsets \+ dedup table .* all 1 h .* an inbox misses replays/);
-  expect(text).not.toMatch(/Recommended|--design/);
+  expect(text).toMatch(/✓ Your design .*→ offsets \+ dedup table .* all 1 h .* an inbox misses older replays/);
+  expect(text).not.toMatch(/Recommended|Otherwise recommended|--design/);
 });
 
 it.each<[Given, string]>([
-  [{}, '1 d is a guess'],
-  [{ throughput: '50000/s' }, '1 d is a guess'],
+  [{}, '1 d is assumed'],
+  [{ throughput: '50000/s' }, '1 d is assumed'],
   [{ window: '7d' }, 'all 1 d'],
-  [{ 'resend-delay': '15min' }, 'comes within 18 min, which is your 15 min plus a margin'],
+  [{ 'resend-delay': '15min' }, 'does so within 18 min, which is your 15 min plus a margin'],
   // 3,000 rows/s of 100 B.
   [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour (--outage)'],
-  [{ source: 'sqs' }, 'Acknowledge only after the commit'],
-  [{ source: 'stripe' }, 'Respond with success only after the commit'],
+  [{ source: 'sqs' }, 'Delete a message from the queue only once it is committed or skipped'],
+  [{ source: 'stripe' }, 'Respond with success only once the message is committed or skipped'],
   [{ source: 'jetstream', redrive: 'none' }, 'Keep ids for 7 d, a guess that leaves a margin'],
   // 3,000 keys/s of 30 B for 365 d, and for 10 d.
   [{ database: 'bigquery' }, 'a key of 30 B adds 233 GB to your table every 30 days'],
   [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
-  [{}, "In that transaction, record each event's id"],
-  [{ source: 'sqs-fifo', throughput: '50/s' }, "The broker's own deduplication does not stop redeliveries"],
-  [{ design: 'inbox' }, 'into an inbox table in the same transaction as your writes'],
+  [{}, "In that transaction, insert the event's id"],
+  [
+    { source: 'sqs-fifo', database: 'dynamodb', throughput: '50/s' },
+    "The broker's own deduplication does not stop redeliveries",
+  ],
+  [
+    { design: 'inbox' },
+    "In the same transaction as your writes, insert the event's id as the primary key of an inbox table",
+  ],
   [
     { design: 'offsets', throughput: '20/s' },
     'Update the offset in the same transaction as your writes, and roll back',
@@ -259,10 +271,13 @@ it.each<[Given, string]>([
   [{ source: 'kinesis' }, 'partitioned inbox 259,200,000'],
   [{ source: 'kinesis', redrive: '10d' }, '10 d 10 d'],
   [{ source: 'stripe', throughput: '20/s', window: '1h' }, 'within 1 h'],
-  [{ source: 'kinesis', 'resend-delay': '10min' }, 'resends and retries delay a duplicate by at most 14 min 24 s'],
-  [{ source: 'kinesis', throughput: '1500/s' }, 'resends and retries delay a duplicate by at most 1 d'],
-  [{ effect: 'versioned' }, 'The version must increase with every change'],
-  [{ effect: 'upsert' }, 'commit offsets after processing'],
+  [
+    { source: 'kinesis', 'resend-delay': '10min' },
+    'resends and retries together delay a duplicate by at most 14 min 24 s',
+  ],
+  [{ source: 'kinesis', throughput: '1500/s' }, 'resends and retries together delay a duplicate by at most 1 d'],
+  [{ effect: 'versioned' }, 'Increase the version with every change'],
+  [{ effect: 'upsert' }, 'Commit offsets only for finished records'],
   [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'as many messages as a crash of one consumer'],
   [
     { source: 'service-bus', effect: 'email', throughput: '40/s', 'crash-rate': '2/day' },
@@ -275,6 +290,13 @@ it.each<[Given, string]>([
   expect(say({ ...kafka, throughput: '3000/s', ...values })).toContain(words);
 });
 
+it("says in the full report why the broker's deduplication is not enough, if a rival fills the summary", () => {
+  const planned = planWith({ ...kafka, source: 'sqs-fifo', throughput: '50/s' });
+  expect(unwrap(renderText(planned, { full: true }))).toContain(
+    "The broker's own deduplication does not stop redeliveries",
+  );
+});
+
 it('merges nearly equal delay limits into one condition', () => {
   const text = say({
     source: 'sqs',
@@ -285,13 +307,14 @@ it('merges nearly equal delay limits into one condition', () => {
     outage: '15min',
   });
   expect(text).toContain('No duplicate arrives more than 6.99 d late');
-  expect(text).not.toContain('callers stop resending');
+  expect(text).not.toMatch(/callers stop resending/i);
 });
 
 it('names in the design note the delay that a stated window misses', () => {
   const note = renderMarkdown(planWith({ ...kafka, throughput: '3000/s', window: '1d', replay: '7d' }));
   expect(note).toMatch(/inbox table.* 1 d \| +1 d \|/);
-  expect(note).toContain('With your window of 1 d, an inbox misses replays of up to 7 d');
+  expect(note).toContain('With your 1 d, an inbox misses older replays');
+  expect(note).toContain('The design covers your replays (7 d).');
   expect(note).not.toContain('longest resend delay (10 min)');
 });
 
@@ -303,7 +326,7 @@ it('keeps the condition on outages when three limits compete for space', () => {
     throughput: '11000/s',
     partitions: '12',
   };
-  expect(say(values)).toContain('No outage outlasts the assumed default retention of 1 h');
+  expect(say(values)).toContain('No outage outlasts the assumed retention of 1 h');
   expect(say(values)).not.toContain('You can process');
 });
 

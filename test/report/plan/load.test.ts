@@ -13,7 +13,10 @@ test.each<[Given, RegExp]>([
   [{ 'inbox.store': 'postgres', 'provision.existing.vcpus': '4' }, /has 63% of its CPU to spare.* 5,400 msg\/s/],
   [{ 'inbox.store': 'postgres', 'workload.throughput': '200/s' }, / IOPS and under 1 vCPU /],
   [{ 'inbox.store': 'mysql' }, /[\d,]+–[\d,]+ IOPS and \S+ vCPUs/],
-  [{ 'inbox.store': 'dynamodb' }, /At peak: 4,0\d\d write units\/s, 10% of the default table quota\./],
+  [
+    { 'inbox.store': 'dynamodb' },
+    /8,0\d\d write units\/s at peak, including your writes\. The added writes take 10% of the default table quota\./,
+  ],
 ])('the summary for %j gives the load', (given, line) => {
   expect(summaryOf(given)).toMatch(line);
 });

@@ -62,16 +62,16 @@ test.each([
   ['--database postgres --store dynamodb --cost aws', 'DynamoDB'],
   ['--database dynamodb --store redis --cost aws', 'ElastiCache'],
   ['--database mysql --store postgres --cost aws-rds', 'RDS for PostgreSQL'],
-])('with %s, the price before the fix is attributed to %s', async (flags, service) => {
+])('with %s, the bill before the fix is attributed to %s', async (flags, service) => {
   const text = await say(`plan --source sqs --throughput 20/s ${flags}`);
-  expect(text).toMatch(new RegExp(`The price before the fix is for [^.]*${service}`));
+  expect(text).toMatch(new RegExp(`The bill before the fix is for [^.]*${service}`));
 });
 
 test.each(['--cost aws-rds --window 1h --redrive 3d', '--cost aws-elasticache'])(
-  'with %s, the summary does not name a second service for the price before the fix',
+  'with %s, the summary does not name a second service for the bill before the fix',
   async (flags) => {
     const text = await say(`plan --source sqs --throughput 20/s --database mysql ${flags}`);
     expect(text).toMatch(/(?:as stated|as is): /);
-    expect(text).not.toContain('price before the fix');
+    expect(text).not.toContain('bill before the fix');
   },
 );
