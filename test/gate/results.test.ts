@@ -161,18 +161,23 @@ test('a baseline limits growth, and a cost that it lacks passes as new', async (
   expect(budgets.map(({ outcome }) => outcome)).toEqual(['broken', 'met', 'new']);
 });
 
-test.each(['', '--effect insert', '--set cost.existing.instance=db.t4g.micro'])(
-  'summary.cost equals the price in the text report, with "%s"',
-  async (more) => {
-    const argv = `--source sqs --database pg --throughput 290/s --cost aws-rds ${more}`.trim().split(' ');
-    const { summary }: { summary: { cost: number } } = JSON.parse((await runInMemory([...argv, '--json'])).stdout);
-    const { stdout } = await runInMemory(argv);
-    // Below a table of whole bills, "Provision" has the price.
-    const printed = (/(?:adds|uses|accounts\s+for|costs)\s+\$(\d+(?:\.\d+)?)/.exec(stdout) ??
-      /→ .* \$([\d.]+)/.exec(stdout))?.[1];
-    expect(Number(printed) / summary.cost).toBeCloseTo(1, 2);
-  },
-);
+const bill = /The bill is \$([\d.]+) a month/;
+const addedCost = /\$([\d.]+) is the added cost/;
+
+test.each([
+  ['bill', '', bill],
+  ['bill', '--set cost.existing.instance=db.t4g.micro', bill],
+  ['cost', '--full', addedCost],
+  ['cost', '--full --set cost.existing.instance=db.t4g.micro', addedCost],
+  // The user's own rows are not priced, so a unique key has no whole bill.
+  ['cost', '--effect insert', /adds \$([\d.]+) to the monthly bill/],
+])('summary.%s equals the price in the text report, with "%s"', async (figure, more, price) => {
+  const argv = `--source sqs --database pg --throughput 290/s --cost aws-rds ${more}`.trim().split(' ');
+  const { summary } = JSON.parse((await runInMemory([...argv, '--json'])).stdout);
+  const { stdout } = await runInMemory(argv);
+  const printed = price.exec(stdout.replaceAll(/\s+/g, ' '))?.[1];
+  expect(Number(printed) / summary[figure]).toBeCloseTo(1, 2);
+});
 
 test('check reads a file of plain budgets, and gives an invalid profile a summary too', async () => {
   const cwd = folderWith({ 'a.yaml': 'throughput: 5/s', 'b.yaml': 'throughput: many', 'limits.yaml': '- size <= 1 B' });

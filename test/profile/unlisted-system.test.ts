@@ -48,7 +48,7 @@ test.each([
   [
     'plan --source sqs --database cosmos',
     0,
-    /expire by TTL.*billed storage.*business container, with the partition key/,
+    /expire by TTL.*business container, with the partition key.*billed storage/,
   ],
   ['plan --source sqs --effect email --store elasticache', 0, /ElastiCache is planned as Redis/],
   ['plan --source sqs --store aurora', 0, /engine instead: postgres, mysql/],

@@ -40,7 +40,7 @@ describe.each([
   });
 
   it('ElastiCache is asked for a replica, and MemoryDB loses nothing in a failover', async () => {
-    for (const text of await printAll(`${service} elasticache`)) expect(text).toContain('ElastiCache has a replica');
+    for (const text of await printAll(`${service} elasticache`)) expect(text).toContain('Give ElastiCache a replica');
     expect(await print(`plan ${service} memorydb --full`)).not.toMatch(
       /Redis failover|failover (?:that loses|or restore)/,
     );
@@ -115,7 +115,7 @@ describe('a batch of messages from a queue', () => {
   it.each([
     ['bullmq', 'a handler gets only one job'],
     ['mosquitto', 'max_inflight_messages'],
-    ['sqs', 'at most 10 each'],
+    ['sqs', 'Receive until you have 50 messages or the queue is empty'],
   ])('comes with advice on how to fill it, if the planner chose it for %s', async (source, words) => {
     const flags = `--source ${source} --database postgres --throughput 2000/s --peak 3`;
     for (const text of await printAll(flags)) expect(text).toContain(words);
@@ -140,7 +140,7 @@ describe('Celery', () => {
     ['--source sqs --set consumer.framework=celery', 30],
   ])('with %s, the countdown for a claimed task is at most half the timeout', async (source, timeout) => {
     const texts = await printAll(`${source} --store redis --effect email --throughput 200/day`);
-    for (const text of texts) expect(text).toContain('Every countdown or ETA is shorter');
+    for (const text of texts) expect(text).toContain('Keep every countdown or ETA shorter');
     expect(Number(/countdown=(\d+)/.exec(texts[2] ?? '')?.[1])).toBeLessThanOrEqual(timeout / 2);
   });
 });

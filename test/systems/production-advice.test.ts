@@ -57,11 +57,11 @@ describe('Lambda on a stream', () => {
   });
 
   test.each(['MaximumRetryAttempts=2', 'consumer.retryLimit=2', 'MaximumRecordAgeInSeconds=60'])(
-    '%s alone passes, on the condition of an on-failure destination',
+    '%s alone passes, with a step that adds an on-failure destination',
     async (setting) => {
       const { code, text } = await plan(`--source kinesis --set ${setting}`);
       expect(code).toBe(0);
-      expect(text).toMatch(/About 50 per crash.*Safe if .*Give the mapping an on-failure destination/);
+      expect(text).toMatch(/ \d\. Give the mapping an on-failure destination.*About 50 per crash/);
     },
   );
 
@@ -118,7 +118,10 @@ describe('Celery', () => {
     const files = { 'celeryconfig.py': settings.join('\n') };
     for (const flags of ['--from celeryconfig.py', `--source rabbitmq --set ${settings.join(' --set ')}`]) {
       const result = await plan(flags, files);
-      expect([result.code, result.text.includes('or a lower task_soft_time_limit')]).toEqual([code, namesCure]);
+      expect([result.code, result.text.includes('or retry at a lower task_soft_time_limit')]).toEqual([
+        code,
+        namesCure,
+      ]);
       expect(result.text.includes('psycopg2')).toBe(more === 'task_soft_time_limit=3');
     }
     expect((await run('check --from celeryconfig.py --fail-on warning', files)).code).toBe(code);
@@ -173,7 +176,7 @@ describe('the requirement that commits survive a database failover', () => {
 });
 
 test.each([
-  ['', 0, /covers your replays.*A resend keeps its event time/],
+  ['', 0, /Recommended: [^.]*, if a resend keeps its event time.*covers your replays/],
   ['--set producer.stableEventTime=true', 0, /oldest event alone.*covers your resends \(1 d\) and replays/],
   ['--set producer.stableEventTime=false', 1, /! .*lengthen the window of the MERGE/],
 ])('a MERGE of 1 h with later resends and "%s" exits with %i', async (flags, code, says) => {

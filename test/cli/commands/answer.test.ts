@@ -286,7 +286,7 @@ test('the summary mentions the assumed single shard only if it rules out stored 
   // With the usual retention, the inbox wins at any partition count.
   expect((await run(line)).text).not.toContain('one shard');
   const { text } = await run(`${line} --set source.retention=365d --set inbox.key.length=200B`);
-  expect(text).toContain('Let keys expire by TTL.');
+  expect(text).toContain('Let them expire by TTL');
   expect(text).toContain('The log has one shard (--partitions).');
 });
 

@@ -210,7 +210,7 @@ describe('the changes', () => {
     const cwd = createChange(priced, priced + unsafe);
     const { stdout } = await run(cwd, 'diff .base/services/a.yaml services/a.yaml --format markdown');
     expect(stdout).toMatch(
-      /^## 2 new failures.*no longer covered.*window.not-covered.*window.*\| size \|.*\| cost per month \|/s,
+      /^## 2 new failures.*no longer covered.*window.not-covered.*window.*\| size \|.*\| added cost per month \|/s,
     );
     expect(stdout).not.toMatch(/0\.000\d+%/);
   });

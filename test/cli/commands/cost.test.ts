@@ -7,7 +7,7 @@ test.each([
   ['plan week.yaml --full', /\nCost\n[^]*Storage +324 GiB-months +\$1 +\$324/],
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list\s+prices/],
   ['plan --preset sqs-fifo-to-dynamodb --cost aws-dynamodb --full', /list prices as of 2026-07/],
-  ['plan week.yaml --set inbox.window=1d..7d --samples 100', /cost\s+per\s+month\s+\$[\d.]+\s+to/],
+  ['plan week.yaml --set inbox.window=1d..7d --samples 100', /monthly\s+bill\s+\$[\d.]+\s+to/],
   ['explain cost.monthly week.yaml', /\$1\.00 +price per GiB-month \(team.prices\.yaml\)/],
   ['explain cost.monthly week.yaml --full', /324 × \$1\.00\n +cost\.storage = cost\.storageQuantity \* price\.storage/],
   ['explain cost.monthly week.yaml --window 90d --set inbox.key.order=random --full', /price\.instance/],
@@ -16,8 +16,8 @@ test.each([
   ['check team/day.yaml week.yaml --set cost.existing.instance=db.r6g.large', /total \(2\) .*\$371/],
   ['check team/day.yaml week.yaml --budget cost.monthly<=$400', /total \(2\) .*\$371/],
   ['check week.yaml preset:payments-ledger --set cost.existing.instance=db.r6g.large', /≥ \$324/],
-  ['diff team/day.yaml week.yaml --format markdown', /^## \\?\+\\?\$278 per month \(window 1 d → 7 d\)/],
-  ['diff team/day.yaml week.yaml --cost gcp-cloud-sql', /^\+\$47\.28 per month/],
+  ['diff team/day.yaml week.yaml --format markdown', /^## Added cost \\?\+\\?\$278 per month \(window 1 d → 7 d\)/],
+  ['diff team/day.yaml week.yaml --cost gcp-cloud-sql', /^Added cost \+\$47\.28 per month/],
   ['schema prices', /"hoursPerMonth"/],
 ])('%s', async (line, expected) => {
   const { code, stdout, stderr } = await run(line);
@@ -52,7 +52,7 @@ test('without a stated instance, plan, check and diff lead with the cost of the 
     }),
   );
   const dollars = (amount = 0) => `$${Math.round(amount)}`;
-  expect((await run('plan week.yaml --full')).stdout).toContain(`\nCost\n  ${dollars(week)} for`);
+  expect((await run('plan week.yaml --full')).stdout).toContain(`\nCost\n  ${dollars(week)} is the added cost`);
   expect((await run('check team/day.yaml week.yaml')).stdout).toContain(dollars((day ?? 0) + (week ?? 0)));
   expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
 });
@@ -73,7 +73,9 @@ test('JSON has the vCPUs and IOPS of the chosen size', async () => {
 });
 
 test('an existing instance is not called ignored if it is the size that the plan would buy', async () => {
-  const { stdout } = await run('plan team/day.yaml --set cost.existing.instance=db.r6g.large');
-  expect(stdout).toContain('$46.35');
+  const line = 'plan team/day.yaml --set cost.existing.instance=db.r6g.large';
+  expect((await run(`${line} --full`)).stdout).toContain('$46.35 is the added cost');
+  const { stdout } = await run(line);
+  expect(stdout).toMatch(/The\s+bill\s+is\s+\$377\s/);
   expect(stdout).not.toContain('Ignored');
 });

@@ -84,7 +84,7 @@ test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throug
   'explain gives the same headline metrics for %s as the plan summary',
   async (flags) => {
     const summary = await print(`plan ${flags}`);
-    for (const word of ['size', 'window', 'rows', 'cost']) {
+    for (const word of ['size', 'window', 'rows', 'bill']) {
       const [, value] = /: (.+?)(?: rows)? \(/.exec(await print(`explain ${word} ${flags}`)) ?? [];
       expect(summary).toContain(` ${value}`);
     }

@@ -100,8 +100,11 @@ test.each([40, 80, 100, 160])('keeps to %i columns', async (width) => {
   const terminal = await runInMemory([...preset, '--color', 'never'], { terminal: width });
   expect(flag.stdout).toBe(terminal.stdout);
   const unbreakable = /\S{30,}/;
+  // The command stays on one line, so that it can be copied.
+  const command = 'Next: dedup-planner ddl --preset payments-ledger';
+  expect(flag.stdout.split('\n')).toContain(command);
   for (const line of flag.stdout.split('\n'))
-    if (!unbreakable.test(line)) expect(line.length).toBeLessThanOrEqual(width);
+    if (line !== command && !unbreakable.test(line)) expect(line.length).toBeLessThanOrEqual(width);
 });
 
 test('exits with 1 on a finding that --fail-on does not accept, and says which', async () => {
