@@ -136,6 +136,7 @@ export { describeSecondEffect } from './plan/second-step.ts';
 export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';
 export { type PricedQuestion, findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';
+export { insertsRow } from './designs/unique-row.ts';
 export { listCode, tracksProgress } from './designs/code.ts';
 export { type DecidingRate, findDecidingRate } from './plan/deciding-rate.ts';
 export { suggestValues } from './plan/suggestion.ts';

@@ -10,9 +10,9 @@ import {
   estimateRowBill,
   findDecidingRate,
   findResendWindow,
-  findResources,
   hasDedupTable,
   hasTable,
+  insertsRow,
   isPartitioned,
   isQueue,
   isSimpler,
@@ -36,6 +36,7 @@ import { omitUndefined, templateText } from '../template.ts';
 import { findTypedRow, labelRow } from './comparison.ts';
 import { type Fact, toFacts } from './form.ts';
 import { boundsMerge } from './sizes.ts';
+import { readUnits } from './write-units.ts';
 
 export function nameInProse(row: ComparedDesign): string {
   if (hasTable(row.design, 'keys')) return `the ${row.isShortened ? 'shorter ' : ''}${labelRow(row)}`;
@@ -65,7 +66,13 @@ const differences: Readonly<Record<Expense, (more: number, less: number) => read
 const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure, word?: string): readonly string[] =>
   (['size', load] as const)
     .filter((measure) => needsLess(one, other, measure))
-    .map((measure) => differences[measure](readExpense(other, measure), readExpense(one, measure)))
+    .map((measure): readonly [string, string?] => {
+      // The table has write units in place of writes, if the store bills by them.
+      const units = (readUnits(other) ?? 0) - (readUnits(one) ?? Infinity);
+      return measure === 'writes' && units > 0
+        ? [printEstimate(round(units, 3), '1'), 'write units/s']
+        : differences[measure](readExpense(other, measure), readExpense(one, measure));
+    })
     .map(([number, unit]) => omitUndefined([number, word, unit]).join(' '));
 
 /** The advantages of one design over another, as verb phrases such as `needs less code`. */
@@ -121,8 +128,9 @@ function describeBills(advised: ComparedDesign, rival: ComparedDesign, load: Loa
   if (load === 'bill' || isPartitioned(advised) === isPartitioned(rival) || !allowsPartitions(advised.plan.profile))
     return undefined;
   const [own, other] = [advised, rival].map(estimateRowBill);
-  return own === undefined || other === undefined
-    ? undefined
+  if (own === undefined || other === undefined) return undefined;
+  return printMoney(own) === printMoney(other)
+    ? `At AWS list prices, ${nameInProse(rival)} has the same bill of ${printMoney(own)} a month.`
     : `At AWS list prices, it costs ${printMoney(own)} a month, and ${nameInProse(rival)} ${printMoney(other)}.`;
 }
 
@@ -162,9 +170,7 @@ function weighRival(
       isSmallSaving ? 'Partitions must save 25% and $100 to justify their code.' : undefined,
       isOffsets ? `Offsets catch every replay, ${result}.` : undefined,
       describeOrderedIds(advised, rival, load),
-      hasTable(rival.design, 'offsets') &&
-        hasDedupTable(rival.design) &&
-        findResources(rival.plan, rival.design)?.totalWriteUnits
+      hasTable(rival.design, 'offsets') && hasDedupTable(rival.design) && readUnits(rival)
         ? "Batches would remove only that design's offset writes."
         : undefined,
     ),
@@ -211,6 +217,8 @@ export function listReasons(
   const hasOffsets = hasTable(design, 'offsets');
   const isExplained = hasOffsets && rival && hasTable(rival.design, 'keys') && findTypedRow(stated, comparison);
   const { reason = weighed.length === 0 ? fixed.recommendation.reasons[0] : undefined } = fixed.recommendation;
+  // Against stored offsets, the reason for an inbox repeats the trade, unless it rules out a unique key.
+  const isRepeated = rival !== undefined && hasTable(rival.design, 'offsets') && !insertsRow(fixed);
   const ofDesign = isRecommended
     ? reason
     : weighed.length === 0
@@ -227,17 +235,17 @@ export function listReasons(
     stated.corrected === undefined && design.key === fixed.selected.key
       ? fixed.decisions.find(({ input }) => input === 'provision.shards')
       : undefined;
+  const shortWindow = describeShortWindow(stated, comparison);
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [
-    ...weighed.slice(0, 1),
-    ...toFacts('optional', describeShortWindow(stated, comparison)),
-    ...weighed.slice(1),
+    // What the user asked for is answered before the reasons that every such plan has.
+    ...(shortWindow === undefined ? weighed : [...weighed.slice(0, 1), ...toFacts('required', shortWindow)]),
     ...toFacts(
-      weighed.length === 0 ? 'required' : isDetail ? 'detail' : 'optional',
+      weighed.length === 0 ? 'required' : isDetail || isRepeated ? 'detail' : 'optional',
       ofDesign && templateText(ofDesign, fixed),
     ),
     ...toFacts('optional', shards && templateText(shards.reason, fixed)),
-    ...toFacts('required', rate && describeRate(rate)),
+    ...toFacts(shortWindow === undefined ? 'required' : 'optional', rate && describeRate(rate)),
     ...toFacts('optional', idle && templateText(idle, fixed)),
   ];
 }

@@ -17,7 +17,7 @@ import { describeExpired } from '../sections/row-details.ts';
 import { omitUndefined } from '../template.ts';
 import { type Profile, quantity } from '../../model/inputs.ts';
 
-const readUnits = ({ plan, design }: ComparedDesign): number | undefined =>
+export const readUnits = ({ plan, design }: ComparedDesign): number | undefined =>
   findResources(plan, design)?.totalWriteUnits;
 
 /** Whether the user's writes join the transaction of the selected design, and so count in its units and its bill. */
