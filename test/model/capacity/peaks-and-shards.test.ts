@@ -22,5 +22,6 @@ test('designs are compared by their IOPS over all shards', () => {
   const text = renderText(plan(loadProfile({ values }))).replaceAll(/\s+/g, ' ');
   // Each shard of the partitioned inbox needs more than one of the plain inbox, but it has half as many.
   expect(text).toMatch(/inbox table .+ 4×82,000 .+ partitioned inbox .+ 2×85,000/);
-  expect(text).toContain('The price is more IOPS.');
+  // 4 × 82,000 − 2 × 85,000, to two digits.
+  expect(text).toMatch(/Why Compared with the partitioned inbox, [^.]+, for 160,000 more IOPS\./);
 });

@@ -51,7 +51,9 @@ describe('keys in a Redis that the effect does not use', () => {
     const flags = Object.entries(emails).map(([name, value]) => `--${name}=${value}`);
     const run = (...more: string[]) => runInMemory(['plan', ...flags, ...more], { cwd, env: { COLUMNS: '300' } });
     const small = await run('--throughput=1000/day', '--budget=cost <= 10 USD');
-    expect(small).toMatchObject({ code: 0, stdout: expect.stringMatching(/\$0\.03 per month.+\$23\.36 per month/s) });
+    expect(small.code).toBe(0);
+    expect(small.stdout).toMatch(/^Provision .*\$23\.36 a month/m);
+    expect(small.stdout).toMatch(/^Budgets .*added cost: \$0\.03 a month.+the whole \$23\.36/ms);
     await run('--throughput=1000/day', '-o', 'base.json');
     const gate = ['--baseline=base.json', '--budgets=budgets.yaml'];
     expect((await run('--throughput=1000/day', ...gate)).code).toBe(0);

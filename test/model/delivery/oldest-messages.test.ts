@@ -111,9 +111,9 @@ describe('SQS', () => {
   });
 
   test('a stated window that covers the retention keeps its tick, and limits redrives', () => {
-    expect(print({ source: 'sqs', design: 'inbox-table', window: '7 d' })).toMatch(
-      /✓ Your design.* Redrive no older dead letter, although one can be 14 d old\./,
-    );
+    const summary = print({ source: 'sqs', design: 'inbox-table', window: '7 d' });
+    expect(summary).toMatch(/✓ Your design.* Before you redrive an older dead letter.* check that it was not applied/);
+    expect(summary).toContain('14 d old');
   });
 });
 

@@ -52,7 +52,8 @@ describe.each(withoutPeriod)('%s', (database) => {
     const summary = await summarize(`--database ${database}`);
     expect(summary).toContain('must retain the key for 14 d');
     expect(summary).toMatch(/Decide How long does the provider retain a key\? .*: --provider-window 14d/);
-    expect(summary).toContain('You reconcile');
+    expect(summary).toContain('Recommended: idempotency key + reconciliation.');
+    expect(summary).toContain('Before you repeat a call whose key may have expired, look it up at the provider.');
   });
 
   test('warns, but does not fail, if the key is all that protects a call', () => {

@@ -37,8 +37,10 @@ describe("the dedup table's window", () => {
     // 10 min of resends and a relay outage of 1 h.
     expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 d covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('resends and relay outages delay a duplicate by at most 1 d (--resend-delay)');
-    expect(summarize(plan)).toContain('How late can a resend come? 1 d is a guess');
+    expect(summarize(plan)).toContain(
+      'if resends and relay outages together delay a duplicate by at most 1 d (--resend-delay)',
+    );
+    expect(summarize(plan)).toContain('How late can a resend come? 1 d is assumed');
     expect(levelOf(plan, 'window.resend-delay-unknown')).toBe('warning');
     expect(renderDdl(plan, 'postgres')).toContain('This window is an assumption');
   });
@@ -65,7 +67,7 @@ describe("the dedup table's window", () => {
 describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
     expect(summarize(ledger())).toMatch(
-      /Delete ids after 12 min.* comes within 12 min, which is the preset's 10 min plus a margin/,
+      /publishes an event again does so within 12 min, which is the preset's 10 min plus a margin.* Delete ids after 12 min/,
     );
     expect(judgeWindow(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
     expect(summarize(ledger())).not.toContain('for 7 d');
@@ -79,7 +81,7 @@ describe('the summary', () => {
       '✗ The short dedup window of 1 min does not cover the longest resend delay (10 min)',
     );
     expect(judgeWindow(behindRelay({}))).not.toContain('✓');
-    expect(summarize(planPreset('telemetry'))).not.toContain('Keep keys');
+    expect(summarize(planPreset('telemetry'))).not.toMatch(/Keep (?:ids|keys)/);
   });
 
   test.each([
@@ -149,7 +151,9 @@ describe.each(['mongodb', 'dynamodb'] as const)('a TTL in %s', (system) => {
     const plan = planOf(unstated);
     expect(plan.figures.get('narrowCheck.window')?.value).toBeCloseTo(4200 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 h 24 min covers [^.]*, as assumed/);
-    expect(summarize(plan)).toContain('resends, redrives and outages delay a duplicate by at most 1 h 24 min');
+    expect(summarize(plan)).toContain(
+      'if resends, redrives and outages together delay a duplicate by at most 1 h 24 min',
+    );
     expect(renderDdl(plan, system)).toContain('assumption');
     const stated = planOf({ ...unstated, inbox: { shortWindow: { length: '12 min' } } });
     expect(levelOf(stated, 'window.resend-not-covered')).toBe('warning');

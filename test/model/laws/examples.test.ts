@@ -76,10 +76,10 @@ test.each([
   ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /✓.*batch's oldest event/, /! /],
   [
     '--source kafka --database snowflake --window 1h',
-    /resend comes within 1 h.*reset=none or earliest/,
+    /if an event that is published again comes within 1 h.*reset=none or earliest/,
     /oldest event alone/,
   ],
-  ['--window 10s', /Ids last 10 s/, /or earliest|as you asked/],
+  ['--window 10s', /Keys last 10 s/, /or earliest|as you asked/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
     /covers your resends \(30 min\) and replays \(3 d\)\./,

@@ -128,7 +128,8 @@ test.each([
   ['notifications --throughput 3000/s', /The preset takes 3,000 msg\/s as the provider's rate limit/],
   ['pubsub-to-payment-api --throughput 95/s', /From the preset: .*a backlog drains at 100 msg\/s/],
   ['kafka-to-postgres --retry-rate 2%', /Ignored --retry-rate \(the preset's producer is idempotent/],
-  ['service-bus-to-sql', /^(?!.*Unless you enable).*The broker's own deduplication does not stop redeliveries/],
+  ['service-bus-to-sql', /^(?!.*Unless you enable).*producer retries [\d, ]+ the broker/],
+  ['service-bus-to-sql --full', /^(?!.*Unless you enable).*The broker's own deduplication does not stop redeliveries/],
 ])('plan --preset %s says what is the preset’s', async (line, pattern) => {
   expect((await print(`plan --preset ${line}`)).text).toMatch(pattern);
 });

@@ -200,7 +200,7 @@ test.each(['rabbitmq', 'sqs', 'kafka --resend-delay 10min'])(
   'inserts from %s are told that a unique key needs no inbox',
   async (source) => {
     const line = `plan --source ${source} --database postgres --effect insert --throughput 1400/s`;
-    expect((await print(line)).text).toContain('you need no dedup table: --design unique-key');
+    expect((await print(line)).text).toContain('Then use that key, and no other table: --design unique-key');
     expect((await print(`${line} --design unique-key`)).text).toContain(
       '✓ Your design (unique key on the inserted row)',
     );

@@ -111,8 +111,14 @@ test('the limit of a unique key has not grown with that of a small inbox', () =>
 });
 
 test.each<[Given, RegExp]>([
-  [{ ...kafka, cost: 'aws' }, /Decide How late can a resend come\?.* falls to \$469: --resend-delay 10min /],
-  [{ ...sqs, cost: 'aws' }, /Decide Does a resend keep the event's time\?.* \$704 per month: --stable-event-time /],
+  [
+    { ...kafka, cost: 'aws' },
+    /Decide How late can a resend come\?.* costs \$469 a month instead of \$556: --resend-delay 10min /,
+  ],
+  [
+    { ...sqs, cost: 'aws' },
+    /Decide first Does a resend \(.*?\) keep the event's time\?.* \$704 a month instead of \$4,619: --stable-event-time /,
+  ],
   [
     { ...kafka, 'inbox.freeDisk': '10GB' },
     /no safe design fits at this window, unless resends come within 10 min \(--resend-delay\)\./,

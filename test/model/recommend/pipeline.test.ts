@@ -179,5 +179,5 @@ test("a named system replaces a preset's kind of source and its store", () => {
     'kafka-to-postgres',
   ).model;
   expect(recommendation).toMatchObject({ name: 'inbox table with TTL', guarantee: 'full' });
-  expect(recommendation.reasons[0]).toContain('there are no offsets');
+  expect(recommendation.reasons[0]).toContain('A queue has no offsets to store');
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { renderText } from '../../../src/index.ts';
 import { designOf } from '../../../src/model/index.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, planOf } from '../given.ts';
@@ -8,7 +9,7 @@ import { branches } from './branches.ts';
 /** With this limit, the 7 GB of the test workload are not a small inbox. */
 const strict: Given = { 'inbox.small.bytes': '1 GB' };
 
-describe.each(branches)('$about', ({ given, design, parts, headline, advice, reason, condition }) => {
+describe.each(branches)('$about', ({ given, design, parts, headline, summary, advice, reason, condition }) => {
   const planned = planOf({ ...strict, ...given });
   const { recommendation } = planned;
   const filled = (text: string): string => fillTemplate(text, planned);
@@ -18,9 +19,14 @@ describe.each(branches)('$about', ({ given, design, parts, headline, advice, rea
   });
 
   test('gives the reason in numbers', () => {
-    expect(filled(readInstructions(planned))).toContain(headline);
+    expect(filled(readInstructions(planned))).toMatch(headline);
     expect(recommendation.reasons.map(filled).join(' ')).toContain(reason);
   });
+
+  if (summary !== undefined)
+    test('gives the risk or the trade in the summary', () => {
+      expect(renderText(planned).replaceAll(/\s+/g, ' ')).toMatch(summary);
+    });
 
   if (advice !== undefined)
     test('gives the fix in its first finding', () => {

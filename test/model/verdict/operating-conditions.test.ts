@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runInMemory } from '../../cli/program.ts';
+import { readHeadline, readSummary } from '../../report/plan/summary-parts.ts';
 
 const kafka = '--source kafka --database postgres --throughput 2000/s --partitions 24';
 const sqs = '--source sqs --database postgres --throughput 200/s --window 14d';
@@ -14,24 +15,27 @@ async function print(command: string): Promise<string> {
 
 describe('a late first delivery', () => {
   test.each([
-    [dropping, 'Every resend has the same event time, and each event is published within 1 d of that time.'],
-    [inbox, 'Every resend has the same event time, and each event is published within 14 d of that time.'],
-    [`${inbox} --set producer.stableEventTime=true`, 'Each event is published within 14 d of its event time'],
+    [dropping, '1 d', true],
+    [inbox, '14 d', true],
+    [`${inbox} --set producer.stableEventTime=true`, '14 d', false],
     [
       '--source stripe --database postgres --throughput 5/s --window 30d --design time-partitioned-inbox',
-      'arrives within 30 d',
+      '30 d',
+      false,
     ],
-  ])('is a condition in the summary of %s, which keeps its check mark', async (flags, words) => {
-    const summary = await print(`plan ${flags}`);
-    expect(summary.split(words)).toHaveLength(2);
-    expect(summary).toContain('✓');
+  ])('has a step in the summary of %s, which keeps its check mark', async (flags, window, isTimeOpen) => {
+    const { stdout } = await runInMemory(`plan ${flags}`.split(' '));
+    const steps = readSummary(stdout).steps.join(' ');
+    expect(steps.split(`Set an event older than ${window} aside for review, because it may be new.`)).toHaveLength(2);
+    expect(readHeadline(stdout)).toMatch(/^✓/);
+    expect(readHeadline(stdout).includes('if every resend has the same event time')).toBe(isTimeOpen);
   });
 
   test('is limited by the shorter window of two tables', async () => {
     const flags = `--source kinesis --database postgres --throughput 500/s --partitions 4 --design stored-offsets --resend-delay 1h --set producer.upstreamShare=10% --set horizons.producerRetry=2min --set inbox.shortWindow.retention=drop-partitions`;
     const windows = [...(await print(`ddl ${flags}`)).matchAll(/Dedup window: (.+?) at /g)].map(([, window]) => window);
     expect(windows).toHaveLength(2);
-    expect(await print(`plan ${flags}`)).toContain(`each event is published within ${windows[1]} of`);
+    expect(await print(`plan ${flags}`)).toContain(`Set an event older than ${windows[1]} aside`);
   });
 
   test('the report does not claim that a partitioned dedup table needs no event times', async () => {
@@ -42,8 +46,8 @@ describe('a late first delivery', () => {
     expect(report).not.toMatch(contrast);
   });
 
-  test.each([kafka, `${sqs} --design inbox-table`])('is no condition of %s, nor is a dump', async (flags) => {
-    expect(await print(`plan ${flags} --full`)).not.toMatch(/is published within|database dump/);
+  test.each([kafka, `${sqs} --design inbox-table`])('is not mentioned for %s, nor is a dump', async (flags) => {
+    expect(await print(`plan ${flags} --full`)).not.toMatch(/aside for review|database dump/);
   });
 });
 

@@ -29,7 +29,7 @@ describe.each(providers.map(({ id }) => id))('calls to %s', (database) => {
       const service = { source, database, throughput: '1/s' };
       const planFor = (design: string) => planQuickly({ ...service, design });
       const [none, claim, key] = [planFor('none'), planFor('claim'), planFor('provider-key')];
-      expect(readInstructions(planQuickly(service))).toContain('Send a stable idempotency key');
+      expect(readInstructions(planQuickly(service))).toContain("Send the event's id as the idempotency key");
       expect([none.selected.key, none.findings[0]?.level, none.findings[0]?.fix?.options[0]?.[0]?.value]).toEqual([
         'atLeastOnce',
         'failure',
@@ -77,7 +77,11 @@ it.each([
     '!',
     'lose writes',
   ],
-  ['--source sqs --database stripe --throughput 1/s --effect insert', '!', 'Send a stable idempotency key'],
+  [
+    '--source sqs --database stripe --throughput 1/s --effect insert',
+    '!',
+    "Send the event's id as the idempotency key",
+  ],
   [`${rabbit} --window 7d --set inbox.countLimit=1000`, '✗', 'Remove the count limit'],
   [`${kafka} --set producer.resendsOnPurpose=true`, '✗', 'Give a deliberate resend a new id'],
   [`${kafka} --set inbox.table.storage=unlogged`, '!', 'SET LOGGED'],
@@ -98,7 +102,7 @@ it.each([
     '!',
     'replays all retained records',
   ],
-  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'You set auto.offset.reset=none and isolation'],
+  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'Set auto.offset.reset=none and isolation'],
   [`${kafka} --set producer.idempotent=false`, '✓', 'the design removes the resulting duplicates'],
   [`${uncleaned} --set inbox.freeDisk=100GB`, '✓', 'needs no cleanup'],
   [`${uncleaned} --set inbox.freeDisk=300MB`, '✗', 'never cleaned'],
@@ -110,7 +114,7 @@ it.each([
     'GB of free disk. Otherwise no safe design fits at this window, unless duplicates come within 1 d (--redrive, --window). →',
   ],
   // 30 min ÷ 10 s
-  [`${rabbit} --processing-time 10s`, '✓', 'The prefetch is below 180 msg'],
+  [`${rabbit} --processing-time 10s`, '✓', 'Keep the prefetch below 180 msg'],
   // 30 msg/s for one day, and for all eight.
   [`${kafka} --outage 8d --set auto.offset.reset=earliest`, '✗', '2,592,000 msg'],
   [`${kafka} --outage 8d --set auto.offset.reset=latest`, '✗', '20,736,000 msg'],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { check, loadProfile, plan } from '../../../src/index.ts';
 import { runInMemory } from '../../cli/program.ts';
+import { readSummary } from '../../report/plan/summary-parts.ts';
 
 const run = async (line: string, command = 'plan'): Promise<string> =>
   (await runInMemory([command, ...line.split(' ')])).stdout.replaceAll(/\s+/g, ' ');
@@ -59,7 +60,7 @@ it("treats a sender's limit for a manual resend as an assumption, and counts no 
 it('gives the limit of an unknown delay, until the delay is stated', async () => {
   const line = '--source rabbitmq --database stripe --throughput 1/s --set source.deliveries=5';
   expect(await run(line)).toMatch(
-    /✓ .* Safe if No duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
+    /✓ Recommended: [^.]*, if no duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
   );
   expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('--redrive');
 });
@@ -86,23 +87,31 @@ describe('a stated window', () => {
   const offsets = `${kafka} --throughput 2000/s --design stored-offsets`;
 
   it('is that of the dedup table if --window is given for stored offsets', async () => {
-    expect(await run(`${offsets} --window 24h`)).toContain('Delete ids after 1 d,');
+    expect(await run(`${offsets} --window 24h`)).toContain('Delete ids after 1 d plus any consumer lag.');
     expect(await run(`${offsets} --window 24h`, 'ddl')).toContain('86400');
     expect(await run(`${offsets} --window 5min --set producer.upstreamHorizon=1h`)).toMatch(/^[^✓]*✗[^✓]*$/);
   });
 
   it.each([
-    [
-      `${offsets} --set inbox.window=24h`,
-      'your window of 1 d, an inbox misses replays of up to 7 d. Offsets catch those',
-    ],
-    [
-      `${kafka} --throughput 2000/s --window 1h`,
-      'your window of 1 h, an inbox misses replays of up to 7 d. Offsets catch those',
-    ],
-    [`${kafka} --throughput 10/s --effect absolute --window 1h`, 'this design has no inbox table'],
-  ])('is said not to apply in %s', async (line, words) => {
-    expect(await run(line)).toContain(words);
+    [`${offsets} --set inbox.window=24h`, '1 d'],
+    [`${kafka} --throughput 2000/s --window 1h`, '1 h'],
+  ])('is shown to limit the replays that an inbox catches in %s', async (line, window) => {
+    const { rows } = readSummary((await runInMemory(['plan', ...line.split(' ')])).stdout);
+    const readReplays = (design: string) =>
+      rows
+        .find((row) => row.includes(design))
+        ?.split(/ {2,}/)
+        .at(-2);
+    expect([`inbox table, your ${window}`, '→ offsets + dedup table'].map(readReplays)).toEqual([window, 'all']);
+    expect(await run(`${line} --full`)).toContain(
+      `With your ${window}, an inbox misses older replays. Offsets catch every replay`,
+    );
+  });
+
+  it('is said not to apply to a design without a table', async () => {
+    expect(await run(`${kafka} --throughput 10/s --effect absolute --window 1h`)).toContain(
+      'this design has no inbox table',
+    );
   });
 });
 
@@ -157,7 +166,7 @@ it.each([
 
 it('leaves a delay open if only the middle of its range is covered', async () => {
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d --samples 100`)).toContain(
-    'No duplicate arrives more than 7 d late, not even from a dead-letter redrive',
+    'It is safe if no duplicate arrives more than 7 d late, not even from a dead-letter redrive',
   );
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain('--redrive');
 });
