@@ -4,7 +4,7 @@ import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
 import { drawService } from '../../model/soundness/services.ts';
 import { combine, selectPairs } from '../../sample-cases.ts';
-import { readPart, readSummary } from './summary-parts.ts';
+import { readHeadline, readPart, readSummary } from './summary-parts.ts';
 
 const run = async (words: readonly string[]): Promise<string> => (await runInMemory(['plan', ...words])).stdout;
 const readJson = async (words: readonly string[]): Promise<Required<PlanDocument>> =>
@@ -13,27 +13,31 @@ const readJson = async (words: readonly string[]): Promise<Required<PlanDocument
 const findArrow = (text: string): string => readSummary(text).rows.find((row) => row.startsWith('→')) ?? '';
 const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
+/** The open question, whether it precedes or follows the design. Only one that precedes it defines a resend. */
+const readQuestion = (text: string): string =>
+  (readPart(text, 'Decide first') || readPart(text, 'Decide')).replace(' (an event that is published again)', '');
+
 /** The row by which the prose names a design. */
 const rowNames: Readonly<Record<string, RegExp>> = {
   'the partitioned inbox': /^→ (?:(?:hourly )?partitioned inbox|inbox, hourly)/,
   'the shorter partitioned inbox': /^→ partitioned inbox/,
   'the inbox table': /^→ inbox table|^$/,
   'the shorter inbox table': /^→ inbox table|^$/,
-  'the offset design': /^→ (?:stored )?offsets/,
+  'offsets + dedup table': /^→ offsets \+ dedup table/,
+  'stored offsets alone': /^→ stored offsets alone/,
 };
 
 /** What the second summary lacks of the words between the question and its flags. */
 function listBrokenPromises(promise: string, after: string): readonly string[] {
   const named = Object.entries(rowNames).find(([name]) => promise.includes(name));
-  const [, figure] =
-    /(?:takes|needs|falls to|lowers the bill to|reads|costs) (\$?\d[\d,.×]*(?: [kMGT]?B)?)/.exec(promise) ?? [];
+  const [, figure] = /(?:takes|needs|writes|reads|costs) (\$?\d[\d,.×]*(?: [kMGT]?B)?)/.exec(promise) ?? [];
   return [
     named && !named[1].test(findArrow(after)) && `no arrow at ${named[0]}`,
     figure && !flatten(after).includes(figure) && `no ${figure}`,
-    promise.includes('cannot repeat a call') &&
+    /cannot repeat a call|send it/.test(promise) &&
       !/: idempotency key at the provider/.test(after) &&
       'no key at the provider',
-    promise.includes('no dedup table') && !after.includes('unique key') && 'no unique key',
+    promise.includes('no other table') && !after.includes('unique key') && 'no unique key',
   ].flatMap((fault) => fault || []);
 }
 
@@ -43,14 +47,16 @@ async function followQuestions(service: readonly string[]): Promise<{ faults: st
   let { summary } = await readJson(words);
   const [faults, questions, designs] = [[] as string[], [] as string[], [summary.design]];
   for (;;) {
-    const [, question, promise = '', flags = ''] = /^(.*?\?) (.*): (--.*)$/.exec(readPart(text, 'Decide')) ?? [];
+    const [, question, promise = '', flags = ''] = /^(.*?\?) (.*): (--.*)$/.exec(readQuestion(text)) ?? [];
     if (question === undefined) return { faults, count: questions.length };
     const report = (fault: string): number => faults.push(`${fault} after "${question}": ${words.join(' ')}`);
     if (questions.includes(question)) return { faults: [`"${question}" twice: ${words.join(' ')}`], count: 0 };
     questions.push(question);
     words = [...words, ...flags.split(' ')];
     const [after, next] = [await run(words), (await readJson(words)).summary];
-    listBrokenPromises(promise, after).forEach(report);
+    // A summary has the bill only if it has a price list.
+    const priced = promise.includes('at AWS list prices') ? await run([...words, '--cost', 'aws']) : after;
+    listBrokenPromises(promise, priced).forEach(report);
     if (summary.safe && !next.safe) report('no tick');
     if (next.findings.failure + next.findings.warning > summary.findings.failure + summary.findings.warning)
       report('a new problem');
@@ -107,9 +113,12 @@ describe('the question', () => {
   it.each([
     [
       '--throughput 2000/s --partitions 24 --row-size 120B --window 7d',
-      /^How late can a resend come\? 1 d is a guess.* 190 MB: --resend-delay 10min$/,
+      /^How late can a resend come\? 1 d is assumed\..* 190 MB instead of 22\.8 GB: --resend-delay 10min$/,
     ],
-    [`${kafka} 2000/s --partitions 24 --cost aws`, /^How late can a resend come\? .* \$469: --resend-delay 10min$/],
+    [
+      `${kafka} 2000/s --partitions 24 --cost aws`,
+      /^How late can a resend come\? .* \$469 a month instead of \$556: --resend-delay 10min$/,
+    ],
     [
       '--source sqs --database postgres --effect call --throughput 15/s',
       /^Does the provider accept an idempotency key/,
@@ -121,7 +130,10 @@ describe('the question', () => {
     [`${sqs} 10000/s --window 7d --stable-event-time=false`, /^$/],
     // Partitions would not save enough to be recommended.
     ['--source rabbitmq --database postgres --throughput 400/s --window 3d', /^$/],
-    ['--source kafka --database redis --throughput 2000/s --cost aws', /\$1,199: --replay 1d --window 1d$/],
+    [
+      '--source kafka --database redis --throughput 2000/s --cost aws',
+      /\$1,199 a month instead of \$19,179: --replay 1d --window 1d$/,
+    ],
     ['--source pubsub --database snowflake --throughput 33000/s', /reads 7\.13 GB: --resend-delay 1h --window 2h$/],
     [
       '--source librdkafka --database postgres --throughput 20000/s --resend-delay 1d',
@@ -139,7 +151,15 @@ describe('the question', () => {
     [`${kafka} 2000/s --window 1h --design inbox`, /^$/],
     ['--source kafka --database postgres', /^$/],
   ])('of %s matches %s', async (line, pattern) => {
-    expect(readPart(await run(line.split(' ')), 'Decide')).toMatch(pattern);
+    expect(readQuestion(await run(line.split(' ')))).toMatch(pattern);
+  });
+
+  it.each([
+    [`${sqs} 10000/s --window 7d --cost aws`, 'Decide first'],
+    [`${kafka} 2000/s --partitions 24 --cost aws`, 'Decide'],
+  ])('of %s is under "%s", according to what its answer saves', async (line, label) => {
+    const labels = [...readSummary(await run(line.split(' '))).lines.keys()];
+    expect(labels.filter((each) => each.startsWith('Decide'))).toEqual([label]);
   });
 
   // Each answer declines the offer, which uncovers the next question.
@@ -169,7 +189,7 @@ describe('the question', () => {
   ])('of %s is first about the resend delay, then about the design, and last about a saving', async (line, steps) => {
     const words = line.split(' ');
     for (const [question, answer = ''] of steps) {
-      expect(/^.*?\?/.exec(readPart(await run(words), 'Decide'))?.[0]).toBe(question);
+      expect(/^.*?\?/.exec(readQuestion(await run(words)))?.[0]).toBe(question);
       words.push(...answer.split(' '));
     }
   });
@@ -178,14 +198,14 @@ describe('the question', () => {
     const words = '--source sqs --database postgres --throughput 10000/s --stable-event-time --cost aws'.split(' ');
     const { cost } = await readJson([...words, '--design', 'inbox', '--key-order', 'time-ordered']);
     expect(readPart(await run(words), 'Why')).toContain(
-      `(UUIDv7), the inbox table costs $${Math.round(Number(cost.totalMonthly))}.`,
+      `With UUIDv7 ids, the inbox table costs $${Math.round(Number(cost.totalMonthly))}.`,
     );
   });
 
   it('does not ask about 1 d if the stated design keeps its ids for 7 d', async () => {
     const text = await run('--throughput 2000/s --partitions 24 --window 7d --design stored-offsets'.split(' '));
-    expect(readPart(text, 'Safe if')).toContain('comes within 7 d');
-    expect(`${readPart(text, 'Why')} ${readPart(text, 'Decide')}`).not.toContain('1 d');
+    expect(readHeadline(text)).toContain('publishes an event again does so within 7 d');
+    expect(`${readPart(text, 'Why')} ${readQuestion(text)}`).not.toContain('1 d');
   });
 
   it('leaves a shorter MERGE to "Saving" once the resend delay is stated', async () => {

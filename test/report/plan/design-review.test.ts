@@ -16,7 +16,7 @@ describe('the dedup key', () => {
     [`${kafka} 10/s`, 'Do not use the record key'],
     [`${kafka} 2000/s`, 'Do not use the record key'],
     [`${sqs} 10/s --effect email`, 'Do not use the MessageId'],
-    ['--source stripe --database postgres --throughput 1/s --effect insert', "As the key, use Stripe's event id"],
+    ['--source stripe --database postgres --throughput 1/s --effect insert', "As the dedup key, use Stripe's event id"],
   ])('is named specifically for %s', async (flags, words) => {
     const text = await run(flags);
     expect(text).toContain(words);
@@ -24,15 +24,16 @@ describe('the dedup key', () => {
   });
 
   it.each(['--effect upsert', '--set producer.upstreamHorizon=none'])('is not needed with %s', async (flags) => {
-    expect(await run(`${kafka} 2000/s ${flags}`)).toMatch(/^(?!.*(?:as the key|each event's id)).*✓/i);
+    expect(await run(`${kafka} 2000/s ${flags}`)).toMatch(/^(?!.*(?:as the dedup key|event's id)).*✓/i);
   });
 });
 
 describe('the window for an unknown resend delay', () => {
   it.each([1052, 1053, 4209, 25_253])('is 1 d at %i msg/s', async (rate) => {
     const text = await run(`${kafka} ${rate}/s --row-size 200B`);
-    expect(text).toContain('Delete ids after 1 d,');
-    expect(text).toContain("Safe if A resend keeps the event's id, and comes within 1 d");
+    expect(text).toContain('Delete ids after 1 d plus any consumer lag.');
+    expect(text).toContain('The producer must keep the id if it publishes the event again');
+    expect(text).toContain('dedup table, if a producer that publishes an event again does so within 1 d.');
   });
 
   it('is replaced once the delay is stated', async () => {
@@ -66,7 +67,7 @@ describe('an insert', () => {
 
   it.each(['mongodb', 'dynamodb'])('needs no table in %s at any rate', async (database) => {
     const text = await run(`--source sqs --database ${database} --throughput 8000/s --effect insert`);
-    expect(text).toContain('You need no dedup table');
+    expect(text).toMatch(/Recommended: unique key .* You need no other table\..* No dedup table is added\./);
   });
 
   it('gets a table where the index would be larger, unless its rows are soon deleted', async () => {
@@ -95,7 +96,9 @@ it('does not take an unordered sender to mean that order is irrelevant to an ups
 });
 
 it('keeps a plain inbox in spite of bursts', async () => {
-  expect(await run('--source rabbitmq --database postgres --throughput 60/s --peak 10')).toContain('Delete old rows');
+  expect(await run('--source rabbitmq --database postgres --throughput 60/s --peak 10')).toMatch(
+    /Recommended: inbox table, .* Delete them in batches/,
+  );
 });
 
 // Half of 2,000/s × 5 s, and 40/s × 0.5 s in progress.
@@ -104,7 +107,9 @@ it.each([
   [`${sqs} 40/s --set consumer.workTime=500ms --set consumer.concurrency=50`, 'About 20 per crash', '200'],
 ])('counts the duplicates of %s without a rate', async (flags, words, daily) => {
   const [, flag] =
-    new RegExp(`Duplicates ${words}[^.]*\\. For a daily count, add (\\S+)\\.`).exec(await run(flags)) ?? [];
+    new RegExp(`Duplicates ${words}[^.]*\\. A daily count needs the crash rate \\((\\S+)\\)\\.`).exec(
+      await run(flags),
+    ) ?? [];
   expect(await run(`${flags} ${flag} 10/day`)).toContain(`Duplicates ${daily} per day`);
 });
 
@@ -162,7 +167,7 @@ describe('the fix for a window', () => {
   ])('of %s is %s, which gets a ✓', async (flags, window) => {
     const text = await run(`${flags} --window 10min`);
     expect(text).toContain(`plan again with --window ${window} in place of your value.`);
-    expect(text).not.toContain('is for an inbox');
+    expect(text).not.toContain('does not apply, because this design has no inbox table');
     expect(await run(`${flags} --window ${window}`)).toContain('✓');
   });
 
@@ -203,9 +208,9 @@ describe('a large service', () => {
 
   it('gets the same recommendation with another design under review, which keeps its own batch', async () => {
     const flags = '--source kafka --database dynamodb --throughput 4000/s --peak 2 --partitions 64';
-    expect(await run(flags)).toMatch(/^(?!.*Commit).*→ inbox table with TTL/);
+    expect(await run(flags)).toMatch(/^(?!.*Commit \d+ messages).*→ inbox table with TTL/);
     expect(await run(`${flags} --design stored-offsets`)).toMatch(
-      /Commit 49 messages.* Messages per transaction: 1 for inbox table with TTL/,
+      /Commit 49 messages.* Messages per transaction: 49, but 1 for inbox table with TTL/,
     );
     expect(await run(`${flags} --design stored-offsets --json`)).toContain('"recommended": "inbox-table"');
   });
@@ -219,12 +224,15 @@ it.each([
     '--source kafka --database mongodb --throughput 12000/s --effect insert',
     'Provision The load of your own inserts is not estimated',
   ],
-  ['--source service-bus --database stripe --throughput 1/s', 'Retry or redrive within 1 d'],
+  [
+    '--source service-bus --database stripe --throughput 1/s',
+    'The provider retains a key for 1 d, which covers a redelivery up to 50 min late. Before you retry or redrive an older call, look it up at the provider.',
+  ],
   ['--source pubsub --database postgres --throughput 2000/s --peak 5 --retry-rate 0.01%', 'vCPUs at peak'],
   // The defaults of max.poll.records and max.poll.interval.ms.
   [`${kafka} 60/s --effect email`, 'A batch of 500 is processed within 5 min'],
-  ['--source github --database postgres --throughput 1/s', 'Duplicates None from crashes'],
-  ['--source event-hubs --database mysql --throughput 1/s', 'No outage outlasts the assumed default retention of 1 h'],
+  ['--source github --database postgres --throughput 1/s', 'Duplicates The sender never retries by itself'],
+  ['--source event-hubs --database mysql --throughput 1/s', 'No outage outlasts the assumed retention of 1 h'],
   ['--source stripe --database mysql --throughput 1/s', "No outage outlasts the sender's retries of 3 d"],
   ['--source shopify --database mysql --throughput 1/s --set horizons.outage=4h', 'retrying just before it ends'],
   ['--source service-bus --database mysql --throughput 1/s', '7 d, a guess that leaves time to redrive'],

@@ -103,7 +103,7 @@ test.each(grid)('hourly partitions are recommended exactly where they save enoug
   const [planned, hourly] = [planWith(values), planWith({ ...values, ...choices, 'partition-interval': '1h' })];
   const { rows, size, disk, iops, vcpus } = summarize(hourly);
   expect(summarize(planned)).toMatchObject({ rows, size, disk, iops, vcpus });
-  expect(say(values)).toMatch(/Each covers 1 h\..* → (?:hourly partitioned inbox|inbox, hourly) /);
+  expect(say(values)).toMatch(/Create partitions of 1 h ahead.* → (?:hourly partitioned inbox|inbox, hourly) /);
   expect(renderDdl(planned)).toMatch(/PRIMARY KEY \([^)]*event_slot/);
 
   // A stated design may be installed, so it keeps its key.
@@ -125,7 +125,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
 
   test('is only offered partitions without a stable event time', async () => {
     expect((await run(`plan ${plain} --cost aws`)).stdout).toMatch(
-      /→ inbox table [^$]*\$4,619 .* hourly partitioned inbox [^$]*\$704 .* Decide [^$]*\$704 [^:]*: --stable-event-time /,
+      /Decide first [^$]*\$704 [^:]*: --stable-event-time .* → inbox table [^$]*\$4,619 .* hourly partitioned inbox [^$]*\$704 /,
     );
     expect((await run(`ddl ${plain}`)).stdout).not.toContain('PARTITION BY RANGE');
   });

@@ -25,7 +25,9 @@ describe('the rows of the design comparison', () => {
     );
     expect(text).toContain('hourly partitioned inbox 1,209,600,000 185 GB 580 7 d 7 d');
     expect(text).toContain('39.6 GB 2,200 all 1 d');
-    expect(text).toContain('The partitioned inbox needs fewer IOPS, but relies on event times.');
+    expect(text).toContain(
+      'Compared with the partitioned inbox, it does not rely on event times and saves 145 GB, for 1,600 more IOPS.',
+    );
   });
 
   it.each([
@@ -66,7 +68,10 @@ describe('a stated design that is correct', () => {
   ])('is marked with the arrow, and no other design is recommended: %s', async (flags, name) => {
     const text = (await run(`plan ${flags}`)) + (await run(`plan ${flags} --format markdown`));
     expect(text).toContain(`→ ${name} `);
-    expect(text).not.toMatch(/Recommended|--design/);
+    // The ddl command repeats the user's own flags.
+    expect(text.replace(`Next: dedup-planner ddl ${flags} `, '')).not.toMatch(
+      /Recommended|Otherwise recommended|--design/,
+    );
     expect((await readJson(flags)).summary.comparison).toContainEqual(
       expect.objectContaining({ recommended: true, stated: false }),
     );
@@ -110,9 +115,14 @@ describe('resend-window', () => {
 
 describe('a large saving', () => {
   it.each([
-    [mysql, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
+    // This summary has no room for the saving.
+    [`${mysql} --full`, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
     [`${redis} --window 7d`, '--window 1d', '--window 1d'],
-    [`${sqs} 3000/s --design inbox --stable-event-time=false --cost aws`, '(UUIDv7)', '--key-order time-ordered'],
+    [
+      `${sqs} 3000/s --design inbox --stable-event-time=false --cost aws`,
+      'A UUIDv7 as the id (--key-order time-ordered)',
+      '--key-order time-ordered',
+    ],
   ])('for %s quotes the bill of a safe plan with that change', async (flags, words, change) => {
     const { summary, cost } = await readJson(`${flags} ${change}`);
     const text = await run(`plan ${flags}`);
@@ -123,9 +133,9 @@ describe('a large saving', () => {
 
   it('can be another billing mode', async () => {
     const flags = '--source sqs --database dynamodb --throughput 1500/s --cost aws';
-    const { summary } = await readJson(`${flags}-dynamodb-provisioned`);
+    const { cost } = await readJson(`${flags}-dynamodb-provisioned`);
     expect(await run(`plan ${flags}`)).toContain(
-      `provisioned) lowers the price to ${printMoney(Number(summary.cost))}`,
+      `provisioned) lowers the bill to ${printMoney(Number(cost.totalMonthly))}`,
     );
   });
 
@@ -146,19 +156,31 @@ it.each(['redis', 'mysql'])('%s has the price of its whole bill if it holds only
 });
 
 it.each([
-  [mysql, /size bill replays .* \$536 .* \$980 .* The partitioned inbox costs less.* accounts for \$369/],
-  ['--preset payments-ledger --design inbox', /Saving .* \(UUIDv7\) lowers the IOPS to 510\./],
-  [`${kafka} 2000/s --resend-delay 10min`, /Safe if A resend .* comes within 12 min/],
+  [
+    mysql,
+    /size bill replays .* \$536 .* \$980 .* Compared with the partitioned inbox, .* for \$444 more a month\..* The bill is \$980 a month .* \$448 without dedup/,
+  ],
+  [
+    '--preset payments-ledger --design inbox --full',
+    /Saving A UUIDv7 as the id \(--key-order time-ordered\) lowers the IOPS to 510\./,
+  ],
+  [
+    `${kafka} 2000/s --resend-delay 10min`,
+    /dedup table, if a producer that publishes an event again does so within 12 min/,
+  ],
   [
     '--source kinesis --database mysql --throughput 1500/s --resend-delay 8min',
-    /Together, resends and .*retries delay a duplicate by at most 12 min/,
+    /dedup table, if resends and retries together delay a duplicate by at most 12 min/,
   ],
-  [`${sqs} 900/s --redrive 7d --stable-event-time --cost aws`, /per month .* Prices are shares of /],
+  [
+    `${sqs} 900/s --redrive 7d --stable-event-time --cost aws`,
+    /monthly bill .* \$358 .* \$353 .* The bill is \$358 a month .* \$329 without dedup/,
+  ],
   [`${kafka} 15000/s --design inbox`, /: --stable-event-time --design time-partitioned-inbox --partition-interval 1h /],
   ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
   [`${kafka} 3000/s --window 1h`, /inbox table, your 1 h .* 1 h 1 h hourly partitioned inbox .* 14 d 14 d\*/],
   [`${kafka} 3000/s --window 1h`, /How late can a resend come\? 1 h follows from your window\./],
-  ['--source kafka --database postgres', /comes within 1 d, which is a guess/],
+  ['--source kafka --database postgres', /does so within 1 d, which is assumed/],
   [
     '--throughput 2000/s --stable-event-time --full',
     /time-partitioned inbox: Stores [^•]* The recommended design catches older replays.* the recommendation depends on: /,
@@ -173,11 +195,11 @@ it.each([
   ],
   [
     '--source rabbitmq --database postgres --throughput 10/s --library wolverine',
-    /^(?!.*autoAck).*Publishers use confirms/,
+    /^(?!.*autoAck).*Publish persistent messages .* with publisher confirms/,
   ],
   [
     '--source rabbitmq --database postgres --throughput 10/s --set practices.progress=after-effect --set source.deadLetters=true',
-    /^(?!.*autoAck).*Publishers use confirms/,
+    /^(?!.*autoAck).*Publish persistent messages .* with publisher confirms/,
   ],
   [`${kafka} 10/s --library eventuate`, /^(?!.*enable\.auto\.commit).*Safe if/],
   [`${kafka} 10/s --library camel`, /enable\.auto\.commit/],
