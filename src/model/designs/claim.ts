@@ -65,7 +65,7 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
     headline: [
-      `Before the ${kind}, claim the event's id in ${storeName(profile)} for {claim.expiry}, atomically and with a random token, or take over a claim that has expired. Time the ${kind} out sooner.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
+      `Before the ${kind}, claim the event's id in ${storeName(profile)} atomically, with a random token, or take over an expired claim. Finish within the claim's {claim.expiry}.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
       'Skip a completed event. If another worker holds the claim, retry later.',
       ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it still has your token.`),
       `Release the claim only if the ${kind} has certainly failed, and so not after a timeout.`,

@@ -7,7 +7,7 @@ import type { Profile } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/system.ts';
 import type { Condition, DesignPart } from '../results/design.ts';
 import type { Guarantee } from '../results/protection.ts';
-import { keysAreSeparate } from '../stores/index.ts';
+import { keysAreSeparate, storeOf } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
 import { consumerOutboxTable, needsConsumerOutbox } from '../tables/consumer-outbox.ts';
 import { partitionedTable } from '../tables/inbox.ts';
@@ -34,10 +34,13 @@ export const describeRowsAndBytes = ({ value }: DesignContext, rows: string, byt
   value(bytes) === undefined ? `{${rows}}` : `{${rows}} ({${bytes}})`;
 
 /** A verb phrase for the overhead of a plain inbox, which is the rival of every design without a table of keys. */
-export const describeInbox = (context: DesignContext): string =>
-  context.value('inbox.rows') === undefined
-    ? 'add a row per message'
-    : `store ${describeRowsAndBytes(context, 'inbox.rows', 'inbox.plainBytes')} and write {design.keyedInbox.writesPerSecond}`;
+export function describeInbox(context: DesignContext): string {
+  if (context.value('inbox.rows') === undefined) return 'add a row per message';
+  const [key, bytes] = storeOf(context.profile).ttl
+    ? ['keyedInboxExpiring', 'inbox.expiringPeakBytes']
+    : ['keyedInbox', 'inbox.plainBytes'];
+  return `store ${describeRowsAndBytes(context, 'inbox.rows', bytes)} and write {design.${key}.writesPerSecond}`;
+}
 
 /** Two metrics or inputs that may cross as `input` changes: a possible threshold. */
 export interface Crossing<Id extends string = ValueId> {

@@ -72,7 +72,7 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
   const stable = eventTimeIsStable(context);
   if (choice(profile, 'inbox.retention.partitionBy') !== 'event-time' || !Number.isFinite(value(window)))
     return [stable];
-  const limit = `Set an event older than {${window}} aside for review, because it may be new`;
+  const limit = `If an event's partition has been dropped after {${window}}, set the event aside for review, because it may be new`;
   return [stable, { id: 'event-is-within-the-window', text: `${limit}.`, limit, isAction: true, holds: undefined }];
 }
 

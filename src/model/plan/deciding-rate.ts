@@ -55,8 +55,11 @@ export function findDecidingRate(plan: Plan): DecidingRate | undefined {
   const { profile } = plan;
   const [design, now] = [designOf(plan.recommendation), quantity(profile, 'workload.throughput')];
   if (!now || findOwningLibrary(profile)) return undefined;
-  // On a queue, a limit on the size decides only between a unique key and an inbox.
-  const bySize = isQueue(profile) && !insertsRow(plan) ? undefined : findSizeThreshold(profile, design);
+  // The bill decides for partitions. On a queue, a limit on the size decides only between a unique key and an inbox.
+  const bySize =
+    isPartitioned({ design }) || (isQueue(profile) && !insertsRow(plan))
+      ? undefined
+      : findSizeThreshold(profile, design);
   if (bySize !== undefined) return bySize;
   return allowsPartitions(profile) && competesWithPartitions(design)
     ? findBillThreshold(profile, design, now)

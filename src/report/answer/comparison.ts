@@ -162,6 +162,8 @@ function tabulate(
   );
   const printFigures = (row: ComparedDesign): readonly Cell[] =>
     ids.map((id, at) => {
+      // A dash would read as free.
+      if (id === 'bill' && row.figures.bill === undefined) return 'unknown';
       if (id === 'iops' || id === 'bill') return printExpense(row, load);
       const { figures } = row;
       const figure = figures[id];

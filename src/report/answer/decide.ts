@@ -53,7 +53,7 @@ function describePrice(asked: Asked): string {
   const raised = measures
     .filter((measure) => needsLess(advised, outcome, measure))
     .map((each) => describeExpense(asked, each));
-  const basis = advised.plan.cost === undefined ? ' at AWS list prices' : '';
+  const basis = advised.plan.cost === undefined ? (asked.isBrief ? ' on AWS' : ' at AWS list prices') : '';
   const bill = `costs ${printMoney(then)} a month instead of ${printMoney(now)}${basis}`;
   const gain = then < 0.9 * now ? bill : lowered && describeExpense(asked, lowered);
   const losses = [...raised, ...(now < 0.9 * then ? [bill] : [])];

@@ -82,9 +82,9 @@ function describeReplanning({ profile }: Plan, { rule, fix }: Finding): readonly
   const option = fix?.options[0]?.filter(({ input, value }) => value !== 0 || inputs.has(input));
   if (option === undefined)
     return [
-      'Next: apply the fix and plan again. If no input describes it, list ',
+      'Next: apply the fix and plan again. If no input describes it, let a profile list ',
       { code: rule },
-      ' under accept in a profile. ',
+      ' under accept. ',
     ];
   const typed = option.map(({ input }) => {
     const origin = inputs.get(input)?.origin;

@@ -44,7 +44,7 @@ interface Coverage {
   readonly fit: 'short' | 'exact' | 'ample';
   /** If the window is short, a clause on how late a duplicate can come. Otherwise the name of the delay. */
   readonly delay: string;
-  /** If the window is ample: the shortest that would do, with its reason. */
+  /** If the window is long enough: the shortest that would do, with its reason. */
   readonly least?: string;
 }
 
@@ -71,7 +71,7 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   const retention = isFromSystem(profile, 'source.retention') ? inputNumber(profile, 'source.retention') : undefined;
   if (seconds === retention && isOpen(profile, findDelay(id)?.input ?? 'horizons.outage'))
     return { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
-  if (seconds === window && condition === '') return { fit: 'exact', delay: label };
+  if (seconds === window && condition === '') return { fit: 'exact', delay: label, least: `{${figure}}, for ${label}` };
   const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` up to {${figure}} late`;
   return {
     fit: 'ample',
@@ -152,7 +152,8 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
 const operatorLimits: Readonly<Record<AssumedDelay['id'], string>> = {
   replay:
     'Replay by time, at most {window.effective} back, because a log segment can keep records for {assumed.replay}.',
-  deadLetter: 'Before you redrive an older dead letter, check that it was not applied.',
+  deadLetter:
+    'A dead letter can be {assumed.deadLetter} old: check by hand before you redrive one past {window.effective}.',
   redelivery: 'Before you redrive an older message, check that it was not applied.',
 };
 

@@ -205,13 +205,16 @@ function listKeySteps(subject: Subject): readonly Step[] {
   const [retention, ...limits] = describeRetention(stated, fixed, design);
   const remarks = [only && `Only ${only} need a key.`, ...qualifyWindow(subject)];
   const instructions = describeMergeBound(fixed, design) ?? listInstructions(context, design);
-  const key = needsKey
+  const id = needsKey
     ? describeKey(
         fixed,
         design,
         instructions.some((each) => /event's id|request's/.test(each ?? '')),
       )
     : [];
+  // The remarks are no step by themselves. Without a step on retention, they join the first.
+  const hasWindow = retention !== undefined || limits.length > 0;
+  const key = [...id, ...(hasWindow ? [] : remarks)];
   const second = describeSecondEffect(profile, design);
   const progress = [
     ...describeScale(subject),
@@ -232,7 +235,7 @@ function listKeySteps(subject: Subject): readonly Step[] {
     retention,
     retention && describeCleanup(fixed, design),
     ...limits,
-    ...remarks,
+    ...(hasWindow ? remarks : []),
     ...listActions('retention'),
   ];
   return [...handler, window, listActions('setup')].flatMap((sentences) => writeStep(fixed, sentences));

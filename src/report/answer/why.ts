@@ -116,7 +116,7 @@ function dismissRival(advised: ComparedDesign, rival: ComparedDesign, load: Load
     isSimpler(advised.design, rival.design) ? 'more code' : undefined,
     needsEventTime(rival) ? 'the same event time in every resend' : undefined,
   ]);
-  const gain = saved.length === 0 ? 'would save nothing' : `would save only ${joinWords(saved)}`;
+  const gain = saved.length === 0 ? 'would save little' : `would save only ${joinWords(saved)}`;
   return `${sentenceCase(nameAsAdvice(rival.design))} ${gain}${needs.length === 0 ? '' : `, and would need ${joinWords(needs)}`}.`;
 }
 

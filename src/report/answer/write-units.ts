@@ -73,7 +73,7 @@ export function explainWriteUnits(
   const tables = rows.flatMap((row) => listOwnTables(row.design).map((each) => ({ table: each, plan: row.plan })));
   return omitUndefined([
     isJoined
-      ? `A transaction doubles the units. ${isBatched ? 'They are' : 'Per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
+      ? `A transaction doubles the units. ${isBatched ? 'Units' : 'Per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
       : `The units are without your writes.`,
     bytes === undefined ? undefined : `An id takes ${printEstimate(bytes, 'B')}.`,
     describeExpired(plan, tables),

@@ -39,7 +39,7 @@ function describeTotal(plan: Plan, cost: CostEstimate): string {
   const [bill, base] = [printCost(cost.totalMonthly, cost.isLowerBound), findBaseBill(plan)];
   if (sharesCache(plan)) {
     const stated = findStatedNode(plan.profile);
-    return `A cache of their own would cost ${bill} a month, but the keys fit in ${stated ? `your ${stated}` : 'one that you already run'}.`;
+    return `A cache for the keys alone would cost ${bill} a month, but they fit in ${stated ? `your ${stated}` : 'one that you already run'}.`;
   }
   const isJoined = cost.lines.some(({ component, monthly }) => component === 'effectSurcharge' && monthly);
   const place = cost.instance ? `for ${nameNodes(plan, cost.instance.name)}` : `on ${nameService(cost)}`;

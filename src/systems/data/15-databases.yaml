@@ -41,7 +41,8 @@ systems:
         role: effect
         designs: [natural-idempotence]
         fact: partial-batch
-        text: Retry the UnprocessedItems of BatchWriteItem, which succeeds even if some items were not written
+        text: Use BatchWriteItem only for writes without a condition, and retry its UnprocessedItems
+        because: it succeeds even if some items were not written
     facts:
       - official awsApi:
           partial-batch: BatchWriteItem is not atomic, and returns the items that it did not write as UnprocessedItems.

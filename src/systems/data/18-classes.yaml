@@ -49,6 +49,7 @@ systems:
         text: >-
           Make the queue redeliver a message after a crash and after an error, and keep it after its last attempt, as in
           a dead-letter queue
+        condition: Make the queue redeliver after a crash or an error, and keep dead letters
       - id: batch-fills
         role: source
         aboveBatch: 1

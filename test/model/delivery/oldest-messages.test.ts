@@ -112,7 +112,7 @@ describe('SQS', () => {
 
   test('a stated window that covers the retention keeps its tick, and limits redrives', () => {
     const summary = print({ source: 'sqs', design: 'inbox-table', window: '7 d' });
-    expect(summary).toMatch(/✓ Your design.* Before you redrive an older dead letter.* check that it was not applied/);
+    expect(summary).toMatch(/✓ Your design.* check by hand before you redrive one past 7 d/);
     expect(summary).toContain('14 d old');
   });
 });

@@ -26,7 +26,9 @@ describe('a late first delivery', () => {
   ])('has a step in the summary of %s, which keeps its check mark', async (flags, window, isTimeOpen) => {
     const { stdout } = await runInMemory(`plan ${flags}`.split(' '));
     const steps = readSummary(stdout).steps.join(' ');
-    expect(steps.split(`Set an event older than ${window} aside for review, because it may be new.`)).toHaveLength(2);
+    expect(steps.split(`dropped after ${window}, set the event aside for review, because it may be new.`)).toHaveLength(
+      2,
+    );
     expect(readHeadline(stdout)).toMatch(/^✓/);
     expect(readHeadline(stdout).includes('if every resend has the same event time')).toBe(isTimeOpen);
   });
@@ -35,7 +37,7 @@ describe('a late first delivery', () => {
     const flags = `--source kinesis --database postgres --throughput 500/s --partitions 4 --design stored-offsets --resend-delay 1h --set producer.upstreamShare=10% --set horizons.producerRetry=2min --set inbox.shortWindow.retention=drop-partitions`;
     const windows = [...(await print(`ddl ${flags}`)).matchAll(/Dedup window: (.+?) at /g)].map(([, window]) => window);
     expect(windows).toHaveLength(2);
-    expect(await print(`plan ${flags}`)).toContain(`Set an event older than ${windows[1]} aside`);
+    expect(await print(`plan ${flags}`)).toContain(`dropped after ${windows[1]}, set the event aside`);
   });
 
   test('the report does not claim that a partitioned dedup table needs no event times', async () => {

@@ -31,7 +31,7 @@ test.each<[string, Given, string]>([
   [
     'aws-elasticache',
     { 'workload.throughput': '1/min' },
-    'A cache of their own would cost $23.36 a month, but the keys fit in one that you already run. Basis: Amazon ElastiCache, list prices',
+    'A cache for the keys alone would cost $23.36 a month, but they fit in one that you already run. Basis: Amazon ElastiCache, list prices',
   ],
   ['aws-elasticache', { 'cost.existing.instance': 'cache.r7g.16xlarge' }, 'the keys fit in your cache.r7g.16xlarge'],
   ['aws-elasticache', { 'effect.system': 'redis' }, 'with replicas, all of it for dedup.'],

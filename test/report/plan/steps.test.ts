@@ -63,7 +63,7 @@ describe('the steps agree with the code of ddl', () => {
       '--source sqs --database postgres --throughput 3/s --effect email',
       [
         [
-          'for 1 min, atomically and with a random token, or take over',
+          "take over an expired claim. Finish within the claim's 1 min",
           /completed_at IS NULL AND received_at < .*'60'/,
         ],
         ['complete the claim if it still has your token', /SET completed_at = .* claim_token = /],
