@@ -55,7 +55,7 @@ async function followQuestions(service: readonly string[]): Promise<{ faults: st
     words = [...words, ...flags.split(' ')];
     const [after, next] = [await run(words), (await readJson(words)).summary];
     // A summary has the bill only if it has a price list.
-    const priced = promise.includes('at AWS list prices') ? await run([...words, '--cost', 'aws']) : after;
+    const priced = promise.includes(' AWS') ? await run([...words, '--cost', 'aws']) : after;
     listBrokenPromises(promise, priced).forEach(report);
     if (summary.safe && !next.safe) report('no tick');
     if (next.findings.failure + next.findings.warning > summary.findings.failure + summary.findings.warning)

@@ -11,11 +11,12 @@ describe('the bill', () => {
   const priced = `${kafka} --resend-delay 10min --cost aws`;
 
   it('is the same in the table, under "Provision" and in JSON, and the added cost is not printed', async () => {
-    const [text, { summary }] = [await print(priced), JSON.parse(await print(priced, '--format', 'json'))];
-    expect(Math.round(summary.bill)).toBe(469);
+    const [text, json] = [await print(priced), await print(priced, '--format', 'json')];
+    const readFigure = (id: string) => Number(new RegExp(`"${id}": ?([\\d.]+)`).exec(json)?.[1]);
+    expect(Math.round(readFigure('bill'))).toBe(469);
     expect(text).toMatch(/^→ .*\$469/m);
     expect(readPart(text, 'Provision')).toMatch(/The bill is \$469 a month .*, and \$333 without dedup/);
-    expect(text).not.toContain(`$${Math.round(summary.cost)}`);
+    expect(text).not.toContain(`$${Math.floor(readFigure('cost'))}`);
   });
 
   it.each([
@@ -50,7 +51,7 @@ describe('a comparison on DynamoDB', () => {
         pick(/(\d+) for your write/) +
         (/inbox|dedup/.test(row) ? pick(/(\d+) for an id/) : 0) +
         (row.includes('offsets') ? pick(/(\d+) for an offset/) : 0);
-      const bytes = read(size) * { kB: 1e3, GB: 1e9, TB: 1e12 }[unit as 'kB'];
+      const bytes = read(size) * 1000 ** ['B', 'kB', 'MB', 'GB', 'TB'].indexOf(unit ?? '');
       const writes = (read(units) * pick(/has (\d+) h/) * 3600 * pick(/(\S+) per million/)) / 1e6;
       expect(read(units)).toBe(rate * perMessage);
       expect(read(bill) / (writes + (bytes / 2 ** 30) * pick(/(\S+) per GiB/))).toBeCloseTo(1, 3);
