@@ -173,10 +173,12 @@ test.each([
   ['cost', '--effect insert', /adds \$([\d.]+) to the monthly bill/],
 ])('summary.%s equals the price in the text report, with "%s"', async (figure, more, price) => {
   const argv = `--source sqs --database pg --throughput 290/s --cost aws-rds ${more}`.trim().split(' ');
-  const { summary } = JSON.parse((await runInMemory([...argv, '--json'])).stdout);
   const { stdout } = await runInMemory(argv);
-  const printed = price.exec(stdout.replaceAll(/\s+/g, ' '))?.[1];
-  expect(Number(printed) / summary[figure]).toBeCloseTo(1, 2);
+  const printed = Number(price.exec(stdout.replaceAll(/\s+/g, ' '))?.[1]);
+  expect(JSON.parse((await runInMemory([...argv, '--json'])).stdout)).toHaveProperty(
+    ['summary', figure],
+    expect.toSatisfy((value: number) => Math.abs(printed / value - 1) < 0.005),
+  );
 });
 
 test('check reads a file of plain budgets, and gives an invalid profile a summary too', async () => {
