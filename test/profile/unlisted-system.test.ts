@@ -37,9 +37,9 @@ test.each([
   [
     'plan --source ibm-mq --database oracle',
     0,
-    /IBM MQ → Oracle ✓.*after a crash and after an error.*its defaults were not checked/,
+    /IBM MQ → Oracle ✓.*after a crash or an error.*its defaults were not checked/,
   ],
-  ['plan --source queue', 0, /Do not use a counter.*after a crash and after an error.*were not checked/],
+  ['plan --source queue', 0, /Do not use a counter.*after a crash or an error.*were not checked/],
   ['plan --source kafka --database elasticsearch --effect insert', 0, /dedup key as the document's id.*no dedup table/],
   ['plan --database opensearch', 0, /This assumes inserts/],
   ['plan --database opensearch --effect update', 0, /The handler must change/],

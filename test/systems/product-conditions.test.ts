@@ -115,7 +115,7 @@ describe('a batch of messages from a queue', () => {
   it.each([
     ['bullmq', 'a handler gets only one job'],
     ['mosquitto', 'max_inflight_messages'],
-    ['sqs', 'Receive until you have 50 messages or the queue is empty'],
+    ['sqs', 'Receive 10 at a time until you have 50 or none is left'],
   ])('comes with advice on how to fill it, if the planner chose it for %s', async (source, words) => {
     const flags = `--source ${source} --database postgres --throughput 2000/s --peak 3`;
     for (const text of await printAll(flags)) expect(text).toContain(words);

@@ -117,7 +117,7 @@ const fixedNumbers = [
   // Status codes, versions, names and values to set.
   /HTTP \d+|gets 4\d\d|^A 409|version 17|Celery 5\.5|QoS 1|psycopg2|S3|D1|TTL is -1/,
   // Limits that nobody can change.
-  /within 3 s|expires after 10 min|500 writes|returns at most 10/,
+  /within 3 s|expires after 10 min|500 writes|10 at a time/,
   // Settings that no input describes.
   /30 s of output|2 min of confirmed|CAP stops|20 on Mosquitto/,
 ];

@@ -239,7 +239,9 @@ export function listReasons(
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [
     // What the user asked for is answered before the reasons that every such plan has.
-    ...(shortWindow === undefined ? weighed : [...weighed.slice(0, 1), ...toFacts('required', shortWindow)]),
+    ...weighed.slice(0, 1),
+    ...toFacts('required', shortWindow),
+    ...toFacts(shortWindow === undefined ? 'optional' : 'detail', ...weighed.slice(1).map(({ text }) => text)),
     ...toFacts(
       weighed.length === 0 ? 'required' : isDetail || isRepeated ? 'detail' : 'optional',
       ofDesign && templateText(ofDesign, fixed),

@@ -137,8 +137,7 @@ systems:
         # Lambda collects its BatchSize itself.
         exceptWhen: { path: consumer.framework, is: [lambda] }
         fact: competing-receivers
-        text: Receive until you have {inbox.messagesPerTransaction} messages or the queue is empty
-        because: one call returns at most 10
+        text: Receive 10 at a time until you have {inbox.messagesPerTransaction} or none is left
     facts:
       - official awsApi:
           competing-receivers: Consumers compete for messages. A receive returns up to 10 messages and waits up to 20 s.
