@@ -130,7 +130,7 @@ export {
   needsLess,
   readExpense,
 } from './plan/expense.ts';
-export { type Measure } from './recommend/clear-saving.ts';
+export { clearBillSaving, type Measure } from './recommend/clear-saving.ts';
 export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
 export { describeSecondEffect } from './plan/second-step.ts';
 export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';

@@ -59,7 +59,7 @@ export interface System extends Pick<
   /** The dedup designs that the system supports. */
   readonly designs: readonly DesignId[];
   /**
-   * The conditions for using the system safely, most important first. At most three may be sentences that every plan
+   * The instructions for using the system safely, most important first. At most three may be sentences that every plan
    * summary prints; the others name a setting or apply only to some profiles.
    */
   readonly requires?: readonly SystemRequirement[];

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isUnit, parseQuantity } from '../../src/units/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { runBuilt } from '../cli/built-program.ts';
+import { readSummary } from '../report/plan/summary-parts.ts';
 import { runInMemory } from '../cli/program.ts';
 import { sampleCases } from '../sample-cases.ts';
 import { startBrowser } from './browser.ts';
@@ -23,9 +24,7 @@ describe('the metrics on the page', () => {
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
     const answer = (await opened.page.locator('#answer').textContent())?.replaceAll(/\s+/g, ' ');
     const { stdout } = await runInMemory(['plan', '--preset', preset]);
-    // The verdict's own line is followed by the steps, which have no number if there is only one.
-    const [, design = ''] = /^[✓→] .*\n((?: .*\n)+)/m.exec(stdout) ?? [];
-    const steps = design.split(/^ {2}\d\. /m).map((step) => step.replaceAll(/\s+/g, ' ').trim());
+    const { steps } = readSummary(stdout);
     expect(steps.join('')).not.toBe('');
     for (const step of steps) expect(answer).toContain(step);
     if (plan.review?.verdict === 'acceptable')

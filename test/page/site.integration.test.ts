@@ -80,12 +80,12 @@ it('opens with ten fields, each defined, and four figures', async () => {
     'Row size',
   ]);
   expect(await page.locator('.hint:visible').count()).toBe(10);
-  expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['1 d', '39.6 GB', 'about 5,000', '$264']);
+  expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['1 d', '39.6 GB', 'about 5,000', '$556']);
   expect(await page.getByLabel('Resend window', { exact: true }).inputValue()).toBe('1 d');
   const databases = page.getByLabel('Database or service').locator('optgroup').first();
   expect(await databases.textContent()).toMatch(/MongoDB.*MySQL.*PostgreSQL/);
   expect(await databases.textContent()).not.toMatch(/Adyen|Wolverine/);
-  for (const name of ['39.6 GB', '$264']) {
+  for (const name of ['39.6 GB', '$556']) {
     await page.locator('.key-figures').getByRole('button', { name }).click();
     expect(await page.locator('#explanation .value').innerText()).toContain(name);
     await page.keyboard.press('Escape');

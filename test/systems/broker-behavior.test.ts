@@ -51,7 +51,9 @@ describe('the delivery limit of a quorum queue', () => {
   const quorum = ['source.queueType=quorum', 'inbox.window=12h'];
 
   test('bounds redeliveries only before RabbitMQ 4.3', async () => {
-    expect(await summarize('rabbitmq', ...quorum)).toMatch(/up to 10 h 51 min late only if [^.]* \(before RabbitMQ 4\.3\)/);
+    expect(await summarize('rabbitmq', ...quorum)).toMatch(
+      /up to 10 h 51 min late only if [^.]* \(before RabbitMQ 4\.3\)/,
+    );
     expect(await summarize('rabbitmq', ...quorum, 'consumer.slowTime=40min', 'effect=call')).toContain(
       '21 times. Since RabbitMQ 4.3',
     );

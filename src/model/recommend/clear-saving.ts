@@ -6,6 +6,9 @@ const leastSavings = { bill: 100, iops: 500, vcpus: 2, writes: 500, ram: 10e9, s
 
 const leastFraction = 0.25;
 
+/** The least saving of the bill that counts as clear, for a report that quotes it. */
+export const clearBillSaving = { fraction: leastFraction, amount: leastSavings.bill } as const;
+
 export type Measure = keyof typeof leastSavings;
 
 export const matters = (saving: number, measure: Measure): boolean => saving >= leastSavings[measure];

@@ -3,6 +3,7 @@
 // shows.
 import {
   allowsPartitions,
+  clearBillSaving,
   type ComparedDesign,
   type DecidingRate,
   type Design,
@@ -158,6 +159,7 @@ function weighRival(
   const bills = describeBills(advised, rival, load);
   const result = hasDedupTable(advised.design) ? 'so ids are kept only for resends' : 'and need no ids';
   const isOffsets = hasTable(advised.design, 'offsets') && hasTable(rival.design, 'keys');
+  const { fraction, amount } = clearBillSaving;
   const isSmallSaving =
     isPartitioned(rival) &&
     advised.isRecommended &&
@@ -167,7 +169,9 @@ function weighRival(
     ...toFacts('required', bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(advised, rival, load)),
     ...toFacts(
       'optional',
-      isSmallSaving ? 'Partitions must save 25% and $100 to justify their code.' : undefined,
+      isSmallSaving
+        ? `Partitions must save ${printEstimate(fraction, 'share')} and ${printMoney(amount)} to justify their code.`
+        : undefined,
       isOffsets ? `Offsets catch every replay, ${result}.` : undefined,
       describeOrderedIds(advised, rival, load),
       hasTable(rival.design, 'offsets') && hasDedupTable(rival.design) && readUnits(rival)
@@ -238,8 +242,8 @@ export function listReasons(
   const shortWindow = describeShortWindow(stated, comparison);
   const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
   return [
-    // What the user asked for is answered before the reasons that every such plan has.
     ...weighed.slice(0, 1),
+    // What the user asked for is answered before the reasons that every such plan has.
     ...toFacts('required', shortWindow),
     ...toFacts(shortWindow === undefined ? 'optional' : 'detail', ...weighed.slice(1).map(({ text }) => text)),
     ...toFacts(

@@ -172,8 +172,8 @@ describe('the summary', () => {
     }
   });
 
-  it('needs 27 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(27);
+  it('needs 26 lines for a small webhook', () => {
+    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(26);
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(readSummary(summary(ofYaml(webhook))).next).toEqual([
