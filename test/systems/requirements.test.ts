@@ -115,7 +115,7 @@ describe.each(entries)('$id on $system.id', (entry) => {
 /** The sentences whose numbers no input changes. */
 const fixedNumbers = [
   // Status codes, versions, names and values to set.
-  /HTTP \d+|gets 4\d\d|^A 409|version 17|Celery 5\.5|QoS 1|psycopg2|S3|D1|TTL is -1/,
+  /HTTP \d+|[Rr]eturn 4\d\d|a 409|version 17|Celery 5\.5|QoS 1|psycopg2|S3|D1|TTL to -1/,
   // Limits that nobody can change.
   /within 3 s|expires after 10 min|500 writes|10 at a time/,
   // Settings that no input describes.

@@ -62,6 +62,8 @@ export interface Fact {
   readonly text: Text;
   /** `required`: always in the summary. `optional`: there if it fits. `detail`: only in the longer reports. */
   readonly rank: 'required' | 'optional' | 'detail';
+  /** What a summary prints instead if the required facts alone are too long. */
+  readonly brief?: Text | undefined;
 }
 
 export const toFacts = (rank: Fact['rank'], ...texts: readonly (Text | undefined)[]): readonly Fact[] =>
@@ -84,10 +86,18 @@ export interface Selection {
 export function selectFacts(facts: readonly Fact[], depth: Depth, lines: number, opening = ''): Selection {
   const selected = new Set(facts.filter(({ rank }) => rank === 'required' || depth !== 'summary'));
   const write = (): Text => joinSentences(facts.filter((fact) => selected.has(fact)).map(({ text }) => text));
+  const isTooLong = (): boolean => countLines(joinSentences([opening, write()])) > lines;
+  if (depth === 'summary' && facts.some(({ brief }) => brief) && isTooLong())
+    return selectFacts(
+      facts.map(({ text, rank, brief = text }) => ({ text: brief, rank })),
+      depth,
+      lines,
+      opening,
+    );
   for (const fact of facts) {
     if (fact.rank !== 'optional' || selected.has(fact)) continue;
     selected.add(fact);
-    if (countLines(joinSentences([opening, write()])) > lines) selected.delete(fact);
+    if (isTooLong()) selected.delete(fact);
   }
   const omitted = facts.filter((fact) => !selected.has(fact)).map(({ text }) => text);
   return { sentences: selected.size === 0 ? [] : [write()], omitted };

@@ -71,7 +71,7 @@ export interface FullAnswer extends Answer {
   readonly quotedLimits: readonly string[];
   /** The conditions of "Safe if", before any are joined to fit a terminal. */
   readonly conditions: readonly Text[];
-  /** The ids of the requirements that the summary covers without shortening them. */
+  /** The ids of the facts that the summary states without shortening them. */
   readonly statedLimits: readonly string[];
   /** The sentences that did not fit in "Why", "Provision" and "Assumed". `assumed` includes those of "Safe if". */
   readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;
@@ -169,15 +169,15 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     ({ size }) => size?.value,
   );
   const memory = showsStatedRam ? undefined : describeStatedMemory(stated, shownSizes);
-  const provide = (plan: Plan, lines: number = form.provision.lines): Selection => {
+  const provide = (plan: Plan, isBrief = false): Selection => {
     const facts = [
       ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
       ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
       ...listPrices(plan, depth),
-    ];
+    ].filter(({ rank }) => !isBrief || rank === 'required');
     // Reserve room for the prefix that `markFixed` may add.
     const opening = stated.corrected && 'With the fix:';
-    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, lines, opening);
+    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
   };
   const provision = provide(fixed);
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): LabelledLine | undefined =>
@@ -213,7 +213,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     question && advised && describeQuestion(question, advised, load),
     withBrief(
       afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
-      () => afterFix('provision', (plan) => provide(plan, 0).sentences),
+      () => afterFix('provision', (plan) => provide(plan, true).sentences),
     ),
     afterFix('merge', (plan) => describeMerge(plan, design)),
     isProducer ? labelLine('size', remarkOnSize(outbox)) : labelLine('outbox', outbox),

@@ -23,7 +23,7 @@ import { printHeadline } from '../headline.ts';
 import { printCost } from '../sections/cost.ts';
 import { describeServerLoad, describeSpare, describeStoreLoad } from '../sections/load.ts';
 import { omitUndefined, templateText } from '../template.ts';
-import { describeBill } from '../sections/bill.ts';
+import { describeBill, describeTotal } from '../sections/bill.ts';
 import { type Depth, type Fact, toFacts } from './form.ts';
 import { includesOwnWrites } from './write-units.ts';
 
@@ -259,7 +259,8 @@ export function listPrices(plan: Plan, depth: Depth): readonly Fact[] {
   if (bill === undefined) return [];
   if (designOf(plan.selected).hasUniqueRow && findSelected(plan) === undefined)
     return toFacts('required', describeKeyPrice(plan));
-  return [...toFacts('required', bill), ...toFacts('optional', ...remarks)];
+  const brief = plan.cost?.instance && plan.cost.totalMonthly ? describeTotal(plan, plan.cost, true) : undefined;
+  return [{ text: bill, rank: 'required', brief }, ...toFacts('optional', ...remarks)];
 }
 
 /** The size and cost at the end of the projected traffic growth, and the first limit that the growth reaches. */

@@ -51,18 +51,13 @@ const renderSection = (title: string, blocks: readonly string[]): readonly strin
 function renderAppendix(stated: Plan, answer: FullAnswer, flags: readonly Text[]): readonly string[] {
   const { plan, parts } = answer;
   const questions = parts.flatMap((part) => (part.kind === 'line' && part.offer ? [part.offer.values] : []));
-  const answers = questions.map((values): Text => [
-    'The answer that the question offers: ',
-    { code: writeValues(values) },
-  ]);
+  const answers = questions.map((values): Text => ['The suggested answer: ', { code: writeValues(values) }]);
   const items = [...answers, ...flags].map(toItem);
   return [
     ...describeInapplicable(plan).map(markdownBlock),
     ...renderInputs(stated),
     ...parts.filter(({ topic }) => topic === 'ignored').flatMap((part) => renderPart(part, answer, (text) => text)),
-    ...(items.length === 0
-      ? []
-      : ['To replace an assumption or try a suggestion, add its flag:', markdownBlock({ kind: 'list', items })]),
+    ...(items.length === 0 ? [] : ['Flags for what is assumed or suggested:', markdownBlock({ kind: 'list', items })]),
   ];
 }
 
@@ -138,7 +133,7 @@ function renderChecklist(
     },
     ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
   ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
-  const also = answer.conditions.length === 0 ? '' : ', along with the steps and "Safe if"';
+  const also = answer.conditions.length === 0 ? '' : ', along with those under "Safe if"';
   const legend = `Checked items follow from the inputs and their defaults. Verify the others in the code${also}.`;
   return groups.length === 0 ? [] : [legend, ...groups];
 }

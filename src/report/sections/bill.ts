@@ -34,8 +34,11 @@ function explainSize({ provisioning }: Plan): string | undefined {
     : undefined;
 }
 
-/** The monthly bill, what it pays for, and the bill without deduplication. */
-function describeTotal(plan: Plan, cost: CostEstimate): string {
+/**
+ * The monthly bill, what it pays for, and the bill without deduplication.
+ * @param isBrief leaves out the instances
+ */
+export function describeTotal(plan: Plan, cost: CostEstimate, isBrief = false): string {
   const [bill, base] = [printCost(cost.totalMonthly, cost.isLowerBound), findBaseBill(plan)];
   if (sharesCache(plan)) {
     const stated = findStatedNode(plan.profile);
@@ -43,7 +46,7 @@ function describeTotal(plan: Plan, cost: CostEstimate): string {
   }
   const isJoined = cost.lines.some(({ component, monthly }) => component === 'effectSurcharge' && monthly);
   const place = cost.instance ? `for ${nameNodes(plan, cost.instance.name)}` : `on ${nameService(cost)}`;
-  const opening = `The bill is ${bill} a month ${place}${isJoined ? ', including your writes' : ''}`;
+  const opening = `The bill is ${bill} a month${isBrief && cost.instance ? '' : ` ${place}`}${isJoined ? ', including your writes' : ''}`;
   const part = publishesOnly(plan.profile) ? 'the outbox' : 'dedup';
   if (base === undefined) return `${opening}.`;
   if (base < 0.005) return `${opening}, all of it for ${part}.`;

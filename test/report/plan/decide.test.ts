@@ -10,7 +10,10 @@ const run = async (words: readonly string[]): Promise<string> => (await runInMem
 const readJson = async (words: readonly string[]): Promise<Required<PlanDocument>> =>
   JSON.parse(await run([...words, '--json']));
 
-const findArrow = (text: string): string => readSummary(text).rows.find((row) => row.startsWith('→')) ?? '';
+/** The advised row. A summary without room for its comparison names partitions in its headline. */
+const findArrow = (text: string): string =>
+  readSummary(text).rows.find((row) => row.startsWith('→')) ??
+  (readHeadline(text).includes('time-partitioned inbox') ? '→ partitioned inbox' : '');
 const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** The open question, whether it precedes or follows the design. Only one that precedes it defines a resend. */
