@@ -57,7 +57,7 @@ function renderAppendix(stated: Plan, answer: FullAnswer, flags: readonly Text[]
     ...describeInapplicable(plan).map(markdownBlock),
     ...renderInputs(stated),
     ...parts.filter(({ topic }) => topic === 'ignored').flatMap((part) => renderPart(part, answer, (text) => text)),
-    ...(items.length === 0 ? [] : ['Flags for what is assumed or suggested:', markdownBlock({ kind: 'list', items })]),
+    ...(items.length === 0 ? [] : ['Flags that change this plan:', markdownBlock({ kind: 'list', items })]),
   ];
 }
 
