@@ -23,7 +23,10 @@ async function print(command: string, service: Service) {
 async function expectEverywhere(service: Service, text: string, brief = text, command = 'plan') {
   const summary = await print(command, service);
   expect(command === 'plan' ? summary.split(/ (?:Why|Size|Duplicates) /)[0] : summary).toContain(brief);
-  expect(await print('plan --format markdown', service)).toContain(`- [ ] ${text}.`);
+  // The checklist has what the steps shorten or leave out, and does not repeat the rest.
+  const isWhole = brief === text && command === 'plan';
+  const [opening, checklist] = (await print('plan --format markdown', service)).split('Code review checklist');
+  expect(isWhole ? opening : checklist).toContain(isWhole ? `${text}.` : `- [ ] ${text}.`);
   expect(await print('ddl --for steps', service)).toContain(`Required: ${text}.`);
 }
 

@@ -61,7 +61,7 @@ export interface Conditions {
   readonly facts: readonly Text[];
   /** What the full report adds to these sentences. */
   readonly omitted: readonly Text[];
-  /** The ids of the facts that the summary states without shortening them. A step is no such fact. */
+  /** The ids of the requirements that the summary covers without shortening them. */
   readonly stated: readonly string[];
   /** The ids of the requirements that are printed in full, so that a longer report need not repeat them. */
   readonly quoted: readonly string[];
@@ -143,9 +143,7 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
     actions: actions.flatMap(([place, text]) => (text ? { place, text } : [])),
     facts: all.filter((text) => text !== first),
     omitted: others.filter((each) => !printed.includes(each)).map(describe),
-    stated: open
-      .filter(({ id, limit, action }) => !action && (setups.get(id)?.condition ?? limit) === limit)
-      .map(({ id }) => id),
+    stated: open.filter(({ id, limit }) => (setups.get(id)?.condition ?? limit) === limit).map(({ id }) => id),
     namesResendDelay: delay?.namesResend === true,
     quoted: open.filter(isQuoted).map(({ id }) => id),
     inputs: [...delays, ...printed.filter(({ kind }) => kind === 'delay' || kind === 'capacity')].flatMap(

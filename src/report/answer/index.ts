@@ -71,7 +71,7 @@ export interface FullAnswer extends Answer {
   readonly quotedLimits: readonly string[];
   /** The conditions of "Safe if", before any are joined to fit a terminal. */
   readonly conditions: readonly Text[];
-  /** The ids of the facts that the summary states without shortening them. */
+  /** The ids of the requirements that the summary covers without shortening them. */
   readonly statedLimits: readonly string[];
   /** The sentences that did not fit in "Why", "Provision" and "Assumed". `assumed` includes those of "Safe if". */
   readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;

@@ -133,7 +133,7 @@ function renderChecklist(
     },
     ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
   ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
-  const also = answer.conditions.length === 0 ? '' : ', along with those under "Safe if"';
+  const also = answer.conditions.length === 0 ? '' : ', along with the steps and "Safe if"';
   const legend = `Checked items follow from the inputs and their defaults. Verify the others in the code${also}.`;
   return groups.length === 0 ? [] : [legend, ...groups];
 }

@@ -84,8 +84,9 @@ it('has each condition of the reviewed and the recommended design once, as a tas
     conditions.flatMap(([text, holds]) => (holds === state ? fillTemplate(text, planned) : []));
   expect(new Set(tasks).size).toBe(tasks.length);
   expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(listTexts(true).length);
-  // "Safe if" has this one in other words.
+  // A step and "Safe if" have these two in other words.
   expect(listTexts(undefined).filter((text) => !note.replaceAll('\\', '').includes(`- [ ] ${text}`))).toEqual([
+    'The records of a partition are committed in order.',
     'Consumers do not fail over to another cluster, where offsets differ.',
   ]);
   expect(note).toMatch(/^1\. .*Process each partition in order\./m);
