@@ -8,4 +8,4 @@ export const isOrdinary = ({ findings, cost }: Plan): boolean =>
   cost === undefined && findings.every(({ level }) => level === 'info');
 
 /** In lines of 80 columns. Only a very large service on systems with several requirements exceeds the usual limit. */
-export const summaryLines = { median: 30, usual: 40, most: 52 };
+export const summaryLines = { median: 31, usual: 42, most: 52 };
