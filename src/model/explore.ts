@@ -36,4 +36,4 @@ export {
   type SweepVerdict,
   chooseDefaultScale,
 } from './explore/sweep.ts';
-export { withUncertainty } from './explore/uncertainty.ts';
+export { withHeadlineRanges, withUncertainty } from './explore/uncertainty.ts';

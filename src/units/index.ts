@@ -16,3 +16,4 @@ export { isRangeText, suggestRange, parseRange, type QuantityRange } from './ran
 export { isSlowRate, rescaleSlowRates, toDaily } from './slow-rate.ts';
 export { SECONDS, type Unit } from './unit.ts';
 export { isUnit, units } from './expectation.ts';
+export { keepRecent } from './keep-recent.ts';

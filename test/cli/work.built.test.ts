@@ -35,7 +35,7 @@ it("the summary of the README's example takes two plans and few evaluations", as
   // chosen without a plan.
   expect({ plans: countCalls('plan'), evaluations: countCalls('evaluateProfile') }).toEqual({
     plans: 2,
-    evaluations: 35,
+    evaluations: 28,
   });
 });
 

@@ -3,6 +3,7 @@ import { printEstimate, printQuantity } from '../../units/index.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
+import { memoize, memoizeBy } from '../inputs/memoize.ts';
 import { flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { storeOf } from '../stores/index.ts';
@@ -240,7 +241,7 @@ const outboxChecks: readonly Check[] = [
 ];
 
 /** The checks of the pipeline itself, which no choice of design avoids. */
-export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
+export const listWorkloadChecks = memoize((profile): readonly Check[] => [
   ...listDeadlines(profile),
   ...(bufferOf(profile) === Infinity && isStated(profile, 'consumer.prefetch') ? [unboundedBuffer] : []),
   ...throughputChecks,
@@ -250,7 +251,7 @@ export const listWorkloadChecks = (profile: Profile): readonly Check[] => [
   isFifo(profile) ? fifoQuota : brokerQuota,
   ...listShardQuota(profile),
   ...outboxChecks,
-];
+]);
 
 const onEachShard = ({ profile }: DesignContext): string =>
   countShards(profile) > 1 ? ' on each of {provision.shards} shards' : '';
@@ -328,19 +329,19 @@ function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonl
 }
 
 /** The checks of a design's tables in the dedup store. They do not depend on quantities, so they are declared once. */
-export function listStoreChecks(profile: Profile, design: Design): readonly Check[] {
+export const listStoreChecks = memoizeBy((profile, design: Design): readonly Check[] => {
   const [tables, store] = [listStoredTables(profile, design), storeOf(profile)];
   const [known, key] = [storeChecks.get(store) ?? new Map<string, readonly Check[]>(), joinKeys(tables)];
   const checks = known.get(key) ?? declareStoreChecks(tables, store);
   if (!known.has(key)) storeChecks.set(store, known.set(key, checks));
   return checks;
-}
+});
 
-export const listChecks = (profile: Profile, design: Design): readonly Check[] => [
+export const listChecks = memoizeBy((profile, design: Design): readonly Check[] => [
   ...listLoadChecks(profile, design),
   ...listWorkloadChecks(profile),
   ...listStoreChecks(profile, design),
-];
+]);
 
 /** The checks that make a design infeasible for this workload. */
 export const listFailedChecks = (context: DesignContext, design: Design): readonly Check[] =>

@@ -84,10 +84,10 @@ function describeVersions(profile: Profile): string {
     : '';
 }
 
-const declareLease = (profile: Profile): Deadline => {
-  const input = findLeaseInput(profile, true);
+const declareLease = (stated: Profile): Deadline => {
+  const input = findLeaseInput(stated, true);
   return defineDeadline({
-    rule: profile.inputs.has('source.backoff') ? 'lease.curve-below-work' : 'lease.shorter-than-work',
+    rule: stated.inputs.has('source.backoff') ? 'lease.curve-below-work' : 'lease.shorter-than-work',
     related: ['lease.never-settles', 'lease.applied-and-given-up', 'lease.copies-jump', 'lease.slow-blocks-buffer'],
     input,
     limit: 'lease.firstInterval',
@@ -102,7 +102,8 @@ const declareLease = (profile: Profile): Deadline => {
     },
     problem: (context) => `${describeHold(context)}, but ${describeLimit(context, input, 'lease.firstInterval')}`,
     consequence: (context) => {
-      const copies = context.value('lease.copies');
+      const { profile, value } = context;
+      const copies = value('lease.copies');
       if (copies === 1) return 'The delivery counts as failed, although the handler finishes.';
       if (waitsForKey(profile) && !outlasts(context, 'lease.heldUsually'))
         return `It is delivered again while it is being processed. With a dedup key in the transaction, that delivery only occupies a handler until the first one commits.${describeVersions(profile)}`;
@@ -127,8 +128,8 @@ const declareBuffer = (profile: Profile): Deadline => {
     isAdvisory: (context) => lateCounts(context.profile) && !((context.value('duplicates.bufferExpiry') ?? 0) > 0),
     problem: (context) =>
       `the last message of a full buffer is done after {lease.bufferTime}, but ${describeLimit(context, input, 'lease.inBuffer')}`,
-    consequence: ({ profile: { inputs } }) =>
-      `The timeout starts on delivery, so messages expire while they wait in the client${inputs.has('source.deliveries') ? ', and can reach the delivery limit unprocessed' : ''}.${describeVersions(profile)}`,
+    consequence: (context) =>
+      `The timeout starts on delivery, so messages expire while they wait in the client${context.profile.inputs.has('source.deliveries') ? ', and can reach the delivery limit unprocessed' : ''}.${describeVersions(context.profile)}`,
   });
 };
 
@@ -153,7 +154,7 @@ function declareRun(profile: Profile, stop: Stop): Deadline {
     const count = countMessages(context);
     const isSlow = isShorter(count * (readerOf(context)('consumer.meanWorkTime') || 0), readerOf(context)('run.time'));
     if (count === 1) return isSlow ? 'a slow message' : 'a message';
-    return `a ${size === 'consumer.batch' ? 'batch' : spans} of ${printQuantity(count, '1')} messages${size === undefined ? '' : markAssumed(profile, size)}${isSlow ? ' with a slow one' : ''}`;
+    return `a ${size === 'consumer.batch' ? 'batch' : spans} of ${printQuantity(count, '1')} messages${size === undefined ? '' : markAssumed(context.profile, size)}${isSlow ? ' with a slow one' : ''}`;
   };
   return defineDeadline({
     rule: stopRules[input] ?? 'consumer.run-exceeds-limit',

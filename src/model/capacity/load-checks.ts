@@ -2,7 +2,8 @@ import { printEstimate, printQuantity, printSignificant } from '../../units/inde
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, oncePerDesign } from '../designs/design.ts';
 import { vocabulary } from '../formula/vocabulary.ts';
-import { choice, type Profile, quantity } from '../inputs/profile.ts';
+import { memoizeBy } from '../inputs/memoize.ts';
+import { choice, quantity } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
 import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
@@ -155,7 +156,7 @@ const threshold: NonNullable<Check['threshold']> = {
 };
 
 /** Whether the store takes the load: a failure at the optimistic estimate, and a warning at the pessimistic one. */
-export function listLoadChecks(profile: Profile, design: Design): readonly Check[] {
+export const listLoadChecks = memoizeBy((profile, design: Design): readonly Check[] => {
   const { load, medium } = storeOf(profile);
   const isUsed = listStoredTables(profile, design).length > 0 || (load !== undefined && holdsEffect(profile));
   if (!isUsed) return [];
@@ -209,4 +210,4 @@ export function listLoadChecks(profile: Profile, design: Design): readonly Check
       problem: (context) => describeBottleneck(context, design, 'high'),
     },
   ];
-}
+});

@@ -8,9 +8,12 @@ import {
   evaluateWorksheet,
   type FixedValue,
   type FixedValues,
+  prepareWorksheet,
   type Worksheet,
 } from '../evaluation/worksheet.ts';
+import type { Sheet } from '../formula/compile.ts';
 import { constants } from '../formula/constants.ts';
+import { memoize, memoizeBy } from '../inputs/memoize.ts';
 import { choice, type Profile, quantity } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { joinKeys } from './demand-figures.ts';
@@ -25,26 +28,34 @@ export interface Load extends Worksheet {
 }
 
 /** Whether the effect is a transaction in the dedup store. */
-export const holdsEffect = (profile: Profile): boolean =>
-  publishesOnly(profile) ||
-  writeJoinsCompletion(profile) ||
-  (!keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write');
+export const holdsEffect = memoize(
+  (profile): boolean =>
+    publishesOnly(profile) ||
+    writeJoinsCompletion(profile) ||
+    (!keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write'),
+);
 
 function listLimits(machine: Machine): FixedValues {
   const limit = (label: string, unit: Unit, value: number): FixedValue => ({
-    label: `${label} of the machine`,
+    label,
     unit,
     value: value === Infinity ? Number.NaN : value,
     source: machine.name,
   });
   return {
-    'provision.cacheBytes': limit('cache', 'B', machine.cache),
-    'provision.nodeVcpus': limit('vCPUs', '1', machine.vcpus),
-    'provision.nodeIops': limit('IOPS', '1', machine.iops),
-    'provision.nodeBandwidth': limit('disk bandwidth', 'B/s', machine.bandwidth),
-    'provision.nodeDiskBytes': limit('largest volume', 'B', machine.disk),
+    'provision.cacheBytes': limit('cache of the machine', 'B', machine.cache),
+    'provision.nodeVcpus': limit('vCPUs of the machine', '1', machine.vcpus),
+    'provision.nodeIops': limit('IOPS of the machine', '1', machine.iops),
+    'provision.nodeBandwidth': limit('disk bandwidth of the machine', 'B/s', machine.bandwidth),
+    'provision.nodeDiskBytes': limit('largest volume of the machine', 'B', machine.disk),
   };
 }
+
+const findLoadSheet = memoizeBy((profile, design: Design): Sheet => {
+  const [tables, store] = [listStoredTables(profile, design), storeOf(profile)];
+  const section = publishesOnly(profile) ? 'outbox' : 'inbox';
+  return compileOnce(`load ${store.id} ${section} ${joinKeys(tables)}`, () => declareStoreLoad(tables, store, section));
+});
 
 /**
  * Returns the load of a design as a function of the machine. Metrics that do not depend on the machine are evaluated
@@ -53,24 +64,17 @@ function listLimits(machine: Machine): FixedValues {
  */
 export function prepareLoad(context: DesignContext, design: Design, place?: KeyPlace): (machine: Machine) => Load {
   const { profile } = context;
-  const [tables, store, demand] = [
-    listStoredTables(profile, design),
-    storeOf(profile),
-    sizeDemand(context, design, place),
-  ];
-  const section = publishesOnly(profile) ? 'outbox' : 'inbox';
-  const sheet = compileOnce(`load ${store.id} ${section} ${joinKeys(tables)}`, () =>
-    declareStoreLoad(tables, store, section),
-  );
+  const [sheet, demand] = [findLoadSheet(profile, design), sizeDemand(context, design, place)];
   const hasEffect: FixedValue = {
     label: 'the effect runs in this database',
     unit: '1',
     value: Number(holdsEffect(profile)),
     source: '1, unless the keys are in a separate store',
   };
+  const evaluate = prepareWorksheet(sheet, demand.read);
   return (candidate) => {
     const machine = applyStatedLimits(profile, candidate);
-    const own = evaluateWorksheet(sheet, { 'provision.hasEffect': hasEffect, ...listLimits(machine) }, demand.read);
+    const own = evaluate({ 'provision.hasEffect': hasEffect, ...listLimits(machine) });
     return { machine, read: own.read, listFigures: () => [...demand.listFigures(), ...own.listFigures()] };
   };
 }

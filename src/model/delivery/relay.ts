@@ -1,5 +1,6 @@
 import { isInputPath } from '../inputs/ids.ts';
 import { type InputPath, inputPaths } from '../inputs/index.ts';
+import { memoize } from '../inputs/memoize.ts';
 import { readOptionalChoice, type DerivedInput, findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 
@@ -7,14 +8,14 @@ import { hasTrait } from '../inputs/system.ts';
 export const publishesOnly = ({ inputs }: Profile): boolean => inputs.get('effect.kind')?.value === 'none';
 
 /** Whether the producer has an outbox: the profile names one, or sets any of its inputs. */
-export function usesOutbox(profile: Profile): boolean {
+export const usesOutbox = memoize((profile): boolean => {
   if (hasTrait(profile, 'producer', 'relays-outbox') || publishesOnly(profile)) return true;
   if (readOptionalChoice(profile, 'practices.publishes') === 'outbox') return true;
   return describingPaths.some((path) => {
     const input = profile.inputs.get(path);
     return input !== undefined && input.origin.kind !== 'default' && input.value !== 0;
   });
-}
+});
 
 const describingPaths = inputPaths.filter((path) => path.startsWith('outbox.')).filter(isInputPath);
 

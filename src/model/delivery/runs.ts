@@ -2,6 +2,7 @@
 // of one message, one batch or all records of one poll.
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
+import { memoize } from '../inputs/memoize.ts';
 import { choice, type DerivedInput, flag, isStated, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { commitPaths, commitRule } from './commits.ts';
@@ -149,11 +150,11 @@ const timePaths = [...workPaths, 'producer.openTransaction'] as const;
 export const listRuns = (profile: Profile): readonly Run[] => stops.flatMap((stop) => measureRun(profile, stop) ?? []);
 
 /** The run that uses most of its deadline. Undefined without a deadline or a processing time. */
-export function findTightestRun(profile: Profile): Run | undefined {
+export const findTightestRun = memoize((profile): Run | undefined => {
   if (!timePaths.some((path) => profile.inputs.has(path))) return undefined;
   const runs = listRuns(profile).filter(({ time }) => time > 0);
   return runs.toSorted((a, b) => b.time / b.limit - a.time / a.limit)[0];
-}
+});
 
 /** The fraction of messages that are in a run which exceeds its deadline, if runs have this size. */
 function findStoppedShare(profile: Profile, run: Run, size: number): number {

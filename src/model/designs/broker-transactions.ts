@@ -6,6 +6,7 @@ import { because, definePractice, explainUnsupportedDesign, sourceIsALog, unless
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, describeInbox, type Mechanism, type Rationale, when } from './design.ts';
 import { listOffsetReset } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { dedupTableForResends } from './producing-side.ts';
 import { transactionCrossings } from './thresholds.ts';
 
@@ -76,7 +77,7 @@ export const brokerTransactions: Design = {
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),
   uncovered: 'database writes and external calls; readers that use read_uncommitted',
   missedResends: 'upstream and outbox relay resends in the input',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'effect-is-in-the-broker',
       text: 'The effect is a write to the same cluster.',
@@ -93,7 +94,7 @@ export const brokerTransactions: Design = {
       id: 'one-transactional-id-an-instance',
       text: 'Each instance has its own transactional id, which survives a restart.',
     }),
-  ],
+  ]),
   drawback: () => 'Output waits for each commit, and upstream resends are not removed.',
   explain: explainTransactions,
   crossings: () => transactionCrossings,

@@ -23,6 +23,7 @@ import { coversWithin, expressRemainingDuplicates } from './coverage.ts';
 import { type Design, type DesignContext, type Rationale, describeRowsAndBytes, when } from './design.ts';
 import { windowCrossings } from './inbox.ts';
 import { listClientSettings } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 
 /** For every cause of duplicates, only those that arrive after the dedup window reach the effect. */
 const passes = coversWithin('window.effective');
@@ -103,7 +104,7 @@ export const claim: Design = {
   guarantee: () => 'separate-store',
   uncovered:
     'a crash before the claim is marked complete, which repeats the effect; duplicates whose key has expired or changed',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     ...listHandlerConditions(context),
     windowCoversDelays(context),
     uniqueAtCommit(context),
@@ -114,7 +115,7 @@ export const claim: Design = {
     businessKey(context),
     keysExpire(context),
     ...listEvictionConditions(context),
-  ],
+  ]),
   drawback: (context) =>
     `${deliversOnce(context.profile) ? 'Does not protect' : 'Repeats'} an effect that a crash interrupts. Stores ${describeRowsAndBytes(context, 'inbox.rows', 'claimsTable.bytes')}.`,
   explain: explainClaims,

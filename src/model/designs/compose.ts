@@ -2,6 +2,7 @@ import type { Condition } from '../results/design.ts';
 import { combineCoverage, letsThrough } from './coverage.ts';
 import { designFigure } from './design-figures.ts';
 import { type Design, type DesignContext, isPossible, type Mechanism, describeRowsAndBytes } from './design.ts';
+import { memoizeContext } from './memoize-context.ts';
 
 /**
  * Combines a design with mechanisms, such as an idempotent producer. `when` decides whether the combination is a
@@ -34,7 +35,7 @@ export function compose(
     otherState: [design, ...mechanisms].flatMap(({ otherState = [] }) => otherState),
     missedResends: 'none',
     uncovered: joinDescriptions([leaves ?? 'none', design.uncovered]),
-    conditions: (context) => mergeConditions([design, ...mechanisms], context),
+    conditions: memoizeContext((context) => mergeConditions([design, ...mechanisms], context)),
     crossings: (context) => [design, ...mechanisms].flatMap(({ crossings }) => crossings?.(context) ?? []),
     drawback: (context) => {
       const [rows, bytes, writes] = (['rows', 'bytes', 'writesPerSecond'] as const).map((part) =>

@@ -3,6 +3,7 @@ import { deniesProviderKey, isCall } from '../delivery/effects.ts';
 import { findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { knowsOnlyTimeout, listUnknownDelays, missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
 import { type ChoicePath, type ChoiceWord, inputAt, type InputPath } from '../inputs/index.ts';
+import { memoize } from '../inputs/memoize.ts';
 import {
   choice,
   readOptionalChoice,
@@ -78,21 +79,12 @@ const impliesLog = ({ path, origin }: ResolvedInput): boolean =>
   origin.kind !== 'default' && inputAt(path)?.onlyWhen?.is.includes('log') === true;
 
 /** Whether configuration files were read, and neither they nor the profile say that the service consumes a log. */
-function lacksSource(profile: Profile): boolean {
+export const isSourceUnknown = memoize((profile): boolean => {
   const sourceHintPaths = ['design', 'practices.reliesOn', 'producer.system', 'source.kind'] as const;
   if (!sourceHintPaths.every((path) => isOpen(profile, path))) return false;
   const inputs = [...profile.inputs.values()];
   return inputs.some(({ origin }) => origin.kind === 'setting') && !inputs.some(impliesLog);
-}
-
-// Caches `lacksSource`, which a sweep calls at every point. It depends on the origins of inputs, which never change.
-const unknownSourceCache = new WeakMap<Profile, boolean>();
-
-export function isSourceUnknown(profile: Profile): boolean {
-  const isUnknown = unknownSourceCache.get(profile) ?? lacksSource(profile);
-  unknownSourceCache.set(profile, isUnknown);
-  return isUnknown;
-}
+});
 
 export function sourceIsALog({ profile }: DesignContext): Condition {
   return {

@@ -21,6 +21,7 @@ import {
 import { coversWithin } from './coverage.ts';
 import { type Design, type DesignContext, type Crossing, describeRowsAndBytes } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { longestHorizons, smallInboxCrossings } from './thresholds.ts';
 
 const gapIsAccepted: Condition = {
@@ -76,7 +77,7 @@ export function listEventTimeConditions(context: DesignContext, window: FigureId
   return [stable, { id: 'event-is-within-the-window', text: `${limit}.`, limit, isAction: true, holds: undefined }];
 }
 
-const conditions = (context: DesignContext): readonly Condition[] => [
+const conditions = memoizeContext((context): readonly Condition[] => [
   effectIsTransactional(context, 'keyed-inbox'),
   windowCoversDelays(context),
   uniqueAtCommit(context),
@@ -86,7 +87,7 @@ const conditions = (context: DesignContext): readonly Condition[] => [
   businessKey(context),
   keysExpire(context),
   ...listEvictionConditions(context),
-];
+]);
 
 export const keyedInbox: Design = {
   id: 'keyed-inbox',
@@ -118,11 +119,11 @@ export const keyedInboxPartitioned: Design = {
     hasStableEventTime(profile)
       ? undefined
       : 'It misses a resend that has a new event time. If no resend has one, set producer.stableEventTime.',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     storeHasPartitions(context),
     ...conditions(context),
     ...listEventTimeConditions(context, 'window.effective'),
-  ],
+  ]),
   drawback: (context) =>
     `Stores ${describeRowsAndBytes(context, 'inbox.partitionedPeakRows', 'inbox.partitionedPeakBytes')} at peak, and writes {design.keyedInboxPartitioned.writesPerSecond}.`,
 };

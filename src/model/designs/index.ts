@@ -125,9 +125,11 @@ export const allTables: readonly TableSpec[] = [
   ...new Set([statedInbox, ...allDesigns.flatMap(({ tables }) => tables), consumerOutboxTable]),
 ];
 
+const designsByKey = new Map(allDesigns.map((design) => [design.key, design]));
+
 /** The declaration of a design that a plan names. */
 export function designOf({ key }: Pick<NamedDesign, 'key'>): Design {
-  const design = allDesigns.find((each) => each.key === key);
+  const design = designsByKey.get(key);
   if (design === undefined) throw new Error(`there is no design ${key}`);
   return design;
 }

@@ -19,6 +19,7 @@ import {
 import { letsThrough } from './coverage.ts';
 import type { Design, DesignContext, Mechanism } from './design.ts';
 import { listEventTimeConditions } from './inbox.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { atLeastOnce, explainNoDedup } from './stateless.ts';
 import { keyTableCrossing, transactionCrossings } from './thresholds.ts';
 
@@ -32,7 +33,7 @@ export const idempotentProducer: Design = {
   passes: letsThrough({ producerRetry: 'none' }),
   leaves: 'resends by the application or by a restarted producer',
   uncovered: 'resends by a restarted producer, the application or an outbox relay, and every redelivery',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'broker-offers-it',
       text: 'The broker supports idempotent producers.',
@@ -44,7 +45,7 @@ export const idempotentProducer: Design = {
       ),
     },
     producerIsIdempotent(context),
-  ],
+  ]),
   drawback: () => 'Does not remove redeliveries ({duplicates.hop2}) or upstream resends.',
   explain: explainNoDedup,
 };
@@ -66,7 +67,7 @@ export const brokerDedup: Design = {
   otherState: [{ rows: 'broker.ids', bytes: 'broker.bytes * either(source.replicas, 1)' }],
   leaves: "resends after the broker's window or in another scope",
   uncovered: 'every redelivery, and resends after the window or in another scope (queue, group, partition key)',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     brokerHasWindow(context),
     brokerWindowCovers(context),
     {
@@ -74,7 +75,7 @@ export const brokerDedup: Design = {
       id: 'id-is-the-business-key',
       text: 'The message id is the business key, created before the first attempt.',
     },
-  ],
+  ]),
   drawback: ({ value }) =>
     value('broker.window') === undefined
       ? 'Does not remove redeliveries ({duplicates.hop2}).'
@@ -141,7 +142,7 @@ export const dedupTableForResends: Mechanism = {
   passes: letsThrough({ upstreamResend: 'none', outboxRelay: 'none' }),
   tables: [dedupTable],
   leaves: 'resends whose key has expired or changed',
-  conditions: (context) => [businessKey(context), ...listRetentionConditions(context)],
+  conditions: memoizeContext((context) => [businessKey(context), ...listRetentionConditions(context)]),
   crossings: () => [keyTableCrossing('producer.upstreamHorizon')],
 };
 
@@ -150,7 +151,11 @@ export const dedupTableForRetries: Mechanism = {
   ...dedupTableForResends,
   summary: 'A small table of recent keys detects client retries and resends from upstream or from a restarted relay.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none' }),
-  conditions: (context) => [retriesEnd(context), keyIsStable(context), ...listRetentionConditions(context)],
+  conditions: memoizeContext((context) => [
+    retriesEnd(context),
+    keyIsStable(context),
+    ...listRetentionConditions(context),
+  ]),
   crossings: (context) => [
     keyTableCrossing('horizons.producerRetry'),
     ...(dedupTableForResends.crossings?.(context) ?? []),
@@ -183,7 +188,7 @@ export const outbox: Mechanism = {
   summary: 'Each event is written to an outbox in the business transaction and published at least once.',
   tables: [outboxTable],
   comesFirst: true,
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'event-in-the-business-transaction',
       text: 'The event is written in the transaction of the business change, with an id that never changes.',
@@ -209,7 +214,7 @@ export const outbox: Mechanism = {
         text: 'Relays claim rows, and a claim is released when its relay dies.',
       },
     ),
-  ],
+  ]),
 };
 
 const publishing = {
@@ -236,7 +241,7 @@ export const outboxAlone: Design = {
   parts: [outbox.id],
   key: 'outboxAlone',
   passes: letsThrough({}),
-  conditions: (context) => [...outbox.conditions(context), ...listConfirmation(context)],
+  conditions: memoizeContext((context) => [...outbox.conditions(context), ...listConfirmation(context)]),
   uncovered: 'every duplicate',
   drawback: () => 'Leaves duplicates to the consumers.',
   explain: ({ profile }) => ({

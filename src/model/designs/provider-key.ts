@@ -19,6 +19,7 @@ import {
 import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { longestHorizons, transactionCrossings } from './thresholds.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
@@ -130,7 +131,7 @@ export const externalIdempotencyKey: Design = {
   summary: 'Each call carries a stable key, and the provider executes each key once.',
   passes: coversWithin('keys.window'),
   uncovered: "calls repeated after the key has expired, and the handler's other effects",
-  conditions: (context) => [...keyConditions(context), keyWindowCovers(context)],
+  conditions: memoizeContext((context) => [...keyConditions(context), keyWindowCovers(context)]),
   drawback: () => 'Protects a call only while the provider retains its key.',
   explain: 'provider-key',
   crossings: providerCrossings,
@@ -152,13 +153,13 @@ export const externalKeyStoredResults: Design = {
   tables: [callsTable],
   uncovered:
     "a call that is repeated with a new key, or after the provider's key has expired and without a stored result",
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     ...keyConditions(context),
     resultIsStored(context),
     ...listEvictionConditions(context),
     keyWindowCovers(context),
     ...listWriteConditions(context),
-  ],
+  ]),
   drawback: () => 'Stores {inbox.rows} of results, and depends on how long the provider retains its keys.',
   combinesWhen: isACall,
 };
@@ -186,7 +187,7 @@ export const reconcile: Design = {
   summary: 'Every duplicate reaches the effect and is found and undone afterwards.',
   passes: letsThrough({}),
   uncovered: 'every duplicate until it is found, and effects that cannot be undone',
-  conditions: (context) => [reconciliation, ...listClientSettings(context, false, 0)],
+  conditions: memoizeContext((context) => [reconciliation, ...listClientSettings(context, false, 0)]),
   drawback: () => 'Applies {duplicates.total} twice; each must be found and undone.',
   explain: 'reconciliation',
   combinesWhen: (context) =>
@@ -207,13 +208,13 @@ export const reconcileProviderKey: Design = {
   summary:
     'Each call carries a stable key and its result is stored. A call whose key has expired is looked up at the provider before it is repeated.',
   uncovered: 'calls that are repeated without a lookup after the key has expired',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     ...keyConditions(context),
     resultIsStored(context),
     ...listEvictionConditions(context),
     ...listWriteConditions(context),
     lookup,
-  ],
+  ]),
   drawback: ({ profile }) =>
     `Protects a call ${lacksKeyRetention(profile) ? 'only while the provider retains its key' : 'for {effect.idempotencyKeyWindow} only'}; a later one must be looked up at the provider first.`,
   explain: 'reconciliation',

@@ -13,6 +13,7 @@ import {
   describeOtherEffects,
 } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { transactionCrossings } from './thresholds.ts';
 import { insertsRow } from './unique-row.ts';
 import { describeUpsert, listMergeConditions } from './warehouse.ts';
@@ -117,7 +118,7 @@ export const atLeastOnce: Design = {
   tables: [],
   figures: undisturbed,
   uncovered: 'every duplicate',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'duplicates-are-bearable',
       step: 'correct',
@@ -126,7 +127,7 @@ export const atLeastOnce: Design = {
         toleratesDuplicates(context.profile) ? undefined : `${because('effect.harm')}, and ${because('effect.kind')}`,
       ),
     },
-  ],
+  ]),
   drawback: ({ profile }) =>
     isIdempotent(profile)
       ? 'Safe only for as long as the effect stays idempotent.'
@@ -146,14 +147,14 @@ export const atMostOnce: Design = {
   acknowledgesFirst: true,
   figures: { ...undisturbed, hop2Left: '0', lost: 'loss.atMostOnce' },
   uncovered: 'messages acknowledged but not yet applied, and producer-side duplicates',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'loss-is-acceptable',
       step: 'correct',
       text: 'Losing a message is acceptable.',
       ...unless(harmIsNone(context.profile) ? undefined : because('effect.harm')),
     },
-  ],
+  ]),
   drawback: ({ value }) =>
     value('loss.atMostOnce') === undefined
       ? 'Loses the messages that are acknowledged but not yet applied when a consumer stops.'
@@ -194,7 +195,7 @@ export const naturalIdempotence: Design = {
   hasIdempotentEffect: true,
   figures: undisturbed,
   uncovered: "the handler's other calls, messages and counters",
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'effect-is-idempotent',
       step: 'correct',
@@ -208,7 +209,7 @@ export const naturalIdempotence: Design = {
     },
     orderIsKept(context),
     ...listClientSettings(context, false, Infinity),
-  ],
+  ]),
   drawback: () => 'Without a version check, a late duplicate can overwrite a newer value.',
   explain: explainIdempotence,
 };
@@ -238,7 +239,7 @@ export const idempotentUpsert: Design = {
   briefName: 'upsert by key',
   summary: 'The effect is written as one row per business key, so a duplicate finds its row already there.',
   figures: {},
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     {
       id: 'effect-has-a-key',
       text: 'The effect can be written as one row per business key.',
@@ -252,7 +253,7 @@ export const idempotentUpsert: Design = {
     ...listClientSettings(context, false, Infinity),
     ...listMergeConditions(context),
     ...listKeyLifetime(context),
-  ],
+  ]),
   drawback: () => 'Requires a different data model: one row per business operation instead of an update in place.',
   explain: explainUpsert,
   combinesWhen: mayBecomeUpsert,

@@ -23,6 +23,7 @@ import {
   readsUnnamedStream,
   staysOnOneLog,
 } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 import { smallInboxCrossings } from './thresholds.ts';
 
 /**
@@ -54,7 +55,7 @@ export const storedPosition: Design = {
   objection: findOffsetsObjection,
   uncovered: 'calls outside the transaction',
   missedResends: 'producer-side duplicates, which arrive at new offsets',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     sourceIsALog(context),
     singleOwner(context),
     ...listSeeking(context),
@@ -68,7 +69,7 @@ export const storedPosition: Design = {
     ...listClientSettings(context, true),
     commitsInOrder(context),
     staysOnOneLog(context),
-  ],
+  ]),
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
   explain: 'offsets',
   crossings: () => smallInboxCrossings,
@@ -113,7 +114,7 @@ export const sinkPosition: Design = {
   objection: findOffsetsObjection,
   uncovered: 'messages that are in the log twice',
   missedResends: 'producer-side duplicates',
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     sourceIsALog(context),
     singleOwner(context),
     ...listSeeking(context),
@@ -126,7 +127,7 @@ export const sinkPosition: Design = {
     },
     ...listIdempotence(context),
     ...listClientSettings(context, true),
-  ],
+  ]),
   drawback: () => 'Removes replays, but not producer-side duplicates ({duplicates.hop1}).',
   explain: explainSink,
   assumesIdempotence,

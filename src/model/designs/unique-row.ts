@@ -14,6 +14,7 @@ import { because, businessKey, duplicateIsAcknowledged, supportsDesign, uniqueAt
 import { letsThrough } from './coverage.ts';
 import { type Design, type DesignContext, type Rationale, describeInbox, describeOtherEffects } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
+import { memoizeContext } from './memoize-context.ts';
 
 const keyPaths = ['inbox.key.type', 'inbox.key.columns', ...listDeclaredPaths('inbox')] as const;
 
@@ -161,14 +162,14 @@ export const uniqueRow: Design = {
   ],
   hasUniqueRow: true,
   uncovered: "the handler's other calls, messages and counters",
-  conditions: (context) => [
+  conditions: memoizeContext((context) => [
     insertsOneRow(context),
     rowsOutlastDuplicates(context),
     uniqueAtCommit(context),
     duplicateIsAcknowledged(context),
     ...listClientSettings(context, false, findRowLifetime(context.profile).seconds),
     businessKey(context),
-  ],
+  ]),
   drawback: () => 'Needs a dedup key in every inserted row.',
   explain: explainUniqueRow,
   crossings: () => [{ input: 'workload.throughput', larger: 'uniqueKey.bytes', smaller: 'uniqueKey.limit' }],

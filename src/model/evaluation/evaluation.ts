@@ -1,11 +1,10 @@
 // Computes the metrics of a profile. As in a spreadsheet, a `Sheet` holds the compiled formulas in dependency order,
 // and each of its `figures` is one metric.
 import type { DesignContext } from '../designs/design.ts';
-import type { Sheet, SheetFigure } from '../formula/compile.ts';
+import { readResult, type SheetFigure } from '../formula/compile.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
-import { inputNumber } from './input-values.ts';
-import { readInputs } from './sheet-inputs.ts';
+import { inputNumber, readInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { Variation } from './variation.ts';
 
@@ -29,30 +28,16 @@ export interface Evaluation {
   ) => (...values: readonly number[]) => FigureReader;
 }
 
-/**
- * Caches results by the identity of the input array. A plan and its summary evaluate the same profile many times, and
- * `readInputs` returns the same array while no input has changed.
- */
-const evaluated = new WeakMap<readonly number[], Float64Array>();
-
-function runFormulas(sheet: Sheet, inputs: readonly number[]): Float64Array {
-  const known = evaluated.get(inputs);
-  if (known !== undefined) return known;
-  const results = new Float64Array(sheet.figures.length);
-  sheet.evaluate(inputs, results);
-  evaluated.set(inputs, results);
-  return results;
-}
-
 /** @param sheetOf Pass `selectedSheetFor` to include the provisioning and cost of the selected design. */
 export function evaluateProfile(profile: Profile, sheetOf: typeof sheetFor = sheetFor): Evaluation {
   const sheet = sheetOf(profile);
   const inputs = readInputs(profile, sheet);
-  const results = runFormulas(sheet, inputs);
+  const results = new Float64Array(sheet.figures.length);
+  sheet.evaluate(inputs, results);
   return {
     figures: sheet.figures,
     results,
-    read: (id) => results[sheet.positions.get(id) ?? -1] ?? inputNumber(profile, id),
+    read: (id) => readResult(sheet, results, id) ?? inputNumber(profile, id),
     vary: (paths, wanted) => {
       const variation = new Variation(profile, paths, sheetOf, { sheet, inputs, results });
       const evaluate = wanted === undefined ? () => variation.evaluate() : variation.evaluatorOf(wanted);
@@ -73,7 +58,7 @@ function snapshot(variation: Variation, ids: readonly string[]): FigureReader {
 function snapshotAll(variation: Variation): FigureReader {
   const results = variation.numbers.slice();
   const changed = new Map(variation.changingInputs.map((name) => [name, variation.read(name)]));
-  return (id) => results[variation.position(id) ?? -1] ?? changed.get(id) ?? variation.read(id);
+  return (id) => readResult(variation.sheet, results, id) ?? changed.get(id) ?? variation.read(id);
 }
 
 /** Pairs a profile with its metrics, as designs and checks need it. `value` is undefined unless a metric is finite. */

@@ -65,13 +65,17 @@ export function withAssumptions(
   const isBounded =
     profile.inputs.has('horizons.redelivery') || read('retention.effective') <= read('window.effective');
   const limitProviso = hasPartialLimit(profile) && !isBounded ? partialLimitProviso : undefined;
+  const [ids, trials] = [horizons.map(({ figure }) => figure), new Map<string, readonly FigureReader[]>()];
+  const moves = ({ figure, seconds }: HorizonVerdict, path: string, value: number): boolean => {
+    const readAt = trials.has(path) ? undefined : vary([path], ids);
+    if (readAt !== undefined) trials.set(path, [readAt(value / 2), readAt(value * 2)]);
+    return trials.get(path)?.some((readTrial) => readTrial(figure) !== seconds) === true;
+  };
   return horizons.map((horizon) => {
     const proviso = [storeProviso, horizon.id === 'redelivery' && limitProviso].filter(Boolean).join(', and ');
-    const moves = (path: string, value: number): boolean =>
-      [value / 2, value * 2].some((other) => vary([path], [horizon.figure])(other)(horizon.figure) !== horizon.seconds);
     const assumed = listInputsBehind(figures, [horizon.figure]).filter((path) => {
       const input = applies(profile, path) ? profile.inputs.get(path) : undefined;
-      return input?.origin.kind === 'system' && typeof input.value === 'number' && moves(path, input.value);
+      return input?.origin.kind === 'system' && typeof input.value === 'number' && moves(horizon, path, input.value);
     });
     return { ...horizon, ...(assumed.length > 0 && { assumed }), ...(proviso !== '' && { proviso }) };
   });

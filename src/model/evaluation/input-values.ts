@@ -1,15 +1,22 @@
 import type { DesignContext } from '../designs/design.ts';
-import type { SheetFigure } from '../formula/compile.ts';
+import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies } from '../formula/dependencies.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { acceptsNone } from '../inputs/index.ts';
+import { memoize } from '../inputs/memoize.ts';
 import { applies, type Intermediate, type Profile } from '../inputs/profile.ts';
 import { derivedInputs } from './derived.ts';
 
+const inputsBehind = new WeakMap<ReadonlySet<string>, readonly string[]>();
+
 /** The profile keys that these metrics depend on. */
 export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly string[]): readonly string[] {
-  const names = [...findDependencies(figures, ids)].flatMap((name) => derivedInputs.get(name)?.from ?? name);
-  return [...new Set(names)].filter(isInputPath);
+  const names = findDependencies(figures, ids);
+  const paths =
+    inputsBehind.get(names) ??
+    [...new Set([...names].flatMap((name) => derivedInputs.get(name)?.from ?? name))].filter(isInputPath);
+  inputsBehind.set(names, paths);
+  return paths;
 }
 
 const derivedNames = [...derivedInputs.keys()];
@@ -44,13 +51,38 @@ export const readerOf =
   (id: string): number =>
     value(id) ?? inputNumber(profile, id);
 
-/** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
-export function inputNumber(profile: Profile, path: string): number {
-  const computed = derivedInputs.get(path);
-  if (computed !== undefined) return computed.value(profile);
+function readStated(profile: Profile, path: string): number {
   const value = profile.inputs.get(path)?.value;
   if (value === undefined || !applies(profile, path)) return Number.NaN;
   // `none` is stored as 0, but an event that never happens has no delay.
   if (typeof value === 'number') return value === 0 && acceptsNone(path) ? Number.NaN : value;
   return typeof value === 'boolean' ? Number(value) : Number.NaN;
+}
+
+type InputReader = (profile: Profile) => number;
+
+const inputReaders = new Map<string, InputReader>();
+const readNothing: InputReader = () => Number.NaN;
+
+/** Deriving all inputs takes many times as long as evaluating the formulas, so each is memoized. */
+function findInputReader(name: string): InputReader {
+  const known = inputReaders.get(name);
+  if (known !== undefined) return known;
+  const derived = derivedInputs.get(name);
+  if (derived === undefined && !isInputPath(name)) return readNothing;
+  const read = memoize(derived?.value ?? ((profile) => readStated(profile, name)));
+  inputReaders.set(name, read);
+  return read;
+}
+
+/** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
+export const inputNumber = (profile: Profile, name: string): number => findInputReader(name)(profile);
+
+const readersOfSheets = new WeakMap<Sheet, readonly InputReader[]>();
+
+/** The values of `sheet.inputs` for a profile. */
+export function readInputs(profile: Profile, sheet: Sheet): number[] {
+  const own = readersOfSheets.get(sheet) ?? sheet.inputs.map(findInputReader);
+  readersOfSheets.set(sheet, own);
+  return own.map((read) => read(profile));
 }

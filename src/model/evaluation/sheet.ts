@@ -16,6 +16,7 @@ import { warehouseFigures } from '../designs/warehouse.ts';
 import { compileSheet, listReads, type Sheet } from '../formula/compile.ts';
 import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
+import { memoize } from '../inputs/memoize.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
@@ -106,7 +107,7 @@ const sizingOf =
   (profile: Profile): Sizing =>
   (table) => [storeOf(profile, sectionOf(table)), findSizeBasis(profile, table)];
 
-export const sheetFor = (profile: Profile): Sheet => sheetWith(sizingOf(profile));
+export const sheetFor = memoize((profile): Sheet => sheetWith(sizingOf(profile)));
 
 /** Whether two profiles use the same formulas. It avoids compiling them, which takes as long as a whole plan. */
 export const haveSameSheet = (one: Profile, other: Profile): boolean =>

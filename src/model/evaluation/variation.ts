@@ -1,5 +1,6 @@
-import type { Sheet, SheetFigure } from '../formula/compile.ts';
+import { readResult, type Sheet, type SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
+import { expireInput } from '../inputs/memoize.ts';
 import {
   drainInput,
   type InputValue,
@@ -9,11 +10,16 @@ import {
   scaleCapacity,
 } from '../inputs/profile.ts';
 import { shareWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
-import { findIntermediate, inputNumber, withDerivedInputs } from './input-values.ts';
+import { findIntermediate, inputNumber, readInputs, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from './worksheet.ts';
 
 type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
+
+function assign(input: VariedInput, value: number): void {
+  input.value = value;
+  expireInput(input.path);
+}
 
 /** A changing input of the sheet, which is the profile's compiled set of formulas. */
 interface Update {
@@ -61,6 +67,7 @@ interface KnownInputs {
 export class Variation {
   /** A copy of the profile with the current values. */
   readonly profile: Profile;
+  readonly sheet: Sheet;
   readonly figures: readonly SheetFigure[];
   /** The results of the last evaluation, in the order of `figures`: NaN if not applicable, Infinity if unbounded. */
   readonly numbers: Float64Array;
@@ -68,7 +75,6 @@ export class Variation {
   readonly changingInputs: readonly string[];
   readonly #varied: readonly VariedInput[];
   readonly #followers: readonly Follower[];
-  readonly #sheet: Sheet;
   readonly #knownResults: Float64Array | undefined;
   readonly #inputs: number[];
   readonly #updates: readonly Update[];
@@ -99,12 +105,11 @@ export class Variation {
     this.profile = { ...profile, inputs };
     // Setting an input can select other formulas: inbox.rowSize replaces the store's row model.
     const sheet = sheetOf(this.profile);
-    this.#sheet = sheet;
+    this.sheet = sheet;
     this.figures = sheet.figures;
     this.numbers = new Float64Array(sheet.figures.length);
     this.changingInputs = withDerivedInputs([...paths, ...this.#followers.map(({ input }) => input.path)]);
-    this.#inputs =
-      known?.sheet === sheet ? [...known.inputs] : sheet.inputs.map((name) => inputNumber(this.profile, name));
+    this.#inputs = known?.sheet === sheet ? [...known.inputs] : readInputs(this.profile, sheet);
     this.#knownResults = known?.sheet === sheet ? known.results : undefined;
     this.#updates = this.changingInputs
       .map((name) => ({ name, index: sheet.inputPositions.get(name) ?? -1, through: findIntermediate(name, paths) }))
@@ -114,9 +119,9 @@ export class Variation {
   /** Sets a varied input, in its base unit. */
   set(index: number, value: number): void {
     const input = this.#varied[index];
-    if (input !== undefined) input.value = value;
+    if (input !== undefined) assign(input, value);
     for (const follower of this.#followers)
-      if (follower.leader === index) follower.input.value = follower.follow(value);
+      if (follower.leader === index) assign(follower.input, follower.follow(value));
   }
 
   /** The current value of a varied input, or NaN if it is not set. */
@@ -127,7 +132,7 @@ export class Variation {
 
   evaluate(): void {
     this.#updateInputs();
-    this.#sheet.evaluate(this.#inputs, this.numbers);
+    this.sheet.evaluate(this.#inputs, this.numbers);
   }
 
   /** Returns a faster `evaluate` that updates only these metrics and their dependencies. */
@@ -137,7 +142,7 @@ export class Variation {
     // Skipping the metrics that need an unset input takes time to prepare. That pays off over many samples, but not in
     // a short search that starts from known results.
     const absent = this.#knownResults === undefined ? this.#listAbsentInputs() : [];
-    const evaluate = this.#sheet.narrowed(figureIds, findDependents(this.figures, this.changingInputs), absent);
+    const evaluate = this.sheet.narrowed(figureIds, findDependents(this.figures, this.changingInputs), absent);
     const needed = findDependencies(this.figures, figureIds);
     // Any input can change which design is selected, so cost, provisioning and headline metrics need every update.
     const updates = figureIds.some(isOfSelectedDesign)
@@ -157,17 +162,16 @@ export class Variation {
 
   /** The index of a metric in `numbers`, or undefined if this profile has no such metric. */
   position(figureId: string): number | undefined {
-    return this.#sheet.positions.get(figureId);
+    return this.sheet.positions.get(figureId);
   }
 
   /** The current value of a metric or input. */
   read(id: string): number {
-    const position = this.position(id);
-    return position === undefined ? inputNumber(this.profile, id) : (this.numbers[position] ?? Number.NaN);
+    return readResult(this.sheet, this.numbers, id) ?? inputNumber(this.profile, id);
   }
 
   #listAbsentInputs(): readonly string[] {
-    return this.#sheet.inputs.filter(
+    return this.sheet.inputs.filter(
       (name, index) => Number.isNaN(this.#inputs[index]) && !this.changingInputs.includes(name),
     );
   }

@@ -1,5 +1,5 @@
 import type { Unit } from '../../units/index.ts';
-import { compileSheet, type Sheet } from '../formula/compile.ts';
+import { compileSheet, readResult, type Sheet } from '../formula/compile.ts';
 import type { Figure, ScopedDeclaration } from '../formula/figure.ts';
 import { isHeadlineId } from '../results/headline.ts';
 
@@ -32,20 +32,30 @@ const compiled = new Map<string, Sheet>();
 
 /** Compiles the declarations on first use. Any name that they do not declare is an input. */
 export function compileOnce(key: string, declare: () => Readonly<Record<string, ScopedDeclaration>>): Sheet {
-  const sheet = compiled.get(key) ?? compileSheet(new Map(Object.entries(declare())), () => true);
+  const known = compiled.get(key);
+  if (known !== undefined) return known;
+  const sheet = compileSheet(new Map(Object.entries(declare())), () => true);
   compiled.set(key, sheet);
   return sheet;
 }
 
 /** Evaluates the formulas. A name that they do not declare is read from `lookups`, or else with `below`. */
-export function evaluateWorksheet(sheet: Sheet, lookups: FixedValues, below: Worksheet['read']): Worksheet {
-  const readInput = (id: string): number => lookups[id]?.value ?? below(id);
-  const results = new Float64Array(sheet.figures.length);
-  sheet.evaluate(sheet.inputs.map(readInput), results);
-  const read = (id: string): number => {
-    const position = sheet.positions.get(id);
-    return position === undefined ? readInput(id) : (results[position] ?? Number.NaN);
+export const evaluateWorksheet = (sheet: Sheet, lookups: FixedValues, below: Worksheet['read']): Worksheet =>
+  prepareWorksheet(sheet, below)(lookups);
+
+/** Like `evaluateWorksheet`, for several sets of lookups with the same names. The other names are read only once. */
+export function prepareWorksheet(sheet: Sheet, below: Worksheet['read']): (lookups: FixedValues) => Worksheet {
+  let given: readonly number[] | undefined;
+  return (lookups) => {
+    const known = given;
+    given = sheet.inputs.map((id, at) => lookups[id]?.value ?? known?.[at] ?? below(id));
+    const results = new Float64Array(sheet.figures.length);
+    sheet.evaluate(given, results);
+    return toWorksheet(sheet, lookups, (id) => readResult(sheet, results, id) ?? lookups[id]?.value ?? below(id));
   };
+}
+
+function toWorksheet(sheet: Sheet, lookups: FixedValues, read: Worksheet['read']): Worksheet {
   return {
     read,
     listFigures: () => [

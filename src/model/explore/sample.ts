@@ -15,6 +15,12 @@ import { chooseSheet } from './selected-sheet.ts';
  */
 const mostJudged = 10_000;
 
+/** The results to compute. Findings take as long as all the rest. */
+export interface SampleScope {
+  readonly isWanted?: (figureId: string) => boolean;
+  readonly countsFindings?: boolean;
+}
+
 /**
  * Monte Carlo sampling of the inputs that are stated as ranges; undefined if there are none. The inputs of one `Draw`
  * share a random number in each sample, which is how the profile's `ties` input correlates them.
@@ -22,7 +28,7 @@ const mostJudged = 10_000;
 export function sampleProfile(
   profile: Profile,
   { samples, seed }: Sampling,
-  isWanted: (figureId: string) => boolean = () => true,
+  { isWanted = () => true, countsFindings = true }: SampleScope = {},
 ): Uncertainty | undefined {
   const draws = drawsOf(profile);
   if (draws.length === 0) return undefined;
@@ -45,7 +51,7 @@ export function sampleProfile(
     if (sample >= judged) return;
     const answer = scenario.answer();
     count(designs, [answer.design, ...answer.parts].join(' '), answer);
-    for (const finding of scenario.findings()) count(findings, finding.rule, finding);
+    if (countsFindings) for (const finding of scenario.findings()) count(findings, finding.rule, finding);
   });
   const spreads = wanted.flatMap(([id], index) => {
     const range = spreadOf(columns[index] ?? new Float64Array());
@@ -74,15 +80,14 @@ function createRecorder(
   columns: readonly Float64Array[],
   rows: number,
 ): (row: number) => void {
-  const width = numbers.length;
+  const width = positions.length;
   const block = new Float64Array(blockRows * width);
   return (row) => {
     const last = row % blockRows;
-    block.set(numbers, last * width);
+    for (let index = 0; index < width; index++) block[index * blockRows + last] = numbers[positions[index] ?? 0] ?? 0;
     if (last < blockRows - 1 && row < rows - 1) return;
     columns.forEach((column, index) => {
-      const position = positions[index] ?? 0;
-      for (let at = 0; at <= last; at++) column[row - last + at] = block[at * width + position] ?? Number.NaN;
+      for (let at = 0; at <= last; at++) column[row - last + at] = block[index * blockRows + at] ?? Number.NaN;
     });
   };
 }

@@ -3,6 +3,7 @@ import type { DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { sheetFor } from '../evaluation/sheet.ts';
 import { Variation } from '../evaluation/variation.ts';
+import { readResult } from '../formula/compile.ts';
 import { findDependents } from '../formula/dependencies.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignIdentity, DesignName } from '../results/named-design.ts';
@@ -33,11 +34,12 @@ type PossibleFinding = Rule | ScenarioFinding;
 export class Scenario extends Variation {
   #context = this.#createContext();
   #choice: DesignChoice | undefined;
-  #findings: readonly PossibleFinding[] | undefined;
+  /** By the designs that were chosen. */
+  readonly #findings = new Map<string, readonly PossibleFinding[]>();
 
   /** Undefined if the metric is absent or unbounded. */
   value(figureId: string): number | undefined {
-    const number = this.numbers[this.position(figureId) ?? -1];
+    const number = readResult(this.sheet, this.numbers, figureId);
     return Number.isFinite(number) ? number : undefined;
   }
 
@@ -88,15 +90,18 @@ export class Scenario extends Variation {
       missing: [],
       choice: () => this.#choose(),
     };
-    this.#findings ??= this.#possibleFindings(context);
-    return this.#findings
+    const { recommended, selected, stated, requested } = this.#choose();
+    const key = `${recommended.key} ${selected.key} ${stated?.input} ${requested?.input} ${requested?.design.key}`;
+    const possible = this.#findings.get(key) ?? this.#possibleFindings(context);
+    this.#findings.set(key, possible);
+    return possible
       .map((each) => ('rule' in each ? each : severeFindingOf(each, context)))
       .filter((finding) => finding !== undefined);
   }
 
   /**
    * Runs each rule once and records what it reads. A rule that reads a varied value is returned, to be run for every
-   * sample. Any other rule is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as
+   * sample with this choice of designs. Any other rule is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as
    * long.
    */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
@@ -104,20 +109,20 @@ export class Scenario extends Variation {
     let sawChange = false;
     /** Undefined stands for a read that cannot be traced to one input or metric, and so counts as varied. */
     const recordRead = (id: string | undefined): void => void (sawChange ||= id === undefined || variedIds.has(id));
-    const watched: RuleContext = {
+    // Each rule gets its own context, because it would not read what another has cached for a shared one.
+    const watch = (): RuleContext => ({
       ...context,
       profile: watchInputs(context.profile, recordRead),
       value: (id) => (recordRead(id), context.value(id)),
       read: (id) => (recordRead(id), context.read(id)),
-      choice: () => (recordRead(undefined), context.choice()),
       get horizons() {
         recordRead(undefined);
         return context.horizons;
       },
-    };
+    });
     return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
       sawChange = false;
-      const found = severeFindingOf(rule, watched);
+      const found = severeFindingOf(rule, watch());
       return sawChange ? rule : (found ?? []);
     });
   }

@@ -4,9 +4,10 @@ import { evaluateDesign } from '../cost/quote.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { designs } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
+import { once } from '../evaluation/once.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
-import { type Evaluate, type Sheet, type SheetFigure } from '../formula/compile.ts';
+import { type Evaluate, readResult, type Sheet, type SheetFigure } from '../formula/compile.ts';
 import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
@@ -31,6 +32,30 @@ function declareResult(id: HeadlineId): Omit<SheetFigure, 'reads'> {
   return { id, label, unit, expression: '', note: '', source: '' };
 }
 
+/** Evaluates the sheet of the profile, and returns a reader of its metrics. */
+type EvaluateBase = (...args: Parameters<Evaluate>) => (id: string) => number | undefined;
+
+/**
+ * Like `Sheet.narrowed`, for a caller that cannot name the metrics that it will read. Reading one for the first time
+ * evaluates all of them, and adds it to those of later evaluations.
+ */
+function narrowToReads(sheet: Sheet, ...[wanted, changing, absent]: Parameters<Sheet['narrowed']>): EvaluateBase {
+  const ids = new Set(wanted);
+  const evaluateAll = sheet.narrowed(sheet.positions.keys(), changing, absent);
+  let evaluate: Evaluate | undefined;
+  return (inputs, results) => {
+    (evaluate ??= sheet.narrowed(ids, changing, absent))(inputs, results);
+    return (id) => {
+      if (!ids.has(id) && sheet.positions.has(id)) {
+        if (evaluate !== undefined) evaluateAll(inputs, results);
+        evaluate = undefined;
+        ids.add(id);
+      }
+      return readResult(sheet, results, id);
+    };
+  };
+}
+
 function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: Design | undefined): Sheet {
   // Drops the consumer inputs from the profile of a producer. If there is nothing to drop, the result is the same
   // object, so the in-place changes of the caller remain visible.
@@ -42,33 +67,37 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
   const added = [...metrics, ...resultIds.map(declareResult)];
   const figures = [...base.figures, ...added.map((figure) => ({ ...figure, reads }))];
   const positions = new Map(figures.map(({ id }, index) => [id, index]));
-  const withCost =
-    (evaluate: Evaluate): Evaluate =>
-    (inputs, results) => {
-      evaluate(inputs, results);
-      const context = contextOf(profile, (id) => results[base.positions.get(id) ?? -1] ?? Number.NaN);
+  const loadIds = new Set(metrics.map(({ id }) => id));
+  /** Adds the metrics and headline figures among `ids`. The load is sized only if one of them reads it. */
+  const withSelected = (evaluate: EvaluateBase, ids: readonly string[]): Evaluate => {
+    const wantedResults = resultIds.filter((id) => ids.includes(id));
+    const wantedMetrics = [...loadIds].filter((id) => ids.includes(id));
+    return (inputs, results) => {
+      const read = evaluate(inputs, results);
+      const context = contextOf(profile, (id) => read(id) ?? Number.NaN);
       const design = kept ?? chooseDesigns(context).selected;
-      const { read } = evaluateDesign(context, design);
-      for (const [index, { id }] of metrics.entries()) results[base.figures.length + index] = read(id);
-      if (resultIds.length === 0) return;
-      const measured = measureResults(
-        toSource(profile, (id) => results[positions.get(id) ?? -1]),
-        design,
-      );
-      results.set(
-        resultIds.map((id) => measured[id]?.value ?? Number.NaN),
-        figures.length - resultIds.length,
-      );
+      const load = once(() => evaluateDesign(context, design));
+      const write = (id: string, value: number): void => void (results[positions.get(id) ?? -1] = value);
+      for (const id of wantedMetrics) write(id, load().read(id));
+      if (wantedResults.length === 0) return;
+      const source = toSource(profile, (id) => (loadIds.has(id) ? load().read(id) : read(id)));
+      const measured = measureResults(source, design, wantedResults);
+      for (const id of wantedResults) write(id, measured[id]?.value ?? Number.NaN);
     };
+  };
+  const addedIds = added.map(({ id }) => id);
   return {
     ...base,
     figures,
     positions,
-    evaluate: withCost(base.evaluate),
+    evaluate: withSelected((inputs, results) => {
+      base.evaluate(inputs, results);
+      return (id) => readResult(base, results, id);
+    }, addedIds),
     narrowed: (wanted, changing, absent) => {
       const ids = [...wanted];
-      return added.some(({ id }) => ids.includes(id))
-        ? withCost(base.narrowed(base.positions.keys(), changing, absent))
+      return addedIds.some((id) => ids.includes(id))
+        ? withSelected(narrowToReads(base, ids, changing, [...(absent ?? [])]), ids)
         : base.narrowed(ids, changing, absent);
     },
   };

@@ -8,7 +8,7 @@ import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import { setDraws } from './sample.ts';
 import { chooseSheet, headlineSheetFor, selectedSheetFor } from './selected-sheet.ts';
-import { withUncertainty } from './uncertainty.ts';
+import { withHeadlineRanges } from './uncertainty.ts';
 import { designOf } from '../designs/index.ts';
 import { readHeadline } from '../plan/headline.ts';
 import { type HeadlineFigure, headlineIds, isHeadlineId } from '../results/headline.ts';
@@ -139,7 +139,7 @@ export function analyzeHeadline(plan: Plan, sampling: Sampling): Sensitivity {
   const outputs = headlineIds.flatMap((figure) => (headline[figure] ? { figure, ...headline[figure] } : []));
   const sheetOf: SheetOf = (profile) => selectedSheetFor(profile, designOf(plan.selected));
   // JSON does not print the sampled plan.
-  const sample = once(() => withUncertainty(plan, sampling));
+  const sample = once(() => withHeadlineRanges(plan, sampling));
   return {
     ...analyze(plan.profile, outputs, sheetOf, sampling),
     get plan() {

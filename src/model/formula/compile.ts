@@ -35,6 +35,17 @@ export interface Sheet {
   ) => Evaluate;
 }
 
+/** The result of a metric, or undefined if the sheet has no such metric. */
+export function readResult(
+  { positions }: Pick<Sheet, 'positions'>,
+  results: Float64Array,
+  id: string,
+): number | undefined {
+  const position = positions.get(id);
+  // Reading an index of -1 instead would take the JavaScript engine's slow path.
+  return position === undefined ? undefined : results[position];
+}
+
 /** A formula linked to slots, which are indexes into one array of values: first the metrics, then the inputs. */
 interface Step extends Pick<Formula, 'compute' | 'isAbsent'> {
   /** The slot that receives the result. */
@@ -137,30 +148,54 @@ export function compileSheet(
   });
   const inputs = [...inputPositions.keys()];
   const values = new Float64Array(ids.length + inputs.length);
-  const metrics = values.subarray(0, ids.length);
   return {
     inputs,
     inputPositions,
     figures,
     positions,
-    evaluate: (numbers, results) => {
-      values.set(numbers, ids.length);
-      steps.forEach(({ slot, at, compute }) => compute(values, at, slot));
-      results.set(metrics);
-    },
+    evaluate: createIncrementalEvaluator(steps, inputs.length),
     narrowed: (wanted, changing, absentInputs = []) => {
       const absent = findAbsent(steps, Array.from(absentInputs, slotOf));
       const needed = new Set(Array.from(wanted, slotOf));
-      const computed: Step[] = [];
-      for (const step of steps.toReversed()) {
-        if (!needed.has(step.slot) || absent.has(step.slot) || !changing.has(ids[step.slot] ?? '')) continue;
-        computed.push(step);
-        needed.delete(step.slot);
-        for (const slot of step.at) needed.add(slot);
-      }
       needed.delete(-1);
-      return createEvaluator(values, ids.length, [...needed], computed.toReversed());
+      const computed: Step[] = [];
+      // The loop also visits the slots that it adds.
+      for (const slot of needed) {
+        const step = steps[slot];
+        if (step === undefined || absent.has(slot) || !changing.has(ids[slot] ?? '')) continue;
+        computed.push(step);
+        for (const read of step.at) needed.add(read);
+      }
+      for (const { slot } of computed) needed.delete(slot);
+      computed.sort((one, other) => one.slot - other.slot);
+      return createEvaluator(values, ids.length, [...needed], computed);
     },
+  };
+}
+
+/** Keeps the values of the last call, and computes only the metrics that read one that has changed since. */
+function createIncrementalEvaluator(steps: readonly Step[], inputCount: number): Evaluate {
+  const values = new Float64Array(steps.length + inputCount);
+  const metrics = values.subarray(0, steps.length);
+  const isStale = new Uint8Array(steps.length).fill(1);
+  const readers = Array.from(values, (): number[] => []);
+  for (const { slot, at } of steps) for (const read of at) readers[read]?.push(slot);
+  const expire = (slot: number): void => void (isStale[slot] = 1);
+  return (inputs, figures) => {
+    for (let index = 0; index < inputCount; index++) {
+      const value = inputs[index] ?? Number.NaN;
+      if (Object.is(value, values[steps.length + index])) continue;
+      values[steps.length + index] = value;
+      readers[steps.length + index]?.forEach(expire);
+    }
+    for (let slot = isStale.indexOf(1); slot >= 0; slot = isStale.indexOf(1, slot)) {
+      const before = values[slot];
+      const step = steps[slot];
+      step?.compute(values, step.at, slot);
+      isStale[slot] = 0;
+      if (!Object.is(values[slot], before)) readers[slot]?.forEach(expire);
+    }
+    figures.set(metrics);
   };
 }
 

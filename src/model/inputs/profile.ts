@@ -381,28 +381,6 @@ export function withValues(profile: Profile, values: Values, kind: 'program' | '
   return { ...profile, inputs: changed };
 }
 
-/**
- * Caches the last result of `compute` while the inputs at `paths` stay the same. Sweeps and sampling change the value
- * of an input in place, so both the input objects and their values are compared.
- */
-export function memoize<Result>(
-  paths: readonly string[],
-  compute: (profile: Profile) => Result,
-): (profile: Profile) => Result {
-  let last: { sources: (ResolvedInput | undefined)[]; values: unknown[]; result: Result } | undefined;
-  return (profile) => {
-    const isSame = (path: string, at: number): boolean => {
-      const input = profile.inputs.get(path);
-      return input === last?.sources[at] && input?.value === last?.values[at];
-    };
-    if (last === undefined || !paths.every(isSame)) {
-      const sources = paths.map((path) => profile.inputs.get(path));
-      last = { sources, values: sources.map((input) => input?.value), result: compute(profile) };
-    }
-    return last.result;
-  };
-}
-
 /** The value that the configuration files give an input, whether or not a stated one overrides it. */
 export function findConfigured(profile: Profile, path: string): ResolvedInput | undefined {
   const input = profile.inputs.get(path);

@@ -1,46 +1,57 @@
 import type { Profile, ResolvedInput } from './profile.ts';
 
+type Inputs = ReadonlyMap<string, ResolvedInput>;
+
 /** The inputs of a profile, which report each path that is asked for. A walk over all of them reports undefined. */
-class WatchedInputs extends Map<string, ResolvedInput> {
+export class WatchedInputs implements Inputs {
+  readonly #getInputs: () => Inputs;
   readonly #onRead: (path: string | undefined) => void;
 
-  constructor(inputs: Profile['inputs'], onRead: (path: string | undefined) => void) {
-    super();
-    for (const [path, input] of inputs) this.set(path, input);
+  constructor(getInputs: () => Inputs, onRead: (path: string | undefined) => void) {
+    this.#getInputs = getInputs;
     this.#onRead = onRead;
   }
 
-  override get(path: string): ResolvedInput | undefined {
+  get(path: string): ResolvedInput | undefined {
     this.#onRead(path);
-    return super.get(path);
+    return this.#getInputs().get(path);
   }
 
-  override has(path: string): boolean {
-    this.#onRead(path);
-    return super.has(path);
+  has(path: string): boolean {
+    return this.get(path) !== undefined;
   }
 
-  override [Symbol.iterator](): MapIterator<[string, ResolvedInput]> {
+  get size(): number {
+    return this.#walk().size;
+  }
+
+  [Symbol.iterator](): MapIterator<[string, ResolvedInput]> {
     return this.entries();
   }
 
-  override entries(): MapIterator<[string, ResolvedInput]> {
-    this.#onRead(undefined);
-    return super.entries();
+  entries(): MapIterator<[string, ResolvedInput]> {
+    return this.#walk().entries();
   }
 
-  override forEach(visit: (input: ResolvedInput, path: string, all: Map<string, ResolvedInput>) => void): void {
-    this.#onRead(undefined);
-    super.forEach(visit);
+  keys(): MapIterator<string> {
+    return this.#walk().keys();
   }
 
-  override values(): MapIterator<ResolvedInput> {
+  values(): MapIterator<ResolvedInput> {
+    return this.#walk().values();
+  }
+
+  forEach(visit: (input: ResolvedInput, path: string, all: Inputs) => void): void {
+    this.#walk().forEach(visit);
+  }
+
+  #walk(): Inputs {
     this.#onRead(undefined);
-    return super.values();
+    return this.#getInputs();
   }
 }
 
 export const watchInputs = (profile: Profile, onRead: (path: string | undefined) => void): Profile => ({
   ...profile,
-  inputs: new WatchedInputs(profile.inputs, onRead),
+  inputs: new WatchedInputs(() => profile.inputs, onRead),
 });

@@ -168,10 +168,11 @@ export function measureTables(
   { profile, figures }: Source,
   design: Design,
   tables: readonly TableSpec[] = design === designs.outboxAlone ? design.tables : listConsumerTables(profile, design),
+  ids: readonly HeadlineId[] = headlineIds,
 ): Headline {
   const subject = { profile, figures, design, tables };
   const known: Partial<Record<HeadlineId, HeadlineFigure>> = {};
-  for (const id of headlineIds) {
+  for (const id of ids) {
     const figure = readFigure(subject, id);
     if (figure !== undefined) known[id] = figure;
   }
@@ -206,9 +207,9 @@ export const measureConsumerOutbox = (source: Source, design: Design): Headline 
     ? undefined
     : measureTables(source, designs.atLeastOnce, [consumerOutboxTable]);
 
-/** The headline of the service that runs this design. */
-export const measureHeadline = (source: Source, design: Design): Headline => ({
-  ...measureTables(source, design),
+/** The headline of the service that runs this design. Figures that are not among `ids` may be left out. */
+export const measureHeadline = (source: Source, design: Design, ids?: readonly HeadlineId[]): Headline => ({
+  ...measureTables(source, design, undefined, ids),
   ...measureFilter(source, design),
 });
 

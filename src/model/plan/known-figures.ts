@@ -4,7 +4,9 @@ import { declareBill } from '../cost/billing-figures.ts';
 import { declareDesign } from '../designs/design-figures.ts';
 import { allDesigns, allTables } from '../designs/index.ts';
 import { keyPlaces } from '../designs/key-place.ts';
+import { once } from '../evaluation/once.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
+import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
 import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
 import { billingModels } from '../inputs/prices.ts';
 import { modelledStores, unnamedStore } from '../stores/index.ts';
@@ -47,16 +49,30 @@ export const listFormulas = (): readonly FigureDeclaration[] => [
   ...allTables.flatMap((table) => sizings.flatMap((sizing) => Object.values(listTableFormulas(table, ...sizing)))),
 ];
 
-let known: ReadonlyMap<string, FigureDeclaration> | undefined;
+const mapUnscoped = once(() => new Map(listUnscoped()));
 
-/** Every metric that some plan can have. Use it to resolve an id that a user typed. */
-export function listKnownFigures(): ReadonlyMap<string, FigureDeclaration> {
-  known ??= new Map([
-    ...Object.entries(commonFigures),
-    ...allTables.flatMap((table) => sizings.flatMap((sizing) => [...declareTable(table, ...sizing)])),
-    ...listUnscoped(),
-  ]);
-  return known;
+/** Every metric that some plan can have. */
+export const listKnownFigures = once(
+  (): ReadonlyMap<string, FigureDeclaration> =>
+    new Map([
+      ...Object.entries(commonFigures),
+      ...allTables.flatMap((table) => sizings.flatMap((sizing) => [...declareTable(table, ...sizing)])),
+      ...mapUnscoped(),
+    ]),
+);
+
+/**
+ * The entry of `listKnownFigures` for one id. The usual ids are found without declaring every table for every store,
+ * which takes as long as a plan.
+ */
+export function findKnownFigure(id: string): FigureDeclaration | undefined {
+  if (Object.hasOwn(commonFigures, id)) return commonFigures[id];
+  if (id.startsWith('design.') || isOfSelectedDesign(id)) return mapUnscoped().get(id);
+  for (const sizing of sizings.toReversed()) {
+    const table = allTables.findLast((each) => declareTable(each, ...sizing).has(id));
+    if (table !== undefined) return declareTable(table, ...sizing).get(id);
+  }
+  return undefined;
 }
 
 /** The metric ids that later releases keep, and that a budget may therefore name. */

@@ -96,16 +96,18 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const { profile } = configuration.context;
   const unknownCauses = findUnknownCauses(profile, evaluation);
   const all = new Map<string, Figure>();
-  for (const declaration of evaluation.figures) {
-    const value = evaluation.read(declaration.id);
-    if (!Number.isFinite(value)) continue;
+  const unbounded: string[] = [];
+  evaluation.figures.forEach((declaration, position) => {
+    const value = evaluation.results[position] ?? Number.NaN;
+    if (value === Infinity && declaration.id.startsWith('duplicates.')) unbounded.push(declaration.id);
+    if (!Number.isFinite(value)) return;
     const { id, label, unit, expression, note, source, reads } = declaration;
     // Fields are copied by name, because spreading each declaration would take longer than evaluating all formulas.
     // `bound` and `without` are set if the value is only a bound, because some metrics behind it are unknown.
     const { bound, without } = unknownCauses.of(id, value);
     const figure = { id, label, unit, expression, note, source, reads, value };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
-  }
+  });
   const isProducer = publishesOnly(profile);
   const horizons = isProducer
     ? []
@@ -140,12 +142,13 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const requirements =
     recommended === selected ? verdict.requirements : listRequirements(ruleContext, recommended, diagnosis);
   const judged = allDesigns.filter((design) => isCandidate(context, design));
-  const verdicts = judgeDesigns(context, comparison ? judged : [recommended], recommended, compareDeployed);
+  const verdicts = once(() => judgeDesigns(context, comparison ? judged : [recommended], recommended, compareDeployed));
   const thresholds = once(() => (details ? findThresholds(context, recommended, evaluation, flipPoints) : []));
   const recommendation = recommend(context, recommended, thresholds, requirements);
-  const corrected = correctPlan(configuration, findings);
-  const onQueue = details && !isProducer ? recommendOnQueue(profile) : undefined;
+  const corrected = once(() => correctPlan(configuration, findings));
+  const onQueue = once(() => (details && !isProducer ? recommendOnQueue(profile) : undefined));
   const load = evaluateDesign(context, selected);
+  const provisioning = once(() => planProvisioning(context, evaluation, selected, load, verdicts()));
   // The load and cost metrics describe only the selected design. They go into a copy of the map, because through
   // `context.value` they would be mistaken for those of another design.
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
@@ -162,8 +165,12 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
     horizons,
     unknownDelays: isProducer ? [] : listUnknownDelays(profile, context.value),
     ...(window && { window }),
-    designs: verdicts,
-    ...(corrected && { corrected }),
+    get designs() {
+      return verdicts();
+    },
+    get corrected() {
+      return corrected();
+    },
     recommendation,
     selected: {
       ...nameDesign(profile, selected, nameSelected(profile, selected)),
@@ -172,17 +179,19 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
     ...(choice.stated && { review: reviewDesign(context, choice.stated, recommended, verdict.requirements) }),
     verdict,
     ...(dedupTableWindow && { dedupTableWindow }),
-    ...(onQueue && { onQueue }),
-    provisioning: planProvisioning(context, evaluation, selected, load, verdicts),
+    get onQueue() {
+      return onQueue();
+    },
+    get provisioning() {
+      return provisioning();
+    },
     ...(profile.pricing && {
       cost: estimateCost(context, { profile, selected, ...outcome }, profile.pricing, details),
     }),
     findings,
     ...(accepted && { accepted }),
     unknownCauses: unknownCauses.causes,
-    unbounded: evaluation.figures
-      .map(({ id }) => id)
-      .filter((id) => id.startsWith('duplicates.') && evaluation.read(id) === Infinity),
+    unbounded,
     missing,
     unused,
   };

@@ -23,17 +23,23 @@ const stateFigureIds: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'w
 /**
  * Returns the headline figures, and adds numbers for two cases that a report describes in words: zeros for a design
  * that stores nothing, and the size and cost of keys that are stored in the user's own rows.
+ * @param ids the figures that are needed. No metric is read for another, so it may be missing or wrong.
  */
-export function measureResults(source: Source, design: Design): HeadlineFigures {
-  const { design: _name, ...results } = measureHeadline(source, design);
+export function measureResults(
+  source: Source,
+  design: Design,
+  ids: readonly HeadlineId[] = headlineIds,
+): HeadlineFigures {
+  const { design: _name, ...results } = measureHeadline(source, design, ids);
   const add = (id: HeadlineId, figure: Omit<HeadlineFigure, 'label' | 'unit'>): void => {
     const { label, unit } = headlineDeclarations[id];
     results[id] = { label, unit, ...figure };
   };
   if (design.tables.length === 0 && findKeyPlace(source.profile, design) === undefined)
     for (const id of stateFigureIds) add(id, { value: 0, metrics: [] });
-  const data = source.figures.get('provision.dataBytes');
-  if (results.size === undefined && data !== undefined && keepsKeysInOwnRows(source.profile, design)) {
+  const lacks = (id: HeadlineId): boolean => ids.includes(id) && results[id] === undefined;
+  const data = lacks('size') && keepsKeysInOwnRows(source.profile, design) && source.figures.get('provision.dataBytes');
+  if (data) {
     const isYearly = lacksRowRetention(source.profile, design);
     add('size', {
       value: isYearly ? (data.value * 30 * SECONDS.day) / SECONDS.year : data.value,
@@ -41,17 +47,18 @@ export function measureResults(source: Source, design: Design): HeadlineFigures 
       ...(isYearly && { basis: 'per 30 d' }),
     });
   }
-  const value = design.hasUniqueRow && results.cost === undefined && source.figures.get('cost.storage')?.value;
-  // The price of the writes is missing, unless the store charges nothing more for them.
-  const { bound } = source.figures.get('cost.monthly') ?? {};
-  const grows = data?.grows;
-  if (typeof value === 'number')
+  const value = design.hasUniqueRow && lacks('cost') && source.figures.get('cost.storage')?.value;
+  if (typeof value === 'number') {
+    // The price of the writes is missing, unless the store charges nothing more for them.
+    const { bound } = source.figures.get('cost.monthly') ?? {};
+    const grows = source.figures.get('provision.dataBytes')?.grows;
     add('cost', {
       value,
       metrics: ['cost.storage'],
       ...((bound ?? grows) && { bound: 'at-least' }),
       ...(grows && { grows }),
     });
+  }
   return results;
 }
 

@@ -4,7 +4,7 @@ import { simplestFirst } from '../designs/simplicity.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasPartitionedInbox, oncePerDesign } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { memoize } from '../inputs/memoize.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
@@ -53,11 +53,11 @@ const findInsufficientWindow = ({ conditions }: Candidate): Condition | undefine
  * The designs that can be recommended for a profile, the preferred first. A partitioned inbox is among them only once
  * `configure` has found it better than the others.
  */
-export function listAdvisable(profile: Profile): readonly Design[] {
+export const listAdvisable = memoize((profile): readonly Design[] => {
   const advisable = simplestFirst.filter(({ objection }) => objection?.(profile) === undefined);
   const partitioned = profile.prefersPartitions === true ? advisable.filter(hasPartitionedInbox) : [];
   return [...partitioned, ...advisable.filter((design) => !hasPartitionedInbox(design))];
-}
+});
 
 /**
  * The best design by the criteria.

@@ -6,6 +6,7 @@ import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { guaranteeSecondEffect } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
+import { memoizeBy } from '../inputs/memoize.ts';
 import type { Profile } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/protection.ts';
 
@@ -33,14 +34,16 @@ export function unhandledCauses(profile: Profile, { passes, assumesIdempotence }
 }
 
 /** How well a design protects the first effect, provided that its conditions are met. */
-export function guaranteeOf({ profile }: DesignContext, design: Design): Guarantee {
+export const guaranteeOf = ({ profile }: DesignContext, design: Design): Guarantee => findGuarantee(profile, design);
+
+const findGuarantee = memoizeBy((profile, design: Design): Guarantee => {
   if (toleratesDuplicates(profile)) return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
   const own = design.guarantee?.(profile);
   if (own !== undefined) return own;
   if ((design.passes?.redelivery ?? 'all') === 'all') return 'none';
   if (unhandledCauses(profile, design).length > 0) return 'partial';
   return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
-}
+});
 
 /** The guarantee of the handler's less protected effect, which is the one that a plan reports. */
 export function guaranteeHandler(context: DesignContext, design: Design): Guarantee {

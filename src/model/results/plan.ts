@@ -252,7 +252,7 @@ export interface Plan {
   /** The recommended design first. Correct ones follow, the smallest first, then weaker ones, then impossible ones. */
   readonly designs: readonly DesignVerdict[];
   /** Present if a finding has a fix. */
-  readonly corrected?: CorrectedPlan;
+  readonly corrected?: CorrectedPlan | undefined;
   readonly recommendation: Recommendation;
   readonly selected: SelectedDesign;
   /** The verdict on the selected design, if it is the user's own. */
@@ -262,7 +262,7 @@ export interface Plan {
   /** The check of the dedup table's window. Present if the selected design has a dedup table. */
   readonly dedupTableWindow?: DedupTableWindow;
   /** The recommendation if the source were a queue. Present if the source is a log and no broker is named. */
-  readonly onQueue?: QueueAlternative;
+  readonly onQueue?: QueueAlternative | undefined;
   readonly provisioning: Provisioning;
   /** Present if `cost.service` is set. */
   readonly cost?: CostEstimate;

@@ -1,9 +1,9 @@
 import { parseQuantity, type Unit } from '../../units/index.ts';
 import type { InputPath } from '../inputs/index.ts';
+import { memoize } from '../inputs/memoize.ts';
 import {
   findOwningLibrary,
   type InputValue,
-  memoize,
   precedenceOf,
   type Profile,
   type TableSection,
@@ -121,8 +121,8 @@ export function resolveTable(
 }
 
 const readers = {
-  inbox: memoize(listDeclaredPaths('inbox'), (profile) => completeTable(profile, 'inbox')),
-  outbox: memoize(listDeclaredPaths('outbox'), (profile) => completeTable(profile, 'outbox')),
+  inbox: memoize((profile) => completeTable(profile, 'inbox')),
+  outbox: memoize((profile) => completeTable(profile, 'outbox')),
 };
 
 /** The table that the profile declares, with overrides and the stated key length, key order and payload applied. */

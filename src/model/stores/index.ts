@@ -1,4 +1,5 @@
 import { isCall, writesAfterCall } from '../delivery/effects.ts';
+import { memoize, memoizeBy } from '../inputs/memoize.ts';
 import { choice, flag, type Profile, type TableSection, text } from '../inputs/profile.ts';
 import { listMeanings } from '../inputs/names.ts';
 import { hasTrait, type SystemName } from '../inputs/system.ts';
@@ -66,7 +67,9 @@ const unlisted: Store = { ...unnamedStore, timePartitions: false };
 const unlistedWithTtl: Store = { ...unlisted, ttl: { lag: 0 } };
 
 /** An unnamed store is assumed to be relational. An unlisted one has only the cleanup method that the profile states. */
-export function storeOf(profile: Profile, section: TableSection = 'inbox'): Store {
+export const storeOf = (profile: Profile, section: TableSection = 'inbox'): Store => findStoreOf(profile, section);
+
+const findStoreOf = memoizeBy((profile, section: TableSection): Store => {
   const name = text(profile, section === 'inbox' ? 'inbox.store' : 'outbox.store');
   const known = findEngine(name);
   if (known !== undefined) return known;
@@ -75,7 +78,7 @@ export function storeOf(profile: Profile, section: TableSection = 'inbox'): Stor
     section === 'inbox' && hasTrait(profile, 'effect', 'expires-rows') && name === profile.systems?.effect?.id;
   if (cleanup === 'ttl' || expires) return unlistedWithTtl;
   return name === undefined || cleanup === 'drop-partitions' ? unnamedStore : unlisted;
-}
+});
 
 /** The database of the effect under the user's name for it, if it can also hold dedup keys. */
 export function databaseOf(profile: Profile): Store | undefined {
@@ -104,14 +107,14 @@ export function storeName(profile: Profile): string {
 }
 
 /** Whether the writes of the dedup store cannot commit together with the effect. */
-export function keysAreSeparate(profile: Profile): boolean {
+export const keysAreSeparate = memoize((profile): boolean => {
   if (isCall(profile)) return true;
   if (choice(profile, 'effect.kind') === 'none') return false;
   const { library } = profile;
   if (library?.defaults.design === 'claim') return true;
   if (library !== undefined && choice(profile, 'effect.kind') === 'broker-write') return library.hasOutbox !== true;
   return isOtherStore(profile);
-}
+});
 
 /** Whether the database of the handler's write has transactions. */
 export const hasTransactions = (profile: Profile): boolean =>

@@ -1,4 +1,5 @@
 import { intern } from '../formula/intern.ts';
+import { memoizeBy } from '../inputs/memoize.ts';
 import { isOpen, precedenceOf, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 import { contentLength, type Layout, type LayoutColumn, sumOf } from '../schema/layout.ts';
 import { isVariable } from '../schema/sql-types.ts';
@@ -57,8 +58,11 @@ export function shapeOverridesRowSize(profile: Profile, table: TableSection = 'i
 }
 
 /** Whether a stated row size is used instead of the model of the store. */
-export const hasFlatRowSize = (profile: Profile, table: TableSection = 'inbox'): boolean =>
-  !isOpen(profile, paths[table].rowSize) && !shapeOverridesRowSize(profile, table);
+export const hasFlatRowSize = (profile: Profile, table: TableSection = 'inbox'): boolean => isFlat(profile, table);
+
+const isFlat = memoizeBy(
+  (profile, table: TableSection) => !isOpen(profile, paths[table].rowSize) && !shapeOverridesRowSize(profile, table),
+);
 
 /** What the default row size of 120 B leaves for a header, a timestamp and an index entry next to a key of 30 B. */
 const usualOverhead = 90;

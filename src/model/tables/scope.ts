@@ -122,8 +122,20 @@ export function labelFor({ key, label }: TableSpec, words: string): string {
   return key === 'inbox' ? words : `${label}: ${words.replace('<table> ', '')}`;
 }
 
+type TableMetrics = ReadonlyMap<string, ScopedDeclaration>;
+
+/** Profiles with different stores or row sizes still share most of their tables. */
+const declaredTables = new WeakMap<TableSpec, Map<string, TableMetrics>>();
+
 /** The metrics of one table, by id. The table with the key `inbox` gets every formula, not only those in `results`. */
-export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): Map<string, ScopedDeclaration> {
+export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): TableMetrics {
+  const [known, key] = [declaredTables.get(table) ?? new Map<string, TableMetrics>(), store.id + basis];
+  const metrics = known.get(key) ?? collectMetrics(table, store, basis);
+  declaredTables.set(table, known.set(key, metrics));
+  return metrics;
+}
+
+function collectMetrics(table: TableSpec, store: Store, basis: SizeBasis): TableMetrics {
   const formulas = listTableFormulas(table, store, basis);
   const declared = new Map<string, ScopedDeclaration>();
   // Cache the ids, because `scope` is called again for every formula that reads a name.

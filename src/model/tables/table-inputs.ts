@@ -6,12 +6,12 @@ import { markedBy, publishesOnly } from '../delivery/relay.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Library } from '../inputs/library.ts';
+import { memoize } from '../inputs/memoize.ts';
 import {
   choice,
   readOptionalChoice,
   type DerivedInput,
   findOwningLibrary,
-  memoize,
   type Profile,
   quantity,
 } from '../inputs/profile.ts';
@@ -186,7 +186,7 @@ export function listTableInputs(table: TableSpec): readonly (readonly [string, D
   const own = [...toPaths(['store', 'retention.kind']), ...uncleanedPaths, ...table.from];
   const layoutKeys = toPaths(['key.type', 'key.columns', 'key.groups', 'columns', 'responseSize', 'indexes']);
   const ofLayout = [...own, ...layoutKeys, ...listDeclaredPaths(section), 'workload.handlers' as const];
-  const layOut = memoize(ofLayout, (profile) => table.layOut(placeTable(profile, table)));
+  const layOut = memoize((profile) => table.layOut(placeTable(profile, table)));
   const inputs: [string, DerivedInput][] = [];
   const add = (name: string, { label, unit, note, from, value }: DerivedInput): void =>
     void inputs.push([
